@@ -75,6 +75,7 @@ import { MetricsController } from './features/monitoring/metrics.controller.js';
 import { ProblemsController } from './features/monitoring/problems.controller.js';
 import { ProblemFactsCache, ProblemsService } from './features/monitoring/problems.service.js';
 import { RecentAttemptsService } from './features/monitoring/recent-attempts.service.js';
+import { ForgetDeletedQueues } from './features/monitoring/forget-deleted-queues.job.js';
 import { RecordStatistics } from './features/monitoring/record-statistics.job.js';
 import { StatisticsController } from './features/monitoring/statistics.controller.js';
 import { StatisticsService } from './features/monitoring/statistics.service.js';
@@ -272,6 +273,7 @@ const jobs = [
   PruneQuotes,
   ReconcileThreads,
   RecordStatistics,
+  ForgetDeletedQueues,
   RecordWorkers,
   RecountJoins,
   RunSchedules,

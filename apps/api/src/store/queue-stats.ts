@@ -130,6 +130,10 @@ export class QueueStats {
     }
   }
 
+  forget(queueId: number): void {
+    this.byQueue.delete(queueId);
+  }
+
   /** Moves the stats into a new object. */
   take(): QueueStats {
     const taken = new QueueStats();

@@ -2,7 +2,9 @@ import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals'
 import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
+import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { ForgetDeletedQueues } from '../../src/features/monitoring/forget-deleted-queues.job.js';
 import { Database } from '../../src/database/database.js';
 import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
 import { PruneJoins } from '../../src/features/joins/prune-joins.job.js';
@@ -209,6 +211,20 @@ describe('Retention', () => {
     await spool.call('DELETE', `/v1/queues/${deleted}`);
     await run(PruneHousekeeping);
     expect(await countRows(spool, "change_marks WHERE kind = 'queues'")).toBe(before + 1);
+  });
+
+  it('leaves no counts of a deleted queue in memory', async () => {
+    const counted = () => [...get(QueueStatsRecorder).sinceStart.entries()].map(([id]) => id);
+    await run(ForgetDeletedQueues);
+    await completeLongAgo(await here.makeQueue(), 1);
+    const before = counted();
+    const queue = await here.makeQueue();
+    await completeLongAgo(queue, 1);
+    expect(counted()).toHaveLength(before.length + 1);
+    await spool.call('DELETE', `/v1/queues/${queue}`);
+    await run(ForgetDeletedQueues);
+    expect(counted()).toEqual(before);
+    await run(PruneFinished);
   });
 
   it('removes such counters that it finds at its start', async () => {

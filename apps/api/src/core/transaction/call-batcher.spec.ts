@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { CallBatcher, divideByCall, taskBatches } from './call-batcher.js';
+import { CallBatcher, divideByCall, taskBatches, KeyedCallBatchers, taskBatches } from './call-batcher.js';
 
 /** Work whose batches a test ends. */
 class ControlledWork {
@@ -183,5 +183,22 @@ describe('A call batcher', () => {
 describe('The results of merged calls', () => {
   it('are divided by the numbers of their items', () => {
     expect(divideByCall(['ab', '', 'c'], [1, 2, 3])).toEqual([[1, 2], [], [3]]);
+  });
+});
+
+describe('The batcher of a key', () => {
+  it('is dropped after its last call, also after a failed call', async () => {
+    const keyed = new KeyedCallBatchers<number, number>(
+      (key, calls) =>
+        key === 'unknown' ? Promise.reject(new Error('No such queue.')) : Promise.resolve(calls),
+      { ...taskBatches, sizeOf: () => 1 },
+    );
+    const calls = ['orders', 'orders', 'unknown'].map((key) => keyed.submit(key, 1));
+    expect(keyed['batchers'].size).toBe(2);
+    await Promise.allSettled(calls);
+    await new Promise((resolve) => {
+      setImmediate(resolve);
+    });
+    expect(keyed['batchers'].size).toBe(0);
   });
 });

@@ -50,6 +50,7 @@ export class CallBatcher<Call, Result> {
   constructor(
     private readonly work: (calls: readonly Call[]) => Promise<readonly Result[]>,
     private readonly options: CallBatcherOptions<Call>,
+    private readonly onIdle?: () => void,
   ) {}
 
   /** Whether no call is pending and no batch runs. */
@@ -91,6 +92,7 @@ export class CallBatcher<Call, Result> {
         this.running -= 1;
         this.runningCalls -= batch.length;
         this.start();
+        if (this.isIdle) this.onIdle?.();
       });
     }
   }
@@ -149,17 +151,17 @@ export class KeyedCallBatchers<Call, Result> {
   ) {}
 
   /** Adds a call to the batcher of its key; resolves with its result. */
-  async submit(key: string, call: Call): Promise<Result> {
+  submit(key: string, call: Call): Promise<Result> {
     let batcher = this.batchers.get(key);
     if (batcher === undefined) {
-      batcher = new CallBatcher((calls) => this.work(key, calls), this.options);
+      batcher = new CallBatcher(
+        (calls) => this.work(key, calls),
+        this.options,
+        () => this.batchers.delete(key),
+      );
       this.batchers.set(key, batcher);
     }
-    try {
-      return await batcher.submit(call);
-    } finally {
-      if (batcher.isIdle && this.batchers.get(key) === batcher) this.batchers.delete(key);
-    }
+    return batcher.submit(call);
   }
 }
 

@@ -10,6 +10,8 @@ const cheapCountTasks = 1_000;
 /** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */
 const cacheFactor = 10;
 const maxCacheMs = 4_500;
+/** A count that is under way may still return an entry that was fresh at its start. */
+const keptStaleMs = 60_000;
 
 type Counts = ReadonlyMap<number, CountedQueue>;
 
@@ -45,6 +47,8 @@ export class QueueCountsService {
 
   private async countAll(queueIds: readonly number[]): Promise<Counts> {
     const startedMs = performance.now();
+    for (const [id, { freshUntilMs }] of this.cache)
+      if (freshUntilMs + keptStaleMs <= startedMs) this.cache.delete(id);
     const stale = queueIds.filter((id) => (this.cache.get(id)?.freshUntilMs ?? 0) <= startedMs);
     if (stale.length > 0) {
       const counts = await this.database.read((sql) => countQueues(sql, stale));
