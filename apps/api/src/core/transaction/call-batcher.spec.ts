@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
-import { CallBatcher, divideByCall, taskBatches, KeyedCallBatchers, taskBatches } from './call-batcher.js';
+import { CallBatcher, divideByCall, KeyedCallBatchers, taskBatches } from './call-batcher.js';
 
 /** Work whose batches a test ends. */
 class ControlledWork {
