@@ -16,7 +16,9 @@ it('The command line folds an outage, and counts attempts by worker and expired 
   expect(folded).not.toContain('blocked-thread');
   expect((await print('problems')).match(/blocked-thread/g)).toHaveLength(20);
   expect((await cli.json('problems', '--queue', 'orders')).items).toHaveLength(22);
-  expect(await print('workers')).toMatch(/pod-2 +0 +0 +12 /);
+  const workers = await print('workers');
+  expect(workers).toMatch(/^WORKER +LEASES +LAST CALL +QUEUES +COMPLETED +FAILED$/m);
+  expect(workers).toMatch(/pod-2 +0 .* 0 +12$/m);
   expect(await print('queues', 'show', 'codes')).toMatch(/expired in 24 h:? +60/);
 });
 

@@ -7,10 +7,10 @@ import { escapeText, formatTime, type Column } from '../terminal.js';
 const workerColumns: readonly Column<Worker>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'LEASES', value: ({ leases }) => leases, align: 'right' },
-  { title: 'COMPLETED', value: ({ completed }) => completed ?? null, align: 'right' },
-  { title: 'FAILED', value: ({ failed }) => failed ?? null, align: 'right' },
   { title: 'LAST CALL', value: ({ lastCallAt }) => formatTime(lastCallAt) },
   { title: 'QUEUES', value: ({ queues }) => queues.join(', ') },
+  { title: 'COMPLETED', value: ({ completed }) => completed ?? null, align: 'right' },
+  { title: 'FAILED', value: ({ failed }) => failed ?? null, align: 'right' },
 ];
 
 /** `spool workers` */
