@@ -20,6 +20,9 @@ export const firstCredentials = {
   SPOOL_ADMIN_PASSWORD: 'the password of a recording',
 };
 
+/** A payload that changes if it is parsed and written again. */
+export const exactPayload = '{"id":1541815603606036481,"price":19.90}';
+
 const hourMs = 3_600_000;
 const operatorPassword = 'pässword of an operator 🧵';
 const text = 'Grüße 🧵 \'single\' "double" \\ \n <b>';
@@ -61,6 +64,7 @@ export class Scenario {
       await this.writePushAndAlerts();
     }
     if (this.operations.has('getJoin')) await this.writeSteps();
+    if (this.operations.has('getTaskChain')) await this.writeLedger();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -273,6 +277,23 @@ export class Scenario {
     await this.untilRead<{ state: string }>(`/v1/joins/${ended}`, ({ state }) => state === 'closed');
     await completeInJoin('grown', [{ payload: 2 }]);
     await this.enqueue('steps', { threadId: 'expiring', ttlMs: 96 * hourMs });
+  }
+
+  /** A full queue, whose only task has exact numbers. One task before it was erased, and another has expired. */
+  private async writeLedger(): Promise<void> {
+    await this.putQueue('ledger', { limits: { maxLive: 1 }, onExpiry: 'cancel' });
+    await this.die('ledger', { threadId: 'erased', tags: ['customer:4711'] });
+    const erasure = await this.post('/v1/operations', { action: 'erase', filter: { tag: 'customer:4711' } });
+    const expiring = await this.enqueue('ledger', { ttlMs: 1_000 });
+    for (const [path, end] of [
+      [`/v1/operations/${erasure.id}`, 'completed'],
+      [`/v1/tasks/${expiring}`, 'CANCELLED'],
+    ])
+      await this.untilRead<{ state: string }>(path, ({ state }) => state === end);
+    const path = '/v1/queues/ledger/tasks';
+    await bodyOf(this.call, 'POST', path, `{"payload":${exactPayload}}`, { 'spool-numbers': 'exact' });
+    const { status } = await this.call('POST', path, { payload: 'refused' });
+    if (status !== 409) throw new Error(`The full queue responded with ${status}.`);
   }
 
   private async writeSchedules(): Promise<void> {

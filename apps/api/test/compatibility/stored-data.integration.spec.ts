@@ -18,7 +18,7 @@ import { type Job, JOBS } from '../../src/scheduler/job-scheduler.js';
 import { unexpected } from './exceptions.js';
 import { differences, readerOf, withoutNewProblems, withoutOrderOfExport } from './reads.js';
 import { readReleases } from './releases.js';
-import { bodyOf } from './scenario.js';
+import { bodyOf, exactPayload } from './scenario.js';
 import { StoredDatabase, type Tables } from './stored-database.js';
 
 const hourMs = 3_600_000;
@@ -153,6 +153,15 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
     for (const { path, body, headers, id } of stored.repeatable)
       expect(await bodyOf(call, 'POST', path, body, headers)).toMatchObject({ id });
   });
+
+  if (dump.includes('ledger'))
+    it('keeps a full queue full, and returns exact numbers with their characters', async () => {
+      const refusal = await call('POST', '/v1/queues/ledger/tasks', { payload: null });
+      expect(refusal).toMatchObject({ status: 409, body: { code: 'queue_full' } });
+      const [{ id }] = await list<{ id: string }>('/v1/tasks?queue=ledger&state=ENQUEUED');
+      const headers = { authorization: `Bearer ${stored.apiKey}` };
+      expect(await (await fetch(`${url}/v1/tasks/${id}`, { headers })).text()).toContain(exactPayload);
+    });
 
   it('is worked off in the order of its threads, beginning with the leases of the release', async () => {
     const oldTasks = rowsOf('tasks').map((row) => String(row['id']));
