@@ -366,7 +366,15 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a bulk restart goes by the times of the last retries',
-    layers: wrongApi('store/operation-subjects.js', "byFirstRun('c')", "'c.scheduled_at, c.id'"),
+    layers: [
+      {
+        name: 'the guard',
+        edits: [
+          api('store/operation-subjects.js', "'since',", "'since', 'scheduled_at',"),
+          api('store/operation-subjects.js', "byFirstRun('c')", "'c.scheduled_at, c.id'"),
+        ],
+      },
+    ],
     reason: /^model: [^]*R29: /,
     trouble: 'none',
     workload: 'commands',
