@@ -1,9 +1,8 @@
 import { read } from './support.js';
 
 export const chart = 'docker/helm/spool';
-export const releasedChart = 'tools/deployment/releases/spool-0.3.0.tgz';
 
-/** Values that the released chart has too. */
+/** Values that every released chart has. */
 export const releasedValues = `
 imagePullSecrets: [{ name: first }, second]
 publicUrl: https://spool.example
@@ -63,6 +62,12 @@ extraInitContainers:
     securityContext: &restricted { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 extraContainers: [{ name: logs, image: logs, securityContext: *restricted }]
 `;
+
+/** The packaged chart of each release, with values that set all that the release has. */
+export const releasedCharts = [
+  { source: 'tools/deployment/releases/spool-0.3.0.tgz', values: releasedValues },
+  { source: 'tools/deployment/releases/spool-0.4.0.tgz', values: everything },
+];
 
 export const page = read('docs/running/kubernetes.md');
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
-import { chart, everything, examples, page, releasedChart, releasedValues } from './chart-values.js';
+import { chart, everything, examples, page, releasedCharts, releasedValues } from './chart-values.js';
 import { at, documentedSettings, read, runnerOf } from './support.js';
 
 const helm = runnerOf('helm');
@@ -206,13 +206,15 @@ describe('The values', () => {
   afterAll(() => rmSync(parent, { recursive: true }));
   const withoutIds = { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };
 
-  it.each(['', releasedValues, "replicas: '2'\nresources: null\ndisruptionBudget: null"])(
-    'of the released chart render the same objects (%#)',
-    (given) => {
-      const values = `${given}\nimage: { tag: same }`;
-      expect(render(values)).toEqual(render(values, { source: releasedChart }));
-    },
-  );
+  describe.each(releasedCharts)('of $source', ({ source, values }) => {
+    it.each(['', values, "replicas: '2'\nresources: null\ndisruptionBudget: null"])(
+      'render the same objects (%#)',
+      (given) => {
+        const withTag = `${given}\nimage: { tag: same }`;
+        expect(render(withTag)).toEqual(render(withTag, { source }));
+      },
+    );
+  });
 
   it.each([
     ['replicaCount: 2', 'replicaCount'],
