@@ -15,8 +15,9 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
    * Fires when the handler must stop. Pass it to calls that can take long. Its reason is a `LeaseLostError`, a
    * `HandlerTimeoutError` or a `WorkerStoppedError`.
    *
-   * The handler then has half a second to return. A handler that keeps running still counts towards `concurrency`,
-   * and this process starts no other task of its thread until it returns.
+   * The handler then has half a second to end. If its work is unfinished, it must throw, because a handler that
+   * returns can complete its task. A handler that keeps running still counts towards `concurrency`, and this process
+   * starts no other task of its thread until it returns.
    */
   readonly signal: AbortSignal;
   /**
