@@ -1,25 +1,35 @@
 import path from 'node:path';
 import { defineConfig } from 'vitepress';
-import { contents, htmlFolder, pagesFolder, root } from '../contents.mjs';
+import { contents, htmlFolder, pageOf, pagesFolder, root } from '../contents.mjs';
+import { keywords } from '../search/keywords.mjs';
 import { fields } from '../search/ranking.mjs';
 import { processTerm, tokenize } from '../search/words.mjs';
 import { languageTabs } from '../tabs.mjs';
 
 const unsearched = /^(docs\/adr\/|source\/|docs\/index\.md)/;
-const descriptions = new Map(
-  contents
-    .flatMap(({ items }) => items)
-    .map(({ link, description }) => [link.replace(/(index)?\.md$/, ''), description]),
-);
+const addressOf = (/** @type {string} */ link) => link.replace(/(index)?\.md$/, '');
+/** The fields that describe a whole page, by the page's address. */
+const pageFields = new Map([
+  [
+    'description',
+    new Map(
+      contents.flatMap(({ items }) => items).map(({ link, description }) => [addressOf(link), description]),
+    ),
+  ],
+  [
+    'keywords',
+    new Map(Object.entries(keywords).map(([file, words]) => [addressOf(`/${pageOf(file)}`), words])),
+  ],
+]);
 
 const indexOptions = {
   fields,
   tokenize,
   processTerm,
-  /** The first section of a page also gets the page's description from the index. */
+  /** The first section of a page also gets the fields of the page. */
   extractField: (/** @type {Record<string, string>} */ section, /** @type {string} */ field) =>
-    (field === 'description' && section['titles']?.length === 0
-      ? descriptions.get(section['id']?.replace(/(\.html)?#.*/, '') ?? '')
+    (pageFields.has(field) && section['titles']?.length === 0
+      ? pageFields.get(field)?.get(section['id']?.replace(/(\.html)?#.*/, '') ?? '')
       : section[field]) ?? '',
 };
 

@@ -3,13 +3,38 @@ import { processTerm, synonymsOf, tokenize } from './words.mjs';
 
 /** @typedef {import('minisearch').SearchResult} Hit */
 
-const boost = { title: 1.5, titles: 0.7, description: 3, text: 1.5 };
+const boost = { title: 1.5, titles: 0.7, description: 3, keywords: 3, text: 1.5 };
 export const fields = Object.keys(boost);
 /** A low `b` keeps long sections, such as the tables of the reference, within reach. */
 const bm25 = { k: 1.2, b: 0.5, d: 0.5 };
 const synonymWeight = 0.8;
 /** How much the second-best section of a page adds to the best one. */
 const supportWeight = 0.3;
+
+/** These pages are for contributors, and mention nearly every subject in passing. */
+const projectPages = /^\/(ARCHITECTURE|CHANGELOG|CONTRIBUTING|docs\/writing|(bench|prove|tools)\/)/;
+const projectWeight = 0.5;
+
+/**
+ * The terms to look for. A name that the manual lacks, such as `max_retries`, is replaced by its parts.
+ *
+ * @param {MiniSearch} index
+ * @param {string} word
+ */
+function termsOf(index, word) {
+  const isKnown = (/** @type {string} */ term) =>
+    synonymsOf(term).length > 0 || index.search(term).length > 0;
+  const [whole, ...parts] = processTerm(word);
+  if (whole === undefined) return [];
+  if (isKnown(whole) || index.search(whole, { prefix: true }).length > 0) return [whole];
+  if (parts.length > 0) return parts;
+  // A fuzzy search counts two swapped letters as two errors.
+  const swaps = Array.from(
+    word.slice(1),
+    (letter, at) => word.slice(0, at) + letter + word.charAt(at) + word.slice(at + 2),
+  );
+  return [swaps.flatMap((swap) => processTerm(swap).slice(0, 1)).find(isKnown) ?? whole];
+}
 
 /**
  * The best match in each section for a term or one of its synonyms.
@@ -52,7 +77,7 @@ function spreadOverPages(hits) {
 function search(index, question) {
   // A job is nearly always a task, and not one of the server's background jobs.
   const words = tokenize(question.replaceAll(/(?<!background )\bjobs?\b/gi, 'task'));
-  const terms = [...new Set(words.flatMap((word) => processTerm(word).slice(0, 1)))];
+  const terms = [...new Set(words.flatMap((word) => termsOf(index, word)))];
   /** @type {Map<unknown, Hit>} */
   const sections = new Map();
   for (const term of terms)
@@ -65,7 +90,8 @@ function search(index, question) {
         queryTerms: [term, ...(earlier?.queryTerms ?? [])],
       });
     }
-  for (const hit of sections.values()) hit.score *= Math.sqrt(hit.queryTerms.length);
+  for (const hit of sections.values())
+    hit.score *= Math.sqrt(hit.queryTerms.length) * (projectPages.test(String(hit.id)) ? projectWeight : 1);
   return spreadOverPages([...sections.values()].sort((a, b) => b.score - a.score));
 }
 

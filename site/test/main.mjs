@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'vitepress';
 import { collectPages } from '../collect.mjs';
 import { contents, htmlFolder, root } from '../contents.mjs';
+import { keywords } from '../search/keywords.mjs';
 import ranking from '../search/ranking.mjs';
 import { checkInBrowser } from './browser.mjs';
 import { questions } from './questions.mjs';
@@ -70,6 +71,12 @@ async function checkSearch() {
 
 await check('has correct types', () => run('tsc', '-p', '.'));
 await check('passes the linter', () => run('oxlint', '-c', 'oxlint.json'));
+await check('has keywords only for pages that exist', () =>
+  assert.deepEqual(
+    Object.keys(keywords).filter((file) => !existsSync(path.join(root, file))),
+    [],
+  ),
+);
 await check('lists every page in docs/README.md', () => {
   const listed = new Set(contents.flatMap(({ items }) => items.map(({ link }) => link)));
   const pages = filesIn(path.join(root, 'docs'), /^(?!adr\/|README).*\.md$/);

@@ -40,4 +40,8 @@ export const questions = [
   ['How do I report progress from a long job?', 'workers'],
   ['Which time zone does cron use?', 'schedules'],
   ['How do I replay everything in the DLQ?', 'retries-and-dead-tasks', 'bulk-changes'],
+  ['max_retries', 'retries-and-dead-tasks', 'queue-settings'],
+  ['retyr policy', 'retries-and-dead-tasks'],
+  ['getting started', 'install', 'first-program'],
+  ['delete all jobs in a queue', 'bulk-changes'],
 ];
