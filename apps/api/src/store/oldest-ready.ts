@@ -21,8 +21,10 @@ const selectFirsts = `
     FROM (SELECT queue_id, lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
       WHERE queue_id = ? AND ready_priority >= ? ORDER BY ${positionColumns} LIMIT 1) n
     LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = n.id AND t.lane = n.lane AND t.ready_at = n.ready_at)`;
+/** Without the cast, MySQL 8.0.21 returns the minimum of a computed time as text. */
 const longestWaitOf = (tasks: string): string => `
-  (SELECT COUNT(*) AS tasks, MIN(GREATEST(ready_at, enqueued_at)) AS since FROM (${tasks}) r WHERE ready_at <= NOW(3))`;
+  (SELECT COUNT(*) AS tasks, CAST(MIN(GREATEST(ready_at, enqueued_at)) AS DATETIME(3)) AS since
+    FROM (${tasks}) r WHERE ready_at <= NOW(3))`;
 const selectInRange = (order: 'ASC' | 'DESC'): string =>
   longestWaitOf(`SELECT t.ready_at, t.enqueued_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
     AND t.ready_at >= ? AND t.ready_at < ? ORDER BY t.ready_at ${order} LIMIT ?`);
