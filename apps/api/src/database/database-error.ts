@@ -66,7 +66,8 @@ const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...passingErrorsOfOceanBase,
 ]);
 
-const missingPrivileges = [1142, 1143, 1227, 1370];
+/** OceanBase reports 1133 on the open connections of a removed user. */
+const missingPrivileges = [1133, 1142, 1143, 1227, 1370];
 
 /** The advice for permanent errors. It names no table, user or value, since callers of the API read it. */
 const adviceByNumber: ReadonlyMap<number, string> = new Map([
