@@ -38,10 +38,18 @@ const found = (started.length > 0 ? started : findPresentServers()).map(({ kind 
 const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
- * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, packets of several
- * statements, bookmarks, and in seekdb a detector of deadlocks.
+ * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, dumps of
+ * MariaDB, packets of several statements, bookmarks, and in seekdb a detector of deadlocks.
  */
-const ofInnodb = ['server-settings', 'database-tls', 'migrations', 'packets', 'deadlocks', 'old-snapshot'];
+const ofInnodb = [
+  'server-settings',
+  'database-tls',
+  'migrations',
+  'backup-of-releases',
+  'packets',
+  'deadlocks',
+  'old-snapshot',
+];
 const oneServer = eachServer.slice(0, 1);
 
 /**

@@ -240,3 +240,5 @@ export const setUpSibling = (spool: TestSpool): TestSibling => {
     close: () => there().close(),
   };
 };
+
+export const isOceanBase = (): boolean => process.env['SPOOL_TEST_SERVER'] === 'oceanbase';

@@ -1,24 +1,18 @@
 // @slow It starts many programs.
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { gzipSync } from 'node:zlib';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
-import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
-import {
-  createTestDatabase,
-  freshName,
-  setUpSpool,
-  type TestDatabase,
-} from '@spool/test-bed/support/spool.js';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createApplication } from '../../src/create-application.js';
 import { backUp } from '../../src/database/backup/back-up.js';
 import { firstIdAfterRestore, restore } from '../../src/database/backup/restore.js';
 import { Database } from '../../src/database/database.js';
-import { readReleases } from '../compatibility/releases.js';
+import { query, rowsOf, setUpBackups, textOf } from '../support/backups.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 const spool = setUpSpool();
@@ -26,27 +20,7 @@ const calls = new TaskCalls(spool.call);
 const folder = setUpFolder();
 const never = new AbortController().signal;
 
-const created: TestDatabase[] = [];
-afterAll(() => Promise.all(created.map((database) => database.drop())));
-const emptyDatabase = async (): Promise<TestDatabase> => {
-  const database = await createTestDatabase();
-  created.push(database);
-  return database;
-};
-
-const query = async (url: string, statement: string): Promise<RowDataPacket[]> => {
-  const connection = await createConnection({ uri: url, charset: 'utf8mb4', multipleStatements: true });
-  return (await connection.query<RowDataPacket[]>(statement).finally(() => connection.end()))[0];
-};
-
-const backupOf = async (url: string): Promise<string> => {
-  const file = path.join(folder(), freshName('backup'));
-  await backUp({ url }, file, never);
-  return file;
-};
-const textOf = async (file: string): Promise<string> => gunzipSync(await readFile(file)).toString();
-const rowsOf = async (file: string): Promise<string[]> =>
-  (await textOf(file)).split('\n').slice(1).toSorted();
+const { emptyDatabase, backupOf } = setUpBackups(folder);
 const fileWith = async (bytes: Buffer): Promise<string> => {
   const file = path.join(folder(), freshName('changed'));
   await writeFile(file, bytes);
@@ -131,24 +105,6 @@ describe('A backup taken under load', () => {
     await (await startOn(url)).close();
   });
 });
-
-it.each(readReleases())(
-  'the data of $name is restored as it was, without tables of others, and a start migrates it',
-  async ({ dump }) => {
-    const [older, target] = [await emptyDatabase(), await emptyDatabase()];
-    await query(older.url, dump);
-    const rows = await rowsOf(await backupOf(older.url));
-    await query(older.url, 'CREATE TABLE invoices (id INT PRIMARY KEY)');
-    await query(older.url, 'INSERT INTO invoices VALUES (1)');
-    expect(await restore(target, await backupOf(older.url))).toMatchObject({ skippedTables: ['invoices'] });
-    expect(await rowsOf(await backupOf(target.url))).toEqual(rows);
-    const names = 'SELECT name FROM migrations ORDER BY name';
-    expect(await query(target.url, names)).toEqual(await query(older.url, names));
-    const replica = await startOn(target.url);
-    await replica.close();
-    expect(replica.firstCredentials).toBeNull();
-  },
-);
 
 it('a backup that is interrupted leaves no file', async () => {
   const before = await readdir(folder());

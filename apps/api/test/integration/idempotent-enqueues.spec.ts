@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { newTask, type NewTaskInput } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
-import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { forAllTests, isOceanBase, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
@@ -123,7 +123,8 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
       const { statements } = faulty().proxy.arm({ atStatement: 'COMMIT', side, keepsRefusing: false });
       const first = await inOneTransaction(queue, calls);
       await faulty().proxy.heal();
-      expect(statements.join()).toContain('INSERT INTO idempotency_keys');
+      // The proxy records the packet that it cuts, and OceanBase gets the COMMIT separately.
+      expect(statements.join()).toContain(isOceanBase() ? 'COMMIT' : 'INSERT INTO idempotency_keys');
       expect(await together(queue, calls, spool.application)).toEqual(first);
       expect(await storedPayloads(queue)).toEqual(numbered(20).flat().map(String).sort());
     },

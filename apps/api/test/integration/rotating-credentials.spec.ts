@@ -11,7 +11,7 @@ import { startReplica } from '@spool/test-bed/replica.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
-import { createTestDatabase, forAllTests, freshName } from '@spool/test-bed/support/spool.js';
+import { createTestDatabase, forAllTests, freshName, isOceanBase } from '@spool/test-bed/support/spool.js';
 import { noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { type Connection, createConnection, type RowDataPacket } from 'mysql2/promise';
 import { readDatabaseConfig } from '../../src/config/config.js';
@@ -34,6 +34,8 @@ const testDatabase = forAllTests(
 );
 const [oldPassword, newPassword] = ['hush-old', 'hush-new %41/é'];
 const unknownConnection = 1094;
+/** The tests reach seekdb through its socket, which has no address. */
+const host = isOceanBase() ? '%' : '127.0.0.1';
 const cleanUps: (() => unknown)[] = [];
 let root: Connection;
 let folder: string;
@@ -65,15 +67,15 @@ const databaseName = (): string => new URL(testDatabase().url).pathname.slice(1)
 /** The user has the server's default authentication, which is `caching_sha2_password` on MySQL. */
 const createUser = async (password = oldPassword, tables = ['*']): Promise<string> => {
   const user = `rotating_${randomBytes(6).toString('hex')}`;
-  await root.query("CREATE USER ?@'127.0.0.1' IDENTIFIED BY ?", [user, password]);
-  cleanUps.push(() => root.query("DROP USER IF EXISTS ?@'127.0.0.1'", [user]));
+  await root.query(`CREATE USER ?@'${host}' IDENTIFIED BY ?`, [user, password]);
+  cleanUps.push(() => root.query(`DROP USER IF EXISTS ?@'${host}'`, [user]));
   for (const table of tables)
-    await root.query(`GRANT ALL ON ??.${table} TO ?@'127.0.0.1'`, [databaseName(), user]);
+    await root.query(`GRANT ALL ON ??.${table} TO ?@'${host}'`, [databaseName(), user]);
   return user;
 };
 
 const changePassword = (user: string) =>
-  root.query("ALTER USER ?@'127.0.0.1' IDENTIFIED BY ?", [user, newPassword]);
+  root.query(`ALTER USER ?@'${host}' IDENTIFIED BY ?`, [user, newPassword]);
 
 const endConnectionsOf = (user: string) =>
   until('the end of all connections', async () => {
@@ -233,20 +235,21 @@ describe('A user that rotates', () => {
     });
     await until('a second run', () => runs > 1).finally(() => blocker.end());
     await writing;
-    expect(await pool.read()).toEqual([{ total: 1, user: pool.second }]);
+    // seekdb shows the statement to the new user, so the lock timeout repeats the transaction on the old connection.
+    expect(await pool.read()).toEqual([{ total: 1, user: isOceanBase() ? pool.first : pool.second }]);
   });
 
   it('fails no call when the old user is removed while its connections are open', async () => {
     const pool = await rotatedPool();
-    await root.query("REVOKE ALL PRIVILEGES, GRANT OPTION FROM ?@'127.0.0.1'", [pool.first]);
-    await root.query("DROP USER ?@'127.0.0.1'", [pool.first]);
+    await root.query(`REVOKE ALL PRIVILEGES, GRANT OPTION FROM ?@'${host}'`, [pool.first]);
+    await root.query(`DROP USER ?@'${host}'`, [pool.first]);
     await Promise.all([byHand(pool, increment), pool.read(), byHand(pool, increment)]);
     expect(await pool.read()).toEqual([{ total: 2, user: pool.second }]);
   });
 
   it('is told of a privilege that the new user lacks', async () => {
     const pool = await rotatedPool();
-    await root.query("REVOKE UPDATE ON ??.* FROM ?@'127.0.0.1'", [databaseName(), pool.second]);
+    await root.query(`REVOKE UPDATE ON ??.* FROM ?@'${host}'`, [databaseName(), pool.second]);
     await endConnectionsOf(pool.first);
     await expect(byHand(pool, increment)).rejects.toThrow('grant the user of DATABASE_URL all privileges');
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { EntitySubscriberInterface } from 'typeorm';
 import { countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';
-import { forAllTests } from '@spool/test-bed/support/spool.js';
+import { forAllTests, isOceanBase } from '@spool/test-bed/support/spool.js';
 import { setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
@@ -133,7 +133,9 @@ describe('A transaction with a failed statement', () => {
       CREATE TRIGGER full_disk BEFORE INSERT ON transaction_marks FOR EACH ROW
       SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1021, MESSAGE_TEXT = 'Disk full'`);
     try {
-      await expect(single().write(writeBoth)).rejects.toThrow('may have taken effect');
+      // OceanBase gets the COMMIT separately, so the outcome is known.
+      const reason = isOceanBase() ? 'its disk may be full' : 'may have taken effect';
+      await expect(single().write(writeBoth)).rejects.toThrow(reason);
       await expect(single().requireWrites()).rejects.toMatchObject({ code: 'unavailable' });
     } finally {
       await dataSource.query('DROP TRIGGER full_disk');
