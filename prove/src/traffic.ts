@@ -307,7 +307,7 @@ class Worker {
       else if (isShort && roll <= 96) this.lateCalls.push(this.settleLate(task));
       else if (!isShort) ends.push(this.completion(task));
     }
-    await this.settle(ends, isShort);
+    await this.settle(ends, isShort, claimed[0]?.queue);
   }
 
   /** Uses the token of an earlier hold while the task is held again. */
@@ -371,14 +371,15 @@ class Worker {
     if (late !== undefined) this.recordEnds([late], await this.client.settle([late]));
   }
 
-  private async settle(ends: readonly Item[], isShort: boolean): Promise<void> {
+  private async settle(ends: readonly Item[], isShort: boolean, ownQueue: string | undefined): Promise<void> {
     if (ends.length === 0) return;
     const failed = ends.filter(({ verb }) => verb === 'fail');
     const completed = ends.filter(({ verb }) => verb === 'complete');
     if (this.random.happens(40)) {
       const claim = this.random.happens(70) ? this.claim(isShort ? shortTimeoutMs : defaultTimeoutMs) : null;
       const items = [...completed, ...failed];
-      const queue = randomQueue(this.random);
+      // Only an exchange in the tasks' own queue can claim their successors at once.
+      const queue = ownQueue !== undefined && this.random.happens(60) ? ownQueue : randomQueue(this.random);
       const entry = await this.client.exchange(queue, items, claim);
       this.recordEnds(items, entry);
       await this.handle(this.received(entry), isShort);
