@@ -270,8 +270,8 @@ const runModified = async (
   }
 };
 
-/** A few seconds of traffic may miss a bug; on a busy machine two tries did. */
-const maxTries = 5;
+/** A few seconds of traffic may miss a bug, and most often one that few sequences of calls show. */
+const maxTriesOf = ({ needsMinutes }: Control): number => (needsMinutes === true ? 15 : 5);
 /** The number of controls that run at the same time, because each waits most of its time. */
 const concurrency = 2;
 
@@ -298,7 +298,7 @@ const detectWithoutLayer = async (layer: Layer, control: Control, context: Stage
 const detect = async (control: Control, context: StageContext): Promise<Finding | null> => {
   const lastTry = new Map<string, readonly unknown[]>();
   const keep: StageContext['keep'] = (title, records) => void lastTry.set(title, records);
-  for (let tries = 0; tries < maxTries; tries += 1) {
+  for (let tries = 0; tries < maxTriesOf(control); tries += 1) {
     const attempt = { ...context, keep, seed: context.seed + tries };
     const findings = await runModified(control.layers, control, attempt);
     const finding = findings.find((one) => control.reason.test(format(one)));
