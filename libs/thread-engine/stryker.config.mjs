@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import jestConfig from '../../jest.config.mjs';
 
 /**
@@ -22,17 +23,14 @@ export default {
     enableFindRelatedTests: false,
     config: {
       ...unit,
-      testEnvironment: 'node',
-      testMatch: [
-        '<rootDir>/libs/thread-engine/src/**/*.spec.ts',
-        '<rootDir>/libs/thread-engine/test/mutation-check.ts',
-      ],
+      testEnvironment: fileURLToPath(new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url)),
+      testMatch: ['<rootDir>/libs/thread-engine/test/mutation-check.ts'],
     },
   },
   coverageAnalysis: 'perTest',
   concurrency: 2,
   timeoutMS: 60_000,
-  reporters: ['clear-text', 'json'],
+  reporters: ['progress', 'clear-text', 'json'],
   jsonReporter: { fileName: '.data/mutations.json' },
   clearTextReporter: { allowColor: false, logTests: false, reportTests: false },
   // The margin is for mutants without an effect.

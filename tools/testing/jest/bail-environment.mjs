@@ -1,0 +1,12 @@
+/** Jest can bail only between files. This environment skips the rest of a file after its first failed test. */
+import JestEnvironment from './environment.mjs';
+
+export default class BailEnvironment extends JestEnvironment {
+  #hasFailed = false;
+
+  /** @param {import('jest-circus').Event} event */
+  handleTestEvent(event) {
+    if (event.name === 'test_fn_failure') this.#hasFailed = true;
+    if (event.name === 'test_start' && this.#hasFailed) event.test.mode = 'skip';
+  }
+}
