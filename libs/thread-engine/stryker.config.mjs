@@ -23,7 +23,9 @@ export default {
     enableFindRelatedTests: false,
     config: {
       ...unit,
-      testEnvironment: fileURLToPath(new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url)),
+      testEnvironment: fileURLToPath(
+        new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url),
+      ),
       testMatch: ['<rootDir>/libs/thread-engine/test/mutation-check.ts'],
     },
   },

@@ -1,5 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { compareMembers, compareTaskIds, scheduleRetryInFront } from './ordering.js';
+import {
+  compareMembers,
+  compareTaskIds,
+  earliestArrival,
+  hasRunPast,
+  overtakeOf,
+  scheduleRetryInFront,
+  type Turn,
+} from './ordering.js';
 
 describe('The order of members', () => {
   it.each([
@@ -32,4 +40,41 @@ describe('R23: a retry in front at the time 10', () => {
   ])('of a task for %p, requested for %p, is scheduled at %p', (scheduledAtMs, requestedAtMs, expected) => {
     expect(scheduleRetryInFront(requestedAtMs, { id: '1', scheduledAtMs }, 10)).toBe(expected);
   });
+});
+
+describe('Turns of a thread', () => {
+  const turn = (taskId: string, attempt = 1): Turn => ({ taskId, attempt, restartedFrom: null });
+  const restart = (taskId: string, restartedFrom: string): Turn => ({ ...turn(taskId), restartedFrom });
+
+  it.each<[string, Turn, Turn | null, string | null]>([
+    ['the last turn passes nothing', turn('5'), null, null],
+    ['a turn in the order of arrival passes nothing', turn('5'), turn('10'), null],
+    ['a task does not pass its own retry', turn('5'), turn('5', 2), null],
+    ['a restart passes nothing', restart('9', '5'), turn('4'), null],
+    ['a turn passes a retry', turn('5'), turn('4', 2), 'backoff'],
+    ['a turn passes a first attempt', turn('5'), turn('4'), 'scheduled_at'],
+    ['a turn passes the restart of an earlier task', turn('5'), restart('9', '4'), 'restart'],
+  ])('%s', (_title, own, later, reason) => {
+    expect(overtakeOf(own, later)).toEqual(reason && { taskId: later?.taskId, reason });
+  });
+
+  it.each<[string, Turn | null, Turn, 'own' | 'later']>([
+    ['the only turn', null, turn('5'), 'own'],
+    ['the turn with the smaller id', turn('10'), turn('5'), 'own'],
+    ['the first attempt of a task', turn('5', 2), turn('5'), 'own'],
+    ['the restart of an earlier task', restart('9', '4'), turn('5'), 'later'],
+  ])('have as their earliest arrival %s', (_title, later, own, expected) => {
+    expect(earliestArrival(later, own)).toBe({ own, later }[expected]);
+  });
+});
+
+it.each([
+  ['behind it that ended at its death', '6', 100, true],
+  ['behind it that ended later', '6', 101, true],
+  ['behind it that ended earlier', '6', 99, false],
+  ['in front of it', '4', 101, false],
+  ['in its own place', '5', 101, false],
+])('Whether a dead task was passed by a member %s', (_title, id, endedAtMs, expected) => {
+  const dead = { id: '5', scheduledAtMs: 10, diedAtMs: 100 };
+  expect(hasRunPast(dead, { id, scheduledAtMs: 10, endedAtMs })).toBe(expected);
 });

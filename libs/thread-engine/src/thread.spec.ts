@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Member } from './ordering.js';
 import {
+  decideReturn,
   decideThread,
   eligibleAtMsAfter,
   ImpossibleSnapshot,
@@ -198,5 +199,20 @@ describe('A task after its thread was planned', () => {
     const [, plan, planned, scheduled, fair] = given;
     expect(eligibleAtMsAfter(plan, planned, { ordering: 'scheduled', nowMs })).toBe(scheduled);
     expect(eligibleAtMsAfter(plan, planned, { ordering: 'fair', nowMs })).toBe(fair);
+  });
+});
+
+it.each([
+  ['failure', 'block', { isPinned: true }],
+  ['release', 'block', { isPinned: true }],
+  ['reschedule', 'block', {}],
+  ['failure', 'compete', { isPinned: false }],
+  ['release', 'compete', {}],
+  ['reschedule', 'compete', {}],
+] as const)('R5, R24: a member returns from a %s under %s with %j', (cause, retryOrder, pin) => {
+  expect(decideReturn(member('1'), cause, retryOrder)).toStrictEqual({
+    kind: 'returns',
+    ...member('1'),
+    ...pin,
   });
 });

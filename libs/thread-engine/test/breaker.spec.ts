@@ -10,9 +10,11 @@ import {
   type EndedAttempt,
   newBreaker,
   openBreaker,
+  type OpenBreaker,
   startProbe,
   chooseProbe,
   probeCandidates,
+  rampOf,
   wasProbed,
 } from '../src/breaker.js';
 
@@ -61,6 +63,13 @@ describe('A breaker', () => {
     ['B3: stays open when a probe fails', open, [failed], 'open', 1],
     ['B3: stays open when an attempt of before completes', open, [early(passed)], 'open', 0],
     [
+      'B5: refunds a late failure in the millisecond of its closing',
+      closeBreaker(open, nowMs),
+      [failed],
+      'closed',
+      1,
+    ],
+    [
       'B5: refunds late failures of an outage, and stays closed',
       closed,
       [failed, failed, failed].map(early),
@@ -84,10 +93,56 @@ describe('A breaker', () => {
     expect(outcomeOf(closed, [failed, untyped, untyped], only)).toEqual(['closed', 0]);
     expect(outcomeOf(closed, [failed, failed, untyped], only)).toEqual(['open', 2]);
     expect(outcomeOf(open, [untyped], only)).toEqual(['open', 0]);
+    expect(outcomeOf(open, [failed], { errorTypes: ['HTTP_502', 'HTTP_503'] })).toEqual(['open', 1]);
   });
 
   it('B5: refunds nothing without refundAttempts', () => {
     expect(outcomeOf(open, [failed], { refundAttempts: false })).toEqual(['open', 0]);
+  });
+
+  it('B1: says why it opened', () => {
+    expect(decideBreaker(policy, newBreaker, [failed, passed, failed], nowMs).breaker).toEqual({
+      state: 'open',
+      sinceMs: nowMs,
+      probedAtMs: nowMs,
+      reason: '2 of 3 attempts failed',
+    });
+  });
+
+  it('B1: keeps one slice for each tenth of its window', () => {
+    const after = [0, 0, 99, 100, 150, 200].reduce(
+      (breaker, atMs) => decideBreaker(policy, breaker, [passed], atMs).breaker,
+      newBreaker,
+    );
+    expect(after).toEqual({
+      state: 'closed',
+      sinceMs: null,
+      slices: [
+        { fromMs: 0, attempts: 3, failures: 0 },
+        { fromMs: 100, attempts: 2, failures: 0 },
+        { fromMs: 200, attempts: 1, failures: 0 },
+      ],
+    });
+  });
+
+  it('B3: has an empty window at first and after it has closed', () => {
+    expect(newBreaker).toEqual({ state: 'closed', sinceMs: null, slices: [] });
+    expect(closeBreaker(open, nowMs)).toEqual({ state: 'closed', sinceMs: nowMs, slices: [] });
+  });
+
+  it('B4: has a ramp only after it has closed', () => {
+    expect(rampOf(policy, closed, 6_100)).toEqual({ slots: 2, untilMs: 7_000 });
+    expect(rampOf(policy, open, 5_100)).toBeNull();
+  });
+
+  it('B2: remembers each probed task once, and the priority of the last', () => {
+    const fresh = { state: 'open', sinceMs: 0, probedAtMs: 0, reason: null } as const;
+    const after = ['1', '2', '1'].reduce<OpenBreaker>(
+      (breaker, id, index) => startProbe(breaker, index, { id, priority: index }),
+      fresh,
+    );
+    expect(after).toEqual({ ...fresh, probedAtMs: 2, probedIds: ['2', '1'], probedPriority: 2 });
+    expect([probeCandidates(fresh), probeCandidates(after)]).toEqual([1, 3]);
   });
 
   it('B6: keeps its times when a command is repeated', () => {

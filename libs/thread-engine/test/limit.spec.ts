@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import {
   admitByKey,
   allowanceOf,
+  isLimiting,
   rateFreeAtMs,
   takeTokens,
   type Bucket,
@@ -24,6 +25,15 @@ const dequeueGreedily = (given: Rate, timesMs: readonly number[]): number[] => {
     return Array.from({ length: count }, () => nowMs);
   });
 };
+
+it.each<[Limit | undefined, boolean]>([
+  [undefined, false],
+  [{}, false],
+  [{ maxInProgress: 1 }, true],
+  [{ rate }, true],
+])('Whether the limit %j can hold a task back: %s', (limit, expected) => {
+  expect(isLimiting(limit)).toBe(expected);
+});
 
 describe('The allowance of a limit', () => {
   it.each<[string, Limit, number, number]>([
@@ -51,6 +61,10 @@ describe('The allowance of a limit', () => {
   ])('$title', ({ bucket, nowMs, expected }) => {
     const usage = { inProgress: 0, bucket };
     expect([allowanceOf({ rate }, usage, nowMs), rateFreeAtMs({ rate }, usage, nowMs)]).toEqual(expected);
+  });
+
+  it('waits for no token after its rate was removed', () => {
+    expect(rateFreeAtMs({}, { inProgress: 0, bucket: empty }, 5_000)).toBeNull();
   });
 });
 
