@@ -42,11 +42,12 @@ const otherWords = {
   kubernetes: 'k8s',
   database: 'db postgres postgresql sqlite',
   performance: 'fast speed throughput',
-  maximum: 'max big large largest',
+  maximum: 'max big biggest large largest',
   lost: 'forgot forgotten reset',
   several: 'multiple',
   replica: 'instance',
   crash: 'dies',
+  deploy: 'redeploy rollout',
 };
 
 /** @param {string} text */
