@@ -3,10 +3,10 @@ import jestConfig from '../../jest.config.mjs';
 
 /**
  * Mutation tests of the engine: `npm run mutate`. They take too long for `npm test`. Each mutant meets the specs and the
- * short search of test/mutation-check.ts. These mutants have no effect, and so survive:
- * - `<` as `<=` in `compareTaskIds`, since equal ids return earlier;
- * - in thread.ts, dropped checks that tell an arrival from a member, since an arrival has no id that could match;
- * - the swapped arrival in `compareReferences`, since the stable sort leaves it behind the member.
+ * short search of test/mutation-check.ts. Some mutants have no effect, and so survive. The common kinds are:
+ * - `<` as `<=` where the two sides are never equal;
+ * - dropped checks that only narrow a type, such as those that tell an arrival from a member;
+ * - a string added to an empty list of ids, which matches no task.
  */
 const [unit] = jestConfig.projects;
 // Jest's own configuration stays behind: its many projects would be run too.
@@ -26,7 +26,7 @@ export default {
       testEnvironment: fileURLToPath(
         new URL('../../tools/testing/jest/bail-environment.mjs', import.meta.url),
       ),
-      testMatch: ['<rootDir>/libs/thread-engine/test/mutation-check.ts'],
+      testMatch: ['<rootDir>/libs/thread-engine/test/mutation-suite.ts'],
     },
   },
   coverageAnalysis: 'perTest',

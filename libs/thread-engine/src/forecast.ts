@@ -6,6 +6,7 @@ import {
   type Member,
 } from './ordering.js';
 import {
+  changedIdOf,
   compareReferences,
   decideThread,
   referTo,
@@ -79,7 +80,7 @@ const orderAfter = (
   restarted: readonly Member[],
 ): string[] => {
   const { members, currentId, isInProgress, isPinned } = copy;
-  const named = new Set(changes.map((change) => (change.kind === 'arrives' ? null : change.id)));
+  const named = new Set(changes.map(changedIdOf));
   const unchanged = members.filter(({ id }) => !named.has(id)).sort(compareMembers);
   const current = members.find(({ id }) => id === currentId) ?? null;
   const plan = decideThread(

@@ -59,6 +59,11 @@ describe('An operation on holds', () => {
     ]);
   });
 
+  it('undoes nothing in a thread that it did not change', () => {
+    expect([manual, null].map((present) => undoHold(present, undefined))).toEqual([manual, null]);
+    expect(undoRelease(null, undefined, { nowMs: 200, wasRestarted: false })).toBeNull();
+  });
+
   it('brings a released hold back, unless it has expired, its task was restarted or the thread is held', () => {
     const facts = { nowMs: 200, wasRestarted: false };
     expect(undoRelease(null, manual, facts)).toBe(manual);

@@ -95,3 +95,7 @@ describe('A task that an operator takes back', () => {
     expect(decideTakeBack({ ...any, ...given })).toBe(decision);
   });
 });
+
+it('R12: a task that the bearer may not see has no token and no outcome', () => {
+  expect(tokenStateOf(null, '1')).toEqual({ exists: false, currentToken: null, settledOutcome: null });
+});

@@ -90,6 +90,11 @@ describe('The jitter (R16)', () => {
     for (const tenth of tenths) expect(tenth.length).toBeGreaterThan(120);
   });
 
+  it('stays the same from release to release, since replicas of two releases decide the same times', () => {
+    const times = [0, minute].map((dueAtMs) => runAtMsOf({ name: 'nightly', jitterMs: 30_000 }, dueAtMs));
+    expect(times).toEqual([13_150, 64_364]);
+  });
+
   it('differs from name to name, and is 0 without jitter', () => {
     const names = Array.from({ length: 100 }, (_, index) => `report-${index}`);
     expect(new Set(names.map((name) => runAtMsOf({ name, jitterMs }, minute))).size).toBeGreaterThan(95);
@@ -151,6 +156,22 @@ describe('The first time after a change (R16)', () => {
     const undecidedAtMs = undecided === null ? null : undecided * minute;
     const first = firstTimeAfterChange({ before: everyMinute, after }, undecidedAtMs, 14 * minute);
     expect(first).toBe(expected * minute);
+  });
+
+  it('is the next new time, also if the old times would meet the new times later', () => {
+    const after = (afterMs: number) => nextMultiple(afterMs, 10_000, 0);
+    expect(firstTimeAfterChange({ before: everyMinute, after }, minute, 5_000)).toBe(10_000);
+  });
+
+  it('is searched among at most 1,000 times where the old and the new times never meet', () => {
+    let compared = 0;
+    const before = (afterMs: number) => {
+      compared += 1;
+      return everyMinute(afterMs);
+    };
+    const after = (afterMs: number) => nextMultiple(afterMs, minute, 1_000);
+    expect(firstTimeAfterChange({ before, after }, 0, 5_000 * minute)).toBe(5_000 * minute + 1_000);
+    expect(compared).toBe(1_000);
   });
 
   it('is none when the new times have ended', () => {

@@ -110,6 +110,24 @@ const cases: readonly [string, RepairSnapshot, Partial<RepairPlan>][] = [
     },
   ],
   [
+    'consistent with a later member pinned in front',
+    {
+      leasedTaskId: null,
+      members: [member('1'), eligible('2')],
+      thread: thread({ row: { currentId: '2', size: 2, isPinned: true } }),
+    },
+    {},
+  ],
+  [
+    'whose earliest member is eligible in place of the pinned one',
+    {
+      leasedTaskId: null,
+      members: [eligible('1'), member('2')],
+      thread: thread({ row: { currentId: '2', size: 2, isPinned: true } }),
+    },
+    { kinds: ['wrong_head'], demotedIds: ['1'], promotedId: '2' },
+  ],
+  [
     'without its row',
     { leasedTaskId: null, members: [eligible('1'), member('2')], thread: thread({ row: null }) },
     { kinds: ['missing_thread'], thread: { currentId: '1', size: 2 } },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Member } from './ordering.js';
 import {
+  compareReferences,
   decideReturn,
   decideThread,
   eligibleAtMsAfter,
@@ -215,4 +216,38 @@ it.each([
     ...member('1'),
     ...pin,
   });
+});
+
+it('R2: an arrival follows a member with the same time', () => {
+  const arrival = { kind: 'arrival', arrival: 0, scheduledAtMs: 10 } as const;
+  const existing = { kind: 'member', ...member('7') } as const;
+  expect([compareReferences(arrival, existing), compareReferences(existing, arrival)]).toEqual([1, -1]);
+});
+
+it('R22: a held thread stays held, and promotes no member', () => {
+  const held = snapshot({ head: member('7'), size: 1, isHeld: true });
+  expect(decideThread(held, [arrives(0, 5)])).toMatchObject({ size: 2, promoted: null, demotedId: null });
+});
+
+describe('R24: a pin', () => {
+  it.each([true, false])('that is %s stays so while its member runs', (isPinned) => {
+    const running = snapshot({ inProgress: member('7'), size: 1, isPinned });
+    expect(decideThread(running, [arrives(0)]).isPinned).toBe(isPinned);
+  });
+
+  it('ends with its thread, and does not pass to a new first member', () => {
+    const pinned = snapshot({ head: member('7'), size: 1, isPinned: true });
+    expect(decideThread(pinned, [leaves('7')])).toMatchObject({ size: 0, isPinned: false });
+    expect(decideThread(snapshot({ isPinned: true }), [arrives(0)])).toMatchObject({
+      size: 1,
+      isPinned: false,
+    });
+  });
+});
+
+it('A member that returns waits while another member is promoted', () => {
+  const running = snapshot({ inProgress: member('7'), earliestOther: member('8'), size: 2 });
+  const plan = decideThread(running, [returns('7', 20)]);
+  const task = { kind: 'member', ...member('7', 20), eligibleAtMs: null } as const;
+  expect(eligibleAtMsAfter(plan, task, { ordering: 'scheduled', nowMs: 15 })).toBeNull();
 });

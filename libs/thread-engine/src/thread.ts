@@ -79,13 +79,17 @@ export const decideReturn = (
     : { kind: 'returns', id, scheduledAtMs };
 };
 
+/** The member that a change names; null for an arrival, which has no id yet. */
+export const changedIdOf = (change: ThreadChange): string | null =>
+  change.kind === 'arrives' ? null : change.id;
+
 /** Whether a decision needs `earliestOther`: only if the current member leaves or moves. */
 export const needsEarliestOther = (
   snapshot: Pick<ThreadSnapshot, 'inProgress' | 'head'>,
   changes: readonly ThreadChange[],
 ): boolean => {
   const currentId = (snapshot.inProgress ?? snapshot.head)?.id;
-  return changes.some((change) => change.kind !== 'arrives' && change.id === currentId);
+  return changes.some((change) => changedIdOf(change) === currentId);
 };
 
 /** Compares members and arrivals by `(scheduledAt, id)` (R2). */
@@ -112,7 +116,7 @@ export const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>
     : referTo(change);
 
 const competitorsOf = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[]): MemberReference[] => {
-  const named = new Set(changes.map((change) => (change.kind === 'arrives' ? null : change.id)));
+  const named = new Set(changes.map(changedIdOf));
   const competitors: MemberReference[] = [];
   if (snapshot.head !== null && !named.has(snapshot.head.id)) competitors.push(referTo(snapshot.head));
   if (needsEarliestOther(snapshot, changes)) {
@@ -136,7 +140,7 @@ const pinnedOf = (
     if (change.kind !== 'leaves' && change.isPinned === true) return referToChanged(change);
   const current = snapshot.inProgress ?? snapshot.head;
   if (snapshot.isPinned !== true || current === null) return undefined;
-  const own = changes.find((change) => change.kind !== 'arrives' && change.id === current.id);
+  const own = changes.find((change) => changedIdOf(change) === current.id);
   if (own === undefined) return referTo(current);
   return own.kind === 'leaves' || own.isPinned === false ? undefined : referToChanged(own);
 };
@@ -174,8 +178,7 @@ export const decideThread = (
   if (size === 0) return { size, current: null, promoted: null, demotedId: null, isPinned: false };
 
   const running = snapshot.inProgress;
-  const keepsRunning =
-    running !== null && !changes.some((change) => change.kind !== 'arrives' && change.id === running.id);
+  const keepsRunning = running !== null && !changes.some((change) => changedIdOf(change) === running.id);
   if (keepsRunning) {
     const isPinned = snapshot.isPinned === true;
     return { size, current: referTo(running), promoted: null, demotedId: null, isPinned };

@@ -1,17 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { findDisagreement, history } from './random-histories.js';
 import { emptyWorld, search, searchedQueue, showCounterexample, startMs } from './search.js';
 
-/** These take minutes. The tests at the end of this file are their short forms. */
-const slowSpecs = ['agreement.spec.ts', 'random-agreement.spec.ts', 'wrong-engines.spec.ts'];
-
-// In a single file, the specs share one start of Jest's sandbox, and the first failure ends a mutant's run.
-for (const folder of ['../src/', './'])
-  for (const name of readdirSync(new URL(folder, import.meta.url)).sort())
-    if (name.endsWith('.spec.ts') && !slowSpecs.includes(name)) await import(folder + name);
-
+/** The short checks that `npm run mutate` runs on every mutant beside the specs. */
 const fixedSeed = { seed: 1, numRuns: 200, endOnFailure: true };
 const testTimeoutMs = 120_000;
 
