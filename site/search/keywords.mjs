@@ -7,7 +7,7 @@
 export const keywords = {
   'README.md':
     'overview introduction features licence license alternatives kafka temporal rabbitmq commercial use ' +
-    'open source cost price pub sub broadcast fan out subscribers postgres redis sidekiq',
+    'open source cost price copy pub sub broadcast fan out subscribers postgres redis sidekiq',
   'docs/install.md':
     'getting started setup requirements node version npm download run locally windows mac port',
   'docs/first-program.md':
@@ -15,7 +15,7 @@ export const keywords = {
   'docs/tutorial.md': 'getting started quickstart walkthrough learn',
   'docs/concepts.md':
     'thread threadId message group lease visibility timeout exactly once guarantee idempotent run twice ' +
-    'fencing lock mutex per key terms definition processed again repeated delivery redelivery duplicate ' +
+    'fencing lock mutex per key terms definition same executed processed again repeated delivery redelivery duplicate ' +
     'race condition same account transfer',
   'docs/guides/coming-from-other-queues.md':
     'migrate switch compare versus vs equivalent difference bull amazon aws MessageGroupId visibility timeout',

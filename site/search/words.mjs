@@ -47,6 +47,7 @@ const otherWords = {
   several: 'multiple',
   replica: 'instance',
   crash: 'dies',
+  run: 'execute',
   deploy: 'redeploy rollout',
 };
 
