@@ -5,7 +5,7 @@ import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { hourMs, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { hourMs, idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 
@@ -14,6 +14,11 @@ const spool = setUpSpool({ environment: { ...loopbackAllowed, SPOOL_SHUTDOWN_TIM
 const sibling = setUpSibling(spool);
 const [here, elsewhere] = [new TaskCalls(spool.call), new TaskCalls(sibling.call)];
 const backoff = { type: 'fixed', initialMs: hourMs } as const;
+
+const flush = () =>
+  Promise.all(
+    [spool, sibling].map(({ application }) => application.app.get(QueueStatsRecorder).flushIfStale()),
+  );
 
 const errorsOf = async (queue: string) =>
   (await here.read(recentErrors, `/v1/recent-errors?queue=${queue}`)).items;
@@ -34,9 +39,7 @@ describe('The recent errors', () => {
     await failOne(elsewhere, queue, 'No order 1');
     await failOne(here, queue, `Too\n  long ${'🙂'.repeat(300)}`);
     const taskId = await failOne(here, queue, 'No order 2');
-    await Promise.all(
-      [spool, sibling].map(({ application }) => application.app.get(QueueStatsRecorder).flush()),
-    );
+    await flush();
     const cut = `Too long ${'🙂'.repeat(limits.listedErrorCharacters - 10)}…`;
     expect(await errorsOf(queue)).toMatchObject([
       { queue, error: { type: 'Refused', message: 'No order 2' }, count: 2, taskId },
@@ -112,11 +115,18 @@ describe('The responses of a push', () => {
       else response.writeHead(201).end('{"card":"4111"}');
     });
     const queue = await here.makeQueue({ backoff, push: { url: receiver.url, concurrency: 1, graceMs: 0 } });
-    const tasks = await here.enqueueBatch(queue, [...repeat(9), { payload: 'page' }, { payload: 'cut' }]);
-    const items = await eventually('the last response', async () => {
-      const read = await here.read(pushResponses, `/v1/queues/${queue}/push/responses`);
-      return read.items[0]?.taskId === tasks.at(-1)?.id ? read.items : null;
-    });
+    // Both replicas deliver, so only the wait puts the responses in an order.
+    const deliver = async (tasks: object[]) => {
+      const ids = idsOf(await here.enqueueBatch(queue, tasks));
+      return await eventually('the responses', async () => {
+        await flush();
+        const { items } = await here.read(pushResponses, `/v1/queues/${queue}/push/responses`);
+        return ids.every((id) => items.some(({ taskId }) => taskId === id)) ? items : null;
+      });
+    };
+    await deliver(repeat(9));
+    await deliver([{ payload: 'page' }]);
+    const items = await deliver([{ payload: 'cut' }]);
     await spool.call('PATCH', `/v1/queues/${queue}`, { push: null });
     receiver.close();
     expect(items).toMatchObject([
