@@ -51,11 +51,13 @@ const named = (chosen: readonly RecordedStatement[]): (readonly [string, Recorde
 
 const countValues = (value: unknown): number => {
   if (Array.isArray(value)) return value.reduce<number>((sum, one) => sum + countValues(one), 0);
-  if (typeof value === 'string' && value.startsWith('[')) {
-    const list: unknown = JSON.parse(value);
-    return Array.isArray(list) ? list.length : 1;
+  if (typeof value !== 'string' || !value.startsWith('[')) return 1;
+  try {
+    return (JSON.parse(value) as unknown[]).length;
+  } catch {
+    // A user's text may begin with a bracket, and a payload is no JSON once its digits were taken for a group.
+    return 1;
   }
-  return 1;
 };
 
 /** The number of rows that a statement requests: its limits, offsets and keys. */
@@ -159,6 +161,11 @@ describe.each([0, few, many])('with %d rows in each table', (rows) => {
     const plan = await planOf({ text, parameters: ['%plain%'] });
     expect(plan).toEqual({ sorts: true, steps: [{ table: 't', isFullScan: true, index: null }] });
   });
+});
+
+it('a parameter that only looks like a list requests one row', () => {
+  const parameters = ['[1.5,9007199254740993]', '[urgent] Call back', '[1,2,3]'];
+  expect(rowsAskedFor(withExistingKeys({ text: 'INSERT INTO tasks VALUES ?', parameters }))).toBe(5);
 });
 
 it('the run has recorded statements of the service', () => {
