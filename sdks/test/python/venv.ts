@@ -5,21 +5,24 @@ import { inRepository } from '@spool/test-bed/support/manual.js';
 import { run } from '../java/maven.js';
 
 export const pythonRoot = inRepository('sdks/python');
-const venv = inRepository('node_modules/.cache/python-sdk');
+const python = process.env['SPOOL_TEST_PYTHON'] ?? 'python3';
+const venv = inRepository(
+  `node_modules/.cache/python-sdk/${createHash('sha256').update(python).digest('hex').slice(0, 8)}`,
+);
 
 // Pip compiles nothing here, so each start of Python would otherwise compile all that it imports.
 delete process.env['PYTHONDONTWRITEBYTECODE'];
 
 export const inVenv = (program: string): string => path.join(venv, 'bin', program);
 
-/** Creates the one virtual environment of all Python tests, with the pinned tools and a link to the library. */
+/** Creates the virtual environment of all Python tests, with the pinned tools and a link to the library. */
 export const pythonEnvironment = async (): Promise<void> => {
   const hash = createHash('sha256').update(venv);
   for (const file of ['pyproject.toml', 'requirements-dev.txt'])
     hash.update(readFileSync(path.join(pythonRoot, file)));
   const stamp = path.join(venv, hash.digest('hex'));
   if (existsSync(stamp)) return;
-  await run(pythonRoot, ['python3', '-m', 'venv', '--clear', venv]);
+  await run(pythonRoot, [python, '-m', 'venv', '--clear', venv]);
   const install = [inVenv('pip'), 'install', '--disable-pip-version-check', '--no-compile', '--no-deps'];
   await run(pythonRoot, [...install, '-r', 'requirements-dev.txt']);
   await run(pythonRoot, [...install, '--no-build-isolation', '-e', '.']);
