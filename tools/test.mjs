@@ -7,7 +7,8 @@
  * `npm run test:all` adds the files marked `// @slow`, the integration tests on every server that is found, and the short
  * form of `npm run prove`. With `--rest`, it runs only the slow files and the prover.
  *
- * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches.
+ * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches. `--without-plans` leaves
+ * out the query plans that follow a whole run of the integration tests.
  */
 import './system/system-check.mjs';
 import { availableParallelism } from 'node:os';
@@ -101,11 +102,11 @@ async function runChecks(context) {
 /**
  * Runs the tests of one or several parts, then the query plans of the statements that a whole integration run recorded.
  *
- * @param {Selection & { deployments: string[] }} selection
+ * @param {Selection & { deployments: string[], hasPlans: boolean }} selection
  * @param {Context} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-async function runTests({ parts, patterns, pace, deployments }, context) {
+async function runTests({ parts, patterns, pace, deployments, hasPlans }, context) {
   const onServers = partsOnServers.filter((part) => parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
@@ -119,7 +120,7 @@ async function runTests({ parts, patterns, pace, deployments }, context) {
   if (projects.length === 0) return { parts: [], files: [] };
   const isSequential = parts.has('size') || parts.has('sdks');
   const tests = await runJest(projects, patterns, { ...context, pace, isSequential });
-  if (!parts.has('integration') || patterns.length > 0) return tests;
+  if (!hasPlans || !parts.has('integration') || patterns.length > 0) return tests;
   const planProjects = context.servers.map(({ kind }) => `plans ${kind}`);
   const plans = await runJest(planProjects, [], context);
   return { parts: [...tests.parts, ...plans.parts], files: [...tests.files, ...plans.files] };
@@ -143,7 +144,8 @@ async function runThenKill(run, kill) {
  * @returns {Promise<number>} the exit code
  */
 async function test(options) {
-  const selection = parseOptions(options);
+  const hasPlans = !options.includes('--without-plans');
+  const selection = parseOptions(options.filter((option) => option !== '--without-plans'));
   const { parts } = selection;
   const stop = listenForStop();
   const { signal } = stop;
@@ -177,7 +179,7 @@ async function test(options) {
     const context = { root, directory, servers, signal };
     const tests = isOnOceanBase
       ? await testOceanBase(selection, context)
-      : await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
+      : await runThenKill(() => runTests({ ...selection, deployments, hasPlans }, context), kill);
     const variables = needsServers ? preparedFolders(directory) : {};
     const proved = parts.has('prove') ? [await runProver({ ...context, variables })] : [];
     if (signal.aborted) return stop.exitCode();

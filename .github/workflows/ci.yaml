@@ -4,14 +4,41 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
+env:
+  # A change gets the default steps. The nightly run, and a run that is started by hand, get all of them.
+  SCOPE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
+
 jobs:
-  test:
+  list:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 5
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "steps=$(.ci/run --list ${SCOPE:+"$SCOPE"} | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  step:
+    name: ${{ matrix.step }}
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        step: ${{ fromJSON(needs.list.outputs.steps) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      STEP: ${{ matrix.step }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,7 +52,16 @@ jobs:
           init-shell: none
       # seekdb runs in a network namespace, which Ubuntu denies to ordinary users.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: .ci/run ${SCOPE:+"$SCOPE"} "$STEP"
+
+  # One name for a branch's protection to require, whatever the steps are.
+  test:
+    needs: step
+    if: always()
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - run: test '${{ needs.step.result }}' = success
 
   image:
     runs-on: ubuntu-24.04

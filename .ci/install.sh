@@ -1,0 +1,74 @@
+# Installs what the steps of .ci/run need, on Debian or Ubuntu, as root or through sudo. Each function does nothing if
+# its programs are there.
+
+fail() {
+  tail -5 "$temporary/install.log" 2>/dev/null || true
+  printf '%s\n\n0 passed, 1 failed\n' "$1"
+  exit 1
+}
+
+apt_get() {
+  local sudo=()
+  [ "$(id -u)" = 0 ] || sudo=(sudo -n)
+  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -y -qq "$@" >"$temporary/install.log" 2>&1
+}
+
+apt_install() { apt_get install --no-install-recommends "$@"; }
+
+# Sets `bin` to the folder with the programs of these packages.
+conda_install() {
+  local folder
+  folder=$HOME/.cache/spool-ci/$(echo "$*" | cksum | cut -d' ' -f1)
+  bin=$folder/bin
+  [ ! -e "$folder/complete" ] || return 0
+  echo "Installing $*"
+  rm -rf "$folder"
+  micromamba create -y -p "$folder" -c conda-forge "$@" >"$temporary/install.log" 2>&1 ||
+    fail "$* could not be installed; this needs micromamba and conda-forge."
+  touch "$folder/complete"
+}
+
+install_databases() {
+  # The tests also unpack packages, which needs current lists.
+  apt_get update || true
+  command -v mariadbd >/dev/null || [ -x /usr/sbin/mariadbd ] ||
+    apt_install mariadb-server-core mariadb-client-core || fail 'MariaDB could not be installed.'
+  conda_install mysql-server=9.6.0
+  export SPOOL_TEST_MYSQLD=${SPOOL_TEST_MYSQLD:-$bin/mysqld} SPOOL_TEST_REQUIRED_SERVERS=mariadb,mysql
+}
+
+find_postgres() { compgen -G '/usr/lib/postgresql/*/bin/postgres' | sort -V | tail -n 1; }
+
+install_postgres() {
+  find_postgres >/dev/null || apt_install postgresql || true
+  SPOOL_TEST_POSTGRES=${SPOOL_TEST_POSTGRES:-$(find_postgres)} || fail 'PostgreSQL could not be installed.'
+  export SPOOL_TEST_POSTGRES
+}
+
+# Without the package, the tests look for another browser, and fail if there is none.
+install_browser() {
+  command -v chromium-headless-shell >/dev/null || command -v google-chrome >/dev/null ||
+    apt_install chromium-headless-shell || true
+}
+
+install_deployment_programs() {
+  conda_install kubernetes-helm=4.2.0 docker-compose=5.5.1 actionlint=1.7.12
+  export SPOOL_TEST_HELM=$bin/helm SPOOL_TEST_COMPOSE=$bin/docker-compose SPOOL_TEST_ACTIONLINT=$bin/actionlint
+}
+
+install_java_and_python() {
+  { command -v javac && command -v mvn && python3 -c 'import ensurepip'; } >/dev/null 2>&1 ||
+    apt_install openjdk-17-jdk-headless maven python3-venv || fail 'Java, Maven and Python could not be installed.'
+}
+
+# An older Go fetches the version that go.mod names.
+install_go() {
+  command -v go >/dev/null && return
+  conda_install go-nocgo=1.26.3
+  PATH=$PATH:$bin
+}
+
+install_seekdb_programs() {
+  { command -v unshare && command -v ip && python3 -m pip --version; } >/dev/null 2>&1 ||
+    apt_install util-linux iproute2 python3-pip || fail 'unshare, ip and pip, which seekdb needs, could not be installed.'
+}
