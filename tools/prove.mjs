@@ -5,10 +5,14 @@ import { fileURLToPath } from 'node:url';
 import { formatDocument, prepareProject } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop, runVisibly } from './system/processes.mjs';
+import { readGivenSeed } from './testing/seed.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const project = path.join(root, 'prove');
+const seed = readGivenSeed();
+/** A `--seed` of the command line comes later, and so it wins. */
+const options = [...(seed === undefined ? [] : ['--seed', String(seed)]), ...process.argv.slice(2)];
 const stop = listenForStop();
 const { signal } = stop;
 
@@ -17,7 +21,7 @@ const directory = makeTestDirectory();
 try {
   const kinds =
     process.env['SPOOL_PROVE_SERVERS'] ?? (await findTestServers()).map(({ kind }) => kind).join(',');
-  const program = ['--enable-source-maps', path.join(project, 'dist', 'main.js'), ...process.argv.slice(2)];
+  const program = ['--enable-source-maps', path.join(project, 'dist', 'main.js'), ...options];
   const environment = { ...process.env, TMPDIR: directory, SPOOL_PROVE_SERVERS: kinds };
   const code = await runVisibly(process.execPath, program, { cwd: root, environment, signal });
   await formatDocument(root, path.join('docs', 'reliability.md'), signal);

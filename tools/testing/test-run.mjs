@@ -32,6 +32,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { runVisibly } from '../system/processes.mjs';
+import { readTestSeed } from './seed.mjs';
 
 /** Much longer than a part takes; ends a part that hangs. */
 const partTimeoutMs = 4_500_000;
@@ -102,7 +103,11 @@ export function runCheck(part, [program, ...options], context) {
 export function runProver(context, options = ['--minutes', String(proverMinutes)]) {
   console.log('\n── prove');
   const program = path.join(context.root, 'tools', 'prove.mjs');
-  return runCommand('prove', [process.execPath, program, ...options], context);
+  return runCommand(
+    'prove',
+    [process.execPath, program, '--seed', String(readTestSeed()), ...options],
+    context,
+  );
 }
 
 /**

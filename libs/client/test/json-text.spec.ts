@@ -26,7 +26,7 @@ describe('A JsonText', () => {
         lease: { progress: new JsonText(text) },
       });
     });
-    fc.assert(property, { seed: 1, numRuns: 200, examples: [[hostile]] });
+    fc.assert(property, { numRuns: 200, examples: [[hostile]] });
   });
 
   it('gives a string for every number that a double cannot hold', () => {
@@ -35,7 +35,7 @@ describe('A JsonText', () => {
       const value = findNumberTextIssue(number) === null ? Number(number) : number;
       expect(new JsonText(`[":${number}", ${number}]`).parse()).toEqual([`:${number}`, value]);
     });
-    fc.assert(property, { seed: 2, numRuns: 1_000 });
+    fc.assert(property, { numRuns: 1_000 });
   });
 
   it('does not stand for a header of a push that is called result', () => {

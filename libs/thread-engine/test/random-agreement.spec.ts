@@ -9,7 +9,6 @@ describe('random histories of many threads, free tasks and three kinds of queues
   it(
     'engine and model agree after every command',
     () => {
-      // A failure prints its seed and its path: give both to `fc.assert` to see the same history again.
       fc.assert(
         fc.property(history, (events) => {
           expect(findDisagreement(events)).toBeNull();

@@ -4,8 +4,12 @@ import JestEnvironment from './environment.mjs';
 export default class BailEnvironment extends JestEnvironment {
   #hasFailed = false;
 
-  /** @param {import('jest-circus').Event} event */
+  /**
+   * @override
+   * @param {import('jest-circus').Event} event
+   */
   handleTestEvent(event) {
+    super.handleTestEvent(event);
     if (event.name === 'test_fn_failure') this.#hasFailed = true;
     if (event.name === 'test_start' && this.#hasFailed) event.test.mode = 'skip';
   }

@@ -1,7 +1,9 @@
 /** Jest's environment for Node, without the two costs of its sandbox that grow with the work of a test. */
 import { AsyncLocalStorage } from 'node:async_hooks';
+import path from 'node:path';
 import { runInContext } from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
+import { readGivenSeed } from '../seed.mjs';
 
 /** Globals that no test replaces. Fake timers replace `Date`. */
 const constantGlobals =
@@ -23,6 +25,27 @@ AsyncLocalStorage.prototype.run = new Proxy(Reflect.get(AsyncLocalStorage.protot
 });
 
 export default class JestEnvironment extends TestEnvironment {
+  #file;
+
+  /** @param {ConstructorParameters<typeof TestEnvironment>} parameters */
+  constructor(...parameters) {
+    super(...parameters);
+    this.#file = path.relative(parameters[0].projectConfig.rootDir, parameters[1].testPath);
+  }
+
+  /**
+   * A test that failed with a given seed may pass without it, so its failure names the seed.
+   *
+   * @param {import('jest-circus').Event} event
+   */
+  handleTestEvent(event) {
+    if (event.name !== 'test_done' || event.test.errors.length === 0) return;
+    const seed = readGivenSeed();
+    if (seed === undefined) return;
+    const advice = `To repeat it: SPOOL_TEST_SEED=${seed} npx jest ${this.#file}`;
+    event.test.errors.push(Object.assign(new Error(advice), { stack: advice }));
+  }
+
   /** @override */
   async setup() {
     await super.setup();

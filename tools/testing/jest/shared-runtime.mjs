@@ -8,6 +8,7 @@ import { createRequire, register } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { expect } from 'expect';
 import { configureGlobal } from 'fast-check';
+import { readTestSeed } from '../seed.mjs';
 import { readTestServers } from '../test-run.mjs';
 
 /** @typedef {typeof import('@jest/globals')} Globals */
@@ -32,8 +33,7 @@ const { default: Runtime } = /** @type {{ default: typeof import('jest-runtime')
 /** Bounds a hang, not the speed: a replica starts in seconds on a busy machine. */
 const timeoutMs = 120_000;
 
-// `npm test` gives the same result each time. Other runs try new cases.
-if (process.env['SPOOL_TEST_PACE'] === 'quick') configureGlobal({ seed: 1 });
+configureGlobal({ seed: readTestSeed() });
 
 process.setSourceMapsEnabled(true);
 register('./source-hooks.mjs', import.meta.url);

@@ -33,7 +33,7 @@ const spelling = fc.oneof(
 const text = fc
   .string({ unit: fc.constantFrom('"', '\\', '1.0', '$1', 'é', ',', '\ud800') })
   .map((value) => JSON.stringify(value));
-const runs = { seed: 49, numRuns: 1_000 };
+const runs = { numRuns: 1_000 };
 
 describe('With exact numbers', () => {
   it('every spelling survives any chunks, redaction and an edit', async () => {

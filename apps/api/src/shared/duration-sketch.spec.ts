@@ -32,6 +32,6 @@ describe('A sketch of durations', () => {
       expect(joined.quantile(part)).toBeGreaterThanOrEqual(exact);
       expect(joined.quantile(part)).toBeLessThanOrEqual(exact * 1.08);
     });
-    fc.assert(property, { seed: 30 });
+    fc.assert(property);
   });
 });

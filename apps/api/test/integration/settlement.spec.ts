@@ -128,6 +128,7 @@ describe('An exchange', () => {
         type: fc.constantFrom('mail', 'bill'),
         delayMs: fc.constantFrom(0, 0, 0, 0, hourMs),
       });
+      // Another seed may delay so many heads that too few steps remain.
       const given = fc.sample(task, { numRuns: 70, seed: 1 }).map((one, payload) => ({ ...one, payload }));
       const drain = async (step: typeof completeAndTake) => {
         const queue = await here.makeQueue({ ordering, threadScope: 'queue' });

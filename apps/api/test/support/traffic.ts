@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { SpoolClient, Worker, type WorkerTask } from '@spool/client';
 import type { LeasedTask } from '@spool/contracts';
+import { type Choices, choicesOf } from '@spool/test-bed/support/choices.js';
 import { SingleFileLedger } from '@spool/test-bed/support/consistency.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import type { TaskCalls } from '@spool/test-bed/support/task-calls.js';
@@ -19,13 +20,12 @@ interface Result {
   readonly code?: string;
 }
 
-/** A random whole number below `bound`. */
-const anyBelow = (bound: number): number => Math.floor(Math.random() * bound);
-
 /** A random task: half have no thread, and some displace the head of their thread. */
-const anyTask = () => ({
-  ...(anyBelow(2) === 0 ? {} : { threadId: `crowd-${anyBelow(crowdThreads)}` }),
-  ...(anyBelow(10) === 0 ? { scheduledAt: new Date(Date.now() - anyBelow(60_000)).toISOString() } : {}),
+const anyTask = (choices: Choices) => ({
+  ...(choices.below(2) === 0 ? {} : { threadId: `crowd-${choices.below(crowdThreads)}` }),
+  ...(choices.below(10) === 0
+    ? { scheduledAt: new Date(Date.now() - choices.below(60_000)).toISOString() }
+    : {}),
 });
 
 /** Many concurrent callers of one queue, with a record of their responses. */
@@ -37,6 +37,7 @@ export class MixedTraffic {
   /** Descriptions of wrong results. */
   readonly faults: string[] = [];
   private readonly holders = new Map<string, string>();
+  private readonly choices = choicesOf();
   private isEnqueuing = true;
 
   constructor(private readonly queue: string) {}
@@ -65,12 +66,15 @@ export class MixedTraffic {
   }
 
   private async enqueueBatch(calls: TaskCalls): Promise<void> {
-    const tasks = await calls.enqueueBatch(this.queue, Array.from({ length: batchSize }, anyTask));
+    const tasks = await calls.enqueueBatch(
+      this.queue,
+      Array.from({ length: batchSize }, () => anyTask(this.choices)),
+    );
     for (const { id } of tasks) this.accepted.add(id);
   }
 
   private async workOnce(calls: TaskCalls, workerId: string): Promise<void> {
-    const isAbandoned = this.isEnqueuing && anyBelow(abandonOneOf) === 0;
+    const isAbandoned = this.isEnqueuing && this.choices.below(abandonOneOf) === 0;
     const tasks = await calls.dequeue(this.queue, {
       max: tasksAtOnce,
       waitMs: 200,
@@ -81,7 +85,7 @@ export class MixedTraffic {
     for (const { threadId } of tasks) if (threadId !== null) this.holders.delete(threadId);
     if (isAbandoned || tasks.length === 0) return;
     const [first, ...others] = tasks;
-    const failed = first !== undefined && this.isEnqueuing && anyBelow(2) === 0 ? [first] : [];
+    const failed = first !== undefined && this.isEnqueuing && this.choices.below(2) === 0 ? [first] : [];
     const completed = failed.length === 0 ? tasks : others;
     if (completed.length > 0)
       for (const result of await calls.complete(completed)) this.noteCompletion(result);
@@ -211,9 +215,6 @@ const enough: Readonly<Record<string, number>> = {
 };
 const longestRunMs = 90_000;
 
-const pick = <Item>(items: readonly Item[]): Item | undefined =>
-  items[Math.floor(Math.random() * items.length)];
-
 /** Clients of several replicas that change the members of a few threads concurrently. */
 export class HotTraffic {
   readonly leases = new LeaseLog();
@@ -223,6 +224,7 @@ export class HotTraffic {
   readonly done: Record<string, number> = {};
   private readonly dead: string[] = [];
   private readonly recent: string[] = [];
+  private readonly choices = choicesOf();
   private live = 0;
   private rounds = 0;
 
@@ -271,9 +273,7 @@ export class HotTraffic {
   }
 
   private anyReplica(): TaskCalls {
-    const calls = pick(this.replicas);
-    if (calls === undefined) throw new Error('There is no replica.');
-    return calls;
+    return this.choices.oneOf(this.replicas);
   }
 
   private count(what: string, times = 1): void {
@@ -284,9 +284,9 @@ export class HotTraffic {
     if (this.live > mostLive) return await pause(longestWorkMs);
     const times = [{}, {}, { scheduledAt: '2001-01-01T00:00:00Z' }, { delayMs: 10 }];
     const given = Array.from({ length: 4 }, () => ({
-      threadId: pick(this.threads) ?? '',
+      threadId: this.choices.oneOf(this.threads),
       maxAttempts: 3,
-      ...pick(times),
+      ...this.choices.oneOf(times),
     }));
     const tasks = await this.anyReplica().enqueueBatch(this.queue, given);
     for (const { id } of tasks) {
@@ -311,7 +311,7 @@ export class HotTraffic {
 
   private readonly work = async (): Promise<void> => {
     const taken = await this.take({ max: 2, waitMs: 1_000 });
-    await pause(Math.random() * longestWorkMs);
+    await pause(this.choices.below(longestWorkMs));
     if (taken.length === 0) return;
     this.rounds += 1;
     const isAbandoned = this.rounds % abandonEvery === 0;
@@ -356,8 +356,8 @@ export class HotTraffic {
     await pause(longestWorkMs);
     const dying = this.dead.splice(0, 2);
     if (dying.length > 0) await this.restart(dying);
-    const victim = Math.random() < 0.03 ? pick(this.recent.slice(-50)) : undefined;
-    if (victim === undefined) return;
+    if (this.choices.below(100) >= 3 || this.recent.length === 0) return;
+    const victim = this.choices.oneOf(this.recent.slice(-50));
     this.leases.noteDeleting(victim);
     const [result] = await this.anyReplica().delete([victim]);
     if (result?.status !== 'ok') return;

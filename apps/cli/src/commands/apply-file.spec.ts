@@ -107,7 +107,7 @@ describe('The numbers of a schedule', () => {
       '9999999999999.99999',
       '9'.repeat(33),
     ];
-    fc.assert(property, { seed: 49, examples: examples.map((text): [string] => [text]) });
+    fc.assert(property, { examples: examples.map((text): [string] => [text]) });
   });
 
   it('are exact behind aliases and merge keys, and only in the payload', () => {

@@ -36,5 +36,5 @@ it('an export keeps any JSON', () => {
   const property = fc.property(json, (value) => {
     expect(JSON.stringify(readBack(value))).toBe(JSON.stringify({ value }));
   });
-  fc.assert(property, { seed: 30 });
+  fc.assert(property);
 });

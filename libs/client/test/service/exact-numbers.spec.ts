@@ -55,7 +55,6 @@ describe.each([
       expect((await client.tasks.get(task.id)).payload).toBe(isRefused && !isZero ? number : Number(number));
     };
     await fc.assert(fc.asyncProperty(spelling, check), {
-      seed: 7,
       numRuns: 50,
       examples: edges.map((edge): [string] => [edge]),
     });
@@ -64,9 +63,7 @@ describe.each([
   it('pass through a worker with lookahead, into results and follow-ups', async () => {
     const next = `${queue}-next`;
     await client.queues.put(next);
-    const payloads = fc
-      .sample(spelling, { seed: 8, numRuns: 20 })
-      .map((number) => new JsonText(`[${number}]`));
+    const payloads = fc.sample(spelling, 20).map((number) => new JsonText(`[${number}]`));
     const { tasks } = await client.tasks.enqueueBatch(
       queue,
       payloads.map((payload) => ({ payload, threadId: queue })),

@@ -2,24 +2,16 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, SpoolClient, Worker, type Handler } from '@spool/client';
+import { type Choices, choicesOf, testSeed } from '@spool/test-bed/support/choices.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 
 const spool = setUpSpool();
 
-const firstSeed = Number(process.env['SPOOL_TEST_SEED'] ?? 1);
 const seeds = Array.from(
   { length: Number(process.env['SPOOL_TEST_SEEDS'] ?? 2) },
-  (_, index) => firstSeed + index,
+  (_, index) => testSeed + index,
 );
-
-/** The seed fixes the series of choices. The timing decides which request meets which. */
-const choicesOf = (seed: number) => {
-  let state = (seed * 7_919) % 2_147_483_647;
-  const below = (bound: number): number => (state = (state * 48_271) % 2_147_483_647) % bound;
-  return { below, oneOf: <Item>(items: readonly Item[]) => items[below(items.length)] as Item };
-};
-type Choices = ReturnType<typeof choicesOf>;
 
 const pages = [
   ...[200, 400, 401, 403, 404, 413, 502].map((status) => () => new Response('<html>', { status })),

@@ -9,7 +9,7 @@ const hourMs = 60 * minuteMs;
 const weekMs = 168 * hourMs;
 /** 2011 has the day that Samoa skipped. */
 const years = (process.env['SPOOL_TEST_CRON_YEARS'] ?? '2011,2026,2027').split(',').map(Number);
-const seed = Number(process.env['SPOOL_TEST_SEED'] ?? 16);
+const { seed } = fc.readConfigureGlobal();
 
 /** Reads a zone's clock in another way than the service does. */
 const clockIn = (timeZone: string) => {
