@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { DataSource, Logger } from 'typeorm';
 import type { Database } from '@spool/api/database/database.js';
 import { HexBytes } from '@spool/api/database/statement-text.js';
+import { isPreferred, type RankedSample, rankSample, type Sample } from './statement-samples.js';
 
 /** A statement and the parameters with which it was sent. */
 export interface RecordedStatement {
@@ -12,17 +13,6 @@ export interface RecordedStatement {
 }
 
 const countPlaceholders = (text: string): number => text.split('?').length - 1;
-
-/** Splits a packet into its statements. */
-const splitPacket = (packet: string, parameters: readonly unknown[]): RecordedStatement[] => {
-  let from = 0;
-  return packet.split(';\n').map((text) => {
-    const to = from + countPlaceholders(text);
-    const own = parameters.slice(from, to);
-    from = to;
-    return { text: text.replaceAll(/\s+/g, ' ').trim(), parameters: own };
-  });
-};
 
 /** The statement without its repetitions: the rows of VALUES and the parts of a UNION count once. */
 const shapeOf = (text: string): string =>
@@ -45,11 +35,38 @@ const decode = (value: unknown): unknown => {
   return 'time' in value && typeof value.time === 'number' ? new Date(value.time) : value;
 };
 
-const byHand = new AsyncLocalStorage<true>();
-const seenPackets = new Set<string>();
-const seen = new Set<string>();
+interface PacketPart {
+  readonly text: string;
+  readonly shape: string;
+  readonly placeholders: number;
+}
 
-/** Appends each new statement that the service sends to a file of the folder that the test run names. */
+const partsOfPackets = new Map<string, readonly PacketPart[]>();
+
+/** Splits a packet into its statements. */
+const splitPacket = (packet: string): readonly PacketPart[] => {
+  const parts =
+    partsOfPackets.get(packet) ??
+    packet.split(';\n').map((written) => {
+      const text = written.replaceAll(/\s+/g, ' ').trim();
+      return { text, shape: shapeOf(text), placeholders: countPlaceholders(text) };
+    });
+  partsOfPackets.set(packet, parts);
+  return parts;
+};
+
+/** Keeps a sample if it is the best of its shape so far, and returns whether it is. */
+const keepIfBest = (best: Map<string, RankedSample>, shape: string, sample: Sample): boolean => {
+  const [ranked, known] = [rankSample(sample), best.get(shape)];
+  const isBest = known === undefined || isPreferred(ranked, known);
+  if (isBest) best.set(shape, ranked);
+  return isBest;
+};
+
+const byHand = new AsyncLocalStorage<true>();
+const recorded = new Map<string, RankedSample>();
+
+/** Appends each better sample of a statement that the service sends to a file of the folder that the test run names. */
 export const recordStatements = (dataSource: DataSource): void => {
   const directory = process.env['SPOOL_TEST_STATEMENTS'];
   if (directory === undefined) return;
@@ -57,16 +74,11 @@ export const recordStatements = (dataSource: DataSource): void => {
   const file = path.join(directory, `${process.pid}.jsonl`);
   const logger: Logger = {
     logQuery: (packet, parameters) => {
-      if (seenPackets.has(packet) || byHand.getStore() === true) return;
-      seenPackets.add(packet);
-      for (const { text, parameters: own } of splitPacket(
-        packet,
-        Array.isArray(parameters) ? parameters : [],
-      )) {
-        const shape = shapeOf(text);
-        if (seen.has(shape)) continue;
-        seen.add(shape);
-        appendFileSync(file, `${JSON.stringify({ text, parameters: own.map(encode) })}\n`);
+      if (byHand.getStore() === true) return;
+      const left: unknown[] = Array.isArray(parameters) ? [...parameters] : [];
+      for (const { text, shape, placeholders } of splitPacket(packet)) {
+        const sample = { text, parameters: left.splice(0, placeholders).map(encode) };
+        if (keepIfBest(recorded, shape, sample)) appendFileSync(file, `${JSON.stringify(sample)}\n`);
       }
     },
     logQueryError: () => undefined,
@@ -88,17 +100,18 @@ export const withoutRecording = (database: Database): Database =>
     },
   });
 
-/** Reads what a test run recorded, each shape of a statement once. */
+/** Reads what a test run recorded, the best sample of each shape of a statement. */
 export const readRecordedStatements = (): RecordedStatement[] => {
   const directory = process.env['SPOOL_TEST_STATEMENTS'];
   if (directory === undefined) throw new Error('SPOOL_TEST_STATEMENTS names the folder of a test run.');
-  const statements = new Map<string, RecordedStatement>();
+  const best = new Map<string, RankedSample>();
   for (const file of readdirSync(directory)) {
     for (const line of readFileSync(path.join(directory, file), 'utf8').trimEnd().split('\n')) {
-      const { text, parameters } = JSON.parse(line) as RecordedStatement;
-      const shape = shapeOf(text);
-      if (!statements.has(shape)) statements.set(shape, { text, parameters: parameters.map(decode) });
+      const sample = JSON.parse(line) as Sample;
+      keepIfBest(best, shapeOf(sample.text), sample);
     }
   }
-  return [...statements.values()].toSorted((left, right) => (left.text < right.text ? -1 : 1));
+  return [...best.values()]
+    .map(({ text, parameters }) => ({ text, parameters: parameters.map(decode) }))
+    .toSorted((left, right) => (left.text < right.text ? -1 : 1));
 };
