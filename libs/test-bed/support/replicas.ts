@@ -12,7 +12,6 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, jest } from '@jest/globals';
-import { SchedulerRegistry } from '@nestjs/schedule';
 import { type Call, callerOf } from '@spool/test-bed/caller.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
 import { haproxyConfiguration, startHaproxy } from '@spool/test-bed/haproxy.js';
@@ -29,6 +28,7 @@ import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
 import { createApplication, type SpoolApplication } from '@spool/api/create-application.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
+import { stopJobs } from './jobs.js';
 import { until } from './eventually.js';
 import type { TestSpool } from './spool.js';
 import { TaskCalls } from './task-calls.js';
@@ -136,17 +136,11 @@ export interface FaultyReplica {
   close(): Promise<void>;
 }
 
-/** Stops the scheduled jobs of a replica. */
-export const stopJobs = ({ app }: SpoolApplication): void => {
-  const registry = app.get(SchedulerRegistry);
-  for (const name of registry.getIntervals()) registry.deleteInterval(name);
-};
-
 /** Starts another replica behind a proxy. Only calls begin transactions. Close it before the installation. */
 export const startFaultyReplica = async (spool: TestSpool): Promise<FaultyReplica> => {
   const proxy = await StatementProxy.start(spool.databaseUrl);
   const application = await createApplication({ ...spool.config, databaseUrl: proxy.url });
-  stopJobs(application);
+  await stopJobs(application);
   jest.spyOn(application.app.get(StoredApiKeys), 'noteUse').mockImplementation(() => undefined);
   const url = await application.listen();
   return {

@@ -2,22 +2,26 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
-import { describe, expect, it } from '@jest/globals';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { countStatements } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 
-const spool = setUpSpool({ environment: { SPOOL_EXPIRE_LEASES_INTERVAL_MS: '60000' } });
+const spool = setUpSpool();
 const calls = new TaskCalls(spool.call);
+
+// Jobs would add to the counts, and the more so the longer a busy machine stretches a window.
+beforeAll(() => stopJobs(spool.application));
 
 const callers = 1_000;
 const windowMs = 1_000;
-/** The most statements that the scheduled jobs send in a window. */
-const statementsOfJobs = 80;
+/** Far fewer than one for each caller. */
+const fewStatements = 80;
 const looksForWork = /AS queue_id, TIMESTAMPDIFF/;
 
 describe('A thousand waiting callers', () => {
@@ -57,12 +61,12 @@ describe('A thousand waiting callers', () => {
     await untilWaiting(spool, 'busy', callers);
     const withAll = await countInAWindow();
     expect(withAll.looks).toBeLessThanOrEqual(windowMs / 50);
-    expect(withAll.statements).toBeLessThanOrEqual(withOne.statements + statementsOfJobs);
+    expect(withAll.statements).toBeLessThanOrEqual(withOne.statements + fewStatements);
 
     const before = statements();
     await calls.enqueue('busy');
     await calls.complete(await first);
-    expect(statements() - before).toBeLessThanOrEqual(2 * statementsOfJobs);
+    expect(statements() - before).toBeLessThanOrEqual(2 * fewStatements);
     await untilWaiting(spool, 'busy', callers - 1);
 
     const ended = Promise.allSettled(others);
@@ -71,7 +75,7 @@ describe('A thousand waiting callers', () => {
     await until('a replica without callers', () => spool.application.app.get(LongPollQueues).size === 0);
     const afterwards = await countInAWindow();
     expect(afterwards.looks).toBeLessThanOrEqual(1);
-    expect(afterwards.statements).toBeLessThanOrEqual(statementsOfJobs);
+    expect(afterwards.statements).toBeLessThanOrEqual(fewStatements);
 
     const { id } = await calls.enqueue('busy');
     expect(await calls.task(id)).toMatchObject({ state: 'ENQUEUED', phase: 'ready', attempt: 0 });

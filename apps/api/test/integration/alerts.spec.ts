@@ -1,6 +1,5 @@
 // @slow It waits for real timeouts.
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { SchedulerRegistry } from '@nestjs/schedule';
 import { SpoolClient } from '@spool/client';
 import { hiddenValue, limits, type Problem } from '@spool/contracts';
 import { pino } from 'pino';
@@ -8,6 +7,7 @@ import { Webhook } from 'standardwebhooks';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { startMailServer } from '@spool/test-bed/support/mail-server.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { type Delivery, loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
@@ -29,7 +29,7 @@ const client = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
 const logLines: string[] = [];
 const closers: (() => unknown)[] = [];
 
-beforeAll(() => spool.application.app.get(SchedulerRegistry).deleteInterval('send-alerts'));
+beforeAll(() => stopJobs(spool.application, SendAlerts));
 
 afterEach(async () => {
   await byHand(spool, 'DELETE FROM alert_channels');

@@ -9,6 +9,7 @@ import {
 } from '@spool/contracts';
 import { byHand, countStatements } from '@spool/test-bed/support/database-faults.js';
 import { eventually, lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
@@ -248,16 +249,18 @@ describe('A breaker', () => {
 
   it('costs a queue without one no statement, and holds on every replica once it is added', async () => {
     const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs });
-    const sent = countStatements(spool.database, /\bbreakers\b|\btask_tags\b/);
-    await here.enqueueBatch(queue, repeat(3));
-    await here.fail(await take(queue, 1), outage);
-    await here.complete(await take(queue, 1));
-    expect(sent()).toBe(0);
-    const { status, body } = await here.call<Problem>('POST', `/v1/queues/${queue}/breaker/open`);
-    expect([status, body.detail]).toEqual([409, expect.stringContaining('has no breaker')]);
-    await patch(queue, { probeEveryMs: hourMs });
-    await command(queue, 'open');
-    expect(await take(queue)).toEqual([]);
-    expect(sent()).toBeGreaterThan(0);
+    await withoutJobs(spool.application, async () => {
+      const sent = countStatements(spool.database, /\bbreakers\b|\btask_tags\b/);
+      await here.enqueueBatch(queue, repeat(3));
+      await here.fail(await take(queue, 1), outage);
+      await here.complete(await take(queue, 1));
+      expect(sent()).toBe(0);
+      const { status, body } = await here.call<Problem>('POST', `/v1/queues/${queue}/breaker/open`);
+      expect([status, body.detail]).toEqual([409, expect.stringContaining('has no breaker')]);
+      await patch(queue, { probeEveryMs: hourMs });
+      await command(queue, 'open');
+      expect(await take(queue)).toEqual([]);
+      expect(sent()).toBeGreaterThan(0);
+    });
   });
 });

@@ -4,8 +4,9 @@ import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { workOff } from '@spool/test-bed/support/operation-calls.js';
-import { type FaultyReplica, startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
+import { type FaultyReplica, startFaultyReplica } from '@spool/test-bed/support/replicas.js';
 import { freshName, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { SpoolApplication } from '../../src/create-application.js';
@@ -32,7 +33,7 @@ const viaOf = (call: Call, { app }: SpoolApplication): Via => ({
 
 beforeAll(async () => {
   spool = await startSpool();
-  stopJobs(spool.application);
+  await stopJobs(spool.application);
   faulty = await startFaultyReplica(spool);
   healthy = viaOf(spool.call, spool.application);
   cuttable = viaOf(faulty.call, faulty.application);

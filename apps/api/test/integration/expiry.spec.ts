@@ -1,6 +1,7 @@
-import { describe, expect, it } from '@jest/globals';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
@@ -8,10 +9,13 @@ import { hourMs, idsOf, noBackoff, okOf, repeat, setUpReplicas } from '@spool/te
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 
-const { spool, here, elsewhere } = setUpReplicas();
+const { spool, sibling, here, elsewhere } = setUpReplicas();
 const operations = new OperationCalls(spool.call);
 const past = '2020-01-01T00:00:00.000Z';
 const inAnHour = { ttlMs: hourMs };
+
+// A scheduled run would hold locks, which a claim does not wait for.
+beforeAll(() => Promise.all([spool, sibling].map(({ application }) => stopJobs(application, ExpireTasks))));
 
 const sweep = () => spool.application.app.get(ExpireTasks).run();
 
@@ -23,9 +27,6 @@ const expire = async (ids: readonly string[]): Promise<void> => {
   });
   await sweep();
 };
-
-/** The job of the other replica may still look at the thread, and a claim does not wait for its locks. */
-const takeNext = (queue: string) => here.takeOne(queue, { waitMs: 10_000 });
 
 const statesOf = (ids: readonly string[]) => Promise.all(ids.map(async (id) => (await here.task(id)).state));
 
@@ -65,9 +66,11 @@ describe('The expiry of a new task', () => {
     const queue = await here.makeQueue();
     await here.pause(queue);
     const ids = idsOf(await here.enqueueBatch(queue, [{ ttlMs: 100 }, { expiresAt: past }]));
+    const withJobs = await spool.startSibling();
     await eventually('the deaths', async () =>
       (await here.deadTasks({ queue })).length === 2 ? true : null,
     );
+    await withJobs.close();
     expect(await here.task(ids[0] ?? '')).toMatchObject({
       attempt: 0,
       history: [],
@@ -117,7 +120,7 @@ describe('An expired task', () => {
     await here.command(threadId, 'hold', { reason: 'a look' });
     await expire(ids.slice(1, 3));
     await here.command(threadId, 'release');
-    expect((await takeNext(queue)).id).toBe(ids[3]);
+    expect((await here.takeOne(queue)).id).toBe(ids[3]);
     expect(await statesOf(ids)).toEqual(['DEAD', 'DEAD', 'DEAD', 'IN_PROGRESS']);
   });
 
@@ -172,7 +175,7 @@ describe('An expired task', () => {
     expect(await statesOf(ids)).toEqual(['COMPLETED', 'DEAD', 'ENQUEUED']);
     expect((await here.thread(threadId))?.hold).toMatchObject({ deadTaskId: ids[1] });
     await here.restart({ ids: ids.slice(1, 2) });
-    await here.complete([await takeNext(queue)]);
+    await here.complete([await here.takeOne(queue)]);
     await sweep();
     expect(await statesOf(ids.slice(2))).toEqual(['DEAD']);
   });
@@ -200,7 +203,7 @@ describe('An expired task', () => {
     const [queue, threadId] = [await here.makeQueue(), freshName('thread')];
     const ids = idsOf(await here.enqueueBatch(queue, repeat(3, { threadId, ...inAnHour })));
     await expire(ids.slice(0, 1));
-    await here.fail([await takeNext(queue)], { retryable: false });
+    await here.fail([await here.takeOne(queue)], { retryable: false });
     await expire(ids.slice(2));
     const restarted = await here.restart({ ids: ids.toReversed() });
     const newIds = restarted.map((result) => Number(okOf([result]).newId));

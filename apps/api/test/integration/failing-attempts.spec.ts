@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { queueConfiguration } from '@spool/contracts';
+import { writeStatistics } from '@spool/test-bed/support/jobs.js';
 import { decideBreaker, newBreaker } from '@spool/thread-engine';
 import { expectNoRepairs } from '@spool/test-bed/support/consistency.js';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
@@ -9,7 +10,6 @@ import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, noBackoff, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
@@ -22,7 +22,7 @@ const error = { type: 'HTTP_401', message: 'The token has expired' };
 
 afterEach(() => expectNoRepairs(spool, sibling));
 
-const flushSibling = () => sibling.application.app.get(QueueStatsRecorder).flush();
+const flushSibling = () => writeStatistics(sibling);
 const makeQueue = (given = {}) => here.makeQueue({ maxAttempts: 20, backoff: noBackoff, ...given });
 const failingOf = async (queue: string, laterMs = minuteMs) =>
   (await problemsOf(queue, laterMs)).find(({ kind }) => kind === 'failing-attempts');

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { IdleQueues } from '../../src/core/claim/idle-queues.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { Bookmarks, QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { TypeFilter } from '../../src/core/transaction/type-walks.js';
 import { PruneFinished } from '../../src/features/retention/prune.job.js';
-import { JobScheduler } from '../../src/scheduler/job-scheduler.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
@@ -16,8 +16,7 @@ const waitMs = 20_000;
 
 // Jobs commit at any time. Such a commit would count as a claim, or end the rest of a survey.
 beforeAll(async () => {
-  for (const { application } of [spool, sibling])
-    await application.app.get(JobScheduler).beforeApplicationShutdown();
+  for (const { application } of [spool, sibling]) await stopJobs(application);
 });
 
 const makeQueues = (count: number) => Promise.all(Array.from({ length: count }, () => here.makeQueue()));

@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -14,7 +15,6 @@ import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/p
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
-import { JOBS } from '../../src/scheduler/job-scheduler.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 
 const { spool, here } = setUpReplica();
@@ -22,12 +22,10 @@ const operations = new OperationCalls(spool.call);
 const get = (token) => spool.application.app.get(token);
 
 // Only the tests run the jobs.
-beforeAll(() => {
-  for (const job of get(JOBS)) job.run = () => Promise.resolve();
-});
+beforeAll(() => stopJobs(spool.application));
 afterEach(() => void jest.restoreAllMocks());
 
-const run = (Job) => Job.prototype.run.call(get(Job));
+const run = (Job) => get(Job).run();
 const makeQueues = async () => [await here.makeQueue(), await here.makeQueue()];
 const ofQueue = (queue: string): string => `queue_id = (SELECT id FROM queues WHERE name = '${queue}')`;
 

@@ -3,6 +3,7 @@ import type { Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
 import { countStatements } from '@spool/test-bed/support/database-faults.js';
 import { lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
   hourMs,
@@ -392,10 +393,12 @@ it('refuses priorities, keys and limits out of their bounds, by their paths', as
 
 it('a queue without limits finds fewer tasks than are wanted with one packet, and reads no limit', async () => {
   const queue = await makeQueue();
-  const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
-  await here.enqueue(queue, { limitKey: 'a' });
-  await here.complete(await here.dequeue(queue, { max: 10 }));
-  expect(packets()).toBe(1);
+  await withoutJobs(spool.application, async () => {
+    const packets = countStatements(spool.database, /, t\.payload FROM|leases_by_queue|INTO lanes/);
+    await here.enqueue(queue, { limitKey: 'a' });
+    await here.complete(await here.dequeue(queue, { max: 10 }));
+    expect(packets()).toBe(1);
+  });
 });
 
 it('R15: a parked task is counted and listed as scheduled after the clock steps back', async () => {

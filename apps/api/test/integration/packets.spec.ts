@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
-import { startFaultyReplica, stopJobs } from '@spool/test-bed/support/replicas.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
+import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, leasesOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 

@@ -5,6 +5,7 @@ import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
+import { writeStatistics } from '@spool/test-bed/support/jobs.js';
 import { makeDeadBatch } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, parseResponse, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
@@ -31,7 +32,7 @@ const readCached = (queue: string): Promise<HealthProblems> => read(`?queue=${qu
 const readNow = async (queue: string): Promise<HealthProblems> => {
   const { app } = spool.application;
   const [database, recorder] = [app.get(Database), app.get(QueueStatsRecorder)];
-  await recorder.flush();
+  await writeStatistics(spool);
   await app.get(GroupDeadTasks).run();
   const service = new ProblemsService(database, new ProblemFactsCache(database, recorder));
   return healthProblems.parse(await service.list({ queue }, testCaller(['read'])));

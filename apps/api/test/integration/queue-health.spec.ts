@@ -4,9 +4,9 @@ import { pageOf, statistics, worker } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { writeStatistics } from '@spool/test-bed/support/jobs.js';
 import { hourMs, idsOf, repeat, setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { endTimeToLive } from '@spool/test-bed/support/waits.js';
-import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 
@@ -14,7 +14,7 @@ const { spool, sibling, here, elsewhere } = setUpReplicas();
 const { problemsOf } = problemReadsOf(spool);
 const later = { retryAfterMs: hourMs };
 
-const flushSibling = () => sibling.application.app.get(QueueStatsRecorder).flush();
+const flushSibling = () => writeStatistics(sibling);
 const take = async (queue: string, workerId: string, max: number, given = {}) => {
   await here.enqueueBatch(queue, repeat(max, given));
   return await here.dequeue(queue, { workerId, max });

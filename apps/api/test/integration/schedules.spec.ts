@@ -11,7 +11,7 @@ import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
-import { stopJobs } from '@spool/test-bed/support/replicas.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, parseResponse, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';

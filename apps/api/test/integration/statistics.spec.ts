@@ -10,6 +10,7 @@ import {
 import type { Call } from '@spool/test-bed/caller.js';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
+import { writeStatistics } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
@@ -24,7 +25,7 @@ const { spool, sibling, here, elsewhere } = setUpReplicas();
 
 /** Writes the statistics of both replicas. */
 const record = async (): Promise<void> => {
-  for (const { application } of [spool, sibling]) await application.app.get(QueueStatsRecorder).flush();
+  for (const replica of [spool, sibling]) await writeStatistics(replica);
 };
 
 const read = async (query: string, call: Call = spool.call): Promise<Statistics> => {
@@ -78,9 +79,7 @@ describe('Statistics', () => {
       for (const minutes of [5.5, 7.5]) stats.addDuration(queueId, 'wait', minutes * 60_000);
       application.app.get(QueueStatsRecorder).record(stats);
     }
-    await Promise.all(
-      [spool, sibling].map(({ application }) => application.app.get(QueueStatsRecorder).flush()),
-    );
+    await writeStatistics(spool, sibling);
 
     for (const step of ['10s', '1h']) {
       const busy = (await read(`queue=${queue}&step=${step}`)).points.filter(({ run }) => run !== null);

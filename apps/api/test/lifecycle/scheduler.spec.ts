@@ -2,6 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { lapseAtOnce, until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, startSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -134,7 +135,8 @@ describe('One sweep', () => {
   let job: ExpireLeases;
 
   beforeAll(async () => {
-    spool = await startSpool({ environment: { SPOOL_EXPIRE_LEASES_INTERVAL_MS: '60000' } });
+    spool = await startSpool();
+    await stopJobs(spool.application, ExpireLeases);
     calls = new TaskCalls(spool.call);
     job = spool.application.app.get(ExpireLeases);
   });

@@ -4,16 +4,17 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeAll, expect, it } from '@jest/globals';
-import { SchedulerRegistry } from '@nestjs/schedule';
 import type { AlertDelivery } from '@spool/contracts';
 import type { Call } from '@spool/test-bed/caller.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { mailCredentials, mailUser, startMailServer } from '@spool/test-bed/support/mail-server.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed } from '@spool/test-bed/support/push-receiver.js';
 import { setUpProcesses } from '@spool/test-bed/support/replicas.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { SendAlerts } from '../../src/features/alerts/send-alerts.job.js';
 
 const spool = setUpSpool({ environment: loopbackAllowed });
 const startProcess = setUpProcesses(spool);
@@ -23,7 +24,7 @@ const inFolder = (name: string): string => path.join(folder(), name);
 
 beforeAll(async () => {
   // This replica does not trust the certificate.
-  spool.application.app.get(SchedulerRegistry).deleteInterval('send-alerts');
+  await stopJobs(spool.application, SendAlerts);
   const request = 'req -x509 -days 2 -nodes -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -subj /CN=mail';
   const files = ['-keyout', inFolder('key'), '-out', inFolder('cert')];
   await promisify(execFile)('openssl', [
