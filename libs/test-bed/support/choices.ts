@@ -6,8 +6,8 @@ export const testSeed = readTestSeed();
 /** A series of choices that a seed fixes. Among concurrent callers, the timing decides who gets which. */
 export interface Choices {
   /** A whole number from 0 to just under `bound`. */
-  below(bound: number): number;
-  oneOf<Item>(items: readonly Item[]): Item;
+  readonly below: (bound: number) => number;
+  readonly oneOf: <Item>(items: readonly Item[]) => Item;
 }
 
 const modulus = 2_147_483_647;
