@@ -114,7 +114,9 @@ const selectPayloads = 'SELECT s.id, s.payload FROM schedules s FORCE INDEX (PRI
 const selectSpecs = `
   SELECT id, name, queue_id, updated_at, IF(JSON_VALID(configuration), configuration, '{"specs":[]}') AS configuration
   FROM schedules FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?`;
-const selectNames = 'SELECT id, name, queue_id FROM schedules WHERE name > ? ORDER BY name LIMIT ?';
+const selectNames = `
+  SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_name)
+  WHERE name > ? ORDER BY name LIMIT ?`;
 const selectNamesOfQueue = `
   SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_queue)
   WHERE queue_id = ? AND name > ? ORDER BY name LIMIT ?`;
