@@ -1,4 +1,4 @@
-import { readTestSeed } from '../../../tools/testing/seed.mjs';
+import { readTestSeed } from '@spool/test-bed/machine.js';
 
 /** The seed of this run. */
 export const testSeed = readTestSeed();
