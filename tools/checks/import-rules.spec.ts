@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { importRulesFile, importRulesText } from './import-rules.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -89,6 +90,7 @@ beforeAll(() => {
   const configuration: object = JSON.parse(readFileSync(path.join(root, '.oxlintrc.json'), 'utf8'));
   const withoutTypes = JSON.stringify({ ...configuration, options: { typeAware: false } });
   writeFileSync(path.join(folder, '.oxlintrc.json'), withoutTypes);
+  copyFileSync(path.join(root, importRulesFile), path.join(folder, importRulesFile));
   for (const [file, text] of cases) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
     writeFileSync(path.join(folder, file), `${text}\n`);
@@ -103,6 +105,10 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('The import rules of .oxlintrc.json', () => {
+  it('are those that `node tools/checks/import-rules.mjs` writes', () => {
+    expect(readFileSync(path.join(root, importRulesFile), 'utf8')).toBe(importRulesText);
+  });
+
   it.each(cases.filter(([, , rule]) => rule !== undefined))('refuse %s: %s', (file, _text, rule) => {
     expect(refusals.get(file)).toEqual(expect.arrayContaining([expect.stringContaining(`(${rule})`)]));
   });
