@@ -10,8 +10,8 @@ const notReleased = /should be back in the queue/;
 const rounded = /has other numbers/;
 
 const findings = {
-  // Whether a handler outlives its lease depends on the moments of the kills.
-  'random-kills': /has other numbers|started beside the handler/,
+  // The task that runs again can meet its own retry, if a slow machine has let its lease expire.
+  'random-kills': /ran twice under one lease|started beside the handler/,
   'frozen-spool': overlap,
   'restarted-spool': /in vain for the end of task/,
   'frozen-worker': overlap,
@@ -36,6 +36,8 @@ const findings = {
   'lost-exchange': /ran twice under one lease/,
   'hanging-log': lapsed,
   'refused-progress': notKeptAlive,
+  'retry-after': /although Retry-After asked for/,
+  'repeated-dequeue-id': /needs a new Spool-Dequeue-Id/,
   'error-pages': lapsed,
   'foreign-200': lapsed,
   'refused-result': /ran again/,

@@ -3,6 +3,8 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type NewTask, type SpoolClient, SpoolTimeoutError, type TaskDetail } from '@spool/client';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { type Order, orderType } from './contract.js';
 import type { Installation } from './installation.js';
 import { type Command, Program } from './program.js';
@@ -32,6 +34,8 @@ export interface Case {
 export interface Surroundings {
   readonly command: Command;
   readonly directory: string;
+  /** Decides what a case draws by chance. */
+  readonly seed?: number;
   readonly signal?: AbortSignal;
 }
 
@@ -42,6 +46,7 @@ const patienceMs = 30_000;
 /** For starts and exits of processes, and for a dequeue that a worker lets finish. */
 export const longPatienceMs = 120_000;
 const defaultSlots = 4;
+export const defaultSeed = 1;
 
 export function check(holds: boolean, finding: string): asserts holds {
   if (!holds) throw new Error(finding);
@@ -57,6 +62,7 @@ export class Stage {
   mayExit = false;
   keyId = '';
   readonly #programs: Program[] = [];
+  readonly #generator;
   #environment: Record<string, string> = {};
 
   constructor(
@@ -65,6 +71,7 @@ export class Stage {
     private readonly surroundings: Surroundings,
   ) {
     this.queue = tested.name;
+    this.#generator = xoroshiro128plus(surroundings.seed ?? defaultSeed);
     this.referee = new Referee(tested.slots ?? defaultSlots);
     this.proxy = new FaultyProxy(
       () => spool.replica.url,
@@ -186,6 +193,11 @@ export class Stage {
         writeFileSync(file, '');
       },
     };
+  }
+
+  /** A whole number from `from` to `to`, both included. The same seed gives a case the same numbers. */
+  draw(from: number, to: number): number {
+    return uniformInt(this.#generator, from, to);
   }
 
   note(action: string): void {

@@ -12,7 +12,10 @@ import { stopCases } from './cases/stops.js';
 import { Installation } from './installation.js';
 import { type Case, Stage, type Surroundings } from './stage.js';
 
-/** The long cases come first, so that they wait while the others start. */
+/** Leases run in real time, and more programs than this can make each other late on two cores. */
+const maxRunningCases = 8;
+
+/** The long cases come first, so that the run does not end with one of them alone. */
 export const cases: readonly Case[] = [
   ...outageCases,
   ...stopCases,
@@ -53,6 +56,18 @@ const judge = async (tested: Case, stage: Stage, opened: Promise<void>): Promise
   }
 };
 
+/** Makes a queue that runs its jobs in order, and at most this many at once. */
+const limitedTo = (most: number) => {
+  const running = new Set<Promise<unknown>>();
+  return async <Result>(job: () => Promise<Result>): Promise<Result> => {
+    while (running.size >= most) await Promise.race(running);
+    const result = job();
+    const ended: Promise<unknown> = Promise.allSettled([result]).then(() => running.delete(ended));
+    running.add(ended);
+    return result;
+  };
+};
+
 /** Runs the cases side by side. Only one program per core is starting at any time, so that none starves the others. */
 export const runSuite = async ({
   serverUrl,
@@ -62,28 +77,30 @@ export const runSuite = async ({
 }: SuiteOptions): Promise<Verdict[]> => {
   const directory = await mkdtemp(path.join(tmpdir(), 'spool-conformance-'));
   const installations = new Map<Case | 'shared', Promise<Installation>>();
-  const verdicts: Promise<Verdict>[] = [];
-  const waiting = selected.values();
-  const startCases = async (): Promise<void> => {
-    for (const tested of waiting) {
-      if (given.signal?.aborted === true) return;
-      const owner = tested.hasOwnSpool ? tested : 'shared';
-      const spool = installations.get(owner) ?? Installation.start(serverUrl, directory);
-      installations.set(owner, spool);
-      const stage = new Stage(tested, await spool, { directory, ...given });
-      const opened = stage.open();
-      const verdict = judge(tested, stage, opened);
-      verdicts.push(verdict);
-      void verdict.then(onVerdict);
-      await Promise.allSettled([opened]);
-    }
+  const queueRun = limitedTo(maxRunningCases);
+  const queueStart = limitedTo(availableParallelism());
+  const start = async (tested: Case) => {
+    if (given.signal?.aborted === true) return null;
+    const owner = tested.hasOwnSpool ? tested : 'shared';
+    const spool = installations.get(owner) ?? Installation.start(serverUrl, directory);
+    installations.set(owner, spool);
+    const stage = new Stage(tested, await spool, { directory, ...given });
+    const opened = stage.open();
+    await Promise.allSettled([opened]);
+    return { stage, opened };
   };
+  const run = async (tested: Case): Promise<Verdict[]> => {
+    const started = await queueStart(() => start(tested));
+    if (started === null) return [];
+    const verdict = await judge(tested, started.stage, started.opened);
+    onVerdict?.(verdict);
+    return [verdict];
+  };
+  const runs = selected.map((tested) => queueRun(() => run(tested)));
   try {
-    const lanes = await Promise.allSettled(Array.from({ length: availableParallelism() }, startCases));
-    const judged = await Promise.all(verdicts);
-    for (const lane of lanes) if (lane.status === 'rejected') throw lane.reason;
-    return judged;
+    return (await Promise.all(runs)).flat();
   } finally {
+    await Promise.allSettled(runs);
     await Promise.allSettled([...installations.values()].map(async (spool) => (await spool).close()));
     await rm(directory, { recursive: true, force: true });
   }

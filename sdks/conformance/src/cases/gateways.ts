@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { does, htmlPage, isCall, leasesOf, type Reply } from '../messages.js';
-import { inTurn } from '../proxy.js';
-import { type Case, check, shortLease, type Stage } from '../stage.js';
+import { does, htmlPage, isCall, leasesOf, type Reply, type Request } from '../messages.js';
+import { type Fault, inTurn } from '../proxy.js';
+import { type Case, check, longPatienceMs, shortLease, type Stage } from '../stage.js';
 import { runLongHandler } from './leases.js';
 
 const failedCall = 'worker-protocol.md#when-the-whole-call-fails';
@@ -23,13 +23,42 @@ const checkResult = async (stage: Stage, id: string): Promise<void> => {
   check(String(result).includes('paid'), `Task ${id} has lost its result.`);
 };
 
-/** Each reply replaces the response to one dequeue, and keeps one report from Spool. */
-const survives = (replies: readonly Reply[]) => async (stage: Stage) => {
-  for (const reply of replies) {
-    stage.proxy.after = inTurn([reply], (_, real) => leasesOf(real).length > 0);
-    stage.proxy.before = inTurn([reply], (request) => does(request, 'complete'));
+/** Each fault replaces the response to one dequeue, and keeps one report from Spool. */
+const survives = (faults: readonly Fault[]) => async (stage: Stage) => {
+  for (const fault of faults) {
+    stage.proxy.after = inTurn([fault], (_, real) => leasesOf(real).length > 0);
+    stage.proxy.before = inTurn([fault], (request) => does(request, 'complete'));
     await checkResult(stage, await stage.enqueue({ text: 'paid' }));
   }
+};
+
+const retryAfterSeconds = 3;
+/** A timer can fire a little early. */
+const timerSlackMs = 100;
+
+/** Answers the next such call with `Retry-After`, and measures the pause before its next try. */
+const checkPause = async (
+  stage: Stage,
+  status: number,
+  call: string,
+  matches: (request: Request) => boolean,
+): Promise<void> => {
+  const page = htmlPage(status);
+  const reply = { ...page, headers: { ...page.headers, 'retry-after': String(retryAfterSeconds) } };
+  const arrivalsMs: number[] = [];
+  stage.proxy.before = (request) =>
+    matches(request) && arrivalsMs.push(performance.now()) === 1 ? reply : undefined;
+  // This task also ends a dequeue that is still open.
+  const id = await stage.enqueue({});
+  await stage.until(`a second try of the ${call}`, () => arrivalsMs.length > 1);
+  const [firstMs = 0, secondMs = 0] = arrivalsMs;
+  const pauseMs = Math.round(secondMs - firstMs);
+  // A slow machine only lengthens the pause.
+  check(
+    pauseMs >= retryAfterSeconds * 1_000 - timerSlackMs,
+    `The worker repeated the ${call} after ${pauseMs} ms, although Retry-After asked for ${retryAfterSeconds} s.`,
+  );
+  await stage.completed(id);
 };
 
 export const gatewayCases: readonly Case[] = [
@@ -42,6 +71,24 @@ export const gatewayCases: readonly Case[] = [
       addFirewall(stage);
       await runLongHandler(stage, { progress: forbidden });
     },
+  },
+  {
+    name: 'retry-after',
+    rule: 'Pause for the seconds in Retry-After before the next try, if the leases leave time for that.',
+    source: failedCall,
+    slots: 1,
+    queue: { keepaliveTimeoutMs: longPatienceMs },
+    async run(stage) {
+      await checkPause(stage, 429, 'report', (request) => does(request, 'complete'));
+      await checkPause(stage, 503, 'dequeue', (request) => isCall(request, 'dequeue'));
+    },
+  },
+  {
+    name: 'repeated-dequeue-id',
+    rule: 'Give every try a new Spool-Dequeue-Id, and turn off the automatic retries of your HTTP client.',
+    source: 'worker-protocol.md#repeating-a-report',
+    // HTTP clients repeat a request by themselves after these faults. The referee compares the ids.
+    run: survives(['drop', htmlPage(503)]),
   },
   {
     name: 'error-pages',

@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto';
 import { orderType } from '../contract.js';
 import { does } from '../messages.js';
 import { exactNumbers, hasExactNumbers } from '../numbers.js';
@@ -12,8 +11,8 @@ const threads = 50;
 const enqueueWave = async (stage: Stage, from: number): Promise<string[]> => {
   const wave = Array.from({ length: waveSize }, (_, index) => ({
     type: orderType,
-    threadId: `customer-${randomInt(threads)}`,
-    payload: { sleepMs: randomInt(40), followUpQueue: 'receipts', ...exactNumbers(from + index) },
+    threadId: `customer-${stage.draw(1, threads)}`,
+    payload: { sleepMs: stage.draw(0, 40), followUpQueue: 'receipts', ...exactNumbers(from + index) },
   }));
   return (await stage.client.tasks.enqueueBatch(stage.queue, wave)).tasks.map(({ id }) => id);
 };
@@ -30,17 +29,23 @@ export const outageCases: readonly Case[] = [
       await stage.client.queues.put('receipts');
       const workers = [stage.program, stage.startProgram()];
       const ids: string[] = [];
+      const heldIds: string[] = [];
       for (const victim of victims) {
-        const killAt = ids.length + randomInt(10, waveSize / 2);
+        const killAt = ids.length + stage.draw(10, waveSize / 2);
+        // This handler ends just after the kill, so that each kill meets a running task at any speed.
+        const gate = stage.gate();
+        const held = await stage.enqueue({ waitFor: gate.file });
+        heldIds.push(held);
         ids.push(...(await enqueueWave(stage, ids.length)));
-        await stage.until(`${killAt} starts`, () => stage.referee.runs.size >= killAt, longPatienceMs);
+        const isDue = () => stage.referee.runs.size >= killAt && stage.runsOf(held).length > 0;
+        await stage.until(`${killAt} starts, with that of task ${held}`, isDue, longPatienceMs);
         stage.note(`kills: ${victim}`);
+        await (victim === 'spool' ? stage.spool.replica : workers.shift())?.kill();
+        gate.open();
         if (victim === 'spool') await stage.spool.crash();
-        else {
-          await workers.shift()?.kill();
-          workers.push(stage.startProgram());
-        }
+        else workers.push(stage.startProgram());
       }
+      for (const id of heldIds) await stage.completed(id, longPatienceMs);
       for (const [index, id] of ids.entries()) {
         const { result, followUpIds } = await stage.completed(id, longPatienceMs);
         check(

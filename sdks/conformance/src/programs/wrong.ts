@@ -3,8 +3,10 @@
  * but it rounds numbers, cancels no dequeue, never looks at threads or at the times of a lease, and repeats no report.
  * Where a case needs a further mistake, the program recognises the case by the name of its queue.
  */
+import { randomUUID } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { dequeueIdHeader } from '@spool/contracts';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { type Order, orderType } from '../contract.js';
 import { obeyWaits, print } from './obey.js';
@@ -34,9 +36,10 @@ const isIn = (...names: string[]): boolean => names.includes(queue);
 
 /** The status is 0 without a response. */
 const post = async (path: string, sent: object): Promise<Body & { readonly status: number }> => {
-  const response = await call<Body>('POST', `/v1/${path}`, sent, { 'spool-numbers': 'exact' }).catch(
-    () => null,
-  );
+  const repeatsId = isIn('repeated-dequeue-id') && path.endsWith('/dequeue');
+  const headers = { 'spool-numbers': 'exact', ...(repeatsId && { [dequeueIdHeader]: randomUUID() }) };
+  const tryOnce = () => call<Body>('POST', `/v1/${path}`, sent, headers).catch(() => null);
+  const response = (await tryOnce()) ?? (repeatsId ? await tryOnce() : null);
   const body = { ...response?.body, status: response?.status ?? 0 };
   if ('addedLater' in body) throw new Error('The response has an unknown field.');
   return body;
@@ -49,6 +52,7 @@ const keepAlive = async (task: Task, stop: AbortController): Promise<void> => {
   if (isIn('long-handler') || stop.signal.aborted) return;
   if (isIn('frozen-spool')) setTimeout(() => stop.abort(), 2_000);
   const { status } = await send(task, 'keepalive', { progress: task.payload.progress });
+  if (status === 0 && isIn('random-kills')) return;
   if (status === 0 || (status === 409 && !isIn('take-back', 'max-run', 'frozen-worker'))) stop.abort();
   if (stop.signal.aborted) running.delete(task);
 };
@@ -57,7 +61,8 @@ const complete = async (task: Task): Promise<void> => {
   const { text, serial, amount, log } = task.payload;
   if (log !== undefined && isIn('hanging-log')) await send(task, 'logs');
   const { status } = await send(task, 'complete', { result: { text, serial, amount } });
-  if (status === 0 && isIn('lost-exchange')) await run(task, 5_000);
+  if (status === 0 && isIn('lost-exchange', 'random-kills')) await sleep(200).then(() => run(task, 5_000));
+  else if (status === 429 && isIn('retry-after')) await complete(task);
   else if (status === 403) await send(task, 'complete');
   else if (status >= 400) await send(task, 'fail', { error: { message: 'Refused.' } });
 };
