@@ -10,6 +10,7 @@ import { setUpProcesses } from '@spool/test-bed/support/replicas.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { openRaw, rawPost } from '../support/fuzz-requests.js';
+import { scrapeWith } from '../support/prometheus.js';
 
 const spool = setUpSpool();
 const tasks = new TaskCalls(spool.call);
@@ -100,6 +101,10 @@ describe('A stop with a delay for load balancers', () => {
     const calls = new TaskCalls(replica.call);
     await calls.putQueue('drained');
     const waiting = calls.dequeue('drained', { waitMs: 30_000 });
+    await until(
+      'the dequeue to wait',
+      async () => (await scrapeWith(replica.call)).value('spool_dequeue_callers', {}) === 1,
+    );
     const signalledAt = performance.now();
     replica.signal('SIGTERM');
     const refused = await eventually('readiness to refuse', async () => {
