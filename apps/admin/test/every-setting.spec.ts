@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import { memberPaths, queueConfiguration } from '@spool/contracts';
 import {
   everyQueueSetting,
   everyScheduleSetting,
@@ -28,5 +29,23 @@ describe('Saving the form keeps every setting', () => {
     await stage.client.schedules.put('nightly', everyScheduleSetting);
     await save('schedules', 'nightly');
     expect(await stage.client.schedules.get('nightly')).toMatchObject(everyScheduleSetting);
+  });
+});
+
+describe('The form of a queue', () => {
+  /** Settings, or groups of them, that have no field on purpose. */
+  const unshown = ['push'];
+
+  it('has a field for every setting: add it to queue-fields.tsx, or to the unshown ones here', async () => {
+    await stage.client.queues.put('shown', everyQueueSetting);
+    const page = await stage.open('/queues/shown?edit=yes');
+    const form = page.locator('form', { has: page.getByRole('button', { name: 'Save' }) });
+    await expectShown(form);
+    const rendered = await form
+      .locator('input, select, textarea')
+      .evaluateAll((fields) => fields.map((field) => field.getAttribute('name')));
+    const isUnshown = (path: string) => unshown.some((name) => `${path}.`.startsWith(`${name}.`));
+    const settings = memberPaths(queueConfiguration);
+    expect(settings.filter((path) => !rendered.includes(path))).toEqual(settings.filter(isUnshown));
   });
 });

@@ -28,11 +28,6 @@ describe('the form of a queue’s configuration', () => {
     expect(configurationForm.parse(formValuesOf(configuration))).toEqual(configuration);
   });
 
-  it('shows every setting: add it to queue-form-values.ts, queue-fields.tsx and queue-facts.tsx, or to the unshown ones here', () => {
-    const unshown = Object.keys(queueConfiguration.shape).filter((name) => !(name in defaultValues()));
-    expect(new Set(unshown)).toEqual(new Set(['push']));
-  });
-
   it('reports the issues of the contract by field', () => {
     expect(issuesOf({ maxAttempts: '0' })).toEqual(['maxAttempts: This must be at least 1.']);
     expect(issuesOf({ backoff: { ...defaultValues().backoff, initialMs: '2 h', maxMs: '1 h' } })).toEqual([
