@@ -1,12 +1,12 @@
 /** `npm run dev`: Vite serves the console and passes all else to the service, which restarts when a source is saved. */
 import { once } from 'node:events';
-import { createServer } from 'node:net';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findPortProblem } from '../launcher/api-process.mjs';
 import { openInstallation } from '../launcher/installation.mjs';
 import { withSettingsFile } from '../launcher/settings-file.mjs';
 import { preparePackages } from '../build/prepare.mjs';
+import { findFreePort } from '../system/free-port.mjs';
 import { listenForStop } from '../system/processes.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -18,14 +18,6 @@ const servicePaths = '^/(v1|health|metrics|docs|openapi\\.json)([/?]|$)';
 const host = '127.0.0.1';
 /** An editor may save several files at once. */
 const settleMs = 50;
-
-async function findFreePort() {
-  const probe = createServer().listen(0, host);
-  await once(probe, 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
-  await once(probe.close(), 'close');
-  return port;
-}
 
 /**
  * @param {NodeJS.ProcessEnv} environment

@@ -11,13 +11,16 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { identifyProcess, isAlive } from '../system/processes.mjs';
 import { commonOptions, createData } from './create-data.mjs';
 import { causeInLog } from './server-log.mjs';
+import { findFreePort } from '../system/free-port.mjs';
+
+export { findFreePort };
 
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
 
@@ -149,18 +152,6 @@ function readPid(file) {
   if (!existsSync(file)) return undefined;
   const pid = Number.parseInt(readFileSync(file, 'utf8'), 10);
   return Number.isInteger(pid) ? pid : undefined;
-}
-
-/** @returns {Promise<number>} a TCP port of the loopback interface that is free at the time of the call */
-export function findFreePort() {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.once('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const address = probe.address();
-      probe.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }
 
 /** The operating system limits a socket path to 104 to 108 bytes, with a closing zero. */

@@ -3,7 +3,8 @@ import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Client } from 'pg';
-import { findFreePort, startServer } from './server-process.js';
+import { findFreePort } from '@spool/test-bed/machine.js';
+import { startServer } from './server-process.js';
 
 /** A private PostgreSQL server. */
 export type PostgresqlServer = Awaited<ReturnType<typeof startPostgresql>>;

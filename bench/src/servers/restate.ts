@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findFreePort, startServer } from './server-process.js';
+import { findFreePort } from '@spool/test-bed/machine.js';
+import { startServer } from './server-process.js';
 
 /** From the platform's own package, because `@restatedev/restate-server` reports each installation to its makers. */
 const program = fileURLToPath(

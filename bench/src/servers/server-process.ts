@@ -1,21 +1,10 @@
 import { spawn, type SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 
 const startTimeoutMs = 30_000;
 const pollMs = 20;
-
-/** A loopback port that is free at the time of the call. */
-export const findFreePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  await once(server, 'close');
-  if (address === null || typeof address === 'string') throw new Error('The probe has no port.');
-  return address.port;
-};
 
 const acceptsConnections = async (port: number): Promise<boolean> => {
   const socket = connect({ port, host: '127.0.0.1' });

@@ -4,11 +4,12 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { createConnection } from 'mysql2/promise';
+import { findFreePort } from '@spool/test-bed/machine.js';
 import type { ServerName } from '../sides/catalogue.js';
 import type { Endpoint } from '../sides/side.js';
 import { findPostgresql, type PostgresqlServer, startPostgresql } from './postgresql.js';
 import { findRestate, startRestate } from './restate.js';
-import { findFreePort, startServer } from './server-process.js';
+import { startServer } from './server-process.js';
 import path from 'node:path';
 
 /** A server of Spool's that runs for the benchmark only. */

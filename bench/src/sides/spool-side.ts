@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { SpoolClient, Worker, WorkerTask } from '@spool/client';
+import { findFreePort } from '@spool/test-bed/machine.js';
 import { apiProgramOf, type ClientLibrary, loadClient } from '../checkouts.js';
-import { findFreePort } from '../servers/server-process.js';
 import { residentMemoryMb } from '../task-costs.js';
 import { type BenchTask, type Outcome, readTask } from '../task.js';
 import {

@@ -8,6 +8,7 @@ import { findPackageFile } from '../../../tools/system/find-program.mjs';
 /** Programs of installed or unpacked packages. */
 export { findPackageFile, findProgram } from '../../../tools/system/find-program.mjs';
 export { readTestSeed } from '../../../tools/testing/seed.mjs';
+export { findFreePort } from '../../../tools/system/free-port.mjs';
 
 const architectures: Readonly<Record<string, string>> = { x64: 'x86_64', arm64: 'aarch64' };
 /** The thread-safe build: with the other, one of a thousand concurrent reads of the clock lacks the offset. */

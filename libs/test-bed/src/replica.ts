@@ -1,9 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { callerOf, type Call } from './caller.js';
+import { findFreePort } from './machine.js';
+
+export { findFreePort };
 
 const readyText = 'Spool is ready at ';
 const maxStarts = 5;
@@ -50,17 +51,6 @@ export interface Replica {
   /** Sends SIGKILL and waits for the end. */
   kill(): Promise<void>;
 }
-
-/** Finds a free port. Another process may take it before its use. */
-export const findFreePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  await once(server, 'close');
-  if (address === null || typeof address === 'string') throw new Error('The probe has no port.');
-  return address.port;
-};
 
 const untilReady = (child: ChildProcess, output: () => string): Promise<void> =>
   new Promise((resolve, reject) => {
