@@ -1,9 +1,8 @@
 import { parseArgs } from 'node:util';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
-import { defaultSeed } from './stage.js';
 import { cases, runSuite, type Verdict } from './suite.js';
 
-const usage = `Use: npm run conformance -- [--case <regex>] [--skip <regex>] [--seed <number>] -- <program> [arguments]
+const usage = `Use: npm run conformance -- [--case <regex>] [--skip <regex>] -- <program> [arguments]
  or: npm run conformance -- --list`;
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -14,7 +13,6 @@ const main = async (): Promise<number> => {
     options: {
       case: { type: 'string', default: '' },
       skip: { type: 'string', default: '^$' },
-      seed: { type: 'string', default: String(defaultSeed) },
       list: { type: 'boolean' },
     },
   });
@@ -28,7 +26,6 @@ const main = async (): Promise<number> => {
   }
   const [program, ...options] = positionals;
   if (program === undefined) throw new Error('Name the program to test.');
-  if (!/^\d{1,9}$/.test(values.seed)) throw new Error('The seed must be a whole number of up to 9 digits.');
   const stop = new AbortController();
   const { signal } = stop;
   for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => stop.abort());
@@ -42,7 +39,6 @@ const main = async (): Promise<number> => {
       command: [program, ...options],
       serverUrl: server.rootUrl,
       selected,
-      seed: Number(values.seed),
       signal,
       onVerdict,
     });

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type NewTask, type SpoolClient, SpoolTimeoutError, type TaskDetail } from '@spool/client';
+import { readTestSeed } from '@spool/test-bed/machine.js';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { type Order, orderType } from './contract.js';
@@ -34,8 +35,6 @@ export interface Case {
 export interface Surroundings {
   readonly command: Command;
   readonly directory: string;
-  /** Decides what a case draws by chance. */
-  readonly seed?: number;
   readonly signal?: AbortSignal;
 }
 
@@ -46,7 +45,6 @@ const patienceMs = 30_000;
 /** For starts and exits of processes, and for a dequeue that a worker lets finish. */
 export const longPatienceMs = 120_000;
 const defaultSlots = 4;
-export const defaultSeed = 1;
 
 export function check(holds: boolean, finding: string): asserts holds {
   if (!holds) throw new Error(finding);
@@ -62,7 +60,7 @@ export class Stage {
   mayExit = false;
   keyId = '';
   readonly #programs: Program[] = [];
-  readonly #generator;
+  readonly #generator = xoroshiro128plus(readTestSeed());
   #environment: Record<string, string> = {};
 
   constructor(
@@ -71,7 +69,6 @@ export class Stage {
     private readonly surroundings: Surroundings,
   ) {
     this.queue = tested.name;
-    this.#generator = xoroshiro128plus(surroundings.seed ?? defaultSeed);
     this.referee = new Referee(tested.slots ?? defaultSlots);
     this.proxy = new FaultyProxy(
       () => spool.replica.url,
