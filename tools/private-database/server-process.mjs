@@ -20,8 +20,6 @@ import { commonOptions, createData } from './create-data.mjs';
 import { causeInLog } from './server-log.mjs';
 import { findFreePort } from '../system/free-port.mjs';
 
-export { findFreePort };
-
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
 
 /**

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { findFreePort } from '../../private-database/server-process.mjs';
+import { findFreePort } from '../../system/free-port.mjs';
 
 /**
  * @typedef {object} Subject

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { preparePackages } from '../../build/prepare.mjs';
 import { startPrivateDatabase } from '../../private-database/disposable-database.mjs';
 import { findTestServers } from '../../private-database/find-server.mjs';
-import { findFreePort } from '../../private-database/server-process.mjs';
+import { findFreePort } from '../../system/free-port.mjs';
 import { findBrowser } from '../../system/find-program.mjs';
 import { listenForStop } from '../../system/processes.mjs';
 import { serverAdvice } from '../test-servers.mjs';
