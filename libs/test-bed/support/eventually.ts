@@ -43,10 +43,10 @@ export const sweepOnce = async ({
   await app.get(PruneHousekeeping).run();
 };
 
-/** Makes the leases of these tasks lapse at one time. */
+/** Makes the leases of these tasks lapse now. On a busy machine, the search for lapses finds an earlier time only later. */
 export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Promise<unknown> =>
   database.write((sql) =>
-    sql.change(`UPDATE leases SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE task_id IN (?)`, [ids]),
+    sql.change(`UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`, [ids]),
   );
 
 /** Makes the leases of these tasks lapse, and expires them. */

@@ -164,7 +164,7 @@ const mostAtOnce = 500;
 const names = ['A', 'B', 'C'] as const;
 
 const lapseByHand = `
-  UPDATE leases SET expires_at = NOW(3) - INTERVAL 1 SECOND WHERE task_id IN (?)`;
+  UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`;
 const everywhere = `
   SELECT t.id, t.queue_id, t.type, t.attempt,
     CONCAT(IF(t.ready_at IS NULL, 'not offered', 'offered'), ' and ', IF(l.slot IS NULL, 'not held', 'held')) AS place
