@@ -1,4 +1,7 @@
-/** Records the stored data and the interfaces of a built checkout, for the tests in apps/api/test/compatibility. */
+/**
+ * Records the stored data and the interfaces of a built checkout, for the tests in apps/api/test/compatibility, and its
+ * libraries for Java and Python, for those in sdks/test. It needs a JDK and Maven.
+ */
 import { register } from 'node:module';
 import path from 'node:path';
 
@@ -14,3 +17,11 @@ const loaded = await import(new URL('../apps/api/test/compatibility/record.ts', 
 const { recordRelease } =
   /** @type {{ recordRelease: (checkout: string, name: string) => Promise<string> }} */ (loaded);
 console.log(`The release is recorded in ${await recordRelease(path.resolve(checkout), name)}.`);
+
+/** @type {unknown} */
+const loadedForLibraries = await import(new URL('../sdks/test/support/releases.ts', import.meta.url).href);
+const { recordLibraries } =
+  /** @type {{ recordLibraries: (checkout: string, name: string) => Promise<string> }} */ (
+    loadedForLibraries
+  );
+console.log(`Its libraries are recorded in ${await recordLibraries(path.resolve(checkout), name)}.`);

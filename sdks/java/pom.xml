@@ -106,6 +106,7 @@
       <id>checks</id>
       <modules>
         <module>spring-boot-4-tests</module>
+        <module>interface-guard</module>
       </modules>
       <build>
         <plugins>

@@ -6,7 +6,17 @@ interface Exception {
   readonly reason: string;
 }
 
-type Guard = 'rows' | 'reads' | 'openApi' | 'limits' | 'declarations' | 'commands' | 'settings' | 'metrics';
+type Guard =
+  | 'rows'
+  | 'reads'
+  | 'openApi'
+  | 'limits'
+  | 'declarations'
+  | 'commands'
+  | 'settings'
+  | 'metrics'
+  | 'java'
+  | 'python';
 
 const exceptions: readonly Exception[] = [
   {

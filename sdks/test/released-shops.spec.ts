@@ -1,0 +1,43 @@
+// @slow It builds the shops of each release.
+import { readFile, writeFile } from 'node:fs/promises';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { inRepository } from '@spool/test-bed/support/manual.js';
+import { buildTimeoutMs, builtJava, maven, quickStart, run } from './java/maven.js';
+import { inVenv, pythonEnvironment } from './python/venv.js';
+import { javaVersionOf, recordedReleases, unpack } from './support/releases.js';
+
+describe.each(recordedReleases())('The shop of the release %s', (release) => {
+  const folder = setUpFolder();
+  beforeAll(() => unpack(release, 'shops', folder()));
+
+  it(
+    "on Spring Boot builds and passes its test with today's starter",
+    async () => {
+      await builtJava();
+      const shop = `${folder()}/spring-shop`;
+      const version = await javaVersionOf(inRepository(''));
+      // The version is all that a user changes. Left alone, it could find the release in Maven's local repository.
+      const starterVersion = /(?<=spool-spring-boot-starter<\/artifactId>\s*<version>)[^<]+/;
+      const pom = await readFile(`${shop}/pom.xml`, 'utf8');
+      await writeFile(`${shop}/pom.xml`, pom.replace(starterVersion, version));
+
+      const output = await maven(shop, 'package', `-DargLine=${quickStart.join(' ')}`);
+
+      expect(output).toMatch(/Tests run: [1-9]\d*, Failures: 0, Errors: 0, Skipped: 0/);
+      expect(await run(shop, ['jar', '-tf', 'target/shop.jar'])).toContain(`/spool-client-${version}.jar`);
+    },
+    buildTimeoutMs,
+  );
+
+  it(
+    "on FastAPI passes its test and strict mypy with today's library",
+    async () => {
+      await pythonEnvironment();
+      const shop = `${folder()}/fastapi-shop`;
+      expect(await run(shop, [inVenv('pytest'), '-q', '--tb=short'])).toMatch(/^\d+ passed in /m);
+      expect(await run(shop, [inVenv('mypy'), '--strict', '.'])).toContain('no issues found');
+    },
+    buildTimeoutMs,
+  );
+});
