@@ -99,7 +99,25 @@ describe('The graph of Nx', () => {
     expect(specs.filter((file) => !withOwnCommand.test(file) && !isRun(file))).toEqual([]);
   });
 
+  it('runs each test of sdks/test with exactly one project', () => {
+    const patterns = Object.values(graph.nodes).flatMap(
+      ({ data }) => data.targets['test']?.options.command?.split('test.mjs sdks ')[1]?.split(' ') ?? [],
+    );
+    const sdkSpecs = filesIn('sdks/test').filter((file) => file.endsWith('.spec.ts'));
+    expect(sdkSpecs.filter((file) => patterns.filter((one) => file.startsWith(one)).length !== 1)).toEqual(
+      [],
+    );
+  });
+
+  it('needs neither Java nor Python to build, lint and check types', () => {
+    const targets = ['java', 'python'].map((name) => Object.keys(graph.nodes[name].data.targets));
+    expect(targets).toEqual([['test'], ['test']]);
+  });
+
   it.each([
+    ['sdks/java/pom.xml', 'java', 'python'],
+    ['sdks/python/src/spool/_worker.py', 'python', 'java'],
+    ['sdks/conformance/src/suite.ts', 'conformance', 'api-tests'],
     ['apps/cli/src/program.ts', 'cli-tests', 'api-tests'],
     ['apps/admin/src/main.tsx', 'admin-tests', 'cli-tests'],
     ['libs/client/src/worker/worker.ts', 'client-tests', '@spool/api'],

@@ -36,7 +36,7 @@ export const maven = (cwd: string, ...options: string[]): Promise<string> =>
 
 const sourcesIn = (folder: string): string[] =>
   readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => name !== 'target')
+    .filter(({ name }) => !['target', 'README.md', 'project.json'].includes(name))
     .flatMap((entry) =>
       entry.isDirectory() ? sourcesIn(path.join(folder, entry.name)) : [path.join(folder, entry.name)],
     );

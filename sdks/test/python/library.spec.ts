@@ -36,7 +36,7 @@ describe('The Python library', () => {
         tool('pytest', '-q', '--tb=short', '--ignore-glob=*/test_outbox*'),
       ]);
       expect(types).toContain('no issues found');
-      expect(tests).toMatch(/^\d+ passed in /m);
+      expect(tests).toMatch(/^\d+ passed(, \d+ deselected)? in /m);
     },
     buildTimeoutMs,
   );
