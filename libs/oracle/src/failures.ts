@@ -54,6 +54,7 @@ export function failAttempt(
   nowMs: number,
 ): { outcome: 'retrying' | 'dead'; scheduledAtMs?: number } {
   const errorType = failure.errorType ?? 'Error';
+  delete task.lapsesInRow;
   task.firstToken ??= failure.token;
   task.failures = [...task.failures, { attempt: task.attempt, errorType, endedAtMs: nowMs }];
   if (failure.retryable === false || task.attempt >= task.maxAttempts) {

@@ -91,6 +91,8 @@ export interface Task {
   isPinned?: true;
   /** Set once a lease has lapsed that had it and other members (A6). */
   isPossiblyRun?: true;
+  /** How many of its last leases lapsed one after another with a silent worker (R33); undefined for none. */
+  lapsesInRow?: number;
   attempt: number;
   maxAttempts: number;
   /** Its own backoff; null for the one that its queue has at the time of the failure. */

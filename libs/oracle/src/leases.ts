@@ -36,13 +36,29 @@ function claim(
   return { task, lease };
 }
 
-/** Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types and saturated keys. */
+const isSuspect = ({ lapsesInRow = 0 }: Task): boolean => lapsesInRow >= 2;
+
+/** R33: a worker that holds a suspect, of any queue, gets no second one. */
+function mayGet(installation: Installation, workerId: string, task: Task): boolean {
+  return (
+    !isSuspect(task) ||
+    !installation.tasks.some(
+      (other) => other.state === 'IN_PROGRESS' && other.lease?.workerId === workerId && isSuspect(other),
+    )
+  );
+}
+
+/**
+ * Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types, saturated keys and
+ * second suspects.
+ */
 export function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
   const { queue, max, types } = request;
   const claimed: HeldTask[] = [];
   for (const task of readyTasks(installation, queue, nowMs)) {
     const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
-    if (isWanted && hasSlot(installation, task)) claimed.push(claim(installation, task, request, nowMs));
+    if (isWanted && hasSlot(installation, task) && mayGet(installation, request.workerId, task))
+      claimed.push(claim(installation, task, request, nowMs));
   }
   const threads = claimed.filter(({ task }) => task.thread !== null).length;
   return claimed.map(({ task, lease }): ItemResult => {

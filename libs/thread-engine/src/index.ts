@@ -5,6 +5,7 @@ export * from './failure.js';
 export * from './forecast.js';
 export * from './hold.js';
 export * from './join.js';
+export * from './lapse.js';
 export * from './lease.js';
 export * from './limit.js';
 export * from './queue-size.js';

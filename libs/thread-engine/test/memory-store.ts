@@ -25,7 +25,11 @@ import type {
 /** The engine's decisions that the store calls. A test can replace any of them with a wrong one. */
 export type Engine = Pick<
   typeof threadEngine,
+  | 'admitSuspects'
   | 'backoffDelayMs'
+  | 'decideLapse'
+  | 'isSuspect'
+  | 'lapsesAfter'
   | 'compareFirstRuns'
   | 'decideAdvance'
   | 'decideReport'
@@ -54,6 +58,8 @@ interface TaskRow extends LiveTask {
   readonly backoff: BackoffPolicy;
   readonly leaseStartedAtMs: number | null;
   readonly leaseTimeoutMs?: number;
+  readonly workerId?: string;
+  readonly lapses: number;
   readonly reservedUntilMs?: number;
   readonly firstToken: string | null;
   readonly type: string | null;
@@ -128,6 +134,7 @@ class Tables {
       firstToken,
       reservedIds: [],
       isPossiblyRun: false,
+      lapses: 0,
     });
     return id;
   }
@@ -446,6 +453,7 @@ class Transaction {
   #settle(task: TaskRow, item: Exclude<ReportItem, { verb: 'running' }>): Partial<Accepted> {
     if (item.verb === 'release') return this.#release(task, item.delayMs ?? null);
     if (item.verb === 'complete') this.end(task, 'COMPLETED');
+    if (item.verb === 'fail') this.tables.updateTask(task.id, { lapses: 0 });
     const end = item.verb === 'fail' ? this.#fail(task, item) : {};
     this.tables.outcomes.set(`${task.id}#${item.token}`, end.outcome ?? 'completed');
     return end;
@@ -454,7 +462,14 @@ class Transaction {
   /** R7, A6. A lapse records no outcome for its token. */
   #lapse(task: TaskRow, token: number): Partial<Accepted> {
     const ids = this.engine.possiblyRunIds(String(task.id), reservationOf(task)).map(Number);
-    for (const id of ids) if (this.tables.tasks.has(id)) this.tables.updateTask(id, { isPossiblyRun: true });
+    const lease = { startedAtMs: task.leaseStartedAtMs ?? 0, expiresAtMs: task.leaseExpiresAtMs ?? 0 };
+    const { isWorkerSilent } = this.engine.decideLapse(lease, this.tables.queueNamed(task.queue).maxRunMs);
+    for (const id of new Set([task.id, ...ids])) {
+      const row = this.tables.tasks.get(id);
+      if (row === undefined) continue;
+      const lapses = this.engine.lapsesAfter(row, isWorkerSilent);
+      this.tables.updateTask(id, { lapses, isPossiblyRun: row.isPossiblyRun || ids.length > 0 });
+    }
     return ids.length === 0 ? this.#fail(task, { id: task.id, token }) : this.#release(task, null);
   }
 
@@ -519,10 +534,15 @@ function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'deq
     .flatMap((task) => {
       const { eligibleAtMs } = task;
       const isReady = task.queue === queue.name && eligibleAtMs !== null && eligibleAtMs <= nowMs;
-      return isReady && command.types?.includes(task.type) !== false ? [{ task, eligibleAtMs }] : [];
+      return isReady && command.types?.includes(task.type) !== false
+        ? [{ task, eligibleAtMs, lapses: task.lapses }]
+        : [];
     })
     .sort((left, right) => left.eligibleAtMs - right.eligibleAtMs || left.task.id - right.task.id);
-  const taken = ready.slice(0, command.max);
+  const holdsSuspect = [...tables.tasks.values()].some(
+    (task) => task.token !== null && task.workerId === command.workerId && engine.isSuspect(task),
+  );
+  const taken = engine.admitSuspects(ready, holdsSuspect ? 0 : 1).slice(0, command.max);
   const lookahead = { ofQueue: queue.lookahead, ofRequest: command.lookahead ?? 0 };
   const tasks = taken.filter(({ task }) => task.thread !== null).length;
   const max = engine.reservationSize(lookahead, { tasks, total: 1_000 });
@@ -536,7 +556,12 @@ function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'deq
     const reserved = engine.decideReservation(tables.toReservable(task), others, { max, nowMs, types });
     const reservedIds = reserved.map(({ id }) => Number(id));
     const reservedUntilMs = nowMs + threadEngine.reservationMs;
-    tables.updateTask(task.id, { leaseTimeoutMs: extendMs, reservedIds, reservedUntilMs });
+    tables.updateTask(task.id, {
+      leaseTimeoutMs: extendMs,
+      reservedIds,
+      reservedUntilMs,
+      workerId: command.workerId,
+    });
     const result: Accepted = {
       id: task.id,
       status: 'ok',
