@@ -666,6 +666,13 @@ CREATE TABLE statistics (
   KEY statistics_by_age (width_s, bucket_at)
 );
 
+CREATE TABLE suspect_holders (
+  `worker_id` VARBINARY(400) NOT NULL,
+  `task_id` BIGINT NOT NULL,
+  `locked_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (worker_id)
+);
+
 CREATE TABLE task_logs (
   `task_id` BIGINT NOT NULL,
   `log` MEDIUMTEXT NOT NULL,
@@ -708,6 +715,7 @@ CREATE TABLE tasks (
   `join_id` BIGINT,
   `ended_join` TEXT,
   `expiry` DATETIME(3),
+  `lapses` TINYINT UNSIGNED NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
   KEY tasks_line (thread_key, scheduled_at, id),
   KEY tasks_ready (queue_id, lane, ready_priority, ready_at, id, attempt)

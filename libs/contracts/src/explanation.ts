@@ -46,6 +46,10 @@ export const cause = z.object({
   reason: z.string().optional().describe('Why the thread is on hold.'),
   deadTaskGone,
   limitKey: z.string().optional().describe('Present if the limit is a `perKey` limit.'),
+  suspect: z
+    .literal(true)
+    .optional()
+    .describe('Present if the task is a suspect, and the limit is that of one suspect per worker.'),
   limit: z.int().optional().describe('How many tasks may run at once.'),
   holders: z
     .array(z.object({ taskId, workerId: z.string() }))

@@ -87,6 +87,7 @@ const copies = [
   'INSERT INTO join_tasks SELECT t.id % 100, t.id FROM tasks t',
   'INSERT INTO expiry_checks SELECT t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t',
   'INSERT INTO worker_attempts SELECT t.queue_id, NOW() - INTERVAL t.id % 15 MINUTE, t.id, 1, 0 FROM tasks t',
+  'INSERT INTO suspect_holders SELECT t.id, t.id, NOW(3) FROM tasks t',
   'INSERT INTO breakers (queue_id) SELECT t.id FROM tasks t',
   'INSERT INTO recent_attempts (queue_id) SELECT t.id FROM tasks t',
   // In front of the ready tasks: urgent ones that are not due, and parked ones.
@@ -115,6 +116,7 @@ const filledTables = [
   'transaction_marks',
   'workers',
   'worker_attempts',
+  'suspect_holders',
   'audit_log',
   'operations',
   'operation_queues',

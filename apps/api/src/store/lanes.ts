@@ -3,6 +3,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { hasClockSteppedBack } from '../database/server/commit-markers.js';
 import { idsOf } from '../shared/collections.js';
 import {
+  filterCondition,
   fromStep,
   inMainLane,
   isAfterPosition,
@@ -11,10 +12,10 @@ import {
   positionOf,
   type PositionRow,
   type ReadyEntry,
+  type ReadyFilter,
   type ReadyStep,
   readStep,
   stepValues,
-  typeCondition,
 } from './ready-index.js';
 import { deletionInQueue, idValues, selectEach, sortedBytes } from './sql.js';
 
@@ -79,17 +80,19 @@ const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), .
 export const findLanes = async (sql: Sql, step: ReadyStep): Promise<Lane[]> =>
   (await sql.rows<LaneRow>(selectLanes, stepValues(step))).map(laneOf);
 
-/** The first `depth` tasks of each of these lanes, in no order; with `types`, the first of those types. */
+/** The first `depth` tasks of each of these lanes, in no order; with a filter, the first that it takes. */
 export const findParked = async (
   sql: Sql,
   queueId: number,
   lanes: readonly { readonly limitKey: string; readonly depth: number }[],
-  types?: readonly (string | null)[],
+  filter?: ReadyFilter,
 ): Promise<ParkedEntry[]> => {
-  const [isOfTypes, ...typeValues] = types === undefined ? ['TRUE'] : typeCondition(types);
+  const [isOfTypes, ...typeValues] = filter === undefined ? ['TRUE'] : filterCondition(filter);
   const rows = await selectEach<LaneRow & { payload_bytes: number }>(
     sql,
-    selectParked(types === undefined ? isOfTypes : `/* scan: parked tasks of other types */ ${isOfTypes}`),
+    selectParked(
+      filter === undefined ? isOfTypes : `/* scan: parked tasks of other types, and suspects */ ${isOfTypes}`,
+    ),
     lanes.map(({ limitKey, depth }) => [queueId, Buffer.from(limitKey, 'utf8'), ...typeValues, depth]),
   );
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));

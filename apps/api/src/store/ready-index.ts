@@ -1,11 +1,11 @@
 import { limits } from '@spool/contracts';
-import { comparePositions, rankOf, type ReadyPosition, splitRank } from '@spool/thread-engine';
+import { comparePositions, rankOf, type ReadyPosition, splitRank, suspectLapses } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { traitsOf } from '../database/server/kinds.js';
 import { idsOf } from '../shared/collections.js';
 import { isUnexpired } from './expiry-checks.js';
 import { leaseKeyOfTask } from './leases.js';
-import { type Condition, idValues, type Prepared, selectEach, textOrNull } from './sql.js';
+import { type Condition, idValues, type Prepared, selectEach, textOrNull, valuesOf, whereOf } from './sql.js';
 import { withReadyStoppers } from './stoppers.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 
@@ -105,7 +105,7 @@ interface EntryRow extends PositionRow {
  * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
  */
 const stepEntries = (step: ReadyStep): string =>
-  `SELECT ${positionColumns}, payload_bytes, type ${fromStep(step)} LIMIT ?`;
+  `SELECT ${positionColumns}, payload_bytes, type, lapses ${fromStep(step)} LIMIT ?`;
 const stepEnd = (step: ReadyStep, columns: string): string =>
   `(SELECT ${columns} ${fromStep(step)} LIMIT 1 OFFSET ?)`;
 const selectReadyOfTypes = (step: ReadyStep, isOfTypes: string): string => `
@@ -180,24 +180,38 @@ export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]
     payloadBytes: row.payload_bytes,
   }));
 
-/** The condition for tasks of these types; null stands for tasks without a type. */
-export const typeCondition = (types: readonly (string | null)[]): Condition => {
+/** The ready tasks that a claim wants. */
+export interface ReadyFilter {
+  /** Their types, where null stands for tasks without a type; undefined for all. */
+  readonly list: readonly (string | null)[] | undefined;
+  readonly skipsSuspects?: boolean;
+}
+
+const typeCondition = (types: readonly (string | null)[]): Condition => {
   const named = types.filter((type) => type !== null).map((type) => Buffer.from(type, 'utf8'));
   if (named.length === 0) return ['type IS NULL'];
   return [named.length < types.length ? '(type IN (?) OR type IS NULL)' : 'type IN (?)', named];
 };
 
+export const filterCondition = ({ list, skipsSuspects }: ReadyFilter): Condition => {
+  const conditions: Condition[] = [
+    ...(list === undefined ? [] : [typeCondition(list)]),
+    ...(skipsSuspects === true ? [[`lapses < ${suspectLapses}`] as const] : []),
+  ];
+  return [whereOf(conditions), ...valuesOf(conditions)];
+};
+
 /**
- * The first `limit` entries of one step that have one of these types. `end` is the last entry of the step, or null when
+ * The first `limit` entries of one step that the filter takes. `end` is the last entry of the step, or null when
  * the lane ends in it. Without a lock.
  */
 export const findReadyOfTypes = async (
   sql: Sql,
   step: ReadyStep,
-  types: readonly (string | null)[],
+  filter: ReadyFilter,
   limit: number,
 ): Promise<{ readonly found: ReadyEntry[]; readonly end: ReadyPosition | null }> => {
-  const [isOfTypes, ...typeValues] = typeCondition(types);
+  const [isOfTypes, ...typeValues] = filterCondition(filter);
   // On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text.
   const rows = await readStep<PositionRow & { payload_bytes: number | string | null }>(
     sql,

@@ -1,4 +1,4 @@
-import { compareMembers, type ReservableMember, standingIds } from '@spool/thread-engine';
+import { compareMembers, type ReservableMember, standingIds, suspectLapses } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { groupBy, indexBy } from '../shared/collections.js';
@@ -122,11 +122,13 @@ export const lockToReserve = async (
   return indexBy(members, ({ id }) => id);
 };
 
-const markById = 'UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1 WHERE t.id IN (?)';
+const markById = `
+  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = IF(?, LEAST(t.lapses + 1, ${suspectLapses}), 0)
+  WHERE t.id IN (?)`;
 
-/** Marks members of locked threads (A6). */
-export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
-  if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
+/** Marks members of locked threads (A6), and counts the lapse as `lapsesAfter` does (R33). */
+export const markPossiblyRun = (sql: Sql, ids: readonly string[], isWorkerSilent: boolean): void => {
+  if (ids.length > 0) sql.defer(markById, [isWorkerSilent ? 1 : 0, idValues(ids)]);
 };
 
 /**

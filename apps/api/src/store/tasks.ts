@@ -61,6 +61,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly isAwaited: boolean;
   /** Whether a lease lapsed while it was reserved, or reserved others (A6). */
   readonly isPossiblyRun: boolean;
+  /** Its lapses in a row, as far as they can make it a suspect (R33). */
+  readonly lapses: number;
   /** The priority with which it competes: its own, or one that it has inherited (R21). */
   readonly readyPriority: number;
 }
@@ -88,6 +90,7 @@ export interface LiveTaskRow {
   payload_bytes: number;
   awaited: number;
   possibly_run: number;
+  lapses: number;
   ready_priority: number;
 }
 
@@ -95,7 +98,7 @@ const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
 /** The columns of a {@link LiveTask} `t`. */
 export const liveColumns =
   't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
-  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, ${attributesFrom('t')}`;
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.lapses, ${attributesFrom('t')}`;
 const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
 const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
 const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
@@ -137,6 +140,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
     payloadBytes: row.payload_bytes,
     isAwaited: row.awaited === 1,
     isPossiblyRun: row.possibly_run === 1,
+    lapses: row.lapses,
     readyPriority: row.ready_priority,
     backoff: attributes.backoff,
     traceparent: attributes.traceparent,

@@ -52,6 +52,7 @@ import { Redaction } from '../../src/http/redaction.js';
 import { Cursors } from '../../src/shared/cursor.js';
 import { Shutdown } from '../../src/shared/shutdown.js';
 import { lockDead } from '../../src/store/dead-tasks.js';
+import { storeLapses } from '../../src/store/suspects.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 import { Metrics } from '../../src/telemetry/metrics.js';
@@ -351,9 +352,22 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
         await enqueue([{ limitKey: 'a' }, { limitKey: 'a' }, { threadId: queue }], queue);
         await dequeue(10, queue);
       }
+      for (const queue of ['orders', 'limited']) {
+        const suspects = await enqueue([{ limitKey: 'b' }, { limitKey: 'b' }, { limitKey: 'c' }], queue);
+        await service.database.write((sql) =>
+          Promise.resolve(
+            storeLapses(
+              sql,
+              suspects.map((id) => ({ id, lapses: 2 })),
+            ),
+          ),
+        );
+        await service.settling.complete([...(await dequeue(10, queue))], audit);
+      }
     },
     'breakers',
     'rate_buckets',
+    'suspect_holders',
     'tasks',
     'leases',
     'counters',

@@ -132,6 +132,7 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
 const describeCause = (cause: Cause): string => {
   const { code, taskId, workerId, queue, until, hidden, limitKey, holders = [] } = cause;
   const limited = limitKey === undefined ? `The queue ${queue ?? ''}` : `The key ${limitKey}`;
+  const named = holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ');
   if (hidden === true) return 'It waits for a task that you may not see.';
   switch (code) {
     case 'not_due':
@@ -149,7 +150,9 @@ const describeCause = (cause: Cause): string => {
     case 'queue_paused':
       return `The queue ${queue ?? ''} is paused.`;
     case 'in_progress_limit':
-      return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${holders.map((one) => `${one.taskId} at ${one.workerId}`).join(', ')}.`;
+      if (cause.suspect === true)
+        return `Task ${taskId ?? ''} has lapsed twice in a row, and a worker runs only one such suspect at a time${named === '' ? '' : `: ${named}`}.`;
+      return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${named}.`;
     case 'rate_limit':
       return `${limited} ${withTime('has reached its rate limit until', until)}.`;
     case 'breaker_open':

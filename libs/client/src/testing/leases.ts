@@ -22,10 +22,13 @@ import {
   comparePositions,
   decideDeadRoute,
   decideFailure,
+  decideLapse,
   decideRelease,
   decideReservation,
   decideReturn,
   isExpiredAt,
+  isSuspect,
+  lapsesAfter,
   leaseExpiryMs,
   possiblyRunIds,
   rankOf,
@@ -153,6 +156,11 @@ const leaseTermsOf = ({ task, lease }: Held, arrivedAtMs: number): LeaseTerms =>
   };
 };
 
+const holdsSuspect = (store: Store, workerId: string): boolean =>
+  [...store.queues.values()].some((queue) =>
+    store.list(queue).some((task) => task.lease?.workerId === workerId && isSuspect(task)),
+  );
+
 const dequeue = async (
   store: Store,
   queue: QueueRecord,
@@ -166,7 +174,8 @@ const dequeue = async (
   const claimReady = (): boolean => {
     if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
     for (const task of readyTasks(store, queue)) {
-      if (request.types?.includes(task.fields.type ?? null) !== false)
+      const isLeft = isSuspect(task) && holdsSuspect(store, request.workerId);
+      if (!isLeft && request.types?.includes(task.fields.type ?? null) !== false)
         claimed.push(claim(store, task, request));
       if (claimed.length === request.max) break;
     }
@@ -278,20 +287,21 @@ const failAttempt = (
   return { id, status: 'ok', outcome: 'retrying', scheduledAt: isoTime(task.scheduledAtMs), ...promoted };
 };
 
-const fail = (store: Store, item: FailItem): FailResult =>
-  failAttempt(store, heldBy(store, item), item, 'failed');
+const fail = (store: Store, item: FailItem): FailResult => {
+  const held = heldBy(store, item);
+  held.task.lapses = 0;
+  return failAttempt(store, held, item, 'failed');
+};
 
 /** Fails the attempt of a lease that has lapsed (R7), unless members were reserved behind it (A6). */
 export const lapse = (store: Store, held: Held): void => {
   const { task, lease } = held;
-  const suspects = possiblyRunIds(task.id, lease.reservation).flatMap((id) => store.find(id) ?? []);
-  for (const suspect of suspects) suspect.isPossiblyRun = true;
-  if (suspects.length > 0) return void release(store, { id: task.id, leaseToken: lease.token });
-  const error = {
-    type: 'KEEPALIVE_LAPSED',
-    message: 'The keepalive timeout passed without a word from the worker.',
-  };
-  failAttempt(store, held, { error, retryable: true }, 'lapsed');
+  const { isWorkerSilent, message } = decideLapse(lease, task.queue.configuration.maxRunMs);
+  const members = possiblyRunIds(task.id, lease.reservation).flatMap((id) => store.find(id) ?? []);
+  for (const lapsed of new Set([task, ...members])) lapsed.lapses = lapsesAfter(lapsed, isWorkerSilent);
+  for (const member of members) member.isPossiblyRun = true;
+  if (members.length > 0) return void release(store, { id: task.id, leaseToken: lease.token });
+  failAttempt(store, held, { error: { type: 'KEEPALIVE_LAPSED', message }, retryable: true }, 'lapsed');
 };
 
 const release = (store: Store, item: ReleaseItem): ReleaseResult => {

@@ -90,6 +90,8 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
+  /** Its lapses in a row (R33). */
+  lapses: number;
   /** The token of its first failed attempt, or once it is RESTARTED the token that it passes on (R29). */
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;

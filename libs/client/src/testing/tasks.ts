@@ -96,6 +96,7 @@ export const insert = (
     eligibleAtMs: null,
     lease: null,
     isPossiblyRun: false,
+    lapses: 0,
     firstToken: null,
     end: null,
     history: [],

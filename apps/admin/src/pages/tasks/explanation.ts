@@ -26,7 +26,7 @@ const possessive = (taskId: string | undefined, context: ExplanationContext): st
 
 /** Describes the limit that holds a task back, and who has its slots. */
 export const describeLimit = (
-  { code, queue, limitKey, limit, holders = [], since, until }: Cause,
+  { code, queue, limitKey, limit, holders = [], since, until, suspect }: Cause,
   nowMs: number,
 ): string => {
   const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
@@ -37,6 +37,8 @@ export const describeLimit = (
   if (code === 'breaker_ramp')
     return `the breaker of ${limited} is ramping up and allows ${limit ?? ''} in progress`;
   const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
+  if (suspect === true)
+    return `a worker runs only one suspect at a time, and this task is a suspect after two lapses in a row${named === '' ? '' : ` (${named})`}`;
   return `${limited} is at its limit of ${limit ?? ''} in progress (${named})`;
 };
 

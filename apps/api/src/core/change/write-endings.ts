@@ -18,6 +18,7 @@ import {
   storeOutcomes,
   type SubjectOutcome,
 } from '../../store/operation-tasks.js';
+import { storeLapses } from '../../store/suspects.js';
 import { deleteTags } from '../../store/task-tags.js';
 import { deleteTasks, readPayloads } from '../../store/tasks.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
@@ -191,6 +192,12 @@ export const insertFailures = ({ transaction, locked, changes }: Work): void => 
   const failures = changes
     .filter((change) => change.kind === 'retrying' || change.kind === 'dead')
     .filter((change) => !isForgotten(locked, change));
+  storeLapses(
+    transaction.sql,
+    failures
+      .filter((change) => change.kind === 'retrying')
+      .filter(({ task, lapses }) => lapses !== task.lapses),
+  );
   insertFailedAttempts(
     transaction.sql,
     failures.flatMap(({ task, task: { lease }, failure }) =>

@@ -1,5 +1,12 @@
 import type { QueueConfiguration } from '@spool/contracts';
-import { isExpiredAt, leaseExpiryMs, reservationMs } from '@spool/thread-engine';
+import {
+  admitSuspects,
+  isExpiredAt,
+  isSuspect,
+  leaseExpiryMs,
+  reservationMs,
+  shareOut,
+} from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
@@ -15,12 +22,14 @@ import {
 import { findQueue, type QueueNow, type QueueRecord } from '../../store/queues.js';
 import { markClaimed, type ReadyTask } from '../../store/ready-index.js';
 import type { ReservedMember } from '../../store/reservations.js';
+import { storeHolders } from '../../store/suspects.js';
 import type { TaskAttributes } from '../../store/task-attributes.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { lockWithinLimits } from './limited-claim.js';
-import { type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
+import { type LockedReady, lockInMainLane, type ReadySelection, replaceSuspects } from './ready-tasks.js';
 import { noReservations, type Reservations, reserveMembers } from './reserve.js';
+import { Suspects } from './suspects.js';
 import type { TypeFilter } from '../transaction/type-walks.js';
 
 /** A caller's request for tasks of a queue. */
@@ -78,6 +87,8 @@ export type ClaimShares = readonly (readonly ClaimedTask[])[];
 export interface ClaimResult extends Pick<LockedReady, 'isUnfinished' | 'retryInMs'> {
   readonly queue: QueueRecord | null;
   readonly shares: ClaimShares;
+  /** Set where it got nothing, although suspects are ready that another worker could get (R33). */
+  readonly hasLeftSuspects?: boolean | undefined;
 }
 
 /** A claim within its transaction. Its lease tokens come with the commit, after which {@link sharesOf} has its tasks. */
@@ -108,13 +119,11 @@ export const claimTasks = async (
 ): Promise<Claim> => {
   const seen = await seeQueue(transaction, queueName);
   if (seen === null || seen.isPaused || requests.length === 0) return noTasks(seen, requests);
-  const lock = seen.hasHadLimits ? lockWithinLimits : lockInMainLane;
-  return await claimLocked(
-    transaction,
-    seen,
-    await lock(transaction, readySelectionOf(seen, requests)),
-    requests,
-  );
+  const selection = readySelectionOf(seen, requests);
+  const ready = seen.hasHadLimits
+    ? await lockWithinLimits(transaction, selection)
+    : await replaceSuspects(transaction, selection, await lockInMainLane(transaction, selection));
+  return await claimLocked(transaction, selection, ready, requests);
 };
 
 /** The combined selection of several requests on a queue. */
@@ -122,6 +131,7 @@ export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimReq
   queue,
   wanted: requests.reduce((sum, { max }) => sum + max, 0),
   types: requests[0]?.types,
+  suspects: new Suspects(requests),
 });
 
 /**
@@ -130,7 +140,7 @@ export const readySelectionOf = (queue: QueueRecord, requests: readonly ClaimReq
  */
 export const claimLocked = async (
   transaction: TaskTransaction,
-  seen: QueueRecord,
+  { queue: seen, suspects }: ReadySelection,
   { tasks: locked, queueNow, allowances, ...next }: LockedReady,
   requests: readonly ClaimRequest[],
 ): Promise<Claim> => {
@@ -143,10 +153,13 @@ export const claimLocked = async (
   if (queueNow.queue.hasHadLimits && queueNow.queue.version !== seen.version)
     throw new TransactionConflict(`The limits of queue ${seen.name} may have changed.`);
   // The leases start at a time that was read after the locks (E1).
-  const tasks = locked.filter((task) => !isExpiredAt(task, queueNow.nowMs));
-  if (tasks.length === 0) return { ...noTasks(queueNow.queue, requests), ...next };
+  const unexpired = locked.filter((task) => !isExpiredAt(task, queueNow.nowMs));
+  // A task may have become a suspect between a read that skipped suspects and its lock.
+  const tasks = admitSuspects(unexpired, suspects.freeWorkers.length);
+  if (tasks.length === 0)
+    return { ...noTasks(queueNow.queue, requests), ...next, hasLeftSuspects: suspects.areLeft };
   if (queueNow.queue.isPaused) throw new TransactionConflict(`Queue ${seen.name} was paused.`);
-  const shares = shareOut(tasks, requests);
+  const shares = shareOut(tasks, requests, suspects.freeWorkers);
   const reservations =
     queueNow.queue.configuration.lookahead === 0
       ? noReservations
@@ -180,6 +193,12 @@ const leaseTasks = async (
   );
   // The successors of an exchange were never eligible: their promotion has counted the attempt.
   markClaimed(sql, idsOf(tasks.filter(({ eligibleAtMs }) => eligibleAtMs !== null)));
+  const suspectIds = new Set(idsOf(tasks.filter(isSuspect)));
+  if (suspectIds.size > 0)
+    storeHolders(
+      sql,
+      leases.filter(({ taskId }) => suspectIds.has(taskId)),
+    );
   const inserted = await insertLeases(sql, leases);
   cache.noteLocations(tasks);
   for (const members of reservations.members.values()) cache.noteLocations(members);
@@ -263,16 +282,6 @@ const seeQueue = async ({ sql, cache }: TaskTransaction, queueName: string): Pro
   const queue = await findQueue(sql, queueName);
   if (queue !== null) cache.noteQueue(queue);
   return queue;
-};
-
-/** Divides claimed tasks among requests, in order. */
-const shareOut = (tasks: readonly ReadyTask[], requests: readonly ClaimRequest[]): ReadyTask[][] => {
-  let from = 0;
-  return requests.map(({ max }) => {
-    const share = tasks.slice(from, from + max);
-    from += share.length;
-    return share;
-  });
 };
 
 const leasesOf = (

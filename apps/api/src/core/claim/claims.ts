@@ -38,10 +38,10 @@ export class Claims {
     const claim = await this.transactions.run(purpose, (transaction) =>
       claimTasks(transaction, queueName, requests),
     );
-    const { queue, isUnfinished, retryInMs } = claim;
+    const { queue, isUnfinished, retryInMs, hasLeftSuspects } = claim;
     if (queue !== null) this.workers.note(queue.id, requests);
     if (queue !== null && claim.leased === null)
       this.bookmarks.noteUse(queue.id, performance.now() - startedAtMs);
-    return { queue, shares: await sharesOf(claim), isUnfinished, retryInMs };
+    return { queue, shares: await sharesOf(claim), isUnfinished, retryInMs, hasLeftSuspects };
   }
 }

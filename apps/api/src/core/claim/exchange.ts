@@ -1,5 +1,5 @@
 import { limits } from '@spool/contracts';
-import { comparePositions, rankOf } from '@spool/thread-engine';
+import { comparePositions, isSuspect, rankOf } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { lockSuccessors, type Successor } from '../../store/earliest-members.js';
 import type { QueueRecord } from '../../store/queues.js';
@@ -21,7 +21,13 @@ import {
 } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type Claim, claimLocked, type ClaimRequest, claimTasks, readySelectionOf } from './claim.js';
-import { fittingResponse, type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
+import {
+  fittingResponse,
+  type LockedReady,
+  lockInMainLane,
+  type ReadySelection,
+  replaceSuspects,
+} from './ready-tasks.js';
 
 /**
  * Settles items, then claims tasks of a queue. Where the items only complete, the claim reads what it needs with the
@@ -43,8 +49,11 @@ export const exchangeTasks = async (
   const complete = located.locations.some(({ threadKey }) => threadKey !== null)
     ? completeMembers
     : completeFree;
-  const { results, ready } = await complete(transaction, located, reports, readySelectionOf(seen, requests));
-  return { results, claim: await claimLocked(transaction, seen, ready, requests) };
+  const selection = readySelectionOf(seen, requests);
+  const { results, ready } = await complete(transaction, located, reports, selection);
+  // Only now has a worker that completes a suspect given it up.
+  const admitted = await replaceSuspects(transaction, selection, ready);
+  return { results, claim: await claimLocked(transaction, selection, admitted, requests) };
 };
 
 /** Whether a claim takes the first ready tasks, and each has the position that its promotion gives it. */
@@ -94,7 +103,8 @@ const completeMembers: Completion = async (transaction, located, reports, select
     },
   });
   const needsOthers = successors.length < Math.min(selection.wanted, claimables.length);
-  if (needsOthers) return { results, ready: await lockInMainLane(transaction, { successors, ...selection }) };
+  if (needsOthers)
+    return { results, ready: await lockInMainLane(transaction, { taken: successors, ...selection }) };
   return {
     results,
     ready: { tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false },
@@ -121,7 +131,8 @@ const claimablesOf = (
     const { type, payload, payloadBytes } = successor;
     if (types?.has(type) === false) return [];
     // The claim may come later than this promotion, so a task with an expiry goes through the index (E1).
-    return payload === null || successor.expiresAtMs !== null
+    // So does a suspect, which the claim may have to leave (R33).
+    return payload === null || successor.expiresAtMs !== null || isSuspect(successor)
       ? { id, rank, payloadBytes }
       : Object.assign(successor, { rank, payload, eligibleAtMs: null });
   });

@@ -9,7 +9,14 @@ import { firstPosition, lockReady, type ReadyTask } from '../../store/ready-inde
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { Allowances } from './allowances.js';
 import { type AllowedTasks, lockProbe } from './probes.js';
-import { fittingResponse, type LockedReady, lockInMainLane, type ReadySelection } from './ready-tasks.js';
+import {
+  filterOf,
+  fittingResponse,
+  type LockedReady,
+  lockInMainLane,
+  type ReadySelection,
+  replaceSuspects,
+} from './ready-tasks.js';
 
 const parkedPerStep = 1_000;
 /** One transaction parks no more steps than this: the other claims of its queue wait for it. */
@@ -28,7 +35,7 @@ export const lockWithinLimits = async (
   const { sql } = transaction;
   const { queue } = selection;
   if (!hasLimits(queue.configuration) && !(await hasLanes(sql, queue)))
-    return await lockInMainLane(transaction, selection);
+    return await replaceSuspects(transaction, selection, await lockInMainLane(transaction, selection));
   lockBreaker(sql, queue);
   lockLimits(sql, queue.id);
   const allowances = await Allowances.read(sql, queue);
@@ -79,12 +86,20 @@ class LaneMerge {
 
   constructor(
     private readonly transaction: TaskTransaction,
-    private readonly selection: ReadySelection,
+    private selection: ReadySelection,
     private readonly allowances: Allowances,
   ) {}
 
   /** Locks the tasks. Returns null when the main lane needs more than one transaction. */
   async lock(): Promise<ReadyTask[] | null> {
+    const tasks = await this.merge();
+    const taken = await this.selection.suspects.keptOf(this.transaction.sql, tasks ?? []);
+    if (taken === null) return tasks;
+    this.selection = { ...this.selection, taken, skipsSuspects: true };
+    return await this.merge();
+  }
+
+  private async merge(): Promise<ReadyTask[] | null> {
     for (let merges = 1; ; merges += 1) {
       if (!(await this.readMainLane())) return null;
       await this.readOpenLanes();
@@ -138,16 +153,17 @@ class LaneMerge {
 
   /** Reads an even share from each lane, then more from those whose next tasks may be among the first. */
   private async readLanes(lanes: readonly { readonly limitKey: string }[]): Promise<void> {
-    const { queue, wanted, types } = this.selection;
+    const { queue, wanted } = this.selection;
+    const filter = filterOf(this.selection);
     let keys = lanes.map(({ limitKey }) => limitKey);
     // A lane without tasks of some types need not be empty.
-    if (types === undefined) for (const key of keys) this.transaction.lanes.add(queue.id, key);
+    if (filter === undefined) for (const key of keys) this.transaction.lanes.add(queue.id, key);
     for (let depth = Math.ceil(wanted / keys.length); keys.length > 0; depth *= depthGrowth) {
       const reads = keys.map((limitKey) => ({
         limitKey,
         depth: Math.min(depth, wanted, this.allowances.of(limitKey)) + this.skippedIds.size,
       }));
-      const found = await findParked(this.transaction.sql, queue.id, reads, types?.list);
+      const found = await findParked(this.transaction.sql, queue.id, reads, filter);
       for (const { limitKey } of found) this.transaction.lanes.add(queue.id, limitKey);
       this.choose(found.filter(({ id }) => !this.skippedIds.has(id)));
       keys = [...groupBy(found, ({ limitKey }) => limitKey)]

@@ -82,6 +82,8 @@ const renewalMs = 250;
 const shortestRenewedWaitMs = 1_000;
 const restFactor = 5;
 const longestRestMs = 5_000;
+/** A search sees waiting suspects as ready tasks, and would otherwise start a claim each time. */
+const restBesideSuspectsMs = 250;
 
 /**
  * The callers of dequeue on one queue, in the order of their arrival: those that take every task, or those of the same
@@ -98,6 +100,7 @@ export class LongPollQueue {
   slotsOf: string | null = null;
   /** Whether the last search found the queue idle, and nothing has polled it since. */
   isIdle = false;
+  private hasLeftSuspects = false;
   private renewableUntilMs = 0;
   private readonly waiters = new Set<Waiter>();
   private batch: ReadonlySet<Waiter> = new Set();
@@ -145,10 +148,19 @@ export class LongPollQueue {
     return this.isServing || performance.now() < this.restsUntilMs;
   }
 
+  /** Whether a claim has just found only suspects that none of its callers may get (R33). */
+  get restsBesideSuspects(): boolean {
+    return this.hasLeftSuspects && this.isResting;
+  }
+
   /** Rests in proportion to a look or a claim that began at a time of `performance.now()`. */
   restAfter(startedAtMs: number): void {
     const nowMs = performance.now();
-    this.restsUntilMs = nowMs + Math.min(longestRestMs, restFactor * (nowMs - startedAtMs));
+    const restMs = Math.max(
+      this.hasLeftSuspects ? restBesideSuspectsMs : 0,
+      restFactor * (nowMs - startedAtMs),
+    );
+    this.restsUntilMs = nowMs + Math.min(longestRestMs, restMs);
   }
 
   /** Adds a caller. One that renews a wait needs no claim, because the search has watched the queue all along. */
@@ -224,8 +236,9 @@ export class LongPollQueue {
   private distribute(
     present: readonly Waiter[],
     batch: readonly Waiter[],
-    { queue, shares, isUnfinished, retryInMs }: ClaimResult,
+    { queue, shares, isUnfinished, retryInMs, hasLeftSuspects = false }: ClaimResult,
   ): void {
+    this.hasLeftSuspects = hasLeftSuspects;
     this.queueId = queue?.id ?? null;
     this.queueVersion = queue?.version ?? null;
     this.slotsOf = queue !== null && hasSlots(queue) ? queue.name : null;
@@ -236,10 +249,20 @@ export class LongPollQueue {
       return true;
     });
     if (served.length > 0 || isUnfinished) this.mustPoll = true;
+    else if (hasLeftSuspects) this.sendToBack(batch);
     else for (const waiter of present) this.foundNothing(waiter);
     clearTimeout(this.retryTimer);
     if (retryInMs !== undefined && retryInMs <= limits.waitMs && this.waiters.size > 0)
       this.retryTimer = setTimeout(() => this.poll(), retryInMs).unref();
+  }
+
+  /** These callers hold suspects. The callers behind them may be free, and get their turn. */
+  private sendToBack(batch: readonly Waiter[]): void {
+    for (const waiter of batch) {
+      this.waiters.add(this.remove(waiter));
+      this.foundNothing(waiter);
+    }
+    if (this.waitingCount < this.waiters.size) this.mustPoll = true;
   }
 
   private foundNothing(waiter: Waiter): void {

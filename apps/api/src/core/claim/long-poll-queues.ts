@@ -125,7 +125,8 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.isSearching = true;
     let nextMs = afterFailureMs;
     try {
-      nextMs = await this.pollReady(await this.withoutIdle(watched));
+      const waiting = await this.withoutIdle(watched);
+      nextMs = await this.pollReady(waiting.filter(({ restsBesideSuspects }) => !restsBesideSuspects));
     } catch {
       // The next caller runs a claim, and so learns of the failure.
       for (const queue of watched) queue.isIdle = false;

@@ -3,6 +3,7 @@ import { limits } from '@spool/contracts';
 import {
   chooseProbe,
   comparePositions,
+  isSuspect,
   type OpenBreaker,
   probeCandidates,
   rankOf,
@@ -52,7 +53,7 @@ export const lockProbe = async (sql: Sql, search: ProbeSearch): Promise<AllowedT
   return { tasks: [probe] };
 };
 
-/** The first task that is less urgent than the last probe and was not probed lately, if there is one. */
+/** The first task that is less urgent than the last probe and was not probed lately, unless it is a suspect. */
 const lockLessUrgent = async (
   sql: Sql,
   { selection, allowances, breaker }: ProbeSearch,
@@ -65,13 +66,12 @@ const lockLessUrgent = async (
   const ready =
     types === undefined
       ? await findReady(sql, { ...from, entries })
-      : (await findReadyOfTypes(sql, { ...from, entries: entriesSearchedForTypes }, types.list, entries))
-          .found;
+      : (await findReadyOfTypes(sql, { ...from, entries: entriesSearchedForTypes }, types, entries)).found;
   // Of the parked tasks, only the first of each lane is looked at.
   const lanes = await findLanes(sql, { ...from, entries });
   const [first] = [...ready, ...lanes].filter(({ id }) => !wasProbed(breaker, id)).sort(comparePositions);
   const locked = await lockReady(sql, queue.id, first === undefined ? [] : [first.id]);
-  const tasks = locked.filter(({ type }) => types?.list.includes(type) ?? true);
+  const tasks = locked.filter((task) => !isSuspect(task) && (types?.has(task.type) ?? true));
   await allowances.load(tasks);
   return allowances.admit(tasks);
 };

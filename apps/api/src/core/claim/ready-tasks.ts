@@ -15,7 +15,14 @@ import {
 } from '../../store/ready-index.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Allowances } from './allowances.js';
-import { exactTasks, type TypeFilter, type TypeWalk } from '../transaction/type-walks.js';
+import type { Suspects } from './suspects.js';
+import {
+  exactTasks,
+  type TypeFilter,
+  type TypeWalk,
+  type WalkFilter,
+  withoutSuspects,
+} from '../transaction/type-walks.js';
 
 const smallestPage = 20;
 
@@ -25,9 +32,16 @@ export interface ReadySelection {
   readonly queue: QueueRecord;
   readonly wanted: number;
   readonly types: TypeFilter | undefined;
-  /** Those of the wanted tasks that an exchange has claimed already. */
-  readonly successors?: readonly ReadyTask[];
+  readonly suspects: Suspects;
+  /** Set once the claim has as many suspects as its workers may get (R33). */
+  readonly skipsSuspects?: true;
+  /** Those of the wanted tasks that the claim has already: successors of an exchange, and suspects. */
+  readonly taken?: readonly ReadyTask[];
 }
+
+/** Undefined where the claim takes every task. */
+export const filterOf = ({ types, skipsSuspects }: ReadySelection): WalkFilter | undefined =>
+  skipsSuspects === true ? withoutSuspects(types) : types;
 
 /** Locked tasks in order, and their queue as it was after that; null if it was gone. */
 export interface LockedReady {
@@ -48,9 +62,20 @@ export const lockInMainLane = (
 ): Promise<LockedReady> => {
   const { sql, cache, ready } = transaction;
   const locks = new ReadyLocks(sql, selection, cache.bookmarks.of(selection.queue.id, ready));
-  return selection.types === undefined
-    ? lockByPages(locks)
-    : lockReadyOfTypes(transaction, locks, selection.types);
+  const filter = filterOf(selection);
+  return filter === undefined ? lockByPages(locks) : lockReadyOfTypes(transaction, locks, filter);
+};
+
+/** Replaces the suspects that no worker of the claim may get by the next tasks of the main lane (R33). */
+export const replaceSuspects = async (
+  transaction: TaskTransaction,
+  selection: ReadySelection,
+  ready: LockedReady,
+): Promise<LockedReady> => {
+  const taken = await selection.suspects.keptOf(transaction.sql, ready.tasks);
+  return taken === null
+    ? ready
+    : await lockInMainLane(transaction, { ...selection, taken, skipsSuspects: true });
 };
 
 /** The first of these tasks, as far as they fit into a response. */
@@ -69,12 +94,12 @@ class ReadyLocks {
 
   constructor(
     readonly sql: Sql,
-    { queue, wanted, successors = [] }: ReadySelection,
+    { queue, wanted, taken = [] }: ReadySelection,
     readonly bookmark: Bookmark | undefined,
   ) {
     this.queue = queue;
     this.wanted = wanted;
-    this.add(successors);
+    this.add(taken);
   }
 
   /** How many more tasks are wanted. */
@@ -161,18 +186,18 @@ const stepGrowth = 4;
 const mostPassed = 20_000;
 
 /**
- * Walks the ready index in steps, past the tasks of other types, and locks tasks of these types as far as they fit into
+ * Walks the ready index in steps, past the tasks that the filter does not take, and locks the others as far as they fit into
  * a response. Behind `exactTasks` tasks it is content with what it has. A walk that has found nothing in `mostPassed` ends
  * unfinished, and the next one goes on.
  */
 const lockReadyOfTypes = async (
   { ready, cache: { typeWalks } }: TaskTransaction,
   locks: ReadyLocks,
-  types: TypeFilter,
+  filter: WalkFilter,
 ): Promise<LockedReady> => {
   // A task that an exchange has just made ready may be among those that an earlier walk passed.
   for (const [queueId, readyTypes] of ready.entries()) typeWalks.notice(queueId, readyTypes);
-  const walk = typeWalks.begin(locks.queue.id, types, performance.now());
+  const walk = typeWalks.begin(locks.queue.id, filter, performance.now());
   let isFinished = false;
   try {
     isFinished = await walkReady(locks, walk, Math.max(locks.missing, smallestPage));
@@ -190,7 +215,7 @@ const walkReady = async (locks: ReadyLocks, walk: TypeWalk, firstStep: number): 
     const startedAtMs = performance.now();
     const step = { queueId: walk.queueId, after, entries, bookmark: locks.bookmark };
     const limit = locks.missing;
-    const { found, end } = await findReadyOfTypes(locks.sql, step, walk.filter.list, limit);
+    const { found, end } = await findReadyOfTypes(locks.sql, step, walk.filter, limit);
     seen += entries;
     if (found.length > 0) {
       const last = await locks.lock(found);

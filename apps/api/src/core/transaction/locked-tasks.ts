@@ -21,7 +21,8 @@ import type { TaskTransaction } from './task-transactions.js';
  * `finished_tasks` when it moves there.
  *
  * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. It may therefore
- * lock its tasks after the leases that an exchange ends, and after a limited queue's rows of `breakers` and `rate_buckets`.
+ * lock its tasks after the leases that an exchange ends, after a limited queue's rows of `breakers` and `rate_buckets`,
+ * and after its workers' rows of `suspect_holders`.
  *
  * An election is another exception: it may lock a further member of a locked thread after the leases. Only a claim
  * can hold that row, and a claim waits for no thread.
@@ -52,6 +53,7 @@ export const lockOrder = [
   'error_groups',
   'change_marks',
   'rate_buckets',
+  'suspect_holders',
   'lanes',
   'join_counts',
   'counters',
@@ -82,6 +84,8 @@ export type Outcome =
       readonly id: string;
       readonly scheduledAtMs: number;
       readonly failure: Failure;
+      /** Its lapses in a row after this attempt (R33). */
+      readonly lapses: number;
     }
   | { readonly kind: 'dead'; readonly id: string; readonly failure: FatalFailure }
   | {

@@ -1,11 +1,17 @@
 /** The types that callers take, and how far this replica has passed the ready tasks of other types. */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
-import { firstPosition } from '../../store/ready-index.js';
+import { firstPosition, type ReadyFilter } from '../../store/ready-index.js';
 import type { ReadyTypes } from './notifier.js';
 
+/** The tasks that a walk looks for. */
+export interface WalkFilter extends ReadyFilter {
+  /** Equal for filters that take the same tasks. */
+  readonly key: string;
+  has(type: string | null): boolean;
+}
+
 /** The types that a caller of dequeue takes; null stands for tasks without a type. */
-export class TypeFilter {
-  /** Equal for filters of the same types. */
+export class TypeFilter implements WalkFilter {
   readonly key: string;
   private readonly types: ReadonlySet<string | null>;
 
@@ -25,12 +31,20 @@ export class TypeFilter {
   }
 }
 
+/** Takes the tasks of these types, or of all, that are no suspects (R33). */
+export const withoutSuspects = (types: TypeFilter | undefined): WalkFilter => ({
+  key: `no suspects ${types?.key ?? ''}`,
+  list: types?.list,
+  skipsSuspects: true,
+  has: (type) => types?.has(type) ?? true,
+});
+
 /** Whether a task of a type that the filter takes is among them. A caller without a filter takes every task. */
 export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
 /** The first rank of a type that the filter takes; Infinity for none. */
-const earliestFor = (ready: ReadyTypes, filter: TypeFilter): number => {
+const earliestFor = (ready: ReadyTypes, filter: WalkFilter): number => {
   let firstRank = Infinity;
   for (const [type, rank] of ready)
     if (type === undefined || filter.has(type)) firstRank = Math.min(firstRank, rank);
@@ -54,7 +68,7 @@ export class TypeWalk {
 
   constructor(
     readonly queueId: number,
-    readonly filter: TypeFilter,
+    readonly filter: WalkFilter,
   ) {}
 
   /** A walk that goes on where this one is. */
@@ -87,7 +101,7 @@ export class TypeWalks {
   private readonly running = new Map<TypeWalk, number>();
 
   /** Begins a walk: at the first task, or where the last one ended. */
-  begin(queueId: number, filter: TypeFilter, nowMs: number): TypeWalk {
+  begin(queueId: number, filter: WalkFilter, nowMs: number): TypeWalk {
     const known = this.kept.get(keyOf(queueId, filter));
     const isValid = known !== undefined && nowMs < known.validUntilMs;
     const walk = isValid ? known.resumed() : new TypeWalk(queueId, filter);
@@ -126,4 +140,4 @@ export class TypeWalks {
   }
 }
 
-const keyOf = (queueId: number, filter: TypeFilter): string => `${queueId} ${filter.key}`;
+const keyOf = (queueId: number, filter: WalkFilter): string => `${queueId} ${filter.key}`;

@@ -52,6 +52,7 @@ import { AllowErasures1764788000000 } from './1764788000000-allow-erasures.js';
 import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.js';
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
 import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attempts-of-workers.js';
+import { SeparateSuspects1764792000000 } from './1764792000000-separate-suspects.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -111,4 +112,5 @@ export const migrations: readonly Migration[] = [
   LimitQueueSizes1764789000000,
   NoteDeletedTasks1764790000000,
   CountAttemptsOfWorkers1764791000000,
+  SeparateSuspects1764792000000,
 ];

@@ -1,37 +1,42 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { decideRelease, possiblyRunIds } from '@spool/thread-engine';
+import { decideLapse, decideRelease, type Lapse, possiblyRunIds } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../../config/config.js';
 import { changeTasks } from '../../core/change/change-tasks.js';
+import { queueOf } from '../../core/change/changes.js';
 import { failedOutcome } from '../../core/change/failure.js';
 import { countInBreakers } from '../../core/change/breakers.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import {
-  type Failure,
   loadLockedTasks,
   type LockedTask,
+  type LockedTasks,
   type Outcome,
 } from '../../core/transaction/locked-tasks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
+import { groupBy } from '../../shared/collections.js';
 import { markPossiblyRun } from '../../store/reservations.js';
+import { pruneHolders } from '../../store/suspects.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { LapseSearch } from './lapse-search.js';
 
 const leasesPerTransaction = 500;
 /** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
 const transactionsAtOnce = 4;
+const holdersPerPruning = 1_000;
 
-/** The failure of a task whose lease lapsed (R7). */
-const lapse: Failure = {
-  type: 'KEEPALIVE_LAPSED',
-  message: 'The keepalive timeout passed without a word from the worker.',
-  stack: null,
-  lapsed: true,
+const lapseType = 'KEEPALIVE_LAPSED';
+
+const possiblyRunOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
+
+/** `maxRunMs` does not cut the lease of a push. */
+const lapseOf = (locked: LockedTasks, task: LockedTask): Lapse => {
+  if (task.lease === null) throw new Error(`Task ${task.id} has lapsed without a lease.`);
+  const { maxRunMs, push } = queueOf(locked, task).configuration;
+  return decideLapse(task.lease, push === null ? maxRunMs : 0);
 };
-
-const suspectsOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
 /** Turns leases whose keepalive timeout has passed into failed attempts (R7). */
 @Injectable()
@@ -41,7 +46,7 @@ export class ExpireLeases implements Job {
   private readonly search: LapseSearch;
 
   constructor(
-    database: Database,
+    private readonly database: Database,
     private readonly transactions: TaskTransactions,
     @Inject(LOGGER) private readonly logger: Logger,
     @Inject(CONFIG) config: Config,
@@ -61,6 +66,8 @@ export class ExpireLeases implements Job {
       }
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
+    // Only lapses lead to new holders, so an installation without lapses needs no pruning.
+    if (expired > 0) await this.database.write((sql) => pruneHolders(sql, holdersPerPruning));
     return expired;
   }
 
@@ -85,24 +92,27 @@ export class ExpireLeases implements Job {
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
       );
-      const failed = lapsed.filter((task) => suspectsOf(task).length === 0);
-      const spared = lapsed.filter((task) => suspectsOf(task).length > 0);
+      const failed = lapsed.filter((task) => possiblyRunOf(task).length === 0);
+      const spared = lapsed.filter((task) => possiblyRunOf(task).length > 0);
       const refunded = await countInBreakers(transaction, locked, () =>
-        failed.map((task) => ({ task, failure: { type: lapse.type, retryable: true } })),
+        failed.map((task) => ({ task, failure: { type: lapseType, retryable: true } })),
       );
-      const outcomes = failed.map((task) =>
-        failedOutcome(locked, refunded.get(task.id) ?? task, {
-          failure: lapse,
+      const outcomes = failed.map((task) => {
+        const { message, isWorkerSilent } = lapseOf(locked, task);
+        return failedOutcome(locked, refunded.get(task.id) ?? task, {
+          failure: { type: lapseType, message, stack: null, lapsed: true },
           retryable: true,
           retryAfterMs: null,
-        }),
-      );
+          isWorkerSilent,
+        });
+      });
       const returns = spared.map((task): Outcome => ({
         kind: 'returned',
         id: task.id,
         ...decideRelease({ ...task, delayMs: null, nowMs: locked.nowMs }),
       }));
-      markPossiblyRun(transaction.sql, spared.flatMap(suspectsOf));
+      for (const [isWorkerSilent, tasks] of groupBy(spared, (task) => lapseOf(locked, task).isWorkerSilent))
+        markPossiblyRun(transaction.sql, tasks.flatMap(possiblyRunOf), isWorkerSilent);
       for (const { queueId } of spared) transaction.stats.add(queueId, 'lapsed');
       await changeTasks(transaction, locked, [...outcomes, ...returns]);
       return lapsed;

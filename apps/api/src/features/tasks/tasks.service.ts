@@ -19,6 +19,7 @@ import { queueOf } from '../../core/change/changes.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changePriorities } from '../../core/change/priorities.js';
 import { Allowances } from '../../core/claim/allowances.js';
+import { causesOfSuspect } from '../../core/claim/suspects.js';
 import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
@@ -194,7 +195,8 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
   if (current.phase === 'paused') causes.push({ code: 'queue_paused', taskId, queue: current.queue });
   if (current.phase === 'backoff') causes.push({ code: 'backoff', taskId, until });
   if (current.phase === 'scheduled') causes.push({ code: 'not_due', taskId, until });
-  if (current.phase === 'ready') causes.push(...(await causesOfLimits(sql, current)));
+  if (current.phase === 'ready')
+    causes.push(...(await causesOfLimits(sql, current)), ...(await causesOfSuspect(sql, current)));
   const requested = await readRequestedTypes(sql, current.queueId);
   if (requested === 'none') causes.push({ code: 'no_worker_seen', queue: current.queue });
   else if (requested !== 'all' && !requested.has(current.type))

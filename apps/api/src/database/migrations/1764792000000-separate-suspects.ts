@@ -1,0 +1,25 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const createSuspectHolders = `
+CREATE TABLE IF NOT EXISTS suspect_holders (
+  worker_id VARBINARY(400) NOT NULL,
+  task_id   BIGINT NOT NULL,
+  locked_at DATETIME(3) NOT NULL,
+  PRIMARY KEY (worker_id)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+
+/** What keeps suspects apart (R33). Older replicas hand them out like any task, so the floor stays. */
+export class SeparateSuspects1764792000000 implements MigrationInterface {
+  readonly name = 'SeparateSuspects1764792000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createSuspectHolders);
+    if (!(await runner.hasColumn('tasks', 'lapses')))
+      await runner.query('ALTER TABLE tasks ADD COLUMN lapses TINYINT UNSIGNED NOT NULL DEFAULT 0');
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    if (await runner.hasColumn('tasks', 'lapses')) await runner.query('ALTER TABLE tasks DROP COLUMN lapses');
+    await runner.query('DROP TABLE IF EXISTS suspect_holders');
+  }
+}
