@@ -109,6 +109,11 @@ export class ModelWorld {
     return this.queueNames[choice % this.queueNames.length] ?? '';
   }
 
+  /** Its own worker, because the suspects that a worker holds count across all queues (R33). */
+  get workerId(): string {
+    return `${this.prefix}-commands`;
+  }
+
   /** A thread of this history, or null for a free task. */
   thread(choice: number): string | null {
     const [name] = ['A', 'B', 'C', null].slice(choice % 4);

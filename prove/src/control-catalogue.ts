@@ -41,6 +41,7 @@ export interface Control {
     | 'joins'
     | 'expiry'
     | 'early-tasks'
+    | 'suspects'
     | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;
@@ -730,6 +731,14 @@ export const controls: readonly Control[] = [
     reason: /^E4: a strict thread skipped/,
     trouble: 'none',
     workload: 'expiry',
+    needsMinutes: true,
+  },
+  {
+    name: 'a claim does not look for the suspect that a worker holds',
+    layers: wrongApi('store/suspects.js', '!holding.has(workerId)', 'true'),
+    reason: /^R33: .* got the suspect/,
+    trouble: 'none',
+    workload: 'suspects',
     needsMinutes: true,
   },
   {

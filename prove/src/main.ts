@@ -20,6 +20,7 @@ import { run, type StageRun } from './run.js';
 import { snapshotStage } from './snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
 import { stepsStage } from './steps-stage.js';
+import { suspectsStage } from './suspect-traffic.js';
 import { minuteMs } from './time.js';
 import { steadyTraffic } from './traffic.js';
 
@@ -33,6 +34,7 @@ const stages: readonly Stage[] = [
   limitsStage,
   hotThreadsStage,
   stepsStage,
+  suspectsStage,
   snapshotStage,
   pushStage,
   purgesStage,

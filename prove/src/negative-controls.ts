@@ -21,6 +21,7 @@ import { compareWithOracle } from './random-histories.js';
 import { Random } from './random.js';
 import type { ControlRun, Stage, StageContext } from './stage.js';
 import type { StepTraffic } from './step-traffic.js';
+import { SuspectTraffic } from './suspect-traffic.js';
 import { checkTraffic, controlTraffic, Traffic, trafficQueues } from './traffic.js';
 import path from 'node:path';
 
@@ -190,6 +191,12 @@ const runUnderSnapshot = (installation: Installation, seed: number): Promise<Fin
     return await runOn(installation, 'none', seed);
   });
 
+const raceForSuspects = async (installation: Installation, seed: number): Promise<Finding[]> => {
+  const traffic = new SuspectTraffic(installation, new Random(seed));
+  await traffic.runWhile(() => false);
+  return traffic.findings;
+};
+
 const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Finding[]> =>
   underSnapshot(installation, async () => {
     await leaveDeadEntries(installation, [earlyQueue]);
@@ -252,6 +259,7 @@ const runModified = async (
         return (await purgeWhile(installation, (calls) => calls < purgeCalls)).findings;
       if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
       if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
+      if (workload === 'suspects') return await raceForSuspects(installation, seed);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));

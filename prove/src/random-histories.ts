@@ -87,6 +87,11 @@ const isCovered = (task: Task, { queue, type, errorType, threadId, ids }: Operat
 const sortedText = (values: Iterable<number>): string =>
   [...values].toSorted((one, other) => one - other).join();
 
+const withWorker = (action: Action, workerId: string): Action =>
+  action.kind === 'call' && action.request.claim !== null
+    ? { ...action, request: { ...action.request, claim: { ...action.request.claim, workerId } } }
+    : action;
+
 /** Runs one history on the service and on the model, one command after the other. */
 class HistoryRun {
   private readonly world: ModelWorld;
@@ -213,7 +218,7 @@ class HistoryRun {
   }
 
   private async step({ name, toAction }: RandomCommand): Promise<readonly string[] | 'too-slow'> {
-    const action = toAction(this.world);
+    const action = withWorker(toAction(this.world), this.world.workerId);
     const isLong = action.kind === 'operate' || action.kind === 'undo' || action.kind === 'retry-now';
     await this.untilQuiet(isLong ? operationGuardMs : guardMs, action);
     if (this.isOrderUnknown) return 'too-slow';
