@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 
 import django
@@ -13,13 +14,14 @@ import psycopg
 import pymysql
 import pytest
 import sqlalchemy as sa
+from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError, connections, migrations, transaction
 from django.db.migrations.state import ProjectState
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 from sqlalchemy.orm import Session, scoped_session, sessionmaker
 
-from spool import Client, JsonCodec, NewTask, Task, Worker
+from spool import AsyncClient, Client, JsonCodec, NewTask, Task, Worker
 from spool.outbox import NoTransactionError, Outbox, create_table_sql
 from spool.outbox.django import CreateOutboxTable, DjangoOutbox
 from spool.outbox.sqlalchemy import SQLAlchemyOutbox
@@ -196,20 +198,49 @@ def test_each_writer_creates_the_table_of_the_manual() -> None:
     assert not sa.inspect(engine).has_table("by_django")
 
 
-def test_a_handler_gets_a_new_django_connection_after_the_server_ends_it() -> None:
+def connection_id(_: object = None) -> int:
+    with connections["default"].cursor() as cursor:
+        cursor.execute("SELECT pg_backend_pid()" if IS_POSTGRES else "SELECT CONNECTION_ID()")
+        return int(cursor.fetchall()[0][0])
+
+
+THREADS = {
+    "orm": sync_to_async(connection_id),
+    "any_thread": sync_to_async(connection_id, thread_sensitive=False),
+    "to_thread": partial(asyncio.to_thread, connection_id),
+}
+
+
+@pytest.mark.parametrize("kind", ["plain", *THREADS])
+def test_a_handler_gets_a_new_django_connection_after_the_server_ends_it(kind: str) -> None:
+    async def in_thread(_: Task[None]) -> int:
+        return await THREADS[kind]()
+
     worker = Worker("django", concurrency=1)
-
-    @worker.default_handler
-    def connection_id(_: Task[None]) -> int:
-        with connections["default"].cursor() as cursor:
-            cursor.execute("SELECT pg_backend_pid()" if IS_POSTGRES else "SELECT CONNECTION_ID()")
-            return int(cursor.fetchall()[0][0])
-
+    worker.default_handler(connection_id if kind == "plain" else in_thread)
     with Client() as client, engine.connect() as admin:
         client.put_queue("django", {"maxAttempts": 1})
         with worker:
-            for _ in range(2):
+            for _ in range(3):
                 used = client.enqueue_and_wait("django", NewTask(None), int, timeout=60)
                 admin.exec_driver_sql(
                     f"SELECT pg_terminate_backend({used}, 60000)" if IS_POSTGRES else f"KILL {used}"
                 )
+
+
+def test_an_old_django_connection_stays_while_another_async_handler_uses_it() -> None:
+    worker = Worker("django")
+
+    @worker.default_handler
+    async def use(task: Task[bool]) -> list[int]:
+        used = [await THREADS["orm"]()]
+        if task.payload:
+            await sync_to_async(lambda: setattr(connections["default"], "close_at", 0))()
+            async with AsyncClient() as inner:
+                used += await inner.enqueue_and_wait("django", NewTask(False), list, timeout=60)
+        return used
+
+    with Client() as client, worker:
+        first, during = client.enqueue_and_wait("django", NewTask(True), list, timeout=60)
+        [after] = client.enqueue_and_wait("django", NewTask(False), list, timeout=60)
+    assert first == during != after

@@ -66,6 +66,7 @@ class Attempt:
             ending = self._complete(result)
         if self.cancellation.reason:
             await thread_calls.wait_for_abandoned()
+        thread_calls.django.ended = True
         return ending
 
     def _call(self) -> object:

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextvars
-import sys
 import threading
 from collections import deque
 from collections.abc import Callable, Coroutine
@@ -10,8 +9,9 @@ from functools import partial
 from queue import SimpleQueue
 from time import monotonic
 
+from . import django_connections
 from .attempt import Attempt
-from .background import logger, shared_loop
+from .background import shared_loop
 from .ending import Ending
 from .lease import Lease
 
@@ -83,7 +83,7 @@ class Handlers:
             work()
 
     def _run(self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]) -> None:
-        _refresh_django()
+        django_connections.refresh()
         try:
             ending = attempt.run(self._on_loop) if _may_start(lease, attempt) else None
         except BaseException as error:
@@ -91,7 +91,7 @@ class Handlers:
             ending = Ending.failure(error)
         if attempt.cancellation.reason:
             attempt.cancellation.wait_for_callbacks()
-        _refresh_django()
+        django_connections.refresh()
         self._to_leases.post(partial(ended.set_result, ending))
 
     def _on_loop(self, rest: Coroutine[object, None, Ending]) -> Ending:
@@ -120,13 +120,3 @@ def _may_start(lease: Lease, attempt: Attempt) -> bool:
     """Checked at the last moment, because a blocked event loop can delay a start for long."""
     now = monotonic()
     return not attempt.cancellation.reason and now < lease.expires_at and not lease.is_ending(now)
-
-
-def _refresh_django() -> None:
-    """Django drops a thread's broken and old connections only around requests."""
-    if (db := sys.modules.get("django.db")) and hasattr(db, "close_old_connections"):
-        try:
-            if sys.modules["django.conf"].settings.configured:
-                db.close_old_connections()
-        except Exception:
-            logger.exception("Django could not close its old connections.")

@@ -7,6 +7,8 @@ from contextlib import suppress
 from contextvars import ContextVar
 from weakref import WeakSet
 
+from .django_connections import SharedThreads
+
 _current: ContextVar["ThreadCalls | None"] = ContextVar("spool_thread_calls", default=None)
 _observed: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
 
@@ -16,6 +18,7 @@ class ThreadCalls:
 
     def __init__(self) -> None:
         self._running: dict[Future[None], asyncio.Future[object]] = {}
+        self.django = SharedThreads()
         _current.set(self)
         if (loop := asyncio.get_running_loop()) not in _observed:
             _observed.add(loop)
@@ -52,6 +55,7 @@ def _observe(loop: asyncio.AbstractEventLoop) -> None:
             if not call.set_running_or_notify_cancel():
                 return None
             try:
+                calls.django.before_call()
                 return func(*args)
             finally:
                 call.set_result(None)
