@@ -2,14 +2,15 @@
 
 import dataclasses
 import json
-from datetime import date, time
+import sys
+from datetime import date, time, timedelta
 from decimal import Decimal
 from enum import Enum
 from typing import Protocol
 from uuid import UUID
 
-from . import _checks, _json, _pydantic
-from ._convert import convert
+from . import _checks, _durations, _json, _pydantic
+from ._convert import check_readable, convert
 
 _decoder = json.JSONDecoder(parse_float=Decimal)
 
@@ -32,8 +33,9 @@ class JsonCodec:
     """The default codec, which keeps every digit of an int or a Decimal.
 
     It handles JSON's own values, dataclasses, pydantic models, TypedDict, collections, unions,
-    Literal, Enum, UUID, datetime, date and time. It ignores fields that a class does not have.
-    A fraction becomes a Decimal unless its annotation is float.
+    Literal, Enum, UUID, datetime, date, time and timedelta, and writes Django's lazy strings. It
+    ignores fields that a class does not have. A fraction without an annotation becomes a Decimal.
+    In a field of the type Any, it becomes a float if its value survives that.
     """
 
     def encode(self, value: object, /) -> str:
@@ -41,27 +43,47 @@ class JsonCodec:
         return _json.write(value, _simplify)
 
     def decode(self, text: str, annotation: object, /) -> object:
-        """Raises ValueError with the path of the value that does not fit."""
+        """Raises ValueError with the path of the value that does not fit.
+
+        Raises TypeError if the fault is in the annotation.
+        """
         try:
             return convert(_decoder.decode(text), annotation, "$")
         except ArithmeticError as error:
             raise ValueError("A number is out of range.") from error
+        except ValueError:
+            check_readable(annotation)
+            raise
 
 
 def _simplify(value: object) -> object:
     if _pydantic.is_model(type(value)):
-        return _pydantic.dump(value)
+        return _pydantic.dump(value, _simplify)
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
     if isinstance(value, Enum):
         return value.value
     if isinstance(value, date | time):
         return value.isoformat()
-    if isinstance(value, UUID):
+    if isinstance(value, timedelta):
+        return _durations.write(value)
+    if isinstance(value, UUID) or _is_lazy_string(value):
         return str(value)
     if isinstance(value, set | frozenset):
         # The order of a set differs between processes, and deduplication compares payloads.
         return sorted(value, key=repr)
+    if _pydantic.is_known(type(value)):
+        return _pydantic.dump(value, _refuse)
+    return _refuse(value)
+
+
+def _is_lazy_string(value: object) -> bool:
+    django = sys.modules.get("django.utils.functional")
+    # A lazy value has the methods of the class that it stands for.
+    return isinstance(value, getattr(django, "Promise", ())) and hasattr(value, "casefold")
+
+
+def _refuse(value: object) -> object:
     raise TypeError(
         f"Cannot write {type(value).__qualname__} as JSON. "
         "Use a dataclass, a pydantic model or a codec of your own."

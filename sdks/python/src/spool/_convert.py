@@ -1,11 +1,12 @@
 """Builds an instance of an annotation from parsed JSON. Errors name paths, and quote no values."""
 
 import dataclasses
+import inspect
 import math
 import typing
 from collections import abc
 from contextlib import suppress
-from datetime import date, time
+from datetime import date, time, timedelta
 from decimal import Decimal
 from enum import Enum
 from functools import lru_cache
@@ -13,8 +14,8 @@ from types import NoneType, UnionType
 from typing import Annotated, Literal, TypeVar, get_args, get_origin, get_type_hints
 from uuid import UUID
 
-from . import _pydantic
-from ._json import portable_time
+from . import _durations, _pydantic
+from ._json import portable_time, with_floats
 
 _COLLECTIONS: dict[object, abc.Callable[[list[object]], object]] = {
     list: list,
@@ -26,6 +27,9 @@ _COLLECTIONS: dict[object, abc.Callable[[list[object]], object]] = {
     abc.Iterable: list,
     abc.Set: frozenset,
 }
+_MAPPINGS = (dict, abc.Mapping, abc.MutableMapping)
+_SCALARS = (NoneType, str, int, float, Decimal, Enum, UUID, date, time, timedelta)
+_CONSTANTS = {"true": True, "false": False, "null": None}
 # Python's own limit for reading an int. Expanding 1e999999999 would hold the GIL for minutes.
 _MAX_DIGITS = 4_300
 
@@ -35,15 +39,21 @@ def name_of(annotation: object) -> str:
     return str(getattr(annotation, "__name__", annotation) if plain else annotation)
 
 
-def convert(value: object, annotation: object, path: str) -> object:
-    if annotation in (type(value), object, typing.Any) or isinstance(annotation, TypeVar):
+def convert(value: object, annotation: object, path: str, in_field: bool = False) -> object:
+    if annotation is Decimal and isinstance(value, Decimal):
         return value
+    if annotation is type(value) or _is_any(annotation):
+        return with_floats(value) if in_field else value
     kind: object = get_origin(annotation) or annotation or NoneType
     arguments: tuple[object, ...] = get_args(annotation)
     if kind in (UnionType, typing.Union):
-        return value if type(value) in arguments else _union(value, arguments, path)
+        if type(value) in arguments:
+            return convert(value, type(value), path, in_field)
+        if all(option is NoneType or _pydantic.is_model(option) for option in arguments):
+            return _pydantic.load(value, annotation, path)
+        return _union(value, arguments, path, in_field)
     if kind is Annotated:
-        return convert(value, arguments[0], path)
+        return convert(value, arguments[0], path, in_field)
     if kind is Literal:
         for option in arguments:
             plain = option.value if isinstance(option, Enum) else option
@@ -51,14 +61,10 @@ def convert(value: object, annotation: object, path: str) -> object:
                 return option
         raise _mismatch(value, annotation, path)
     if not isinstance(kind, type):
-        # A NewType, or the alias of a type statement.
-        target = getattr(kind, "__supertype__", None) or getattr(kind, "__value__", None)
-        if target is None:
-            raise _unsupported(annotation, path)
-        return convert(value, _bind(target, annotation), path)
+        return convert(value, _aliased(annotation, path), path, in_field)
     if _pydantic.is_model(kind):
         return _pydantic.load(value, annotation, path)
-    if dataclasses.is_dataclass(kind) or hasattr(kind, "__required_keys__"):
+    if _is_record(kind):
         return _record(value, kind, annotation, path)
     if kind in _COLLECTIONS:
         if not isinstance(value, list):
@@ -68,25 +74,99 @@ def convert(value: object, annotation: object, path: str) -> object:
         if len(arguments) != len(value):
             raise ValueError(f"{path} must have {len(arguments)} items.")
         return _COLLECTIONS[kind](
-            [convert(item, arguments[i], f"{path}[{i}]") for i, item in enumerate(value)]
+            [convert(item, arguments[i], f"{path}[{i}]", in_field) for i, item in enumerate(value)]
         )
-    if kind in (dict, abc.Mapping, abc.MutableMapping):
+    if kind in _MAPPINGS:
         if not isinstance(value, dict):
             raise _mismatch(value, annotation, path)
         keys, items = arguments or (str, object)
         return {
-            _key(key, keys, f"A key of {path}"): convert(item, items, f"{path}.{key}")
+            _key(key, keys, f"A key of {path}"): convert(item, items, f"{path}.{key}", in_field)
             for key, item in value.items()
         }
-    return _scalar(value, kind, path)
+    if issubclass(kind, _SCALARS):
+        return _scalar(value, kind, path)
+    if _pydantic.is_known(kind):
+        return _pydantic.load(value, annotation, path)
+    raise _unsupported(kind, path)
+
+
+def check_readable(annotation: object, path: str = "$", seen: tuple[object, ...] = ()) -> None:
+    """Raises TypeError if the annotation requires something that `convert` can never build."""
+    if _is_any(annotation) or annotation in seen:
+        return
+    seen = (*seen, annotation)
+    kind: object = get_origin(annotation) or annotation or NoneType
+    parts = [(part, path) for part in get_args(annotation) if part is not ...]
+    if kind in (UnionType, typing.Union):
+        for option, _ in parts[1:]:
+            with suppress(TypeError):
+                return check_readable(option, path, seen)
+    if kind in (UnionType, typing.Union, Annotated):
+        parts = parts[:1]
+    elif kind is Literal:
+        parts = []
+    elif not isinstance(kind, type):
+        parts = [(_aliased(annotation, path), path)]
+    elif _is_record(kind) and not _pydantic.is_model(kind):
+        parts = [(_bind(hint, annotation), f"{path}.{name}") for name, hint in _required(kind)]
+    elif kind not in (*_COLLECTIONS, *_MAPPINGS):
+        parts = []
+        _check_class(kind, annotation, path)
+    for part, where in parts:
+        check_readable(part, where, seen)
+
+
+def _check_class(kind: type, annotation: object, path: str) -> None:
+    if inspect.isabstract(kind) or (issubclass(kind, Enum) and not kind.__members__):
+        raise _unsupported(kind, path)
+    if issubclass(kind, _SCALARS):
+        return
+    if not _pydantic.is_known(kind):
+        raise _unsupported(kind, path)
+    try:
+        unreadable = _pydantic.unreadable_class(annotation)
+    except Exception as error:
+        raise TypeError(f"Cannot read {name_of(kind)} at {path}: {error}") from error
+    if unreadable:
+        raise _unsupported(unreadable, f"{path}, in {name_of(kind)}")
+
+
+def _required(kind: type) -> list[tuple[str, object]]:
+    try:
+        fields = _fields(kind)
+        if dataclasses.is_dataclass(kind):
+            inspect.signature(kind).bind(**{name: None for name, _, _ in fields})
+    except (NameError, AttributeError, TypeError) as error:
+        raise TypeError(f"Cannot build {name_of(kind)} from its fields: {error}.") from error
+    if inspect.isabstract(kind):
+        raise TypeError(f"Cannot build {name_of(kind)}, which is abstract.")
+    return [(name, hint) for name, hint, required in fields if required]
+
+
+def _is_any(annotation: object) -> bool:
+    return annotation in (object, typing.Any) or isinstance(annotation, TypeVar)
+
+
+def _is_record(kind: type) -> bool:
+    return dataclasses.is_dataclass(kind) or hasattr(kind, "__required_keys__")
+
+
+def _aliased(annotation: object, path: str) -> object:
+    """What a NewType, or the alias of a type statement, stands for."""
+    kind = get_origin(annotation) or annotation
+    target = getattr(kind, "__supertype__", None) or getattr(kind, "__value__", None)
+    if target is None:
+        raise _unsupported(annotation, path)
+    return _bind(target, annotation)
 
 
 def _scalar(value: object, kind: type, path: str) -> object:
-    if not issubclass(kind, (NoneType, str, int, float, Decimal, Enum, UUID, date, time)):
-        raise _unsupported(kind, path)
     with suppress(ValueError, ArithmeticError):
         if issubclass(kind, Enum):
-            return kind(float(value) if isinstance(value, Decimal) else value)
+            return _member(value, kind, path)
+        if issubclass(kind, timedelta):
+            return _durations.read(value)
         if value is None and kind is NoneType:
             return None
         if isinstance(value, str):
@@ -94,15 +174,27 @@ def _scalar(value: object, kind: type, path: str) -> object:
                 return kind.fromisoformat(portable_time(value))
             if issubclass(kind, (str, UUID)):
                 return kind(value)
-            if kind is Decimal and Decimal(value).is_finite():
-                return Decimal(value)
+            if issubclass(kind, Decimal) and Decimal(value).is_finite():
+                return kind(value)
         elif isinstance(value, int | Decimal) and not isinstance(value, bool):
-            if kind is Decimal:
-                return Decimal(value)
-            if kind is float and math.isfinite(value):
-                return float(value)
-            if kind is int and Decimal(value).adjusted() < _MAX_DIGITS and value == int(value):
-                return int(value)
+            if issubclass(kind, Decimal):
+                return kind(value)
+            if issubclass(kind, float) and math.isfinite(value):
+                return kind(value)
+            is_whole = Decimal(value).adjusted() < _MAX_DIGITS and value == int(value)
+            if issubclass(kind, int) and kind is not bool and is_whole:
+                return kind(int(value))
+    raise _mismatch(value, kind, path)
+
+
+def _member(value: object, kind: type[Enum], path: str) -> object:
+    with suppress(ValueError):
+        return kind(float(value) if isinstance(value, Decimal) else value)
+    # JSON has changed the class of a value such as a tuple, a date or a Decimal.
+    for member in kind:
+        with suppress(ValueError):
+            if convert(value, type(member.value), path, in_field=True) == member.value:
+                return member
     raise _mismatch(value, kind, path)
 
 
@@ -111,24 +203,27 @@ def _key(key: str, annotation: object, path: str) -> object:
         return convert(key, annotation, path)
     except ValueError:
         with suppress(ArithmeticError):
-            return convert(Decimal(key), annotation, path)
+            return convert(_CONSTANTS[key] if key in _CONSTANTS else Decimal(key), annotation, path)
         raise
 
 
-def _union(value: object, options: tuple[object, ...], path: str) -> object:
+def _union(value: object, options: tuple[object, ...], path: str, in_field: bool) -> object:
     def ignored(option: object) -> int:
         names = (
             getattr(option, "__dataclass_fields__", None)
             or getattr(option, "model_fields", None)
             or getattr(option, "__annotations__", None)
         )
-        return len(value.keys() - names) if names and isinstance(value, dict) else 0
+        if not names or not isinstance(value, dict):
+            return 0
+        aliases = {getattr(field, "serialization_alias", None) for field in names.values()}
+        return len(value.keys() - names - aliases)
 
     reasons = []
     # A class with fewer fields can fit too, and would lose the others.
     for option in sorted((option for option in options if option is not NoneType), key=ignored):
         try:
-            return convert(value, option, path)
+            return convert(value, option, path, in_field)
         except ValueError as error:
             reasons.append(str(error))
     raise ValueError(" Or: ".join(reasons))
@@ -141,7 +236,7 @@ def _record(value: object, kind: type, annotation: object, path: str) -> object:
     for name, hint, required in _fields(kind):
         if name in value:
             bound = hint if annotation is kind else _bind(hint, annotation)
-            members[name] = convert(value[name], bound, f"{path}.{name}")
+            members[name] = convert(value[name], bound, f"{path}.{name}", in_field=True)
         elif required:
             raise ValueError(f"{path}.{name} is missing.")
     return kind(**members)

@@ -71,6 +71,19 @@ parse: Callable[[str], object] = json.JSONDecoder(
 ).decode
 
 
+def with_floats(value: object, same_digits: bool = False) -> object:
+    """Turns each Decimal into a float, if that float is written with the same value or digits."""
+    if isinstance(value, dict):
+        return {key: with_floats(item, same_digits) for key, item in value.items()}
+    if isinstance(value, list):
+        return [with_floats(item, same_digits) for item in value]
+    if isinstance(value, Decimal):
+        written = Decimal(repr(float(value)))
+        if written.as_tuple() == value.as_tuple() if same_digits else written == value:
+            return float(value)
+    return value
+
+
 def present(**members: object) -> dict[str, object]:
     return {name: value for name, value in members.items() if value is not None}
 

@@ -1,23 +1,34 @@
 """Models of pydantic 2, which is imported only when such a model appears.
 
-Pydantic's own JSON is avoided, because it writes a Decimal as a string and reads it as a double.
+Pydantic converts the values. Only a Decimal differs from its own JSON, which has it as a string.
 """
 
+import json
+from collections.abc import Callable
 from contextlib import suppress
 from decimal import Decimal
 from functools import lru_cache
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, cast, get_args
+
+from ._core_schema import Walk
+from ._json import with_floats
 
 if TYPE_CHECKING:
     from pydantic import TypeAdapter
 
 
-def is_model(kind: type) -> bool:
+def is_model(kind: object) -> bool:
     return hasattr(kind, "__pydantic_validator__")
 
 
-def dump(model: object) -> object:
+def is_known(kind: object) -> bool:
+    """Whether a class tells pydantic how to convert it, as a model or a URL does."""
+    return is_model(kind) or hasattr(kind, "__get_pydantic_core_schema__")
+
+
+def dump(model: object, simplify: Callable[[object], object]) -> object:
     from pydantic import SecretBytes, SecretStr
+    from pydantic_core import PydanticSerializationError
 
     def restore(written: object, original: object) -> object:
         if isinstance(original, Decimal) and written == str(original):
@@ -42,40 +53,56 @@ def dump(model: object) -> object:
 
     kind: type = type(model)
     adapter = _adapter(kind)
-    return restore(
-        adapter.dump_python(model, mode="json", by_alias=True, round_trip=True),
-        adapter.dump_python(model, by_alias=True, round_trip=True),
-    )
+    try:
+        written = adapter.dump_python(model, mode="json", by_alias=True, round_trip=True)
+    except PydanticSerializationError:
+        # Pydantic has a fallback only since 2.11.
+        if "fallback" not in adapter.dump_python.__code__.co_varnames:
+            raise
+        try:
+            written = adapter.dump_python(
+                model,
+                mode="json",
+                by_alias=True,
+                round_trip=True,
+                fallback=simplify,
+                warnings=False,
+            )
+        except TypeError as error:
+            raise PydanticSerializationError(str(error)) from error
+    original = adapter.dump_python(model, by_alias=True, round_trip=True, warnings=False)
+    return restore(written, original)
 
 
 def load(value: object, annotation: object, path: str) -> object:
     from pydantic import ValidationError
 
-    adapter = _adapter(annotation)
-    # Strict validation of Python objects would refuse the string of a date.
-    with suppress(ValidationError):
-        return adapter.validate_python(value, strict=False)
+    adapter = _adapter(annotation, get_args(annotation))
+    prepared = Walk(adapter.core_schema).prepare(value)
     try:
-        return adapter.validate_python(_with_floats(value), strict=False)
+        text = json.dumps(prepared)
+    except TypeError:
+        # A Decimal remains. Strict validation of Python objects would refuse the string of a date.
+        with suppress(ValidationError):
+            return adapter.validate_python(prepared, strict=False)
+    else:
+        with suppress(ValidationError):
+            return adapter.validate_json(text)
+    try:
+        return adapter.validate_python(with_floats(prepared), strict=False)
     except ValidationError as error:
         reasons = [f"{'.'.join(map(str, (path, *e['loc'])))}: {e['msg']}." for e in error.errors()]
         # The original quotes the payload, which a codec may have decrypted.
         raise ValueError(" ".join(reasons)) from None
 
 
-def _with_floats(value: object) -> object:
-    """Some fields, such as JsonValue, refuse a Decimal. They get a float if it loses no digit."""
-    if isinstance(value, dict):
-        return {key: _with_floats(item) for key, item in value.items()}
-    if isinstance(value, list):
-        return [_with_floats(item) for item in value]
-    if isinstance(value, Decimal) and Decimal(repr(float(value))).as_tuple() == value.as_tuple():
-        return float(value)
-    return value
+def unreadable_class(annotation: object) -> object:
+    return Walk(_adapter(annotation, get_args(annotation)).core_schema).unreadable_class()
 
 
 @lru_cache(maxsize=1024)
-def _adapter(annotation: object) -> "TypeAdapter[object]":
+def _adapter(annotation: object, order: object = ()) -> "TypeAdapter[object]":
+    """Unions are equal whatever their order is, but pydantic prefers the first member."""
     from pydantic import TypeAdapter
 
     return TypeAdapter(cast(type[object], annotation))

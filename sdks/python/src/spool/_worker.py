@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from . import _checks
 from ._client import AsyncClient, Client
+from ._codec import JsonCodec
 from ._errors import SpoolError
 from ._runtime.routes import Route, Routes
 from ._runtime.session import Session, current_session
@@ -152,7 +153,7 @@ class Worker:
 
     def _start(self, loop: asyncio.AbstractEventLoop | None) -> None:
         self._check_not_running()
-        self._settings.routes.check()
+        self._settings.routes.check(self._client._producer.codec if self._client else JsonCodec())
         client = self._client or Client()
         if client._endpoint:
             self._session = Session(self._settings, client._endpoint, client._producer.codec, loop)

@@ -7,8 +7,11 @@ from types import SimpleNamespace
 from typing import cast, get_args, get_origin, get_type_hints
 
 from .. import _checks
+from .._codec import Codec, JsonCodec
+from .._convert import check_readable
 from .._task import Task, TaskView
 from .._types import T
+from .background import logger
 
 _MAX_TYPES = 200
 
@@ -58,6 +61,20 @@ class Route:
             )
         return next(iter(get_args(hint)), object)
 
+    def check(self, codec: Codec) -> None:
+        """Only logs a payload that cannot be read, because the other handlers can work."""
+        annotation = self.annotation
+        try:
+            # Another codec may know more classes.
+            if type(codec).decode is JsonCodec.decode:
+                check_readable(annotation)
+        except TypeError as error:
+            logger.error(
+                "The handler %s cannot read its payload, so its tasks will fail and be retried. %s",
+                self._name,
+                error,
+            )
+
 
 class Routes:
     def __init__(self) -> None:
@@ -79,8 +96,8 @@ class Routes:
     def types(self) -> list[str | None] | None:
         return None if self._default else list(self._by_type)
 
-    def check(self) -> None:
+    def check(self, codec: Codec) -> None:
         if not self._default:
             _checks.integer("The number of handlers", len(self._by_type), 1, _MAX_TYPES)
         for route in filter(None, [*self._by_type.values(), self._default]):
-            _ = route.annotation
+            route.check(codec)
