@@ -5,21 +5,54 @@ import logging
 import os
 import threading
 from collections.abc import Callable, Coroutine
-from concurrent.futures import Future
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
-from typing import Literal
+from typing import Literal, ParamSpec
 
 from .._types import T
 
 logger = logging.getLogger("spool")
 
+P = ParamSpec("P")
+
 _loops: dict[tuple[int, str], asyncio.AbstractEventLoop] = {}
+
+
+class _LastingExecutor(ThreadPoolExecutor):
+    """Python closes all pools when the main thread ends, which is before `atexit`.
+
+    A worker then still has to resolve the host name of Spool, and its handlers have to finish.
+    """
+
+    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+        try:
+            return super().submit(fn, *args, **kwargs)
+        except RuntimeError as error:
+            # After another error the call is in the pool's queue, and would run twice.
+            if "cannot schedule" not in str(error):
+                raise
+        future: Future[T] = Future()
+
+        def call() -> None:
+            if future.set_running_or_notify_cancel():
+                try:
+                    future.set_result(fn(*args, **kwargs))
+                except BaseException as error:
+                    future.set_exception(error)
+
+        try:
+            threading.Thread(target=call, daemon=True).start()
+        except RuntimeError:
+            # Python 3.12 starts no thread during its exit.
+            call()
+        return future
 
 
 def shared_loop(name: Literal["leases", "handlers", "log"]) -> asyncio.AbstractEventLoop:
     key = os.getpid(), name
     if key not in _loops:
         loop = asyncio.new_event_loop()
+        loop.set_default_executor(_LastingExecutor(thread_name_prefix=f"spool-{name}"))
         # A lock could be held during a fork, and would then never be released in the child.
         if _loops.setdefault(key, loop) is loop:
             threading.Thread(target=_serve, args=[loop], name=f"spool-{name}", daemon=True).start()
