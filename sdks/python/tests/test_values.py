@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import math
 import pickle
 import re
 from dataclasses import dataclass, field
@@ -12,7 +13,8 @@ from uuid import UUID
 import pydantic
 import pytest
 
-from spool import Client, JsonCodec, NewTask, RetryAfterError, SpoolError, TaskFailedError
+from spool import Backoff, Client, JsonCodec, NewTask, RetryAfterError, SpoolError, TaskFailedError
+from spool._new_task import encode_task
 
 T = TypeVar("T")
 codec = JsonCodec()
@@ -128,12 +130,23 @@ def test_refuses_what_json_would_spoil():
         {"scheduled_at": NOON.replace(tzinfo=None)},
         {"delay": 0, "scheduled_at": NOON},
         {"dedup_mode": "replace"},
+        {"dedup_window": math.nan},
+        {"dedup_window": -math.inf},
+        {"dedup_window": timedelta(days=31)},
+        {"delay": math.inf},
+        {"ttl": timedelta.max},
         {"traceparent": "x"},
     ],
 )
 def test_a_wrong_option_is_named(options):
     with pytest.raises((TypeError, ValueError), match=next(iter(options))):
         NewTask(None, **options)
+
+
+@pytest.mark.parametrize("endless", [math.inf, timedelta.max])
+def test_an_endless_window_or_backoff_is_the_longest(endless):
+    task = encode_task(NewTask(0, dedup_window=endless, backoff=Backoff(1, max=endless)), codec)
+    assert task["dedupWindowMs"] == task["backoff"]["maxMs"] == 30 * 86_400_000
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,9 @@
 """A task to enqueue, and its form in the REST API."""
 
+import math
 from collections.abc import Callable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Literal
 
@@ -57,7 +58,8 @@ class NewTask:
         dedup_match: With `key`, a repeated key may have a different payload, type or thread.
         dedup_mode: What a repeated key does to a task that has not started. `replace` sets the
             new payload, and `debounce` also sets the new time.
-        dedup_window: How long Spool remembers the dedup key, up to 30 days.
+        dedup_window: How long Spool remembers the dedup key, up to 30 days. `math.inf` and
+            `timedelta.max` mean 30 days.
         traceparent: A W3C trace context. The default is the current span of OpenTelemetry.
         awaited: Lets you wait for the outcome even in a queue that keeps no finished tasks.
     """
@@ -123,10 +125,15 @@ def _options(task: NewTask) -> dict[str, object]:
         dedupMode=option(
             "dedup_mode", partial(_checks.choice, allowed=("keep", "replace", "debounce"))
         ),
-        dedupWindowMs=option("dedup_window", partial(_checks.millis, most=30 * DAY)),
+        dedupWindowMs=option("dedup_window", _up_to_30_days),
         traceparent=option("traceparent", _traceparent),
         awaited=True if task.awaited else None,
     )
+
+
+def _up_to_30_days(name: str, value: Duration, least: float = 0) -> int:
+    is_endless = value in (math.inf, timedelta.max)
+    return _checks.millis(name, 30 * DAY if is_endless else value, least, 30 * DAY)
 
 
 def _tags(name: str, tags: Sequence[str]) -> list[str]:
@@ -141,9 +148,7 @@ def _backoff(name: str, backoff: Backoff) -> dict[str, object]:
     return present(
         initialMs=round(initial * 1000),
         factor=_checks.number("factor", backoff.factor, 1, 10),
-        maxMs=None
-        if backoff.max is None
-        else _checks.millis("max", backoff.max, initial, 30 * DAY),
+        maxMs=None if backoff.max is None else _up_to_30_days("max", backoff.max, initial),
         jitter=_checks.number("jitter", backoff.jitter, 0, 1),
     )
 
