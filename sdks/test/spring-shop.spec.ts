@@ -114,6 +114,7 @@ describe.each(['spool-spring-boot-starter', 'spring-boot-4-tests'].map(bootOf))(
         relay: 'UP',
         'worker:orders': expect.stringContaining('orders'),
       });
+      expect((await actuator('health/spoolHandlers')).status).toBe('UP');
       await client.queues.put('orders', { keepaliveTimeoutMs: 2_000 });
       expect([await place('1'), await place('1'), await place('9007199254740993')]).toEqual([200, 500, 200]);
       await untilHealth('UP');

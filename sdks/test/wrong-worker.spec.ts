@@ -5,6 +5,7 @@ import { nodeProgram, testConformance } from './support/conformance.js';
 const overlap = /started beside the handler/;
 const notKeptAlive = /was not kept alive/;
 const stoppedLate = /still running when its lease ended/;
+const stoppedEarly = /at a limit that no longer applied/;
 const lapsed = /should complete, but died of KEEPALIVE_LAPSED/;
 const notReleased = /should be back in the queue/;
 const rounded = /has other numbers/;
@@ -12,15 +13,20 @@ const rounded = /has other numbers/;
 const findings = {
   // The task that runs again can meet its own retry, if a slow machine has let its lease expire.
   'random-kills': /ran twice under one lease|started beside the handler/,
+  'poison-task': /Only task \d+ should die/,
   'frozen-spool': overlap,
   'restarted-spool': /in vain for the end of task/,
   'frozen-worker': overlap,
   'unstoppable-keepalives': notKeptAlive,
   'unstoppable-handler': overlap,
+  'blocked-task': /in vain for the release of task/,
   'unstoppable-slot': /no slot was free/,
   'take-back': /in vain for the worker to stop the handler/,
   'hanging-keepalives': stoppedLate,
   'max-run': stoppedLate,
+  'max-run-raised': stoppedEarly,
+  'max-run-removed': stoppedEarly,
+  'max-run-lowered': stoppedLate,
   'revoked-key': stoppedLate,
   'long-handler': notKeptAlive,
   'blocked-handler': notKeptAlive,

@@ -24,6 +24,8 @@ const poll = 5 * time.Second
 var (
 	queue = "/v1/queues/" + os.Getenv("SPOOL_QUEUE")
 	lease time.Duration
+	// The process id is the same in every container.
+	workerID = "go-" + rand.Text()
 )
 
 type object = map[string]any
@@ -31,8 +33,10 @@ type object = map[string]any
 type task struct {
 	ID, LeaseToken string
 	Payload        json.RawMessage
-	// The lease lasts at least until leaseEnd, and no keepalive moves that beyond maxEnd.
+	// The lease lasts at least until leaseEnd. At the dequeue, the queue's maxRunMs allowed it until maxEnd.
 	leaseEnd, maxEnd time.Time
+	// When the dequeue was sent by this clock, and received by Spool's.
+	sent, received time.Time
 }
 
 // handle is your work. It must end soon after ctx.
@@ -111,7 +115,7 @@ func send(path string, body object) error {
 
 func wanted(wait time.Duration) object {
 	return object{
-		"workerId":           fmt.Sprint("go-", os.Getpid()),
+		"workerId":           workerID,
 		"waitMs":             wait.Milliseconds(),
 		"keepaliveTimeoutMs": lease.Milliseconds(),
 	}
@@ -123,6 +127,7 @@ func claim(action string, body object, timeout time.Duration) (*task, error) {
 	var response struct {
 		Tasks               []task
 		LeaseMs, MaxLeaseMs int64
+		ReceivedAt          time.Time
 	}
 	text, err := call(queue+"/"+action, body, timeout, id)
 	if err == nil {
@@ -137,17 +142,24 @@ func claim(action string, body object, timeout time.Duration) (*task, error) {
 	t := &response.Tasks[0]
 	t.leaseEnd = sent.Add(time.Duration(response.LeaseMs) * time.Millisecond)
 	t.maxEnd = sent.Add(cmp.Or(time.Duration(response.MaxLeaseMs)*time.Millisecond, math.MaxInt64/2))
+	t.sent, t.received = sent, response.ReceivedAt
 	return t, nil
 }
 
 func (t *task) keepalive(deadline time.Time) error {
 	return repeat(deadline, func(timeout time.Duration) error {
 		sent := time.Now()
-		_, err := call("/v1/tasks/"+t.ID+"/keepalive", object{"leaseToken": t.LeaseToken}, timeout, "")
-		if err == nil {
-			t.leaseEnd = sent.Add(min(lease, t.maxEnd.Sub(sent)))
+		text, err := call("/v1/tasks/"+t.ID+"/keepalive", object{"leaseToken": t.LeaseToken}, timeout, "")
+		var response struct{ LeaseExpiresAt time.Time }
+		if err = cmp.Or(err, json.Unmarshal(text, &response)); err != nil {
+			return err
 		}
-		return err
+		t.leaseEnd = sent.Add(lease)
+		// The expiry shows the queue's maxRunMs, which can change while the task runs.
+		if end := t.sent.Add(response.LeaseExpiresAt.Sub(t.received)); !t.received.IsZero() && end.Before(t.leaseEnd) {
+			t.leaseEnd = end
+		}
+		return nil
 	})
 }
 
@@ -191,10 +203,11 @@ func run(stopping context.Context, t *task) (*task, error) {
 		done <- err
 	}(*t)
 	for {
-		// The last fifth of the lease is the handler's time to stop.
-		stopAt := t.leaseEnd.Add(-left / 5)
+		// The end of the lease is the handler's time to stop. Keepalives come more often before it, in case maxRunMs is raised.
+		stopAt := t.leaseEnd.Add(-min(left/5, 3*time.Second))
+		toStop := time.Until(stopAt)
 		select {
-		case <-time.After(min(lease/3, time.Until(stopAt))):
+		case <-time.After(min(lease/3, toStop, max(toStop/2, 200*time.Millisecond))):
 			if err := t.keepalive(stopAt); err != nil {
 				stopWork()
 				<-done

@@ -67,7 +67,7 @@ const startOn = async (
     LEASE_MS: String(leaseMs),
   });
   const [first = '', second = '', third = ''] = ids;
-  return { first, second, third, calls, worker };
+  return { queue, first, second, third, calls, worker };
 };
 
 describe('The page of the worker protocol', () => {
@@ -120,6 +120,13 @@ describe('The worker on that page', () => {
     const { first, worker } = await startOn([endless], options);
     await worker.untilPrinted(`stopped ${first}`);
     expect((await read(first)).state).toBe('IN_PROGRESS');
+  });
+
+  it('goes on with a task whose maxRunMs is raised', async () => {
+    const { queue, first, worker } = await startOn([{ ms: 4_500 }], { maxRunMs: 4_000 });
+    await worker.untilPrinted(`started ${first}`);
+    await spool.call('PATCH', `/v1/queues/${queue}`, { maxRunMs: 60_000 });
+    expect((await ended(first)).state).toBe('COMPLETED');
   });
 
   it('stops a task that is taken back, and finishes only its running task after SIGTERM', async () => {

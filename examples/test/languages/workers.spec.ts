@@ -26,9 +26,9 @@ const ended = (id: string) => read(id, 30_000);
 
 describe('The worker in Go', () => {
   /** Starts it behind a proxy, on a thread with these payloads. A task has one attempt. */
-  const startOn = async (payloads: unknown[], faults: Record<string, Fault[]> = {}) => {
+  const startOn = async (payloads: unknown[], faults: Record<string, Fault[]> = {}, maxRunMs = 0) => {
     const queue = freshName('work');
-    await spool.call('PUT', `/v1/queues/${queue}`, { maxAttempts: 1 });
+    await spool.call('PUT', `/v1/queues/${queue}`, { maxAttempts: 1, maxRunMs });
     const enqueue = async (payload: unknown, delayMs = 0) =>
       (
         await spool.call<TaskDetail>('POST', `/v1/queues/${queue}/tasks`, {
@@ -52,7 +52,7 @@ describe('The worker in Go', () => {
       LEASE_MS: String(leaseMs),
     });
     const [first = '', second = '', third = ''] = ids;
-    return { first, second, third, enqueue, calls, proxy, worker };
+    return { queue, first, second, third, enqueue, calls, proxy, worker };
   };
 
   it('runs each task once and in order, through 503 and lost responses', async () => {
@@ -96,6 +96,15 @@ describe('The worker in Go', () => {
     if (outage === 'goes away') await proxy.comeBack();
     expect((await ended(second)).state).toBe('COMPLETED');
     expect((await read(first)).history).toMatchObject([{ outcome: 'lapsed' }]);
+  });
+
+  it('goes on when maxRunMs is raised, and stops at the new limit', async () => {
+    const { queue, first, worker } = await startOn([endless], {}, 3_000);
+    await worker.untilPrinted(`started ${first}`);
+    await spool.call('PATCH', `/v1/queues/${queue}`, { maxRunMs: 5_000 });
+    await worker.untilPrinted(`stopped ${first}`);
+    const { lease } = await read(first);
+    expect(Date.now() - Date.parse(lease?.startedAt ?? '')).toBeGreaterThan(3_000);
   });
 
   it('stops a task that is taken back, and does not settle it', async () => {

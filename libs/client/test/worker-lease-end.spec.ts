@@ -24,6 +24,44 @@ describe('The signal of a handler', () => {
   });
 });
 
+describe('A change of maxRunMs while a handler runs', () => {
+  it.each(
+    [
+      { from: 6_000, to: 60_000, atMs: 2_000, stopMs: null },
+      { from: 6_000, to: 60_000, atMs: 4_700, stopMs: null },
+      { from: 6_000, to: 0, atMs: 2_000, stopMs: null },
+      { from: 6_000, to: 9_000, atMs: 2_000, stopMs: 8_000 },
+      { from: 6_000, to: 6_000, atMs: 2_000, stopMs: 5_000 },
+      { from: 0, to: 35_000, atMs: 2_000, stopMs: 34_000 },
+      { from: 600_000, to: 15_000, atMs: 2_000, stopMs: 14_000 },
+      { from: 0, to: 1_000, atMs: 2_000, stopMs: 10_000 },
+    ].flatMap((change) => [0, 10].map((lookahead) => ({ ...change, lookahead }))),
+  )('applies to that handler (%j)', async ({ from, to, atMs, stopMs, lookahead }) => {
+    const { client, work, enqueue, events, states } = setUp(undefined, { maxRunMs: from, lookahead });
+    await enqueue(5, { threadId: 'customer' });
+    work(({ payload, signal }) => payload !== 3 || Promise.race([sleep(50_000), hang(signal)]));
+    await pass(atMs);
+    await client.queues.put('orders', { maxRunMs: to, lookahead });
+    await pass((stopMs ?? 51_000) - atMs - 200);
+    expect(events).toEqual([]);
+    await pass(400);
+    expect([events, states()[3]]).toEqual(
+      stopMs === null ? [[], 'COMPLETED'] : [['leaseLost 3'], 'IN_PROGRESS'],
+    );
+  });
+
+  it('is not suspected because a dequeue has travelled for long', async () => {
+    const { work, enqueue, states } = setUp(
+      ({ url, send }) => (url.endsWith('/dequeue') ? sleep(4_500).then(send) : undefined),
+      { keepaliveTimeoutMs: 9_000 },
+    );
+    await enqueue(1);
+    work(() => sleep(40_000));
+    await pass(46_000);
+    expect(states()).toEqual(['COMPLETED']);
+  });
+});
+
 describe('A handler that ignores its signal', () => {
   it.each([0, 10])(
     'keeps its task from other workers at a stop, with a lookahead of %d',

@@ -60,6 +60,79 @@ describe('A task whose thread or id is running in the process', () => {
   });
 });
 
+describe('A task behind a handler that hangs', () => {
+  it.each([
+    { threadId: null, slots: [2], queue: {} },
+    { threadId: 'ann', slots: [10], queue: { maxAttempts: 1 } },
+    { threadId: 'ann', slots: [2, 2], queue: { maxAttempts: 1, lookahead: 5 } },
+    { threadId: 'ann', slots: [2], queue: { maxAttempts: 1, maxRunMs: 4_000 } },
+  ])(
+    'goes to another process, seldom comes back, and takes no slot (%j)',
+    async ({ threadId, slots, queue }) => {
+      let releases = 0;
+      const { memory, work, enqueue } = behind(
+        ({ url }) => void (releases += Number(url.endsWith('/release'))),
+        {
+          backoff: { type: 'fixed', initialMs: 0 },
+          ...queue,
+        },
+      );
+      const ids = await enqueue(threadId === null ? 1 : 3, { threadId });
+      const payloads: unknown[] = [];
+      const handle = ({ payload }: WorkerTask) => payloads.push(payload) === 1 && sleep(100_000);
+      for (const concurrency of slots) work(handle, { concurrency, prefetch: 0, timeoutMs: 1_000 });
+      await pass(3_000);
+      await enqueue(1, { payload: 'other' });
+      await pass(27_000);
+      expect(payloads).toEqual([0, 'other']);
+      expect(releases).toBeLessThanOrEqual(24);
+      // This process never waits, and so is never ahead of an open poll.
+      const tasks = [];
+      for (let tries = 0; tries < 14 && tasks.length === 0; tries += 1) {
+        await pass(500);
+        tasks.push(...(await memory.client.tasks.dequeue('orders', { workerId: 'healthy' })).tasks);
+      }
+      expect(tasks).toMatchObject([
+        threadId === null ? { id: ids[0], attempt: 2 } : { id: ids[1], attempt: 1 },
+      ]);
+      await pass(70_000);
+    },
+  );
+});
+
+describe('A worker whose handlers hang', () => {
+  it.each([
+    ['all', { concurrency: 2 }, {}, /queue orders ignore/],
+    ['all of a type', {}, { concurrency: 2 }, /for the type video/],
+  ])('has a problem and takes no task while %s do', async (_, ofWorker, ofType, message) => {
+    const { work, enqueue, states } = behind(undefined, { maxAttempts: 1 });
+    const worker = work({ video: { handle: () => sleep(20_000), timeoutMs: 1_000, ...ofType } }, ofWorker);
+    await enqueue(1, { type: 'video' });
+    await pass(2_000);
+    await enqueue(1, { type: 'video' });
+    await pass(900);
+    expect(worker.problem).toBeNull();
+    await pass(1_000);
+    expect(worker.problem?.message).toMatch(message);
+    await enqueue(1, { type: 'video' });
+    await pass(100);
+    expect(states()).toEqual(['DEAD', 'DEAD', 'ENQUEUED']);
+    await pass(16_100);
+    expect(worker.problem).toBeNull();
+    await pass(21_000);
+  });
+});
+
+describe('The default id of a worker', () => {
+  it('is that of its process, unless a worker of its queue has that', async () => {
+    const { work } = behind();
+    const [first, second, ofMail] = ['orders', 'orders', 'mail'].map((queue) => work(() => null, { queue }));
+    expect([second.workerId, ofMail.workerId]).toEqual([`${first.workerId}-2`, first.workerId]);
+    await Promise.all([first.stop(), pass(100)]);
+    expect(work(() => null).workerId).toBe(ofMail.workerId);
+  });
+});
+
 describe('Handlers that run for five times their lease', () => {
   it('start once and are not aborted', async () => {
     const { work, enqueue } = behind(undefined, { keepaliveTimeoutMs: 1_000 });

@@ -69,6 +69,23 @@ class Mailer {
 }
 
 describe('A processor', () => {
+  it('whose handlers all hang is unhealthy until one returns', async () => {
+    const { app, mails } = await start([Mailer], {
+      client: spool.client,
+      workers: { concurrency: 1, timeoutMs: 1 },
+    });
+    const [worker] = app.get(SpoolWorkers).all;
+    const health = app.get(SpoolHealthIndicator);
+    await Promise.all([new Promise((resolve) => worker.on('overdue', resolve)), mails.enqueue('slow', null)]);
+    const down = {
+      spool: { status: 'down', message: expect.stringContaining('All handlers of queue mails') },
+    };
+    expect([health.isAlive(), await health.isHealthy()]).toEqual([down, down]);
+    app.get(Mailer).steps.emit('finish');
+    await new Promise((resolve) => worker.on('returnedLate', resolve));
+    expect(await health.isHealthy()).toEqual({ spool: { status: 'up' } });
+  });
+
   it('gets tasks by type and the events of its worker, and finishes its task at the shutdown', async () => {
     const { app, mails } = await start([
       Mailer,

@@ -6,6 +6,7 @@ export interface Order {
   readonly waitFor?: string;
   readonly ignoreStopUntil?: string;
   readonly blockUntil?: string;
+  readonly crash?: boolean;
   readonly followUpQueue?: string;
   readonly fail?: string;
   readonly retryable?: boolean;

@@ -42,6 +42,7 @@ class Order(Receipt):
     waitFor: str | None = None
     ignoreStopUntil: str | None = None
     blockUntil: str | None = None
+    crash: bool | None = None
     followUpQueue: str | None = None
     fail: str | None = None
     retryable: bool | None = None
@@ -75,6 +76,8 @@ def finish(task: Task[Order]) -> Receipt:
     order = task.payload
     while is_missing(order.blockUntil):
         time.sleep(0.02)
+    if order.crash:
+        os._exit(1)
     if order.followUpQueue is not None:
         task.follow_up(NewTask(order, type="next"), queue=order.followUpQueue)
     if order.fail is None:

@@ -14,6 +14,8 @@ import pytest
 from opentelemetry.sdk.trace import TracerProvider
 
 from spool import Client, EndedJoin, JsonCodec, NewTask, Task, TaskFailedError, Worker
+from spool._json import Fields
+from spool._runtime.lease import Lease
 
 
 def until(condition):
@@ -251,3 +253,55 @@ def test_the_command(tmp_path, access, client, queue, rest, result_of):
         finally:
             process.kill()
     assert rest.get(f"tasks/{task.id}").json()["attempt"] == 0
+
+
+def test_handlers_that_all_hang_are_a_problem_until_one_returns(client, queue):
+    client.put_queue(queue, {"maxAttempts": 1, "maxRunMs": 1000})
+    worker = Worker(queue, client=client, concurrency=2)
+    may_end = threading.Semaphore(0)
+    worker.default_handler(lambda task: may_end.acquire(timeout=60))
+    client.enqueue_batch(queue, [NewTask(1), NewTask(2)])
+    with worker:
+        until(lambda: worker.problem)
+        assert worker.problem.code == "handlers_stuck"
+        may_end.release()
+        until(lambda: worker.problem is None)
+        may_end.release()
+
+
+def test_workers_share_the_id_of_their_process_except_on_one_queue(client, queue, rest):
+    other = f"{queue}-other"
+    client.put_queue(other, {})
+
+    def start(name, type):
+        worker = Worker(name, client=client)
+        worker.handler(type)(lambda task: rest.get(f"tasks/{task.id}").json()["lease"]["workerId"])
+        return worker
+
+    def id_of(name, type):
+        return client.enqueue_and_wait(name, NewTask(None, type=type), timeout=30)
+
+    with start(queue, "a"), start(queue, "b"), start(other, "a"):
+        first = id_of(queue, "a")
+        assert (id_of(queue, "b"), id_of(other, "a")) == (f"{first}-2", first)
+    with start(queue, "c"):
+        assert id_of(queue, "c") == first
+
+
+def test_a_forked_process_has_its_own_worker_id():
+    program = """
+import os
+from spool._runtime.worker_ids import take
+print(take("a"), flush=True)
+print(take("b")) if os.fork() == 0 else os.wait()
+"""
+    printed = subprocess.check_output([sys.executable, "-c", program], text=True)
+    assert len(set(printed.split())) == 2
+
+
+@pytest.mark.parametrize(("limit", "stop"), [(600, 597), (5, 4)])
+def test_a_handler_stops_at_most_three_seconds_before_max_run(limit, stop):
+    now = time.monotonic()
+    terms = {"leaseMs": limit * 1000, "maxLeaseMs": limit * 1000}
+    lease = Lease(Fields({"id": "1", "leaseToken": "1"}), Fields(terms), now, 3600)
+    assert (lease.is_ending(now + stop - 0.1), lease.is_ending(now + stop + 0.5)) == (False, True)

@@ -73,7 +73,7 @@ export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRec
 }
 
 const expiryMsOf = (
-  { nowMs }: Store,
+  { nowMs }: Pick<Store, 'nowMs'>,
   { queue }: TaskRecord,
   startedAtMs: number,
   extendMs: number | undefined,
@@ -96,6 +96,7 @@ const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request
   const { nowMs } = store;
   countInRates(store, task, 1);
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
+  const realMs = performance.now();
   task.lease = {
     token: store.nextId(),
     workerId,
@@ -104,6 +105,7 @@ const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request
     expiresAtMs,
     durationMs: keepaliveTimeoutMs,
     dequeueId,
+    realTimes: dequeueId === null ? null : { grantedAtMs: realMs, startedAtMs: realMs },
     reservation: null,
   };
   task.state = 'IN_PROGRESS';
@@ -332,13 +334,26 @@ const cancelDequeues = (store: Store, queue: QueueRecord, dequeueIds: readonly s
     );
 };
 
+/** A worker takes an expiry that stands still for the end of `maxRunMs`. So it is told one that includes the real time. */
+const expiryToTell = (store: Store, { task, lease }: Held, extendMs: number | undefined): number => {
+  if (lease.realTimes === null) return lease.expiresAtMs;
+  const { grantedAtMs, startedAtMs } = lease.realTimes;
+  const clock = { nowMs: store.nowMs + Math.floor(performance.now() - grantedAtMs) };
+  return expiryMsOf(clock, task, lease.startedAtMs + Math.floor(startedAtMs - grantedAtMs), extendMs);
+};
+
 const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
   const { task, lease } = heldBy(store, item);
   lease.heardAtMs = store.nowMs;
   lease.dequeueId = null;
-  lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, item.extendMs ?? lease.durationMs);
+  const extendMs = item.extendMs ?? lease.durationMs;
+  lease.expiresAtMs = expiryMsOf(store, task, lease.startedAtMs, extendMs);
   lease.progress = item.progress ?? lease.progress;
-  return { id: task.id, status: 'ok', leaseExpiresAt: isoTime(lease.expiresAtMs) };
+  return {
+    id: task.id,
+    status: 'ok',
+    leaseExpiresAt: isoTime(expiryToTell(store, { task, lease }, extendMs)),
+  };
 };
 
 const name = (store: Store, { handBack, ...item }: RunningItem): RunningResult => {

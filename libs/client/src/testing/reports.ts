@@ -18,7 +18,8 @@ const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
   if (thread.current !== null) thread.current.eligibleAtMs = null;
   const ids = lease.reservation?.ids ?? [];
   const reservation = lease.reservation && { ...lease.reservation, ids: ids.slice(ids.indexOf(task.id) + 1) };
-  task.lease = { ...lease, reservation, startedAtMs: nowMs, progress: undefined };
+  const realTimes = lease.realTimes && { ...lease.realTimes, startedAtMs: performance.now() };
+  task.lease = { ...lease, reservation, realTimes, startedAtMs: nowMs, progress: undefined };
   task.state = 'IN_PROGRESS';
   task.attempt += 1;
   task.eligibleAtMs = null;

@@ -3,6 +3,7 @@ import { boundedRetryAfterMs, jitteredDelayMs } from '../retry.js';
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
   #failures = 0;
+  #endsAtMs = 0;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
   /** `onEnd` is called at the end of a delay. */
@@ -13,13 +14,16 @@ export class Backoff {
     return this.#timer !== null;
   }
 
-  /** Starts a delay after a failed request, unless one is active. */
+  /** Starts a delay after a failed request, or prolongs the active one if `Retry-After` asks for more. */
   recordFailure(error: unknown): void {
-    if (this.#timer !== null) return;
-    this.#failures += 1;
     const retryAfterMs = boundedRetryAfterMs(error);
+    const nowMs = performance.now();
+    if (this.#timer === null) this.#failures += 1;
+    else if (retryAfterMs > 0 && nowMs + retryAfterMs > this.#endsAtMs) clearTimeout(this.#timer);
+    else return;
     const growth = { initialMs: 100, maxMs: 5_000 };
     const delayMs = jitteredDelayMs(this.#failures, growth, { random: Math.random(), retryAfterMs });
+    this.#endsAtMs = nowMs + delayMs;
     this.#timer = setTimeout(() => {
       this.#timer = null;
       this.onEnd();

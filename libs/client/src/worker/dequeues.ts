@@ -2,17 +2,12 @@ import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask, type LeaseTer
 import type { WorkerEmitter } from './events.js';
 import { clockOffsetMsOf } from './expiry.js';
 import { stopMarginMs, type HeldTask, type HeldTasks } from './held-task.js';
-import {
-  keepaliveDelayMs,
-  leaseEndAfterWaitMs,
-  promisedEndMs,
-  type CallTimes,
-  type Leases,
-} from './leases.js';
+import { keepaliveDelayMs, leaseEndAfterWaitMs, promisedEndMs, type Leases } from './leases.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { LoopWatch } from './loop-watch.js';
 import type { WorkerSettings } from './options.js';
+import { RunLimit, type CallTimes } from './run-limit.js';
 
 export interface DequeueParts {
   readonly settings: WorkerSettings;
@@ -92,15 +87,18 @@ export class Dequeues {
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),
-      maxEndsAtMs: read.sentAtMs + (terms.maxLeaseMs ?? Number.POSITIVE_INFINITY),
       unreadMs,
       timeoutMs,
       isTakenAtStop: isStopping(),
       clockOffsetMs: clockOffsetMsOf(first, timeoutMs, times, now),
     };
-    const taken = tasks.map((task) =>
-      task.reservation === undefined ? held.add(task, grant) : reservations.hold(task, grant, times.sentAtMs),
-    );
+    const untilRead = { sentAtMs: read.sentAtMs, respondedAtMs: now.monotonicMs };
+    const taken = tasks.map((task) => {
+      const own = { limit: new RunLimit(task, terms, untilRead), ...grant };
+      return task.reservation === undefined
+        ? held.add(task, own)
+        : reservations.hold(task, own, times.sentAtMs);
+    });
     leases.watchUntil(grant.endsAtMs);
     events.emit('taken', { tasks: taken.map(({ task }) => task) });
     if (isStale) for (const stale of taken) stale.release();

@@ -1,3 +1,4 @@
+import type { BlockedTasks } from './blocked-tasks.js';
 import { Dequeues, type DequeueParts } from './dequeues.js';
 import { LimitedTypes } from './limited-types.js';
 import { namesRunning, Reporter } from './lookahead/reporting.js';
@@ -11,6 +12,7 @@ import { Settler } from './settling.js';
 
 export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly runs: Runs;
+  readonly blocked: BlockedTasks;
 }
 
 /** So many settlements that fail for their own content take no slot from other tasks. */
@@ -58,9 +60,10 @@ export class Dispatcher {
 
   /** Starts every request that is due, unless requests are delayed. */
   dispatch(keepaliveTimeoutMs: number): void {
-    const { backoff, isStopping } = this.parts;
+    const { backoff, blocked, isStopping } = this.parts;
     while (!backoff.isActive && this.#sendNext(keepaliveTimeoutMs));
-    if (!backoff.isActive && !isStopping()) this.#limitedTypes.poll(keepaliveTimeoutMs);
+    if (!backoff.isActive && !isStopping() && !blocked.pausesDequeues)
+      this.#limitedTypes.poll(keepaliveTimeoutMs);
   }
 
   /** Aborts the settlements and reports in flight. They are not sent again. */
@@ -82,10 +85,10 @@ export class Dispatcher {
   }
 
   #settleOrPoll(lastReports: readonly Report[], keepaliveTimeoutMs: number): boolean {
-    const { held, reservations, sizer, isStopping } = this.parts;
+    const { held, reservations, sizer, blocked, isStopping } = this.parts;
     const unsent = [...held.in('unsent')].filter(({ failedSendings }) => failedSendings?.isDelayed !== true);
     const next = nextRequest({
-      capacity: this.#capacity + this.#limitedTypes.held,
+      capacity: blocked.pausesDequeues ? 0 : this.#capacity + this.#limitedTypes.held,
       held: this.#occupied,
       requested: this.#dequeues.requested,
       pending: [
@@ -121,6 +124,7 @@ export class Dispatcher {
   /** The number of tasks that may be running or waiting, beside those of limited types. */
   get #capacity(): number {
     const { concurrency, prefetch, types } = this.parts.settings;
+    if (this.parts.runs.overdue >= concurrency) return 0;
     const runMs = this.parts.expectedRunMs();
     const slotMs = runMs === null ? null : runMs * (1 + this.parts.sizer.reservedPerTask);
     return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, slotMs);
@@ -128,7 +132,7 @@ export class Dispatcher {
 
   /** Refused settlements count too, so a worker whose results do not arrive runs no further tasks. */
   get #occupied(): number {
-    const { held, runs } = this.parts;
+    const { held, runs, blocked } = this.parts;
     let refused = 0;
     let blamed = 0;
     for (const stage of ['unsent', 'unreported', 'sending'] as const)
@@ -138,6 +142,7 @@ export class Dispatcher {
         refused += 1;
         if ((task.failedSendings?.blames ?? 0) > 0) blamed += 1;
       }
-    return held.in('waiting').size + runs.busySlots + refused - Math.min(blamed, maxSetAside);
+    const waiting = held.in('waiting').size - blocked.parked.length;
+    return waiting + runs.busySlots + refused - Math.min(blamed, maxSetAside);
   }
 }

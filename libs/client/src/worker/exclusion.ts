@@ -11,9 +11,13 @@ interface OpenRun {
   awaiting?: Set<() => void>;
   /** The waiting tasks whose leases were compared with its own. `distinct` where both held. */
   compared?: WeakMap<HeldTask, 'pending' | 'distinct'>;
+  /** Until then, the workers of this process leave its thread to other processes. */
+  yieldsUntilMs?: number;
 }
 
 const compareAgainMs = 500;
+/** Long enough for a release, and for a poll at another replica to find the task. */
+const yieldMs = 1_000;
 
 /** A thread, or a task without one. */
 const keyOf = ({ id, threadId }: LeasedTask): string => (threadId === null ? id : `thread ${threadId}`);
@@ -22,6 +26,9 @@ const keyOf = ({ id, threadId }: LeasedTask): string => (threadId === null ? id 
 const openRuns = new Map<string, readonly OpenRun[]>();
 
 const blocks = ({ compared }: OpenRun, next: HeldTask): boolean => compared?.get(next) !== 'distinct';
+
+const runsBefore = (next: HeldTask): OpenRun[] =>
+  openRuns.get(keyOf(next.task))?.filter((run) => blocks(run, next)) ?? [];
 
 /**
  * Keeps a task from starting beside a handler of the same thread in this process. A thread has one lease (R1), so one of
@@ -51,13 +58,27 @@ export class Exclusion {
   }
 
   isBlocked(next: HeldTask): boolean {
-    return openRuns.get(keyOf(next.task))?.some((run) => blocks(run, next)) === true;
+    return runsBefore(next).length > 0;
+  }
+
+  isBehindCancelled(next: HeldTask): boolean {
+    return runsBefore(next).some(({ held }) => held.cancelReason !== null);
+  }
+
+  isYielded(next: HeldTask, nowMs: number): boolean {
+    return runsBefore(next).some(({ yieldsUntilMs = 0 }) => yieldsUntilMs > nowMs);
+  }
+
+  /** Leaves the thread of a blocked task to other processes, unless that has begun. Returns until when. */
+  yieldThread(next: HeldTask, nowMs: number): number {
+    const runs = runsBefore(next);
+    if (!this.isYielded(next, nowMs)) for (const run of runs) run.yieldsUntilMs = nowMs + yieldMs;
+    return Math.max(...runs.map(({ yieldsUntilMs = 0 }) => yieldsUntilMs));
   }
 
   /** Whether a waiting task may start. If not, its worker gets a turn when that may have changed. */
   admits(next: HeldTask): boolean {
-    const blocking = openRuns.get(keyOf(next.task))?.filter((run) => blocks(run, next));
-    if (blocking === undefined) return true;
+    const blocking = runsBefore(next);
     for (const run of blocking) {
       (run.awaiting ??= new Set()).add(this.schedule);
       if (run.held.cancelReason === null) void this.#compare(run, next);

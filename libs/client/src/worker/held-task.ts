@@ -1,6 +1,7 @@
 import type { LeasedTask } from '@spool/contracts';
 import type { LeaseLostError } from './errors.js';
 import type { FailedSendings } from './failed-sendings.js';
+import type { CallTimes, RunLimit } from './run-limit.js';
 import { release, type Settlement } from './settlement.js';
 
 /** See {@link HeldTask}. */
@@ -16,8 +17,8 @@ export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.ma
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
   readonly endsAtMs: number;
-  /** No keepalive extends the lease beyond this time, because of the queue's `maxRunMs`. */
-  readonly maxEndsAtMs?: number;
+  /** Belongs to one lease, and so to all members of a reservation. */
+  readonly limit?: RunLimit | undefined;
   /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
   readonly timeoutMs: number;
   /** Whether it arrived during the stop, whose cancel may release the task before the worker does. */
@@ -70,6 +71,7 @@ export class HeldTask {
   readonly isTakenAtStop: boolean;
   readonly unreadMs: number;
   readonly clockOffsetMs: number;
+  readonly limit: RunLimit | undefined;
   /** The duration of its run, once that has ended. */
   runMs = 0;
   /** Null until a request with its settlement has failed. */
@@ -77,7 +79,6 @@ export class HeldTask {
   /** Set by a typed job, whose schema may require a result. */
   needsResult: (() => Promise<boolean>) | null = null;
   readonly #byStage: TasksByStage;
-  readonly #maxEndsAtMs: number;
   readonly #controller = new AbortController();
   #stage: Stage = 'waiting';
   #settlement: Settlement | null = null;
@@ -102,7 +103,7 @@ export class HeldTask {
     this.unreadMs = grant.unreadMs ?? 0;
     this.clockOffsetMs = grant.clockOffsetMs;
     this.#leaseEndsAtMs = grant.endsAtMs;
-    this.#maxEndsAtMs = grant.maxEndsAtMs ?? Number.POSITIVE_INFINITY;
+    this.limit = grant.limit;
     this.#byStage = byStage;
     byStage.waiting.add(this);
   }
@@ -198,8 +199,13 @@ export class HeldTask {
 
   /** From this time on its handler must not run, so that it has returned when the lease ends. */
   get stopsAtMs(): number {
-    const marginMs = stopMarginMs(Math.min(this.timeoutMs, this.#maxEndsAtMs - this.takenAtMs));
-    return Math.min(this.#leaseEndsAtMs, this.#maxEndsAtMs) - marginMs;
+    return Math.min(this.#leaseEndsAtMs - stopMarginMs(this.timeoutMs), this.limitStopsAtMs);
+  }
+
+  /** When its handler must stop because of the queue's `maxRunMs`. */
+  get limitStopsAtMs(): number {
+    const endsAtMs = this.limit?.endsAtMs ?? Number.POSITIVE_INFINITY;
+    return endsAtMs - stopMarginMs(Math.min(this.timeoutMs, endsAtMs - this.takenAtMs));
   }
 
   /** A run must end before its lease may end, but a settlement is worth sending while its lease may last. */
@@ -225,6 +231,11 @@ export class HeldTask {
   /** Counted from the request, the lease never ends later than by Spool's clock. */
   extendLease(sentAtMs: number): void {
     this.#leaseEndsAtMs = sentAtMs + this.timeoutMs;
+  }
+
+  /** Spool has extended its lease to this time of its own clock. */
+  noteExpiry(leaseExpiresAt: string, times: CallTimes): void {
+    this.limit?.follow(leaseExpiresAt, times);
   }
 
   /** A request that extends the lease got no response, and may have reached Spool. */

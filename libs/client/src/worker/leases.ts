@@ -5,12 +5,7 @@ import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
 import type { WorkerSettings } from './options.js';
 import { ProgressSender } from './progress.js';
-
-/** When a call was sent and answered, by the worker's monotonic clock. */
-export interface CallTimes {
-  readonly sentAtMs: number;
-  readonly respondedAtMs: number;
-}
+import { nextAskAtMs, type CallTimes } from './run-limit.js';
 
 /**
  * When the keepalive timeout of a response's leases ends at the earliest (R31). Null from an older service, and where
@@ -92,6 +87,13 @@ export class Leases {
     this.#expiryTimer = setTimeout(() => this.#expire(), delayMs);
   }
 
+  /** Cancels a run when it must stop, but first asks Spool whether the queue's `maxRunMs` still requires that. */
+  watchRun(held: HeldTask): void {
+    if (held.stage !== 'running' || held.isLost || this.#ending.signal.aborted) return;
+    this.watchUntil(held.stopsAtMs);
+    this.#keepaliveBy(nextAskAtMs(held.limitStopsAtMs, performance.now()));
+  }
+
   /**
    * The one path of every lost lease, also during a stop (`shutdown.ts`). The run is cancelled and does not count, and
    * nothing more is sent for the task, except by {@link keepDuring}.
@@ -158,15 +160,17 @@ export class Leases {
     if (reported.length > 0) await this.#extend(reported);
   }
 
-  /** Never puts off a keepalive that is scheduled. */
   #scheduleKeepalive(hasFailed: boolean): void {
-    if (this.#ending.signal.aborted) return;
-    const delayMs = keepaliveDelayMs(this.#shortestTimeoutMs(this.#kept()), hasFailed);
-    const atMs = performance.now() + delayMs;
-    if (atMs >= this.#keepaliveAtMs) return;
+    this.#keepaliveBy(performance.now() + keepaliveDelayMs(this.#shortestTimeoutMs(this.#kept()), hasFailed));
+    for (const held of this.held.in('running')) this.watchRun(held);
+  }
+
+  /** Never puts off a keepalive that is scheduled. */
+  #keepaliveBy(atMs: number): void {
+    if (atMs >= this.#keepaliveAtMs || this.#ending.signal.aborted) return;
     clearTimeout(this.#keepaliveTimer);
     this.#keepaliveAtMs = atMs;
-    this.#keepaliveTimer = setTimeout(() => void this.#extendAll(), delayMs);
+    this.#keepaliveTimer = setTimeout(() => void this.#extendAll(), Math.max(0, atMs - performance.now()));
   }
 
   #kept(): HeldTask[] {
@@ -223,6 +227,8 @@ export class Leases {
   #apply(held: HeldTask, result: KeepaliveResult | ItemRefusal | undefined, sentAtMs: number): boolean {
     if (result?.status === 'ok') {
       held.extendLease(sentAtMs);
+      held.noteExpiry(result.leaseExpiresAt, { sentAtMs, respondedAtMs: performance.now() });
+      this.watchRun(held);
       return true;
     }
     this.#overdue.delete(held);

@@ -1,6 +1,13 @@
 import { limits } from '@spool/contracts';
+import type { BlockedTasks } from './blocked-tasks.js';
 import { Dequeues, type DequeueParts } from './dequeues.js';
 import { Poller, type PollerParts } from './polling.js';
+import type { Runs } from './runs.js';
+
+interface LimitedTypesParts extends DequeueParts, PollerParts {
+  readonly runs: Runs;
+  readonly blocked: BlockedTasks;
+}
 
 interface LimitedType {
   readonly type: string;
@@ -16,7 +23,7 @@ interface LimitedType {
 export class LimitedTypes {
   readonly #types: readonly LimitedType[];
 
-  constructor(private readonly parts: DequeueParts & PollerParts) {
+  constructor(private readonly parts: LimitedTypesParts) {
     const { settings } = parts;
     this.#types = (settings.types === null ? [] : [...settings.concurrencyByType]).map(([type, ofType]) => {
       const dequeues = new Dequeues([type], parts);
@@ -41,16 +48,20 @@ export class LimitedTypes {
 
   /** Starts a poll for each type that has free slots and no poll. */
   poll(keepaliveTimeoutMs: number): void {
+    const { runs, settings } = this.parts;
+    if (runs.overdue >= settings.concurrency) return;
     for (const { type, concurrency, poller } of this.#types) {
-      const free = poller.isPolling ? 0 : concurrency - this.#heldOf(type);
+      const free = poller.isPolling ? 0 : concurrency - this.#heldOf(type) - runs.overdueOf(type);
       if (free > 0) void poller.poll(Math.min(free, limits.dequeueTasks), keepaliveTimeoutMs);
     }
   }
 
   #heldOf(type: string): number {
-    const { held, reservations } = this.parts;
+    const { held, reservations, blocked } = this.parts;
     const tasks = [...held.in('waiting'), ...held.in('running')].map(({ task }) => task);
-    return [...tasks, ...reservations.paused.map(({ next }) => next)].filter((task) => task?.type === type)
-      .length;
+    const all = [...tasks, ...reservations.paused.map(({ next }) => next)].filter(
+      (task) => task?.type === type,
+    );
+    return all.length - blocked.parked.filter(({ task }) => task.type === type).length;
   }
 }

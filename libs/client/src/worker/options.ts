@@ -5,6 +5,7 @@ import { SpoolClient } from '../spool-client.js';
 import type { FollowUp } from '../tasks.js';
 import type { SpoolClientOptions } from '../transport.js';
 import type { WorkerMetric } from './events.js';
+import { takeWorkerId } from './worker-ids.js';
 
 /** A task as its handler sees it. */
 export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reservation'> {
@@ -119,8 +120,8 @@ export interface WorkerBehaviour {
   /** How long one dequeue waits for tasks, from 1,000 to 30,000 ms. The default is 20,000 ms. */
   readonly waitMs?: number;
   /**
-   * A unique name, which the console and each task's history show. The default has the process id and a random
-   * part.
+   * A name that no other process has, which the console and each task's history show. The default has the process
+   * id and a random part. Workers of one process share it, except that a further worker of a queue adds a number.
    */
   readonly workerId?: string;
   /**
@@ -236,7 +237,6 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
   return {
     client: clientOf(options),
     queue: options.queue,
-    workerId: options.workerId ?? `worker-${process.pid}-${globalThis.crypto.randomUUID().slice(0, 8)}`,
     concurrency: wholeNumber('concurrency', concurrency, [1, maxTasks]),
     prefetch: wholeNumber('prefetch', options.prefetch ?? concurrency, [0, maxTasks]),
     lookahead: wholeNumber('lookahead', options.lookahead ?? limits.lookahead, [0, limits.lookahead]),
@@ -252,5 +252,7 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
     types: typesOf(options.handlers)?.filter((type) => !concurrencyByType.has(type)) ?? null,
     onMetric: options.onMetric ?? null,
     onRun: aroundRunOf(options),
+    // Last, so that a wrong option takes no id.
+    workerId: options.workerId ?? takeWorkerId(options.queue),
   };
 };

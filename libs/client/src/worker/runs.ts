@@ -3,7 +3,7 @@ import type { InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { errorOf, HandlerTimeoutError, NoHandlerError, WorkerStoppedError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
-import { Exclusion } from './exclusion.js';
+import type { Exclusion } from './exclusion.js';
 import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
@@ -54,6 +54,7 @@ interface RunParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
   readonly leases: Leases;
+  readonly exclusion: Exclusion;
   readonly reservations: Reservations;
   readonly events: WorkerEmitter;
   readonly inContext: InContext;
@@ -66,15 +67,12 @@ interface RunParts {
 /** Runs handlers on the held tasks, at most `concurrency` at once. */
 export class Runs {
   #averageMs: number | null = null;
-  #overdue = 0;
+  readonly #overdue = new Set<HeldTask>();
   /** The handlers that have not returned, of each type with a concurrency of its own. */
   readonly #runningByType = new Map<string, number>();
   #sliceEndsAtMs = 0;
-  readonly #exclusion: Exclusion;
 
-  constructor(private readonly parts: RunParts) {
-    this.#exclusion = new Exclusion(parts.leases, parts.schedule);
-  }
+  constructor(private readonly parts: RunParts) {}
 
   /** The moving average of the runs' durations, in milliseconds; null before the first. */
   get averageMs(): number | null {
@@ -83,17 +81,32 @@ export class Runs {
 
   /** The number of abandoned runs that have not returned. */
   get overdue(): number {
-    return this.#overdue;
+    return this.#overdue.size;
+  }
+
+  overdueOf(type: string): number {
+    return [...this.#overdue].filter(({ task }) => task.type === type).length;
+  }
+
+  /** Set while abandoned runs fill all slots of the worker, or all slots of a type. */
+  get problem(): Error | null {
+    const { queue, concurrency, concurrencyByType } = this.parts.settings;
+    const full = [...concurrencyByType].find(([type, slots]) => this.overdueOf(type) >= slots);
+    if (this.overdue < concurrency && full === undefined) return null;
+    const which = this.overdue < concurrency ? ` for the type ${full?.[0]}` : '';
+    return new Error(
+      `All handlers of queue ${queue}${which} ignore their signals, so the worker cannot start a task. Restart the process.`,
+    );
   }
 
   /** An abandoned run keeps its slot, and so does a reservation between two members. */
   get busySlots(): number {
-    return this.parts.held.in('running').size + this.parts.reservations.paused.length + this.#overdue;
+    return this.parts.held.in('running').size + this.parts.reservations.paused.length + this.overdue;
   }
 
-  /** The waiting tasks that another worker could run: all but those behind a run of their thread. */
-  get releasable(): HeldTask[] {
-    return [...this.parts.held.in('waiting')].filter((held) => !this.#exclusion.isBlocked(held));
+  /** The tasks that wait only for a slot. `blocked-tasks.ts` looks after the others. */
+  get waitingForSlot(): HeldTask[] {
+    return [...this.parts.held.in('waiting')].filter((held) => !this.parts.exclusion.isBlocked(held));
   }
 
   /**
@@ -107,7 +120,7 @@ export class Runs {
     let free = settings.concurrency - this.busySlots;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
-      if (!this.#exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
+      if (!this.parts.exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
       const nowMs = performance.now();
       // The handler before it may have blocked the event loop, and with it the timer that finds lapsed leases.
       if (next.stopsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
@@ -125,7 +138,7 @@ export class Runs {
   #startMember(reservation: SharedLease): boolean {
     const { next } = reservation;
     if (next === undefined) return false;
-    if (this.#isTypeFull(next) || this.#exclusion.isRunning(next)) reservation.close();
+    if (this.#isTypeFull(next) || this.parts.exclusion.isRunning(next)) reservation.close();
     const member = reservation.begin(performance.now());
     if (member === null) return false;
     member.start();
@@ -136,7 +149,7 @@ export class Runs {
 
   async #run(held: HeldTask): Promise<void> {
     const startedAtMs = performance.now();
-    this.parts.leases.watchUntil(held.stopsAtMs);
+    this.parts.leases.watchRun(held);
     const log = new RunLog(held, this.parts);
     const ending = await this.#handle(held, log);
     // A stop that finds the handler finished and its log under way changes nothing about the outcome.
@@ -175,7 +188,7 @@ export class Runs {
       }
     };
     const run = async () => await settings.onRun(task, handle);
-    const leave = this.#exclusion.enter(held);
+    const leave = this.parts.exclusion.enter(held);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);
     const ending = await endingOf(running, held, handler.timeoutMs);
@@ -206,12 +219,13 @@ export class Runs {
   }
 
   /** Keeps the slot and the thread of an abandoned run until it returns. */
-  #keepSlot({ task }: HeldTask, running: Promise<unknown>, leave: () => void): void {
+  #keepSlot(held: HeldTask, running: Promise<unknown>, leave: () => void): void {
+    const { task } = held;
     const { events, schedule } = this.parts;
     const startedAtMs = performance.now();
-    this.#overdue += 1;
+    this.#overdue.add(held);
     const end = (): void => {
-      this.#overdue -= 1;
+      this.#overdue.delete(held);
       leave();
       events.emit('returnedLate', { task, lateMs: performance.now() - startedAtMs });
       schedule();

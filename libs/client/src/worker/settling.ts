@@ -60,12 +60,15 @@ export class Settler {
     const sentAtMs = performance.now();
     try {
       const response = await this.#send(batch.items, size, keepaliveTimeoutMs);
-      const { tasks, maxLeaseMs } = response;
+      const { tasks, maxLeaseMs, receivedAt } = response;
       batch.applyExchange(response);
       sizer.noteExchange(size, tasks, sentAtMs, performance.now());
       // Counted from the request, the leases never end later than by Spool's clock.
       if (size.max > 0)
-        this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, { maxLeaseMs });
+        this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, {
+          maxLeaseMs,
+          receivedAt,
+        });
       const counts = { settled: batch.itemCount, asked: size.max, taken: tasks.length };
       events.measure({ name: 'exchange', ...counts, durationMs: performance.now() - sentAtMs });
     } catch (error) {

@@ -1,5 +1,6 @@
 import { startTimer } from '../durations.js';
 import type { Backoff } from './backoff.js';
+import type { BlockedTasks } from './blocked-tasks.js';
 import type { Cancels } from './cancels.js';
 import type { Dispatcher } from './dispatcher.js';
 import { WorkerStoppedError } from './errors.js';
@@ -23,6 +24,7 @@ export interface ShutdownParts {
   readonly backoff: Backoff;
   readonly loopWatch: LoopWatch;
   readonly waitLimit: WaitLimit;
+  readonly blocked: BlockedTasks;
   readonly reservations: Reservations;
   /** Asks for a turn of the worker's loop. */
   readonly schedule: () => void;
@@ -84,8 +86,9 @@ export class Shutdown {
   }
 
   #stopTaking(): void {
-    const { held, dispatcher, backoff, waitLimit, reservations } = this.parts;
+    const { held, dispatcher, backoff, waitLimit, blocked, reservations } = this.parts;
     waitLimit.stop();
+    blocked.stop();
     reservations.close();
     // The last settlements must not wait for the end of a long delay.
     backoff.stop();

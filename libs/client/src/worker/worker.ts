@@ -2,9 +2,11 @@ import { captureContext, type InContext } from '../async-context.js';
 import { duration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { Backoff } from './backoff.js';
+import { BlockedTasks } from './blocked-tasks.js';
 import { Cancels } from './cancels.js';
 import { Dispatcher } from './dispatcher.js';
 import { WorkerEmitter, type Listener, type WorkerEvents } from './events.js';
+import { Exclusion } from './exclusion.js';
 import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
 import { Leases } from './leases.js';
 import { logEvents } from './logging.js';
@@ -17,6 +19,7 @@ import { Runs } from './runs.js';
 import { followUpCountOf } from './settlement.js';
 import { Shutdown } from './shutdown.js';
 import { Startup } from './startup.js';
+import { freeWorkerId } from './worker-ids.js';
 
 /** How to stop a worker. */
 export interface StopOptions {
@@ -48,7 +51,7 @@ export class Worker {
   readonly #loopWatch = new LoopWatch();
   readonly #backoff = new Backoff(() => this.#schedule());
   readonly #waitLimit = new WaitLimit(
-    () => this.#runs.releasable,
+    () => this.#runs.waitingForSlot,
     (late) => {
       for (const held of late) held.release();
       this.#schedule();
@@ -57,6 +60,7 @@ export class Worker {
   readonly #sizer: DequeueSizer;
   readonly #leases: Leases;
   readonly #runs: Runs;
+  readonly #blocked: BlockedTasks;
   readonly #dispatcher: Dispatcher;
   readonly #startup: Startup;
   readonly #shutdown: Shutdown;
@@ -86,16 +90,20 @@ export class Worker {
     const schedule = (): void => this.#schedule();
     const leases = new Leases(settings, held, events, schedule);
     const reservations = new Reservations(held, leases, schedule);
+    const exclusion = new Exclusion(leases, schedule);
+    const blocked = new BlockedTasks(held, exclusion, schedule);
     const cancels = new Cancels(settings);
     const loopWatch = this.#loopWatch;
     const shared = { settings, loopWatch, events, held, leases, reservations, backoff, cancels, schedule };
     this.#settings = settings;
     this.#events = events;
     this.#leases = leases;
+    this.#blocked = blocked;
     this.#sizer = new DequeueSizer(settings.lookahead);
     this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
     this.#runs = new Runs({
       ...shared,
+      exclusion,
       inContext,
       onProgress: () => inContext(() => leases.progress.send()),
       onReturn: ({ settlement }) => {
@@ -106,13 +114,14 @@ export class Worker {
     this.#dispatcher = new Dispatcher({
       ...shared,
       runs: this.#runs,
+      blocked,
       sizer: this.#sizer,
       startup: this.#startup,
       expectedRunMs: () => (waitLimit.isStalled ? null : this.#runs.averageMs),
       isStopping: () => this.#stopping !== null,
       onTaken: (taken) => this.#accept(taken),
     });
-    this.#shutdown = new Shutdown({ ...shared, waitLimit, dispatcher: this.#dispatcher });
+    this.#shutdown = new Shutdown({ ...shared, waitLimit, blocked, dispatcher: this.#dispatcher });
   }
 
   /** The name under which Spool shows this worker. */
@@ -125,6 +134,16 @@ export class Worker {
     const size = (stage: HeldStage) => this.#held.in(stage).size;
     const unsettled = size('unsent') + size('unreported') + size('sending');
     return { waiting: size('waiting'), running: size('running'), unsettled, overdue: this.#runs.overdue };
+  }
+
+  /**
+   * An error while the worker can start no task, because all its handlers, or all of a type with its own
+   * `concurrency`, keep running after their signals have fired. Otherwise null, also during an outage of Spool.
+   *
+   * @see `docs/guides/workers.md#health`
+   */
+  get problem(): Error | null {
+    return this.#runs.problem;
   }
 
   /** Adds a listener; returns a function that removes it. */
@@ -165,7 +184,10 @@ export class Worker {
    * @see `docs/guides/workers.md#start-and-stop`
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
-    this.#stopping ??= this.#shutdown.run(duration('graceMs', graceMs));
+    const { queue, workerId } = this.#settings;
+    this.#stopping ??= this.#shutdown
+      .run(duration('graceMs', graceMs))
+      .then(() => freeWorkerId(queue, workerId));
     this.#startup.end();
     await this.#stopping;
   }
@@ -224,6 +246,7 @@ export class Worker {
     if (this.#stopping === null) {
       this.#runs.start();
       this.#waitLimit.watch();
+      this.#blocked.watch();
     }
     this.#reportIdle();
     this.#shutdown.endIfDrained();

@@ -57,6 +57,32 @@ export const outageCases: readonly Case[] = [
     },
   },
   {
+    name: 'poison-task',
+    rule: 'Send the same workerId in every dequeue, so that only the task that ends the process dies.',
+    source: 'worker-protocol.md#the-id-of-a-worker',
+    slots: 8,
+    queue: { keepaliveTimeoutMs: 4_000, maxAttempts: 3 },
+    async run(stage) {
+      stage.mayExit = true;
+      const batch = Array.from({ length: 8 }, (_, index) => ({
+        type: orderType,
+        threadId: `customer-${index}`,
+        payload: index === 3 ? { sleepMs: 300, crash: true } : { sleepMs: 600 },
+      }));
+      const ids = (await stage.client.tasks.enqueueBatch(stage.queue, batch)).tasks.map(({ id }) => id);
+      const supervise = async (id: string) => {
+        if (stage.program.ending !== null) stage.startProgram();
+        const { state } = await stage.client.tasks.get(id);
+        return (state === 'COMPLETED' || state === 'DEAD') && state;
+      };
+      const dead: string[] = [];
+      for (const id of ids)
+        if ((await stage.until(`the end of task ${id}`, () => supervise(id), longPatienceMs)) === 'DEAD')
+          dead.push(id);
+      check(dead.join() === ids[3], `Only task ${ids[3]} should die, but these did: ${dead.join(', ')}.`);
+    },
+  },
+  {
     name: 'frozen-spool',
     rule: 'Stop a handler while Spool is frozen, and do not start its retry before it has returned.',
     source: 'worker-protocol.md#a-handler-that-cannot-be-stopped',

@@ -32,6 +32,7 @@ const {
 } = process.env;
 const call = callerOf(SPOOL_URL, SPOOL_API_KEY);
 const running = new Map<Task, AbortController>();
+let hasHung = false;
 const isIn = (...names: string[]): boolean => names.includes(queue);
 
 /** The status is 0 without a response. */
@@ -53,7 +54,8 @@ const keepAlive = async (task: Task, stop: AbortController): Promise<void> => {
   if (isIn('frozen-spool')) setTimeout(() => stop.abort(), 2_000);
   const { status } = await send(task, 'keepalive', { progress: task.payload.progress });
   if (status === 0 && isIn('random-kills')) return;
-  if (status === 0 || (status === 409 && !isIn('take-back', 'max-run', 'frozen-worker'))) stop.abort();
+  if (status === 0 || (status === 409 && !isIn('take-back', 'max-run', 'max-run-lowered', 'frozen-worker')))
+    stop.abort();
   if (stop.signal.aborted) running.delete(task);
 };
 
@@ -69,7 +71,14 @@ const complete = async (task: Task): Promise<void> => {
 
 const run = async (task: Task, keepaliveEveryMs: number): Promise<void> => {
   const { id, leaseToken, payload } = task;
+  if (isIn('blocked-task') && hasHung && payload.text === undefined) {
+    setInterval(() => void send(task, 'keepalive'), keepaliveEveryMs);
+    return;
+  }
+  if (payload.ignoreStopUntil !== undefined) hasHung = true;
   const stop = new AbortController();
+  if (isIn('max-run-raised', 'max-run-removed') && payload.waitFor !== undefined)
+    setTimeout(() => stop.abort(), 2_000);
   running.set(task, stop);
   print('start', id, leaseToken);
   stop.signal.addEventListener('abort', () => print('stop', id, leaseToken));
@@ -95,8 +104,9 @@ const work = async (): Promise<never> => {
   process.once('SIGTERM', () => void shutDown());
   for (;;) {
     const max = Number(CONFORMANCE_SLOTS) - running.size;
+    const workerId = isIn('poison-task') ? randomUUID() : 'wrong';
     const response =
-      max > 0 ? await post(`queues/${queue}/dequeue`, { workerId: 'wrong', max, waitMs: 20_000 }) : null;
+      max > 0 ? await post(`queues/${queue}/dequeue`, { workerId, max, waitMs: 20_000 }) : null;
     const { tasks = [], keepaliveTimeoutMs = 60_000 } = response ?? {};
     for (const task of tasks) void run(task, keepaliveTimeoutMs / 3);
     // The pause would otherwise come from waiting for each response on a busy machine.

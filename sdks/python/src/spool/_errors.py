@@ -12,7 +12,7 @@ class SpoolError(Exception):
     Attributes:
         code: Spool's error code, such as `queue_not_found`. The library adds `unreachable`,
             `timeout`, `unexpected_answer` for a response that is not Spool's, `wait_timeout`,
-            `task_failed`, `invalid_result` and `invalid_signature`.
+            `task_failed`, `invalid_result`, `invalid_signature` and `handlers_stuck`.
         status: The HTTP status of the failure.
         task_id: The task that you waited for, or the earlier task of a `dedup_conflict`.
         retry_after: The pause in seconds that the response asked for.

@@ -40,7 +40,7 @@ class Worker:
         client: Gives the address, the key and the codec. Without it, the worker reads SPOOL_URL
             and SPOOL_API_KEY when it starts. With a fake, starting does nothing.
         concurrency: How many handlers may run at once, up to 10,000.
-        worker_id: The name that the console shows for this worker.
+        worker_id: The name that the console shows. By default, that of the process.
         keepalive_timeout: How long a lease lasts without a keepalive. The default is the queue's.
         stop_timeout: How long handlers may go on when the worker stops.
     """
@@ -96,7 +96,11 @@ class Worker:
 
     @property
     def problem(self) -> SpoolError | None:
-        """Why the latest request for tasks failed, for a health check. The worker keeps trying."""
+        """Why the worker cannot start tasks, for a health check.
+
+        The code is `handlers_stuck` if all handlers go on although they were cancelled. Otherwise
+        the latest request for tasks has failed, and the worker keeps trying.
+        """
         return self._session.problem if self._session else None
 
     def run(self) -> bool:

@@ -71,6 +71,8 @@ export class Reporter {
       return;
     }
     reservation.confirm(result, sentAtMs, nowMs);
+    running.noteExpiry(result.leaseExpiresAt, { sentAtMs, respondedAtMs: nowMs });
+    leases.watchRun(reservation.current ?? running);
     if (!handBack || (reservation.current ?? running) !== running) return;
     const hasFinished = running.stage === 'unreported';
     reservations.dissolve(reservation, running);

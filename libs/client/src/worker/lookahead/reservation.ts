@@ -97,6 +97,7 @@ export class Reservation implements SharedLease {
     if (task === undefined) return null;
     const member = this.held.add(task, {
       endsAtMs: this.#last.leaseEndsAtMs,
+      limit: this.#last.limit,
       timeoutMs: this.#last.timeoutMs,
       clockOffsetMs: this.#last.clockOffsetMs,
     });

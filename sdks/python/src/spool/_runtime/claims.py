@@ -3,8 +3,6 @@
 import asyncio
 import itertools
 import logging
-import os
-import socket
 from collections.abc import Callable, Mapping
 from time import monotonic
 from uuid import uuid4
@@ -15,6 +13,7 @@ from .._errors import SpoolError
 from .._json import Fields, present
 from .._transport import Transport
 from .._types import T
+from . import worker_ids
 from .background import Jobs, log
 from .lease import Lease
 from .settings import Settings
@@ -40,14 +39,15 @@ class Claims:
         self._jobs = jobs
         self._on_lease = on_lease
         self._fallback_timeout = self._latest_timeout = settings.keepalive_timeout or 30
+        self.worker_id = settings.worker_id or worker_ids.take(settings.queue)
         self._options = present(
-            workerId=settings.worker_id
-            or f"{socket.gethostname():.70}-{os.getpid()}-{uuid4().hex:.4}",
+            workerId=self.worker_id,
             keepaliveTimeoutMs=round(self._fallback_timeout * 1000),
             types=settings.routes.types(),
         )
         self._occupied: set[Lease] = set()
         self._asked = 0
+        self._pauses = 0
         self._freed = asyncio.Event()
         self._unwanted: list[Lease] = []
         self._giving_back: set[asyncio.Task[None]] = set()
@@ -62,6 +62,16 @@ class Claims:
     def free_slot(self, lease: Lease) -> None:
         self._occupied.discard(lease)
         self._freed.set()
+
+    def pause(self, seconds: float) -> None:
+        """Asks for no tasks, so that another process gets a task that this one has released."""
+
+        def resume() -> None:
+            self._pauses -= 1
+            self._freed.set()
+
+        self._pauses += 1
+        asyncio.get_running_loop().call_later(seconds, resume)
 
     async def poll(self) -> None:
         """Keeps one dequeue open for the idle slots."""
@@ -122,7 +132,7 @@ class Claims:
 
     def _wanted(self) -> int:
         free = self._settings.concurrency - len(self._occupied) - self._asked
-        return 0 if self.stopping else max(0, min(free, MAX_TASKS))
+        return 0 if self.stopping or self._pauses else max(0, min(free, MAX_TASKS))
 
     async def _send(
         self, action: str, body: object, count: int, timeout: float, read: Callable[[Fields], T]

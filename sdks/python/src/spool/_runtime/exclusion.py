@@ -4,6 +4,9 @@ import os
 
 from .lease import Lease
 
+# Long enough for a release, and for a dequeue at another replica to find the task.
+_YIELD_SECONDS = 1
+
 _running: dict[str, list[Lease]] = {}
 
 if hasattr(os, "register_at_fork"):
@@ -20,6 +23,23 @@ def try_enter(lease: Lease) -> bool:
     if free:
         rivals.append(lease)
     return free
+
+
+def is_behind_abandoned(lease: Lease) -> bool:
+    return any(rival.abandoned for rival in _running.get(lease.key, ()))
+
+
+def is_yielded(lease: Lease, now: float) -> bool:
+    return any(rival.yields_until > now for rival in _running.get(lease.key, ()))
+
+
+def yield_thread(lease: Lease, now: float) -> float:
+    """Leaves the thread of a blocked task to other processes. Returns for how many seconds."""
+    rivals = _running.get(lease.key, [])
+    if not is_yielded(lease, now):
+        for rival in rivals:
+            rival.yields_until = now + _YIELD_SECONDS
+    return max((rival.yields_until - now for rival in rivals), default=0)
 
 
 def leave(lease: Lease) -> None:

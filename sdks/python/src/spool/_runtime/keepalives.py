@@ -30,7 +30,7 @@ class Keepalives:
                 _abandon(
                     lease,
                     "The queue's maxRunMs is nearly over."
-                    if lease.is_final
+                    if lease.is_final and not lease.limit.raised
                     else "Keepalives do not get through, and the lease is about to end.",
                 )
             if lease.attempt and lease.attempt.progress and now >= lease.progress_at:
@@ -84,7 +84,7 @@ class Keepalives:
         for lease, result in zip(batch, results, strict=True):
             match result.members:
                 case {"status": "ok"}:
-                    lease.renew(sent_at)
+                    lease.renew(result, sent_at)
                 case {"code": "lease_lost" | "task_not_found" | "already_settled" as code}:
                     lease.lost = True
                     _abandon(lease, f"The lease is lost ({code}).")
@@ -92,6 +92,6 @@ class Keepalives:
 
 def _abandon(lease: Lease, why: str) -> None:
     if lease.attempt and not lease.abandoned:
-        lease.abandoned = True
+        lease.abandoned_at = monotonic()
         lease.attempt.cancellation.cancel(why)
         log("The handler of task %s must stop. %s", lease.id, why)

@@ -5,6 +5,11 @@ from time import monotonic
 
 from .._json import Fields
 from .attempt import Attempt
+from .run_limit import RunLimit
+
+_LIMIT_MARGIN_SECONDS = 3
+_WAIT_SECONDS = 5
+_STUCK_SECONDS = 3
 
 
 class Lease:
@@ -22,9 +27,8 @@ class Lease:
             "keepaliveTimeoutMs", task.seconds("keepaliveTimeoutMs", fallback_timeout)
         )
         self.end = sent_at + response.seconds("leaseMs", 0)
-        self._max_end = sent_at + response.seconds("maxLeaseMs", math.inf)
-        self._margin = max(0, min(self.timeout, self._max_end - self.arrived_at)) / 5
-        self.keepalive_at = (
+        self.limit = RunLimit(task, response, sent_at)
+        self._plan_keepalive(
             self.arrived_at + self.timeout / 3 if self.is_final else self.end - self.timeout * 2 / 3
         )
         self.expires_at = sent_at + self._time_to_live(response)
@@ -35,24 +39,35 @@ class Lease:
         self.renewals = 0
         self.lost = False
         """Spool has refused a keepalive."""
-        self.abandoned = False
-        """The handler was stopped because of the lease, so its outcome does not count."""
+        self.abandoned_at = math.inf
+        self.yields_until = -math.inf
+        """Until then, this process leaves the thread of its handler to other processes."""
         self.attempt: Attempt | None = None
         """Set while the handler runs."""
 
     @property
     def is_final(self) -> bool:
         """Whether the queue's maxRunMs allows no extension."""
-        return self.end >= self._max_end
+        return self.end >= self.limit.end
+
+    @property
+    def abandoned(self) -> bool:
+        """The handler was stopped because of the lease, so its outcome does not count."""
+        return self.abandoned_at < math.inf
+
+    def is_stuck(self, now: float) -> bool:
+        return self.attempt is not None and now >= self.abandoned_at + _STUCK_SECONDS
 
     def item(self, **members: object) -> dict[str, object]:
         return {"id": self.id, "leaseToken": self.token, **members}
 
-    def renew(self, sent_at: float) -> None:
+    def renew(self, result: Fields, sent_at: float) -> None:
         self.renewals += 1
-        self._confirmed_at = max(self._confirmed_at, sent_at)
-        self.end = min(self._confirmed_at + self.timeout, self._max_end)
-        self.keepalive_at = self._confirmed_at + self.timeout / 3
+        if sent_at >= self._confirmed_at:
+            self._confirmed_at = sent_at
+            self.limit.follow(result, sent_at)
+        self.end = min(self._confirmed_at + self.timeout, self.limit.end)
+        self._plan_keepalive(self._confirmed_at + self.timeout / 3)
 
     def confirm_since(self, time: float) -> bool:
         """Whether a keepalive from after that time has succeeded. Otherwise it asks for one."""
@@ -61,7 +76,11 @@ class Lease:
         return not self.lost and self._confirmed_at > time
 
     def is_ending(self, now: float) -> bool:
-        return now >= self.end - self._margin
+        return now >= (self._limit_stop if self.is_final else self.end - self.timeout / 5)
+
+    def has_waited_enough(self, now: float) -> bool:
+        """The wait for a start counts towards maxRunMs, so it takes at most half of that."""
+        return now - self.arrived_at >= min(_WAIT_SECONDS, (self._limit_stop - self.arrived_at) / 2)
 
     def has_time_to_start(self, now: float) -> bool:
         return not self.is_ending(now) and (
@@ -74,6 +93,16 @@ class Lease:
         if self.is_final:
             return self.is_ending(now)
         return now >= max(self.end, self.arrived_at + self.timeout)
+
+    @property
+    def _limit_stop(self) -> float:
+        span = max(0, min(self.timeout, self.limit.end - self.arrived_at))
+        return self.limit.end - min(_LIMIT_MARGIN_SECONDS, span / 5)
+
+    def _plan_keepalive(self, at: float) -> None:
+        """Shortly before the limit, keepalives come more often, to find out that it was raised."""
+        left = self._limit_stop - monotonic()
+        self.keepalive_at = min(at, self._limit_stop - min(1, left / 2)) if left > 0.2 else at
 
     def _time_to_live(self, response: Fields) -> float:
         if "expiresAt" not in self.task:

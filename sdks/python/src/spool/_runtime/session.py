@@ -13,7 +13,7 @@ from .._codec import Codec
 from .._endpoint import Endpoint
 from .._errors import SpoolError
 from .._transport import AsyncTransport
-from . import exclusion
+from . import exclusion, worker_ids
 from .attempt import Attempt
 from .background import Jobs, flush_log, log, shared_loop
 from .claims import Claims
@@ -53,6 +53,7 @@ class Session:
         self._keepalives = Keepalives(self._transport, self._jobs)
         self._logs = TaskLogs(self._transport, self._jobs)
         self._leases: set[Lease] = set()
+        self._running = 0
         self._has_leases = asyncio.Event()
         self._stopping = asyncio.Event()
         self._cancel_at = math.inf
@@ -60,7 +61,7 @@ class Session:
 
     @property
     def problem(self) -> SpoolError | None:
-        return self._crash or self._claims.problem
+        return self._crash or self._stuck() or self._claims.problem
 
     def is_running(self) -> bool:
         return self.pid == os.getpid() and not self.stopped.done()
@@ -71,6 +72,16 @@ class Session:
     def stop(self, timeout: float) -> None:
         self._claims.stopping = True
         shared_loop("leases").call_soon_threadsafe(self._stop_at, monotonic() + timeout)
+
+    def _stuck(self) -> SpoolError | None:
+        now = monotonic()
+        if sum(lease.is_stuck(now) for lease in self._leases.copy()) < self._settings.concurrency:
+            return None
+        return SpoolError(
+            "handlers_stuck",
+            f"All handlers of queue {self._settings.queue} ignore their cancellation, "
+            "so the worker cannot start a task. Restart the process.",
+        )
 
     def _stop_at(self, deadline: float) -> None:
         self._cancel_at = min(self._cancel_at, deadline)
@@ -103,6 +114,7 @@ class Session:
             await self._transport.close()
             await flush_log()
         finally:
+            worker_ids.free(queue, self._claims.worker_id)
             self.stopped.set_result(clean)
 
     async def _wind_down(self) -> None:
@@ -150,18 +162,29 @@ class Session:
 
     async def _admit(self, lease: Lease) -> bool:
         while not self._claims.stopping and not lease.can_never_start(now := monotonic()):
-            if lease.has_time_to_start(now) and exclusion.try_enter(lease):
+            has_slot = self._running < self._settings.concurrency
+            if has_slot and lease.has_time_to_start(now) and exclusion.try_enter(lease):
+                self._claims.occupy_slot(lease)
                 return True
+            # A dequeue that was open before the pause can bring a yielded task back.
+            if lease.has_waited_enough(now) or exclusion.is_yielded(lease, now):
+                self._claims.pause(exclusion.yield_thread(lease, now))
+                return False
+            # The worker goes on with other threads.
+            if exclusion.is_behind_abandoned(lease):
+                self._claims.free_slot(lease)
             await asyncio.sleep(_TICK_SECONDS)
         return False
 
     async def _work(self, lease: Lease, attempt: Attempt) -> None:
         lease.attempt = attempt
+        self._running += 1
         ended = self._handlers.start(lease, attempt)
         # A handler that outlives this session still keeps its thread from other workers.
         ended.add_done_callback(lambda _: exclusion.leave(lease))
         ending = await asyncio.shield(ended)
         lease.attempt = None
+        self._running -= 1
         await self._logs.flush(lease, attempt)
         cancelled = attempt.cancellation.reason is not None
         if ending and cancelled and lease.abandoned:

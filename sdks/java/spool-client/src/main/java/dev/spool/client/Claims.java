@@ -17,6 +17,7 @@ final class Claims {
 
   private record Answer<T>(T value, List<Lease> leases) {}
 
+  final String workerId;
   private final Transport transport;
   private final WorkerSettings settings;
   private final Consumer<Lease> onLease;
@@ -35,6 +36,8 @@ final class Claims {
     this.settings = settings;
     this.onLease = onLease;
     this.onChange = onChange;
+    workerId =
+        Optional.ofNullable(settings.workerId()).orElseGet(() -> WorkerIds.take(settings.queue()));
     fallbackTimeoutMs =
         settings.keepaliveTimeout() == null ? 30_000 : settings.keepaliveTimeout().toMillis();
   }
@@ -119,7 +122,7 @@ final class Claims {
 
   private Json dequeue(int max) {
     return new Json()
-        .put("workerId", settings.workerId())
+        .put("workerId", workerId)
         .put("max", max)
         .put("keepaliveTimeoutMs", fallbackTimeoutMs)
         .put("types", settings.others() == null ? settings.routes().keySet() : null);

@@ -37,7 +37,7 @@ final class Keepalives {
       if (lease.isEnding(now)) {
         abandon(
             lease,
-            lease.isFinal()
+            lease.isFinal() && !lease.limit.isRaised()
                 ? "The queue's maxRunMs is nearly over."
                 : "Keepalives do not get through, and the lease is about to end.");
       }
@@ -119,7 +119,7 @@ final class Keepalives {
 
   private static void apply(Lease lease, Json result, long sentAt) {
     if (result.findString("status").orElse("").equals("ok")) {
-      lease.renew(sentAt);
+      lease.renew(result, sentAt);
     } else if (ENDED.contains(result.findString("code").orElse(""))) {
       lease.lost = true;
       abandon(lease, "The lease is lost (" + result.string("code") + ").");
@@ -127,8 +127,8 @@ final class Keepalives {
   }
 
   private static void abandon(Lease lease, String why) {
-    if (lease.attempt != null && !lease.abandoned) {
-      lease.abandoned = true;
+    if (lease.attempt != null && !lease.isAbandoned()) {
+      lease.abandonedAt = Time.now();
       lease.attempt.cancellation.cancel(why);
       Log.warn("The handler of task " + lease.id + " must stop. " + why);
     }

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
  * A task that a worker holds. All times are those of {@link Time}. Only the loop changes a lease.
  */
 final class Lease {
+  private static final long LIMIT_MARGIN_MS = 3_000;
+  private static final long WAIT_MS = 5_000;
+  private static final long STUCK_MS = 3_000;
+
   final Json task;
   final String id;
   final String token;
@@ -17,8 +21,7 @@ final class Lease {
   final long timeoutMs;
   final long arrivedAt = Time.now();
   final long expiresAt;
-  private final long maxEnd;
-  private final long marginMs;
+  final RunLimit limit;
 
   long end;
   long keepaliveAt;
@@ -35,8 +38,10 @@ final class Lease {
   /** Spool has refused a keepalive. */
   boolean lost;
 
-  /** The handler was stopped because of the lease, so its outcome does not count. */
-  boolean abandoned;
+  volatile long abandonedAt = Time.NEVER;
+
+  /** Until then, this process leaves the thread of its handler to other processes. */
+  long yieldsUntil;
 
   /** Set while the handler runs. */
   @Nullable Attempt attempt;
@@ -49,9 +54,8 @@ final class Lease {
     timeoutMs =
         response.number("keepaliveTimeoutMs", task.number("keepaliveTimeoutMs", fallbackTimeoutMs));
     end = sentAt + response.number("leaseMs", 0);
-    maxEnd = sentAt + response.number("maxLeaseMs", Time.NEVER);
-    marginMs = Math.max(0, Math.min(timeoutMs, maxEnd - arrivedAt)) / 5;
-    keepaliveAt = isFinal() ? arrivedAt + timeoutMs / 3 : end - timeoutMs * 2 / 3;
+    limit = new RunLimit(task, response, sentAt);
+    planKeepalive(isFinal() ? arrivedAt + timeoutMs / 3 : end - timeoutMs * 2 / 3);
     expiresAt =
         task.has("expiresAt")
             ? sentAt + millis(task, "expiresAt") - receivedAt(response)
@@ -62,11 +66,24 @@ final class Lease {
     return item.put("id", id).put("leaseToken", token);
   }
 
-  void renew(long sentAt) {
+  void renew(Json result, long sentAt) {
     renewals++;
-    confirmedAt = Math.max(confirmedAt, sentAt);
-    end = Math.min(confirmedAt + timeoutMs, maxEnd);
-    keepaliveAt = confirmedAt + timeoutMs / 3;
+    if (sentAt >= confirmedAt) {
+      confirmedAt = sentAt;
+      limit.follow(result, sentAt);
+    }
+    end = Math.min(confirmedAt + timeoutMs, limit.end());
+    planKeepalive(confirmedAt + timeoutMs / 3);
+  }
+
+  /** The handler was stopped because of the lease, so its outcome does not count. */
+  boolean isAbandoned() {
+    return abandonedAt < Time.NEVER;
+  }
+
+  /** Whether its handler should have returned by now. Any thread may ask. */
+  boolean isStuck(long now) {
+    return now >= abandonedAt + STUCK_MS;
   }
 
   /** Whether a keepalive from after that time has succeeded. Otherwise it asks for one. */
@@ -78,12 +95,17 @@ final class Lease {
   }
 
   boolean isEnding(long now) {
-    return now >= end - marginMs;
+    return now >= (isFinal() ? limitStop() : end - timeoutMs / 5);
+  }
+
+  /** The wait for a start counts towards maxRunMs, so it takes at most half of that. */
+  boolean hasWaitedEnough(long now) {
+    return now - arrivedAt >= Math.min(WAIT_MS, (limitStop() - arrivedAt) / 2);
   }
 
   /** Whether the queue's maxRunMs allows no extension. */
   boolean isFinal() {
-    return end >= maxEnd;
+    return end >= limit.end();
   }
 
   boolean hasTimeToStart(long now) {
@@ -95,13 +117,24 @@ final class Lease {
         || (isFinal() ? isEnding(now) : now >= Math.max(end, arrivedAt + timeoutMs));
   }
 
+  private long limitStop() {
+    long spanMs = Math.max(0, Math.min(timeoutMs, limit.end() - arrivedAt));
+    return limit.end() - Math.min(LIMIT_MARGIN_MS, spanMs / 5);
+  }
+
+  /** Shortly before the limit, keepalives come more often, to find out that it was raised. */
+  private void planKeepalive(long at) {
+    long leftMs = limitStop() - Time.now();
+    keepaliveAt = leftMs > 200 ? Math.min(at, limitStop() - Math.min(1_000, leftMs / 2)) : at;
+  }
+
   private long receivedAt(Json response) {
     return response.has("receivedAt")
         ? millis(response, "receivedAt")
         : millis(task, "leaseExpiresAt") - timeoutMs;
   }
 
-  private static long millis(Json object, String name) {
+  static long millis(Json object, String name) {
     return Instant.parse(object.string(name)).toEpochMilli();
   }
 }

@@ -41,6 +41,9 @@ final class RemoteWorker extends SpoolWorker {
   private boolean ticking;
   private long launches;
 
+  /** While there are any, the worker asks for no tasks. */
+  private int pauses;
+
   RemoteWorker(Transport transport, WorkerSettings settings) {
     super(settings);
     this.transport = transport;
@@ -74,7 +77,15 @@ final class RemoteWorker extends SpoolWorker {
 
   @Override
   public Optional<SpoolException> problem() {
-    return claims.problem();
+    long now = Time.now();
+    if (running.keySet().stream().filter(lease -> lease.isStuck(now)).count() < concurrency()) {
+      return claims.problem();
+    }
+    String message =
+        "All handlers of queue "
+            + queue()
+            + " ignore their cancellation, so the worker cannot start a task. Restart the process.";
+    return Optional.of(new SpoolException("handlers_stuck", 0, message, null));
   }
 
   @Override
@@ -92,6 +103,7 @@ final class RemoteWorker extends SpoolWorker {
   private void awaitStop() {
     boolean clean = finished.join();
     handlers.shutdown();
+    WorkerIds.free(queue(), claims.workerId);
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException expected) {
@@ -138,7 +150,7 @@ final class RemoteWorker extends SpoolWorker {
     }
     if (state() == State.STOPPING) {
       windDown();
-    } else if (freeSlots() > 0) {
+    } else if (pauses == 0 && freeSlots() > 0) {
       claims.poll(Math.min(freeSlots(), Claims.MAX_TASKS));
     }
   }
@@ -152,16 +164,15 @@ final class RemoteWorker extends SpoolWorker {
   }
 
   private int freeSlots() {
-    return concurrency()
-        - waiting.size()
-        - running.size()
-        - claims.asked()
-        - reports.occupiedSlots();
+    // A task behind a stopped handler takes no slot, so that the worker goes on with other threads.
+    int starting =
+        (int) waiting.stream().filter(lease -> !Exclusion.isBehindAbandoned(lease)).count();
+    return concurrency() - starting - running.size() - claims.asked() - reports.occupiedSlots();
   }
 
   private void report() {
     while (reports.canSend()) {
-      reports.sendBatch(state() == State.RUNNING, freeSlots());
+      reports.sendBatch(state() == State.RUNNING && pauses == 0, freeSlots());
     }
   }
 
@@ -171,11 +182,28 @@ final class RemoteWorker extends SpoolWorker {
       keepalives.remove(lease);
     } else if (state() != State.RUNNING || lease.canNeverStart(now)) {
       release(lease);
-    } else if (lease.hasTimeToStart(now) && Exclusion.tryEnter(lease)) {
+    } else if (running.size() < concurrency()
+        && lease.hasTimeToStart(now)
+        && Exclusion.tryEnter(lease)) {
       launch(lease);
+    } else if (lease.hasWaitedEnough(now) || Exclusion.isYielded(lease, now)) {
+      // A dequeue that was open before the pause can bring a yielded task back.
+      pause(Exclusion.yieldThread(lease, now));
+      release(lease);
     } else {
       waiting.add(lease);
     }
+  }
+
+  /** Lets another process get a task that this one has released. */
+  private void pause(long millis) {
+    pauses++;
+    Loop.after(
+        millis,
+        () -> {
+          pauses--;
+          wake();
+        });
   }
 
   private void launch(Lease lease) {
@@ -232,7 +260,7 @@ final class RemoteWorker extends SpoolWorker {
     running.remove(lease);
     justStarted.remove(lease);
     Exclusion.leave(lease);
-    if (report == null || (cancelled && lease.abandoned) || state() == State.STOPPED) {
+    if (report == null || (cancelled && lease.isAbandoned()) || state() == State.STOPPED) {
       keepalives.remove(lease);
     } else if (cancelled && report.isFailure()) {
       release(lease);

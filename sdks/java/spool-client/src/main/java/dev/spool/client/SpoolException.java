@@ -28,8 +28,8 @@ public class SpoolException extends RuntimeException {
   /**
    * Spool's error code, such as {@code queue_not_found}. The library adds {@code unreachable},
    * {@code timeout}, {@code unexpected_answer} for a response that is not Spool's, {@code
-   * interrupted}, {@code wait_timeout}, {@code task_failed}, {@code invalid_result} and {@code
-   * invalid_signature}.
+   * interrupted}, {@code wait_timeout}, {@code task_failed}, {@code invalid_result}, {@code
+   * invalid_signature} and {@code handlers_stuck}.
    */
   public String code() {
     return code;

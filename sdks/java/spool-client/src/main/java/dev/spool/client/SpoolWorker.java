@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,11 @@ public abstract class SpoolWorker implements AutoCloseable {
   /** Whether the worker still asks for tasks. */
   public abstract State state();
 
-  /** Why the latest request for tasks failed, for a health check. The worker keeps trying. */
+  /**
+   * Why the worker cannot start tasks, for a health check. The code is {@code handlers_stuck} if
+   * all handlers go on although they were cancelled. Otherwise the latest request for tasks has
+   * failed, and the worker keeps trying.
+   */
   public abstract Optional<SpoolException> problem();
 
   /**
@@ -85,12 +88,7 @@ public abstract class SpoolWorker implements AutoCloseable {
     private final List<WorkerListener> listeners = new ArrayList<>();
     private WorkerSettings.@Nullable Route<?> others;
     private int concurrency = 10;
-    private String workerId =
-        "%.70s-%s-%.4s"
-            .formatted(
-                System.getenv().getOrDefault("HOSTNAME", "java"),
-                ProcessHandle.current().pid(),
-                UUID.randomUUID());
+    private @Nullable String workerId;
     private @Nullable Duration keepaliveTimeout;
     private Duration stopTimeout = Duration.ofSeconds(25);
     private boolean shutdownHook = true;
@@ -142,7 +140,7 @@ public abstract class SpoolWorker implements AutoCloseable {
       return this;
     }
 
-    /** The name that the console shows for this worker. */
+    /** The name that the console shows for this worker. The default is that of the process. */
     public Builder workerId(String workerId) {
       this.workerId = Checks.label("workerId", workerId);
       return this;

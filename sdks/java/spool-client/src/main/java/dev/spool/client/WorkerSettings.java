@@ -17,7 +17,7 @@ record WorkerSettings(
     Map<@Nullable String, Route<?>> routes,
     @Nullable Route<?> others,
     int concurrency,
-    String workerId,
+    @Nullable String workerId,
     @Nullable Duration keepaliveTimeout,
     Duration stopTimeout,
     boolean shutdownHook,

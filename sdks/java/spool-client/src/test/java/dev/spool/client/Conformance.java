@@ -21,6 +21,7 @@ public final class Conformance {
       String waitFor,
       String ignoreStopUntil,
       String blockUntil,
+      Boolean crash,
       String followUpQueue,
       String fail,
       Boolean retryable,
@@ -103,6 +104,9 @@ public final class Conformance {
     while (isMissing(order.ignoreStopUntil()) || isMissing(order.blockUntil())) {
       Thread.interrupted();
       LockSupport.parkNanos(20_000_000);
+    }
+    if (Boolean.TRUE.equals(order.crash())) {
+      Runtime.getRuntime().halt(1);
     }
     if (order.followUpQueue() != null) {
       task.followUp(order.followUpQueue(), NewTask.of("next", order));

@@ -79,6 +79,66 @@ class WorkerIT extends WithSpool {
   }
 
   @Test
+  void reportsThatAllHandlersHangUntilOneReturns() throws Exception {
+    String limited = newQueue(Map.of("maxAttempts", 1, "maxRunMs", 1_000));
+    var mayEnd = List.of(new CompletableFuture<Void>(), new CompletableFuture<Void>());
+    try (var worker =
+        spool
+            .worker(limited)
+            .concurrency(2)
+            .handleOthers(Integer.class, task -> mayEnd.get(task.payload()).join())
+            .start()) {
+      spool.enqueueBatch(limited, List.of(NewTask.of(0), NewTask.of(1)));
+      until(() -> worker.problem().isPresent());
+      assertThat(worker.problem().map(SpoolException::code)).contains("handlers_stuck");
+      mayEnd.get(0).complete(null);
+      until(() -> worker.problem().isEmpty());
+      mayEnd.get(1).complete(null);
+    }
+  }
+
+  @Test
+  void stopsAHandlerAtMostThreeSecondsBeforeMaxRun() {
+    long now = Time.now();
+    var lease =
+        new Lease(
+            Json.parse("{\"id\":\"1\",\"leaseToken\":\"1\"}"),
+            Json.parse("{\"leaseMs\":600000,\"maxLeaseMs\":600000}"),
+            now,
+            3_600_000);
+    assertThat(lease.isEnding(now + 596_999)).isFalse();
+    assertThat(lease.isEnding(now + 597_000)).isTrue();
+  }
+
+  private SpoolWorker startTellingItsId(String name, String type) {
+    return spool
+        .worker(name)
+        .handle(
+            type, Long.class, task -> read(task.id()).get("lease", Json.class).string("workerId"))
+        .start();
+  }
+
+  private String idOfWorker(String name, String type) {
+    return spool.enqueueAndWait(name, NewTask.of(type, 1), String.class, LONG);
+  }
+
+  @Test
+  void sharesTheIdOfItsProcessExceptOnOneQueue() {
+    String other = newQueue(Map.of());
+    try (var first = startTellingItsId(queue, "a");
+        var second = startTellingItsId(queue, "b");
+        var third = startTellingItsId(other, "a")) {
+      String id = idOfWorker(third.queue(), "a");
+      assertThat(idOfWorker(first.queue(), "a")).isEqualTo(id);
+      assertThat(idOfWorker(second.queue(), "b")).isEqualTo(id + "-2");
+      first.stop(LONG);
+      try (var next = startTellingItsId(queue, "c")) {
+        assertThat(idOfWorker(next.queue(), "c")).isEqualTo(id);
+      }
+    }
+  }
+
+  @Test
   void startsNoTaskBesideAnOldHandlerInAnotherWorker() throws Exception {
     String other = newQueue(Map.of());
     var cancelled = new CountDownLatch(1);

@@ -21,6 +21,23 @@ final class HealthConfigurations {
 
   /** From the last calls of the workers and the relay, so that a probe waits for no server. */
   private record Report(String status, Map<String, Object> details) {
+    /** Only what a restart mends, so that an outage of Spool fails no liveness probe. */
+    static Report ofHandlers(WorkerLifecycle workers) {
+      var details = new TreeMap<String, Object>();
+      workers
+          .workers()
+          .forEach(
+              (queue, worker) ->
+                  worker
+                      .problem()
+                      .filter(problem -> problem.code().equals("handlers_stuck"))
+                      .ifPresent(problem -> details.put("worker:" + queue, problem.toString())));
+      if (details.isEmpty()) {
+        return new Report(workers.isRunning() ? "UP" : "UNKNOWN", details);
+      }
+      return new Report("DOWN", details);
+    }
+
     static Report of(WorkerLifecycle workers, @Nullable RelayLifecycle relay) {
       var problems = new TreeMap<String, Optional<? extends Throwable>>();
       workers
@@ -52,6 +69,15 @@ final class HealthConfigurations {
         return Health.status(report.status()).withDetails(report.details()).build();
       };
     }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "spoolHandlersHealthIndicator")
+    HealthIndicator spoolHandlersHealthIndicator(WorkerLifecycle workers) {
+      return () -> {
+        Report report = Report.ofHandlers(workers);
+        return Health.status(report.status()).withDetails(report.details()).build();
+      };
+    }
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -64,6 +90,18 @@ final class HealthConfigurations {
         WorkerLifecycle workers, Optional<RelayLifecycle> relay) {
       return () -> {
         Report report = Report.of(workers, relay.orElse(null));
+        return org.springframework.boot.actuate.health.Health.status(report.status())
+            .withDetails(report.details())
+            .build();
+      };
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "spoolHandlersHealthIndicator")
+    org.springframework.boot.actuate.health.HealthIndicator spoolHandlersHealthIndicator(
+        WorkerLifecycle workers) {
+      return () -> {
+        Report report = Report.ofHandlers(workers);
         return org.springframework.boot.actuate.health.Health.status(report.status())
             .withDetails(report.details())
             .build();

@@ -1,0 +1,56 @@
+import type { Exclusion } from './exclusion.js';
+import type { HeldTask, HeldTasks } from './held-task.js';
+
+const longestWaitMs = 5_000;
+
+/** The wait counts towards `maxRunMs`, so it takes at most half of that. */
+const waitEndOf = ({ takenAtMs, limitStopsAtMs }: HeldTask): number =>
+  takenAtMs + Math.min(longestWaitMs, (limitStopsAtMs - takenAtMs) / 2);
+
+/**
+ * Releases the tasks that have waited too long for a handler of their thread, so that another process can run them. The
+ * worker then pauses its dequeues, or it would be the first to get them again.
+ */
+export class BlockedTasks {
+  #pausedUntilMs = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly held: HeldTasks,
+    private readonly exclusion: Exclusion,
+    private readonly schedule: () => void,
+  ) {}
+
+  get pausesDequeues(): boolean {
+    return this.#pausedUntilMs > 0;
+  }
+
+  /** Those behind a cancelled handler. They take no slot, so that the worker goes on with other threads. */
+  get parked(): HeldTask[] {
+    return [...this.held.in('waiting')].filter((next) => this.exclusion.isBehindCancelled(next));
+  }
+
+  /** Called in each turn of the worker's loop. */
+  watch(): void {
+    const nowMs = performance.now();
+    let nextAtMs = Number.POSITIVE_INFINITY;
+    for (const next of this.held.in('waiting')) {
+      if (!this.exclusion.isBlocked(next)) continue;
+      // A poll that was open before the pause can bring the task back.
+      const endMs = this.exclusion.isYielded(next, nowMs) ? nowMs : waitEndOf(next);
+      if (endMs > nowMs) nextAtMs = Math.min(nextAtMs, endMs);
+      else {
+        this.#pausedUntilMs = Math.max(this.#pausedUntilMs, this.exclusion.yieldThread(next, nowMs));
+        next.release();
+      }
+    }
+    if (this.#pausedUntilMs > nowMs) nextAtMs = Math.min(nextAtMs, this.#pausedUntilMs);
+    else this.#pausedUntilMs = 0;
+    this.stop();
+    if (Number.isFinite(nextAtMs)) this.#timer = setTimeout(this.schedule, Math.ceil(nextAtMs - nowMs));
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+}
