@@ -1,7 +1,7 @@
 import { limits, newTask } from '@spool/contracts';
 import { NotSerializableError } from './errors.js';
 import { isDataName } from './json-tokens.js';
-import { warningsTo } from './logger.js';
+import { warningsTo, type Warn } from './logger.js';
 
 type NeverJson =
   | bigint
@@ -79,9 +79,21 @@ export const assertSerializable = (value: unknown, path: string): void => {
   if (loss !== null) throw new NotSerializableError(`${path}${loss.path}`, loss.reason);
 };
 
-/** Released programs may pass an infinite `dedupWindowMs`, which gives a task the window of its queue. */
+/** What Infinity means in these durations. JSON would send it as null, which selects a much shorter default. */
+const longestDurations: ReadonlyMap<string, number> = new Map([
+  ['dedupWindowMs', limits.dedupWindowMs],
+  ['maxMs', limits.backoffMaxMs],
+  ['retryAfterMs', limits.delayMs],
+  ['keepaliveTimeoutMs', limits.keepaliveTimeoutMs],
+  ['extendMs', limits.keepaliveTimeoutMs],
+  ['waitMs', limits.waitMs],
+  ['completedMs', limits.retentionMs],
+  ['deadMs', limits.retentionMs],
+  ['cancelledMs', limits.retentionMs],
+]);
+
 const taskDurations = new Set(
-  Object.keys(newTask.shape).filter((name) => name.endsWith('Ms') && name !== 'dedupWindowMs'),
+  Object.keys(newTask.shape).filter((name) => name.endsWith('Ms') && !longestDurations.has(name)),
 );
 
 /**
@@ -106,19 +118,20 @@ const warnProcess = warningsTo(undefined);
 
 /**
  * Applies {@link assertSerializable} to every payload, result and progress of a request. Throws a RangeError for a time
- * or a duration that JSON loses, and warns of any other number that it loses.
+ * or a duration that JSON loses, and warns of any other number that it loses. Returns the body, or a copy in which
+ * infinite durations are the longest that Spool takes.
  */
-export const assertSerializableBody = (
-  body: unknown,
-  needsPayload: boolean,
-  path = '',
-  warn = warnProcess,
-): void => {
-  if (!isRecord(body)) return;
+export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, warn?: Warn): Body;
+export function sendableBody(body: unknown, needsPayload: boolean, path = '', warn = warnProcess): unknown {
+  if (!isRecord(body)) return body;
+  let copy: object | undefined;
   for (const name of Object.keys(body)) {
     const member = body[name];
+    let sent = member;
     if (isDataName(name)) {
       if (member !== undefined || needsPayload) assertSerializable(member, `${path}/${name}`);
+    } else if (member === Infinity && longestDurations.has(name)) {
+      sent = longestDurations.get(name);
     } else if (isLostTime(name, member, 'payload' in body)) {
       throw new RangeError(`${path}/${name} cannot be ${String(member)}.`);
     } else if (becomesDefault(name, member)) {
@@ -127,10 +140,13 @@ export const assertSerializableBody = (
         `"${name}" is ${String(member)}, which JSON sends as null, so Spool treats it as not set. Pass a finite number, or leave it out.`,
       );
     } else if (isRecord(member)) {
-      assertSerializableBody(member, needsPayload, `${path}/${name}`, warn);
+      sent = sendableBody(member, needsPayload, `${path}/${name}`, warn);
     }
+    if (!Object.is(sent, member))
+      Reflect.set((copy ??= Array.isArray(body) ? [...body] : { ...body }), name, sent);
   }
-};
+  return copy ?? body;
+}
 
 /** The members of requests and responses that hold times. */
 type TimeName = `${string}At` | 'at' | 'from' | 'to' | 'since' | 'until' | 'anchor' | 'lookedBackTo';

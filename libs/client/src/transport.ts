@@ -16,7 +16,7 @@ import { Connections } from './http/connections.js';
 import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
 import { sendOnNode } from './http/node.js';
 import { sendWithFetch, type HttpRequest, type Send } from './http/send.js';
-import { assertSerializableBody, type Input } from './json.js';
+import { sendableBody, type Input } from './json.js';
 import { parseKeepingPayloads, parseWithoutRounding, serialize } from './json-text.js';
 import { silentLogger, warningsTo, type Logger, type Warn } from './logger.js';
 import { resultOf, identitiesIn, type Asked } from './responses.js';
@@ -186,8 +186,7 @@ const queryString = (query: QueryParameters): string => {
 /** Throws for a body of which JSON loses a part. */
 export const bodyTextOf = (route: Route, body: unknown, warn?: Warn): Pick<SentBody, 'text' | 'isExact'> => {
   if (body === undefined || body instanceof JsonBody) return { text: body?.text ?? null, isExact: false };
-  assertSerializableBody(body, isEnqueue(route), '', warn);
-  const { text, isExact, roundedIssue } = serialize(body);
+  const { text, isExact, roundedIssue } = serialize(sendableBody(body, isEnqueue(route), '', warn));
   if (roundedIssue !== null) throw localProblem('validation_failed', 'Validation Failed', roundedIssue);
   return { text, isExact };
 };

@@ -104,12 +104,12 @@ describe('The client', () => {
       await client.tasks.enqueue('q', {
         payload: 1,
         dedupKey: 'k',
-        dedupWindowMs: Infinity,
+        dedupWindowMs: -Infinity,
         priority: Number.NaN,
       });
       await client.tasks.dequeue('q', { workerId: 'w', max: Infinity });
       expect(warnings().map((message) => message.split(',')[0])).toEqual([
-        '"dedupWindowMs" is Infinity',
+        '"dedupWindowMs" is -Infinity',
         '"priority" is NaN',
         '"max" is Infinity',
       ]);

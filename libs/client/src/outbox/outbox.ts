@@ -1,7 +1,7 @@
 import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
 import { serialize, standInOf } from '../json-text.js';
-import { assertSerializableBody, isRecord } from '../json.js';
+import { isRecord, sendableBody } from '../json.js';
 import type { NewTask } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
 import type { OutboxDriver } from './drivers.js';
@@ -40,10 +40,11 @@ export class Outbox<Transaction> {
     { table = 'spool_outbox', dedupWindowMs = limits.dedupWindowMs }: OutboxOptions = {},
   ) {
     this.#table = new OutboxTable(driver, table);
-    this.#dedupWindowMs = wholeNumber('dedupWindowMs', dedupWindowMs, [
-      minDedupWindowMs,
-      limits.dedupWindowMs,
-    ]);
+    this.#dedupWindowMs = wholeNumber(
+      'dedupWindowMs',
+      dedupWindowMs === Infinity ? limits.dedupWindowMs : dedupWindowMs,
+      [minDedupWindowMs, limits.dedupWindowMs],
+    );
   }
 
   /** The statement that creates the table, for a migration. */
@@ -67,12 +68,12 @@ export class Outbox<Transaction> {
       throw new TypeError(
         'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
       );
-    assertSerializableBody({ ...task, payload: task.payload }, true);
+    const sendable = sendableBody({ ...task, payload: task.payload }, true);
     const dedupKey = task.dedupKey ?? `outbox-${globalThis.crypto.randomUUID()}`;
     const keyed = {
-      ...task,
+      ...sendable,
       dedupKey,
-      dedupWindowMs: Math.max(task.dedupWindowMs ?? 0, this.#dedupWindowMs),
+      dedupWindowMs: Math.max(sendable.dedupWindowMs ?? 0, this.#dedupWindowMs),
     };
     const { error } = request.safeParse(standInOf(serialize({ queue, task: keyed })), {
       error: issueMessage,

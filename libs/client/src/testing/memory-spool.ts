@@ -1,5 +1,6 @@
 import { limits, queueConfiguration, queueName, type routes, type TaskDetail } from '@spool/contracts';
 import { duration, fromDigits } from '../durations.js';
+import { sendableBody } from '../json.js';
 import { valueOf } from '../json-text.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
@@ -49,8 +50,11 @@ export class MemorySpool {
   /** Throws an Error for an invalid or unsupported configuration. */
   constructor({ queues = {}, now = new Date() }: MemorySpoolOptions = {}) {
     const store = new Store(now.getTime());
-    for (const [name, configuration = {}] of Object.entries(queues))
-      putQueue(store, validate(queueName, name), validate(queueConfiguration, configuration));
+    for (const [name, configuration = {}] of Object.entries(queues)) {
+      // The validation refuses what would cause a warning.
+      const sendable = sendableBody(configuration, false, '', () => undefined);
+      putQueue(store, validate(queueName, name), validate(queueConfiguration, sendable));
+    }
     const serve = fetchOf({
       ...queueHandlers(store),
       ...taskHandlers(store),

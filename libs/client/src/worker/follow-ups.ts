@@ -1,6 +1,6 @@
 import { followUp, issueMessage, limits, utf8Bytes } from '@spool/contracts';
 import { z } from 'zod';
-import { assertSerializableBody, isRecord } from '../json.js';
+import { isRecord, sendableBody } from '../json.js';
 import { JsonText, serialize, standInOf } from '../json-text.js';
 import type { FollowUp } from '../tasks.js';
 
@@ -24,8 +24,10 @@ export interface StoredFollowUp {
 const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
     throw new TypeError('A follow-up is one task, such as { type, payload }.');
-  assertSerializableBody({ ...given, payload: given['payload'] }, true);
-  const serialized = serialize(given);
+  const members = { ...given, payload: given['payload'] };
+  const sendable = sendableBody(members, true);
+  // Only the original has the `toJSON` of its class.
+  const serialized = serialize(sendable === members ? given : sendable);
   const { text, isExact } = serialized;
   const checked = standInOf(serialized);
   const { error } = followUp.safeParse(checked, { error: issueMessage });

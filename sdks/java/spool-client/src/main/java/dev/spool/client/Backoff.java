@@ -22,12 +22,8 @@ public final class Backoff {
 
   /** The longest delay. The default is an hour, or the first delay if that is longer. */
   public Backoff withMax(Duration max) {
-    return new Backoff(
-        json.copy()
-            .put(
-                "maxMs",
-                Checks.range(
-                    "max", max, json.get("initialMs", Duration.class), Duration.ofDays(30))));
+    Duration first = json.get("initialMs", Duration.class);
+    return new Backoff(json.copy().put("maxMs", Checks.upTo30Days("max", max, first)));
   }
 
   /** The share of each delay that is random, from 0 to 1. */

@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.FOREVER;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -62,6 +63,12 @@ final class Checks {
     plain(name, text);
     range("The number of bytes in " + name, text.getBytes(UTF_8).length, 1, maxBytes);
     return text;
+  }
+
+  /** From the least duration to 30 days, for which {@code ChronoUnit.FOREVER} can stand. */
+  static Duration upTo30Days(String name, Duration duration, Duration least) {
+    Duration longest = Duration.ofDays(30);
+    return FOREVER.getDuration().equals(duration) ? longest : range(name, duration, least, longest);
   }
 
   /** Saturates, so that a timeout of "for ever" can be added to a time. */

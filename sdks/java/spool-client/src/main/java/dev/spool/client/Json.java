@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,7 +211,8 @@ final class Json {
       }
       out.writeEndArray();
     } else if (value instanceof Duration duration) {
-      out.writeNumber(duration.toMillis());
+      // Unlike toMillis, this does not overflow, so Spool can name the setting that is too long.
+      out.writeNumber(TimeUnit.MILLISECONDS.convert(duration));
     } else if (value == null || value instanceof Number || value instanceof Boolean) {
       out.writeObject(value);
     } else {

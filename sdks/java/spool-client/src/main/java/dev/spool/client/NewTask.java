@@ -117,10 +117,9 @@ public final class NewTask {
     return with("dedupMode", mode == DedupMode.KEEP ? null : mode.name().toLowerCase(Locale.ROOT));
   }
 
-  /** How long Spool remembers the dedup key, up to 30 days. */
+  /** How long Spool remembers the dedup key, up to 30 days. {@code FOREVER} means 30 days. */
   public NewTask withDedupWindow(Duration window) {
-    return with(
-        "dedupWindowMs", Checks.range("dedupWindow", window, Duration.ZERO, Duration.ofDays(30)));
+    return with("dedupWindowMs", Checks.upTo30Days("dedupWindow", window, Duration.ZERO));
   }
 
   /** A W3C trace context. The default is the current span of OpenTelemetry. */

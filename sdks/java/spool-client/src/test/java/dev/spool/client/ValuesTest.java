@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,21 @@ class ValuesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> codec.decode("{\"id\":1.5}", Price.class))
         .withMessageContaining("\"id\"");
+  }
+
+  @Test
+  void takesForeverAsTheLongestWindowAndBackoff() {
+    Duration forever = ChronoUnit.FOREVER.getDuration();
+    NewTask task =
+        NewTask.of(1)
+            .withDedupWindow(forever)
+            .withBackoff(Backoff.exponential(Duration.ofSeconds(1), 2).withMax(forever));
+    assertThat(new FakeSpool().toJson("q", task))
+        .contains("\"dedupWindowMs\":2592000000", "\"maxMs\":2592000000");
+    assertThat(new Json().put("ttlMs", forever).toString()).contains("" + Long.MAX_VALUE);
+    assertThatIllegalArgumentException().isThrownBy(() -> task.withDelay(forever));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> task.withDedupWindow(Duration.ofDays(31)));
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.spool.client.SpoolClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -51,6 +52,9 @@ public final class Outbox {
    * relay that crashes must be back within that time, or it can enqueue its last batch twice.
    */
   public Outbox withDedupWindow(Duration window) {
+    if (window.equals(ChronoUnit.FOREVER.getDuration())) {
+      return withDedupWindow(LONGEST_WINDOW);
+    }
     if (window.compareTo(SHORTEST_WINDOW) < 0 || window.compareTo(LONGEST_WINDOW) > 0) {
       throw new IllegalArgumentException(
           "The dedup window of an outbox is from 1 minute to 30 days, not " + window + ".");
