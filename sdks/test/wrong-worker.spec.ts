@@ -34,6 +34,8 @@ const findings = {
   'older-replica': notKeptAlive,
   'sigterm-with-time': notKeptAlive,
   'sigterm-without-time': notReleased,
+  'sigterm-early-return': /should be back in the queue with all its attempts, but is COMPLETED/,
+  'sigterm-finished': /was finished, but is ENQUEUED/,
   'sigterm-unstoppable': /tried to release task \d+ while its handler was still running/,
   'lost-release': notReleased,
   'lost-keepalive': /died of KEEPALIVE_LAPSED|was not kept alive/,

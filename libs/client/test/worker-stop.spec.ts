@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { describe, expect, it } from '@jest/globals';
 import { Worker, type WorkerBehaviour } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
@@ -42,4 +43,35 @@ describe('A lease that is lost after the signal of its handler has fired', () =>
     await worker.stop({ graceMs: 0 });
     expect([events, worker.counts]).toEqual([['leaseLost'], none]);
   }, 30_000);
+});
+
+describe('A handler that returns after its signal has fired', () => {
+  const untilAborted = ({ signal }) =>
+    new Promise((resolve) => signal.addEventListener('abort', () => resolve()));
+  const warning = [expect.stringContaining('although its handler was told to stop')];
+
+  it.each([
+    ['gives its task back at a stop, if it returns nothing', untilAborted, {}, 'ENQUEUED 0', []],
+    ['completes with a result', (task) => untilAborted(task).then(() => false), {}, 'COMPLETED 1', warning],
+    ['completes if it never read the signal', (_, stopped) => stopped, {}, 'COMPLETED 1', []],
+    ['completes after a timeout', untilAborted, { timeoutMs: 1 }, 'COMPLETED 1', warning],
+  ])('%s', async (_, handle, limits, end, lines) => {
+    const memory = new MemorySpool({ queues: { orders: {} } });
+    const { client } = memory;
+    const { id } = await client.tasks.enqueue('orders', { payload: null });
+    const events = new EventEmitter();
+    const [started, stopped] = [once(events, 'started'), once(events, 'stopped').then(() => undefined)];
+    const handlers = (task) => {
+      events.emit('started');
+      return handle(task, stopped);
+    };
+    const worker = new Worker({ client, queue: 'orders', handlers, ...limits });
+    await Promise.all([worker.start(), started]);
+    const stop = worker.stop({ graceMs: 'timeoutMs' in limits ? 20_000 : 0 });
+    // Timers fire in order, so this one follows the end of the grace period.
+    setTimeout(() => events.emit('stopped'), 20);
+    await stop;
+    expect(memory.tasks().map(({ state, attempt }) => `${state} ${attempt}`)).toEqual([end]);
+    expect((await client.tasks.logs(id)).lines.map(({ message }) => message)).toEqual(lines);
+  });
 });

@@ -4,6 +4,7 @@ export interface Order {
   readonly progress?: string;
   readonly sleepMs?: number;
   readonly waitFor?: string;
+  readonly onStop?: 'return' | 'finish';
   readonly ignoreStopUntil?: string;
   readonly blockUntil?: string;
   readonly crash?: boolean;

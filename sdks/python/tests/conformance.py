@@ -40,6 +40,7 @@ class Order(Receipt):
     progress: str | None = None
     sleepMs: int | None = None
     waitFor: str | None = None
+    onStop: str | None = None
     ignoreStopUntil: str | None = None
     blockUntil: str | None = None
     crash: bool | None = None
@@ -89,23 +90,35 @@ def finish(task: Task[Order]) -> Receipt:
     raise RuntimeError(order.fail)
 
 
-def obey(task: Task[Order]) -> Receipt:
+def obey(task: Task[Order]) -> Receipt | None:
     with begin(task) as order:
         if order.sleepMs:
             task.sleep(order.sleepMs / 1000)
-        while is_missing(order.waitFor):
-            task.sleep(0.02)
+        try:
+            while is_missing(order.waitFor):
+                task.sleep(0.02)
+        except asyncio.CancelledError:
+            if order.onStop is None:
+                raise
+            if order.onStop == "return":
+                return None
         while is_missing(order.ignoreStopUntil):
             time.sleep(0.02)
         return finish(task)
 
 
-async def obey_async(task: Task[Order]) -> Receipt:
+async def obey_async(task: Task[Order]) -> Receipt | None:
     with begin(task) as order:
         if order.sleepMs:
             await asyncio.sleep(order.sleepMs / 1000)
-        while is_missing(order.waitFor):
-            await asyncio.sleep(0.02)
+        try:
+            while is_missing(order.waitFor):
+                await asyncio.sleep(0.02)
+        except asyncio.CancelledError:
+            if order.onStop is None:
+                raise
+            if order.onStop == "return":
+                return None
         while is_missing(order.ignoreStopUntil):
             with suppress(asyncio.CancelledError):
                 await asyncio.sleep(0.02)

@@ -181,6 +181,50 @@ def test_a_cancelled_handler_lasts_as_long_as_its_threads(client, queue, rest, c
     assert events == ["began", "cancelled", "ended", "next"]
 
 
+def test_a_stop_completes_only_what_is_finished(client, queue, worker, rest):
+    started, cancelled = threading.Semaphore(0), threading.Event()
+
+    @worker.handler("polls")
+    def polls(task):
+        started.release()
+        until(lambda: task.cancelled)
+        return task.payload
+
+    @worker.handler("swallows")
+    async def swallows(task):
+        started.release()
+        try:
+            await asyncio.sleep(90)
+        except asyncio.CancelledError:
+            return task.payload
+
+    @worker.handler("calls back")
+    def calls_back(task):
+        task.on_cancel(cancelled.set)
+        started.release()
+        cancelled.wait(30)
+
+    @worker.handler("never looks")
+    def never_looks(task):
+        started.release()
+        cancelled.wait(30)
+
+    ends = {
+        ("polls", None): ("ENQUEUED", 0),
+        ("polls", False): ("COMPLETED", 1),
+        ("swallows", None): ("ENQUEUED", 0),
+        ("swallows", "done"): ("COMPLETED", 1),
+        ("calls back", None): ("ENQUEUED", 0),
+        ("never looks", None): ("COMPLETED", 1),
+    }
+    ids = [client.enqueue(queue, NewTask(result, type=kind)).id for kind, result in ends]
+    worker.start()
+    assert all(started.acquire(timeout=30) for _ in ends)
+    assert worker.stop(0)
+    tasks = [rest.get(f"tasks/{task_id}").json() for task_id in ids]
+    assert [(task["state"], task["attempt"]) for task in tasks] == list(ends.values())
+
+
 def test_a_missing_queue_is_named_and_a_stuck_log_holds_up_nothing(client, queue, caplog):
     gate = threading.Event()
     worker = Worker(f"{queue}-later", client=client)

@@ -38,7 +38,7 @@ const endingOf = (
       grace = setTimeout(() => end({ kind: 'abandoned' }), abortGraceMs);
     });
     running.then(
-      (value) => end({ kind: 'returned', value }),
+      (value) => end({ kind: 'returned', value, isSignalUsed: held.isSignalUsed }),
       (thrown: unknown) => end({ kind: 'threw', thrown }),
     );
   });
@@ -154,6 +154,8 @@ export class Runs {
     const ending = await this.#handle(held, log);
     // A stop that finds the handler finished and its log under way changes nothing about the outcome.
     const { cancelReason } = held;
+    if (cancelReason !== null && held.isSignalUsed && settlementOf(ending, cancelReason)?.kind === 'complete')
+      log.add(`The task completes, although its handler was told to stop: ${cancelReason.message}`, 'warn');
     const lastLines = log.close();
     if (lastLines !== null) await lastLines;
     const durationMs = performance.now() - startedAtMs;

@@ -25,7 +25,13 @@ export type Settlement =
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
-  | { readonly kind: 'returned'; readonly value: unknown; readonly followUps?: readonly StoredFollowUp[] }
+  | {
+      readonly kind: 'returned';
+      readonly value: unknown;
+      readonly followUps?: readonly StoredFollowUp[];
+      /** Whether the handler has read its signal, and so may have returned because of it. */
+      readonly isSignalUsed?: boolean;
+    }
   | { readonly kind: 'threw'; readonly thrown: unknown }
   | { readonly kind: 'abandoned' };
 
@@ -62,12 +68,14 @@ const decidesRetry = (ending: RunEnding): boolean =>
 /**
  * The settlement of a run, whose cancellation has a reason or null. Null if the lease is lost. A result counts even
  * when the handler returned it after the cancellation, but the follow-ups of a cancelled run may be incomplete.
+ * A handler that watches its signal and returns nothing at a stop has probably left its work unfinished.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;
   if (ending.kind === 'returned') {
     const { value, followUps } = ending;
-    if (followUps !== undefined && reason instanceof WorkerStoppedError) return release;
+    const hasGivenUp = ending.isSignalUsed === true && (value === undefined || value === null);
+    if ((followUps !== undefined || hasGivenUp) && reason instanceof WorkerStoppedError) return release;
     return followUps !== undefined && reason instanceof HandlerTimeoutError
       ? fail(reason)
       : complete(value, followUps);

@@ -1,3 +1,4 @@
+import type { Order } from '../contract.js';
 import { does } from '../messages.js';
 import { inTurn } from '../proxy.js';
 import { type Case, check, longPatienceMs, shortLease, type Stage } from '../stage.js';
@@ -21,8 +22,8 @@ const checkReleased = async (stage: Stage, id: string): Promise<void> => {
   );
 };
 
-const stopsAndReleases = async (stage: Stage): Promise<void> => {
-  const { id } = await stage.begin({ waitFor: stage.gate().file });
+const stopsAndReleases = async (stage: Stage, order: Order = {}): Promise<void> => {
+  const { id } = await stage.begin({ waitFor: stage.gate().file, ...order });
   terminate(stage);
   await exited(stage);
   await checkReleased(stage, id);
@@ -52,6 +53,24 @@ export const shutdownCases: readonly Case[] = [
     rule: 'At the end of the grace period, stop the handlers, and release each task after its handler has returned.',
     ...withoutTime,
     run: stopsAndReleases,
+  },
+  {
+    name: 'sigterm-early-return',
+    rule: 'Release the task of a handler that returns early because it was told to stop.',
+    ...withoutTime,
+    run: (stage) => stopsAndReleases(stage, { onStop: 'return' }),
+  },
+  {
+    name: 'sigterm-finished',
+    rule: 'Complete the task of a handler that was told to stop, but says that it has finished.',
+    ...withoutTime,
+    async run(stage) {
+      const { id } = await stage.begin({ waitFor: stage.gate().file, onStop: 'finish' });
+      terminate(stage);
+      await exited(stage);
+      const { state } = await stage.client.tasks.get(id);
+      check(state === 'COMPLETED', `Task ${id} was finished, but is ${state}.`);
+    },
   },
   {
     name: 'sigterm-unstoppable',

@@ -30,6 +30,7 @@ const handle = async (task: WorkerTask) => {
     if (order.log !== undefined) task.log(order.log);
     if (order.progress !== undefined) task.progress(order.progress);
     await obeyWaits(order, signal);
+    if (signal.aborted && order.onStop === 'return') return undefined;
     if (order.followUpQueue !== undefined)
       task.followUp({ queue: order.followUpQueue, type: 'next', payload });
     if (order.fail !== undefined) throw errorOf(order.fail, order);

@@ -94,8 +94,10 @@ const run = async (task: Task, keepaliveEveryMs: number): Promise<void> => {
 const shutDown = async (): Promise<void> => {
   for (const [task, stop] of running) {
     stop.abort();
-    while (isIn('lost-release') && running.has(task)) await sleep(10);
-    if (isIn('lost-release', 'sigterm-unstoppable')) await send(task, 'release');
+    while (isIn('lost-release', 'sigterm-early-return', 'sigterm-finished') && running.has(task))
+      await sleep(10);
+    if (isIn('lost-release', 'sigterm-unstoppable', 'sigterm-finished')) await send(task, 'release');
+    if (isIn('sigterm-early-return')) await complete(task);
   }
   process.exit();
 };

@@ -158,10 +158,10 @@ class Task(TaskView[P_co]):
         """Whether the handler must stop.
 
         The lease is lost or about to end, or a stopping worker has waited long enough. An async
-        handler also gets `asyncio.CancelledError`. Leave unfinished work by raising, because
-        returning means that the work is done.
+        handler also gets `asyncio.CancelledError`. Leave unfinished work by raising. If the work
+        is done all the same, say so by returning a result other than `None`.
         """
-        return self._attempt.cancellation.reason is not None
+        return self._attempt.cancellation.check()
 
     def raise_if_cancelled(self) -> None:
         """Raises `asyncio.CancelledError` if the handler must stop, also in a plain handler."""

@@ -1,5 +1,6 @@
 """One call of a handler, in a real worker or in a fake."""
 
+import asyncio
 import inspect
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
@@ -90,6 +91,10 @@ class Attempt:
 
     def _complete(self, result: object) -> Ending:
         self.cancellation.close()
+        if self.cancellation.noticed:
+            if result is None:
+                return Ending.failure(asyncio.CancelledError(self.cancellation.reason))
+            self.log("The handler has returned a result, although it was told to stop.", "warn")
         item = present(followUps=self._follow_ups or None)
         try:
             if result is not None:

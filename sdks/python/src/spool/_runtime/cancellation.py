@@ -12,6 +12,8 @@ class Cancellation:
     def __init__(self) -> None:
         self.reason: str | None = None
         self.closed = False
+        self.noticed = False
+        """Whether the handler knows of the cancellation, and may have returned because of it."""
         self._changed = threading.Condition()
         self._callbacks: list[Callable[[], object]] = []
         self._running_callbacks = 0
@@ -26,6 +28,12 @@ class Cancellation:
                 self._start(callback)
             self._interrupt()
             self._changed.notify_all()
+
+    def check(self) -> bool:
+        cancelled = self.reason is not None
+        if cancelled:
+            self.noticed = True
+        return cancelled
 
     def add(self, callback: Callable[[], object]) -> None:
         with self._changed:
@@ -59,9 +67,14 @@ class Cancellation:
         if self._task and self.reason:
             # The application may have closed its loop.
             with suppress(RuntimeError):
-                self._task.get_loop().call_soon_threadsafe(self._task.cancel, self.reason)
+                self._task.get_loop().call_soon_threadsafe(self._cancel_task, self._task)
+
+    def _cancel_task(self, task: asyncio.Task[object]) -> None:
+        self.noticed = True
+        task.cancel(self.reason)
 
     def _start(self, callback: Callable[[], object]) -> None:
+        self.noticed = True
         try:
             threading.Thread(target=self._call, args=[callback], daemon=True).start()
             self._running_callbacks += 1

@@ -132,7 +132,9 @@ class Session:
 
     def _cancel_handlers(self) -> None:
         for lease in self._leases:
-            if lease.attempt:
+            if lease.attempt and not lease.attempt.cancellation.reason:
+                if not lease.attempt.cancellation.closed:
+                    log("The handler of task %s must stop. The worker is stopping.", lease.id)
                 lease.attempt.cancellation.cancel("The worker is stopping.")
 
     async def _tick(self) -> None:

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -17,10 +18,17 @@ final class Attempt {
   final AtomicReference<Json.@Nullable Raw> progress = new AtomicReference<>();
   final Consumer<Json> log;
   private final List<Json> followUps = new ArrayList<>();
+  private final boolean stopsAtOnce;
   private boolean ended;
 
   Attempt(Consumer<Json> log) {
+    this(log, false);
+  }
+
+  /** With {@code stopsAtOnce}, the handler is called although it is cancelled from the start. */
+  Attempt(Consumer<Json> log, boolean stopsAtOnce) {
     this.log = log;
+    this.stopsAtOnce = stopsAtOnce;
   }
 
   synchronized void addFollowUp(Json task) {
@@ -43,7 +51,7 @@ final class Attempt {
             ? WorkerListener.Outcome.CANCELLED
             : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
     if (outcome == WorkerListener.Outcome.FAILED) {
-      Log.LOGGER.log(
+      Log.write(
           Level.WARNING, "Attempt " + task.attempt() + " of " + task + " failed.", ending.thrown());
     }
     tell(listeners, listener -> listener.onEnd(task, outcome, duration));
@@ -56,12 +64,21 @@ final class Attempt {
     try {
       task.payload();
       task.throwIfCancelled();
+      if (stopsAtOnce) {
+        cancellation.cancel("The test has interrupted the thread.");
+        cancellation.deliver();
+      }
       result = Traces.within(task.traceparent().orElse(null), () -> handler.handle(task));
+      // An interrupt during the wait below does not reach the work behind a future.
+      boolean unfinished = cancellation.isStillInterrupted();
       // Completing now would start the next task of the thread beside the unfinished work.
       if (result instanceof CompletionStage<?> stage) {
         result = stage.toCompletableFuture().join();
       } else if (result instanceof Future<?> future) {
         result = outlast(future);
+      }
+      if (unfinished) {
+        throw new CancellationException("The handler has returned with its interrupt flag set.");
       }
     } catch (Throwable e) {
       return Ending.failure(e);

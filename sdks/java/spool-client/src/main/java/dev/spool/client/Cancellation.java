@@ -17,6 +17,22 @@ final class Cancellation {
     return reason;
   }
 
+  /**
+   * Whoever learns of the cancellation has the interrupt too, so a flag that is cleared stays so.
+   */
+  boolean isNoticed() {
+    if (reason == null) {
+      return false;
+    }
+    deliver();
+    return true;
+  }
+
+  /** Whether the handler, on whose thread this runs, was interrupted and has kept the flag. */
+  synchronized boolean isStillInterrupted() {
+    return delivered && Thread.currentThread().isInterrupted();
+  }
+
   synchronized void enter() {
     thread = Thread.currentThread();
   }
@@ -25,7 +41,7 @@ final class Cancellation {
   void leave() {
     List<CompletableFuture<Void>> started;
     synchronized (this) {
-      // A handler can see the flag and return before the delivery.
+      // A handler can return before the delivery.
       if (reason != null) {
         deliver();
       }
@@ -54,7 +70,7 @@ final class Cancellation {
     }
   }
 
-  private synchronized void deliver() {
+  synchronized void deliver() {
     if (thread == null || delivered) {
       return;
     }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It does not order, delay, retry or deduplicate tasks. Its workers only register their
  * handlers, and waiting for a task runs the registered handler once.
+ *
+ * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
  */
 public final class FakeSpool extends SpoolClient {
   private final List<Json> tasks = new CopyOnWriteArrayList<>();
@@ -190,7 +192,7 @@ public final class FakeSpool extends SpoolClient {
 
     private Run(Json task, WorkerSettings.Route<?> route, List<WorkerListener> listeners) {
       ending =
-          new Attempt(line -> logs.add(line.string("message")))
+          new Attempt(line -> logs.add(line.string("message")), Thread.interrupted())
               .run(task, route, codec(), listeners);
       followUps =
           ending.item().has("followUps")
@@ -212,7 +214,7 @@ public final class FakeSpool extends SpoolClient {
       return resultOf(ending.item(), type);
     }
 
-    /** What the handler threw. */
+    /** What the handler threw, or why a cancelled handler has not completed. */
     public Optional<Throwable> error() {
       return Optional.ofNullable(ending.thrown());
     }

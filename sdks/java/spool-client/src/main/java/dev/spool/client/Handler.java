@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public interface Handler<P> {
   /**
    * Does the work before it returns. Returning completes the task, and throwing fails the attempt.
+   * A {@linkplain Task#isCancelled cancelled} handler that returns with its interrupt flag set has
+   * not completed the task.
    *
    * @return the result of the task, or null for none
    */

@@ -1,6 +1,5 @@
 package dev.spool.client;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -60,6 +59,8 @@ final class RemoteWorker extends SpoolWorker {
     // The only thread that keeps the JVM alive, so that a stuck handler cannot after a stop.
     var keeper = new Thread(this::awaitStop, "spool-" + queue());
     keeper.setDaemon(false);
+    Log.outlastShutdown();
+    Log.info("The worker " + settings.workerId() + " of queue " + queue() + " has started.");
     keeper.start();
     Loop.run(this::wake);
     return this;
@@ -91,7 +92,11 @@ final class RemoteWorker extends SpoolWorker {
   @Override
   public CompletableFuture<Boolean> stopAsync(Duration timeout) {
     long deadline = Time.now() + Checks.millis("timeout", timeout);
-    state.compareAndSet(State.RUNNING, State.STOPPING);
+    if (state.compareAndSet(State.RUNNING, State.STOPPING)) {
+      Log.info(
+          "The worker of queue %s is stopping. Running handlers: %s, with %s ms to finish."
+              .formatted(queue(), running(), timeout.toMillis()));
+    }
     Loop.run(
         () -> {
           cancelAt = Math.min(cancelAt, deadline);
@@ -109,13 +114,15 @@ final class RemoteWorker extends SpoolWorker {
     } catch (IllegalStateException expected) {
       // The JVM is already shutting down.
     }
-    if (!clean) {
-      Log.LOGGER.log(
-          Level.WARNING,
+    if (clean) {
+      Log.info("The worker of queue " + queue() + " has stopped.");
+    } else {
+      Log.warn(
           "The worker of queue "
               + queue()
               + " has stopped with unfinished tasks. Their leases will expire.");
     }
+    Log.flush();
     stopped.complete(clean);
   }
 
@@ -263,8 +270,15 @@ final class RemoteWorker extends SpoolWorker {
     if (report == null || (cancelled && lease.isAbandoned()) || state() == State.STOPPED) {
       keepalives.remove(lease);
     } else if (cancelled && report.isFailure()) {
+      Log.info("Task " + lease.id + " is unfinished, and goes back to the queue.");
       release(lease);
     } else {
+      if (cancelled) {
+        Log.warn(
+            "Task "
+                + lease.id
+                + " completes, because its cancelled handler has returned without the interrupt flag.");
+      }
       reports.add(report);
     }
     wake();
@@ -275,6 +289,14 @@ final class RemoteWorker extends SpoolWorker {
     claims.release(lease);
   }
 
+  private static void interrupt(Lease lease, Attempt attempt) {
+    if (attempt.cancellation.reason() == null) {
+      Log.warn(
+          "The handler of task " + lease.id + " is interrupted, because the worker is stopping.");
+      attempt.cancellation.cancel("The worker is stopping.");
+    }
+  }
+
   private void windDown() {
     long now = Time.now();
     claims.abortPoll();
@@ -283,7 +305,7 @@ final class RemoteWorker extends SpoolWorker {
       cancelAt = Math.min(cancelAt, now);
     }
     if (now >= cancelAt) {
-      running.values().forEach(attempt -> attempt.cancellation.cancel("The worker is stopping."));
+      running.forEach(RemoteWorker::interrupt);
     }
     if ((keepalives.isEmpty() && claims.isIdle()) || now >= cancelAt + LAST_CALLS_MS) {
       state.set(State.STOPPED);

@@ -18,10 +18,11 @@ public final class Task<P> extends TaskView<P> {
   /**
    * Whether the handler must stop, because the lease is lost or about to end, or because a stopping
    * worker has waited long enough. The worker also interrupts the handler. Leave unfinished work by
-   * throwing, because returning means that the work is done.
+   * throwing, or by returning with the interrupt flag set. If the work is done all the same, clear
+   * the flag with {@link Thread#interrupted()} before you return.
    */
   public boolean isCancelled() {
-    return attempt.cancellation.reason() != null;
+    return attempt.cancellation.isNoticed();
   }
 
   /** Throws {@link CancellationException} if the handler must stop. */

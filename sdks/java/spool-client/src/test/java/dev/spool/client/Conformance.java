@@ -19,6 +19,7 @@ public final class Conformance {
       String progress,
       Long sleepMs,
       String waitFor,
+      String onStop,
       String ignoreStopUntil,
       String blockUntil,
       Boolean crash,
@@ -98,8 +99,18 @@ public final class Conformance {
     if (order.sleepMs() != null) {
       Thread.sleep(order.sleepMs());
     }
-    while (isMissing(order.waitFor())) {
-      Thread.sleep(20);
+    try {
+      while (isMissing(order.waitFor())) {
+        Thread.sleep(20);
+      }
+    } catch (InterruptedException e) {
+      if (order.onStop() == null) {
+        throw e;
+      }
+      if (order.onStop().equals("return")) {
+        Thread.currentThread().interrupt();
+        return null;
+      }
     }
     while (isMissing(order.ignoreStopUntil()) || isMissing(order.blockUntil())) {
       Thread.interrupted();

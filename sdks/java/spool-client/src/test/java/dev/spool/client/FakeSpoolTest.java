@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,26 @@ class FakeSpoolTest {
     var run =
         spool.run(NewTask.of(1), Long.class, task -> CompletableFuture.supplyAsync(task::payload));
     assertThat(run.result(Long.class)).isEqualTo(1);
+  }
+
+  @Test
+  void cancelsTheHandlerOfAnInterruptedThread() {
+    Thread.currentThread().interrupt();
+    var unfinished =
+        spool.run(
+            NewTask.of(1),
+            Long.class,
+            task -> {
+              task.followUp(NewTask.of(2));
+              return task.isCancelled();
+            });
+    assertThat(unfinished.error()).containsInstanceOf(CancellationException.class);
+    assertThat(unfinished.followUps(Long.class)).isEmpty();
+
+    Thread.currentThread().interrupt();
+    var finished =
+        spool.run(NewTask.of(1), Long.class, task -> Thread.interrupted() && task.isCancelled());
+    assertThat(finished.result(Boolean.class)).isTrue();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.spool.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,8 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +65,79 @@ class WorkerIT extends WithSpool {
       assertThat(invalid).hasMessageContaining("java.lang.Long");
       assertThat(resultOf(NewTask.of("large", 1))).isNull();
       assertThat(List.of(resultOf(NewTask.of(1)), resultOf(NewTask.of(1)))).containsOnly("done");
+    }
+  }
+
+  @Test
+  @SuppressWarnings("FutureReturnValueIgnored")
+  void completesAtAStopOnlyWhatIsFinished() throws Exception {
+    var started = new CountDownLatch(4);
+    Handler<String> handler =
+        task -> {
+          if (task.payload().equals("future")) {
+            var done = new CompletableFuture<String>();
+            task.onCancel(() -> done.complete("done"));
+            return new CompletableFuture<String>() {
+              @Override
+              public CompletableFuture<String> toCompletableFuture() {
+                // The handler has returned, and the worker waits.
+                started.countDown();
+                return done;
+              }
+            };
+          }
+          started.countDown();
+          if (task.payload().equals("sleeps")) {
+            try {
+              Thread.sleep(90_000);
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          }
+          while (!task.isCancelled()) {
+            Thread.onSpinWait();
+          }
+          return task.payload().equals("finishes") && Thread.interrupted();
+        };
+    var ids =
+        Stream.of("sleeps", "polls", "finishes", "future")
+            .map(kind -> spool.enqueue(queue, NewTask.of(kind)).id())
+            .toList();
+    var worker = spool.worker(queue).handleOthers(String.class, handler).start();
+    started.await();
+    assertThat(worker.stop(Duration.ZERO)).isTrue();
+    assertThat(ids)
+        .map(id -> read(id).string("state") + " " + read(id).number("attempt", -1))
+        .containsExactly("ENQUEUED 0", "ENQUEUED 0", "COMPLETED 1", "COMPLETED 1");
+  }
+
+  @Test
+  void logsItsStopAfterSigterm() throws Exception {
+    String id = spool.enqueue(queue, NewTask.of("order", Map.of("sleepMs", 90_000))).id();
+    var command =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Conformance.class.getName());
+    command
+        .environment()
+        .putAll(
+            Map.of("SPOOL_QUEUE", queue, "CONFORMANCE_SLOTS", "1", "CONFORMANCE_GRACE_MS", "100"));
+    Process program = command.start();
+    try {
+      assertThat(program.inputReader(UTF_8).readLine()).startsWith("start " + id);
+      // Process.destroy would close the streams.
+      program.toHandle().destroy();
+      assertThat(new String(program.getErrorStream().readAllBytes(), UTF_8))
+          .containsSubsequence(
+              queue + " has started",
+              queue + " is stopping",
+              "task " + id + " is interrupted",
+              "Task " + id + " is unfinished",
+              queue + " has stopped.");
+    } finally {
+      program.destroyForcibly();
     }
   }
 
