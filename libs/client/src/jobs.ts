@@ -157,6 +157,16 @@ const valueIn = (parsed: StandardSchemaV1.Result<unknown>, type: string, part: P
   return parsed.value;
 };
 
+/** JavaScript can pass anything as a schema. This only warns, because the other jobs of the program may work. */
+const warnOfUnusableSchemas = (type: string, definition: JobDefinition): void => {
+  for (const part of ['payload', 'result'] as const) {
+    const schema: Partial<StandardSchemaV1> | null | undefined = definition[part];
+    if (schema === undefined || typeof schema?.['~standard']?.validate === 'function') continue;
+    const message = `The ${part} of "${type}" has no Standard Schema, so its tasks will fail and be retried.`;
+    process.emitWarning(message, { type: 'SpoolWorker' });
+  }
+};
+
 /** Types of tasks with their schemas, shared by producers and workers. */
 export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
   readonly #validatesInProducer: boolean;
@@ -218,6 +228,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
         handle(
           task.payload instanceof JsonText ? Object.assign(task, { payload: task.payload.parse() }) : task,
         );
+    warnOfUnusableSchemas(type, this.#definitionOf(type));
     const needsResult = () =>
       this.#parse(type, 'result', undefined).then(
         () => false,

@@ -44,6 +44,26 @@ describe('A typed job', () => {
     expect(spool.tasks()).toEqual([]);
   });
 
+  it('keeps its retries if its schema throws, and a schema that is none is reported at the start', async () => {
+    const warn = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+    const broken = defineJobs({
+      throws: { payload: z.unknown().transform((value) => value.absent.member) },
+      rejects: { payload: { '~standard': { validate: () => Promise.reject(new Error('No database.')) } } },
+      shape: { payload: { id: z.int() } },
+    });
+    const types = Object.keys(broken.definitions);
+    const handlers = broken.handlers(Object.fromEntries(types.map((type) => [type, () => 'ran'])));
+    const warnings = warn.mock.calls.map(([message]) => message);
+    warn.mockRestore();
+    expect(warnings).toEqual([expect.stringContaining('The payload of "shape" has no Standard Schema')]);
+
+    for (const type of types) await spool.client.tasks.enqueue('orders', { type, payload: { id: 1 } });
+    await Promise.all([work(handlers), spool.drain()]);
+    expect(spool.tasks().map(({ state, attempt }) => `${state} ${attempt}`)).toEqual(
+      types.map(() => 'ENQUEUED 1'),
+    );
+  });
+
   it('dies at once of an invalid payload or result', async () => {
     await work(jobs.handlers({ ship: ({ payload }) => (payload.days === 2 ? 7 : new Map()) }));
     const unchecked = defineJobs(jobs.definitions, { validate: 'worker' }).queue(spool.client, 'orders');

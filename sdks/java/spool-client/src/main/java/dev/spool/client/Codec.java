@@ -12,7 +12,8 @@ public interface Codec {
    * Returns an instance of the type.
    *
    * @throws IllegalArgumentException if the JSON does not fit the type. A task with such a payload
-   *     dies at once. After any other exception, the task is retried.
+   *     dies at once. After any other exception, the task is retried, so throw another one if the
+   *     type itself cannot be read.
    */
   @Nullable Object decode(String json, Type type);
 

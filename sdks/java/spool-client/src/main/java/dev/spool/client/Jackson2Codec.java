@@ -8,10 +8,11 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.lang.reflect.Type;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A codec for Jackson 2. Decimals stay exact, also in a map or a tree. */
-public final class Jackson2Codec implements Codec {
+public final class Jackson2Codec extends JacksonCodec implements Codec {
   private final ObjectMapper mapper;
   private final ObjectReader reader;
 
@@ -51,7 +52,12 @@ public final class Jackson2Codec implements Codec {
     try {
       return reader.forType(mapper.constructType(type)).readValue(json);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw failureOf(type, e, Jackson2Mistakes.explain(mapper, e));
     }
+  }
+
+  @Override
+  List<String> mistakesIn(Type type) {
+    return Jackson2Mistakes.in(mapper, type);
   }
 }

@@ -1,6 +1,7 @@
 package dev.spool.client;
 
 import java.lang.reflect.Type;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -9,7 +10,7 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A codec for Jackson 3. Decimals stay exact, also in a map or a tree. */
-public final class Jackson3Codec implements Codec {
+public final class Jackson3Codec extends JacksonCodec implements Codec {
   private final ObjectMapper mapper;
   private final ObjectReader reader;
 
@@ -47,7 +48,12 @@ public final class Jackson3Codec implements Codec {
     try {
       return reader.forType(mapper.constructType(type)).readValue(json);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw failureOf(type, e, Jackson3Mistakes.explain(mapper, e));
     }
+  }
+
+  @Override
+  List<String> mistakesIn(Type type) {
+    return Jackson3Mistakes.in(mapper, type);
   }
 }

@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import static java.util.Objects.requireNonNull;
 
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,8 +66,9 @@ public abstract class SpoolWorker implements AutoCloseable {
 
   /**
    * Takes no more tasks, and lets the handlers finish. After the timeout, it cancels the remaining
-   * handlers and waits up to 3 more seconds. The task of a handler that then throws is released.
-   * The lease of a handler that does not end is left to expire.
+   * handlers and waits up to 3 more seconds. The task of a handler that then throws, or returns
+   * with its interrupt flag set, is released. The lease of a handler that does not end is left to
+   * expire.
    *
    * @return whether all handlers have ended and no outcome is still waiting to be reported
    */
@@ -185,6 +187,8 @@ public abstract class SpoolWorker implements AutoCloseable {
       if (others == null) {
         Checks.range("The number of handlers", routes.size(), 1, 200);
       }
+      routes.values().forEach(this::checkPayloadType);
+      Optional.ofNullable(others).ifPresent(this::checkPayloadType);
       return client.start(
           new WorkerSettings(
               queue,
@@ -198,6 +202,25 @@ public abstract class SpoolWorker implements AutoCloseable {
               shutdownHook,
               threads,
               List.copyOf(listeners)));
+    }
+
+    /** Only logs, because the other handlers of the program may work. */
+    private void checkPayloadType(WorkerSettings.Route<?> route) {
+      if (!(client.codec() instanceof JacksonCodec codec)) {
+        return;
+      }
+      String type = route.payloadType().getTypeName();
+      try {
+        for (String mistake : codec.mistakesIn(route.payloadType())) {
+          Log.write(
+              Level.ERROR,
+              "A handler of queue %s cannot read its payload %s, so tasks can fail and will be retried. %s"
+                  .formatted(queue, type, mistake),
+              null);
+        }
+      } catch (RuntimeException | LinkageError e) {
+        Log.write(Level.WARNING, "The payload " + type + " cannot be checked.", e);
+      }
     }
   }
 }
