@@ -68,7 +68,14 @@ final class Transport {
             e);
       }
       throw new SpoolException(
-          SpoolException.UNREACHABLE, 0, "Cannot reach Spool at " + url + ": " + reason(e), e);
+          SpoolException.UNREACHABLE,
+          0,
+          "Cannot reach Spool at "
+              + url
+              + ": "
+              + reason(e)
+              + (isAboutAuthentication(e) ? keyHint() : ""),
+          e);
     }
     String pause =
         response
@@ -100,7 +107,18 @@ final class Transport {
         : failure.toString();
   }
 
-  private static SpoolException problem(HttpResponse<String> response, Json body) {
+  /** With an Authenticator, the JDK turns a 401 into an exception if it cannot answer it. */
+  private static boolean isAboutAuthentication(IOException failure) {
+    return String.valueOf(failure.getMessage()).matches("(?is).*(authenticat|credentials).*");
+  }
+
+  private String keyHint() {
+    return http.authenticator().isPresent() && Runtime.version().feature() < 24
+        ? " Before Java 24, an HttpClient with an Authenticator drops the Authorization header, and with it the API key (JDK-8326949). Remove the Authenticator, or use Java 24 or newer."
+        : "";
+  }
+
+  private SpoolException problem(HttpResponse<String> response, Json body) {
     String code = body.string("code");
     var message = new StringBuilder(body.string("detail"));
     if (body.has("errors")) {
@@ -114,11 +132,12 @@ final class Transport {
     }
     message.append(" (").append(code).append(" from ").append(response.uri());
     body.findString("requestId").ifPresent(id -> message.append(", request ").append(id));
-    return new SpoolException(code, response.statusCode(), message + ")", null)
+    message.append(')').append(response.statusCode() == 401 ? keyHint() : "");
+    return new SpoolException(code, response.statusCode(), message.toString(), null)
         .withTaskId(body.findString("taskId").orElse(null));
   }
 
-  private static SpoolException unexpected(HttpResponse<String> response, Exception cause) {
+  private SpoolException unexpected(HttpResponse<String> response, Exception cause) {
     var headers = response.headers();
     String content =
         headers
@@ -129,8 +148,12 @@ final class Transport {
     return new SpoolException(
         SpoolException.UNEXPECTED_ANSWER,
         response.statusCode(),
-        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool."
-            .formatted(response.uri(), response.statusCode(), content),
+        "The response from %s is not Spool's: status %s with %s. Check the URL and any gateway before Spool.%s"
+            .formatted(
+                response.uri(),
+                response.statusCode(),
+                content,
+                response.statusCode() == 401 ? keyHint() : ""),
         cause);
   }
 

@@ -7,14 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.Authenticator;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class TransportTest {
@@ -85,6 +90,33 @@ class TransportTest {
           call.getResponseBody().flush();
         });
     assertThat(failure(Duration.ofMillis(500)).code()).isEqualTo("timeout");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Bearer, true", "Bearer, false", "Basic realm=gateway, false", ", false"})
+  void namesAnAuthenticatorThatDropsTheKey(String challenge, boolean isFromSpool) {
+    var key = new AtomicReference<String>();
+    server.createContext(
+        "/",
+        call -> {
+          key.set(call.getRequestHeaders().getFirst("Authorization"));
+          if (challenge != null) {
+            call.getResponseHeaders().add("WWW-Authenticate", challenge);
+          }
+          call.sendResponseHeaders(401, 0);
+          String body =
+              isFromSpool ? "{\"code\":\"unauthenticated\",\"detail\":\"No key.\"}" : "No.";
+          call.getResponseBody().write(body.getBytes(UTF_8));
+          call.close();
+        });
+    assertThat(failure(Duration.ofSeconds(30))).hasMessageNotContaining("Authenticator");
+
+    var http = HttpClient.newBuilder().authenticator(new Authenticator() {}).build();
+    var spool = SpoolClient.builder().url(url).apiKey("key").httpClient(http).build();
+    var failure = assertThrows(SpoolException.class, () -> spool.enqueueJson("q", List.of("{}")));
+    boolean isOld = Runtime.version().feature() < 24;
+    assertThat(failure.getMessage().contains("JDK-8326949")).isEqualTo(isOld);
+    assertThat(isOld || "Bearer key".equals(key.get())).isTrue();
   }
 
   @Test
