@@ -131,6 +131,8 @@ describe.each(['spool-spring-boot-starter', 'spring-boot-4-tests'].map(bootOf))(
       const completed = { state: 'COMPLETED', attempt: 1, result: `Charged ${charged}` };
       expect(await tasks()).toMatchObject([completed, completed]);
       expect(await database().driver.read('SELECT charged FROM orders')).toEqual([{ charged }, { charged }]);
+      expect(output).toMatch(/orders has started.*orders is stopping.*orders has stopped/s);
+      expect(output).not.toContain('commits half its work');
       expect(output).not.toContain('relay failed');
       expect(output).not.toContain(spool.apiKey);
     });

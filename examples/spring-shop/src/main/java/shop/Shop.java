@@ -33,6 +33,7 @@ public class Shop {
   }
 
   @SpoolHandler(queue = "orders", type = "charge")
+  @Transactional(rollbackFor = Exception.class)
   String charge(Order order) throws InterruptedException {
     Thread.sleep(3_000); // Stands for a slow payment provider.
     jdbc.update("UPDATE orders SET charged = ? WHERE id = ?", order.total(), order.id());

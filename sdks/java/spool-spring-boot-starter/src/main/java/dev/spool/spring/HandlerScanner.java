@@ -21,6 +21,11 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Finds handlers by the types of beans, so that lazy beans count too. */
 final class HandlerScanner {
+  private static final boolean HAS_TRANSACTIONS =
+      ClassUtils.isPresent(
+          "org.springframework.transaction.TransactionDefinition",
+          HandlerScanner.class.getClassLoader());
+
   private HandlerScanner() {}
 
   /** Returns the handlers by queue. */
@@ -55,6 +60,9 @@ final class HandlerScanner {
                           owner,
                           method,
                           context.isSingleton(bean) ? SingletonSupplier.of(lookup) : lookup));
+                  if (HAS_TRANSACTIONS) {
+                    RollbackCheck.warn(context, name, owner, method);
+                  }
                 } catch (IllegalArgumentException | IllegalStateException e) {
                   throw new IllegalStateException(
                       "Invalid @SpoolHandler on " + name + ": " + e.getMessage(), e);
