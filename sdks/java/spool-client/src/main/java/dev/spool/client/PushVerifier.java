@@ -17,7 +17,10 @@ public final class PushVerifier {
   private final Webhook webhook;
   private final Codec codec;
 
-  /** Takes the push secret of the queue, which begins with {@code whsec_}. */
+  /**
+   * Takes the push secret of the queue, which begins with {@code whsec_}. It reads payloads with
+   * the default codec, so in a Spring application inject the starter's verifier instead.
+   */
   public PushVerifier(String secret) {
     this(secret, Codec.detect());
   }

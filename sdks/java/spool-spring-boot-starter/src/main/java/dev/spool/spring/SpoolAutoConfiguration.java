@@ -1,18 +1,27 @@
 package dev.spool.spring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.spool.client.Codec;
+import dev.spool.client.PushVerifier;
 import dev.spool.client.SpoolClient;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Configures Spool. An application's own {@link SpoolClient} or {@link Codec} bean takes
- * precedence.
+ * Configures Spool. An application's own {@link SpoolClient}, {@link Codec} or {@link PushVerifier}
+ * bean takes precedence.
  */
 @AutoConfiguration(
     afterName = {
@@ -49,19 +58,43 @@ public final class SpoolAutoConfiguration {
         .build();
   }
 
+  /** Lazy, because an application that does not use the bean may have anything in the property. */
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  @Conditional(HasPushSecret.class)
+  PushVerifier spoolPushVerifier(SpoolProperties properties, SpoolClient client) {
+    return new PushVerifier(requireNonNull(properties.push().secret()), client.codec());
+  }
+
   @Bean
   WorkerLifecycle spoolWorkers(
       ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
     return new WorkerLifecycle(context, client, properties.worker());
   }
 
-  private static String required(@Nullable String value, String property, String variable) {
+  private static boolean isSet(@Nullable String value) {
     // Boot binds a placeholder that it cannot resolve as it stands.
-    if (value == null || value.isBlank() || value.startsWith("${")) {
+    return value != null && !value.isBlank() && !value.startsWith("${");
+  }
+
+  private static String required(@Nullable String value, String property, String variable) {
+    if (!isSet(value)) {
       throw new IllegalStateException(
           "Set the property %s or the variable %s. A test can import FakeSpoolConfiguration."
               .formatted(property, variable));
     }
     return value;
+  }
+
+  /** ConditionalOnProperty would end the start at a placeholder that has no value. */
+  static final class HasPushSecret implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
+      return isSet(
+          Binder.get(context.getEnvironment())
+              .bind("spool.push.secret", String.class)
+              .orElse(null));
+    }
   }
 }

@@ -19,7 +19,20 @@ record SpoolProperties(
     @Nullable String apiKey,
     @DefaultValue("30s") Duration timeout,
     @DefaultValue Workers worker,
+    @DefaultValue Push push,
     @DefaultValue OutboxSettings outbox) {
+
+  /**
+   * The endpoint for push delivery.
+   *
+   * @param secret Signing secret of the queue. With it, the application has a PushVerifier bean.
+   */
+  record Push(@Nullable String secret) {
+    @Override
+    public String toString() {
+      return "Push[]";
+    }
+  }
 
   /**
    * One worker runs for each queue that has a handler.
