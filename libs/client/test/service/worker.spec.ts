@@ -395,7 +395,7 @@ describe('A hung handler', () => {
     ]);
 
     await until('an overdue handler', () => record.overdue.length > 0);
-    expect(record.leaseLost).toMatchObject([{ task: { id: hung }, loss: 'refused' }]);
+    expect(record.leaseLost).toMatchObject([{ task: { id: hung }, loss: 'lapsed' }]);
     await until('the lapse', async () => (await here.task(hung)).state !== 'IN_PROGRESS');
     expect(await here.task(hung)).toMatchObject({ state: 'DEAD', error: { type: 'KEEPALIVE_LAPSED' } });
     expect(await here.task(next)).toMatchObject({ state: 'ENQUEUED' });
