@@ -51,11 +51,11 @@ describe('A handler that returns after its signal has fired', () => {
   const warning = [expect.stringContaining('although its handler was told to stop')];
 
   it.each([
-    ['gives its task back at a stop, if it returns nothing', untilAborted, {}, 'ENQUEUED 0', []],
-    ['completes with a result', (task) => untilAborted(task).then(() => false), {}, 'COMPLETED 1', warning],
-    ['completes if it never read the signal', (_, stopped) => stopped, {}, 'COMPLETED 1', []],
-    ['completes after a timeout', untilAborted, { timeoutMs: 1 }, 'COMPLETED 1', warning],
-  ])('%s', async (_, handle, limits, end, lines) => {
+    ['gives its task back at a stop, if it returns nothing', untilAborted, {}, ['ENQUEUED 0', []]],
+    ['completes with a result', (task) => untilAborted(task).then(() => false), {}, ['COMPLETED 1', warning]],
+    ['completes if it never read the signal', (_, stopped) => stopped, {}, ['COMPLETED 1', []]],
+    ['completes after a timeout', untilAborted, { timeoutMs: 1 }, ['COMPLETED 1', warning]],
+  ])('%s', async (_, handle, limits, [end, lines]) => {
     const memory = new MemorySpool({ queues: { orders: {} } });
     const { client } = memory;
     const { id } = await client.tasks.enqueue('orders', { payload: null });

@@ -60,7 +60,7 @@ final class RemoteWorker extends SpoolWorker {
     var keeper = new Thread(this::awaitStop, "spool-" + queue());
     keeper.setDaemon(false);
     Log.outlastShutdown();
-    Log.info("The worker " + settings.workerId() + " of queue " + queue() + " has started.");
+    Log.info("The worker " + claims.workerId + " of queue " + queue() + " has started.");
     keeper.start();
     Loop.run(this::wake);
     return this;
