@@ -3,9 +3,10 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
+import { rootCertificates } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { JsonText, SpoolClient } from '@spool/client';
-import { Outbox, pgDriver, type OutboxDriver } from '@spool/client/outbox';
+import { Outbox, pgDriver, prismaDriver, type OutboxDriver } from '@spool/client/outbox';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
@@ -316,6 +317,109 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
       expect(stderr).toMatch(message);
       expect(stderr).not.toContain(password);
     }
+  });
+
+  if (!isMysql)
+    it('follows the variables of PostgreSQL, and uses plain text only with a warning', async () => {
+      const byAddress = { SPOOL_OUTBOX_DATABASE_URL: shop().url.replace('localhost', '127.0.0.1') };
+      const root = { PGSSLROOTCERT: shop().certificate };
+      const connects = /^There are none/;
+      const check = async (variables: object, message: RegExp) => {
+        const { stderr } = await cli({
+          SPOOL_OUTBOX_DATABASE_TLS: '',
+          SPOOL_OUTBOX_DATABASE_TLS_CA: '',
+          ...variables,
+        }).run(['relay', 'refused']);
+        expect([variables, stderr]).toEqual([variables, expect.stringMatching(message)]);
+      };
+      for (const PGSSLMODE of ['allow', 'prefer', 'require']) await check({ PGSSLMODE }, connects);
+      await check({ PGSSLMODE: 'disable' }, /no encryption/);
+      await check({ PGSSLMODE: 'verify-ca' }, /self.signed/);
+      await check({ PGSSLMODE: 'verify-ca', ...root, ...byAddress }, connects);
+      await check({ PGSSLMODE: 'verify-full', ...root }, connects);
+      await check({ PGSSLMODE: 'verify-full', ...root, ...byAddress }, /does not match/);
+      const stranger = `${folder()}/stranger.pem`;
+      await writeFile(stranger, rootCertificates[0]);
+      await check({ PGSSLMODE: 'require', PGSSLROOTCERT: stranger }, /self.signed/);
+      await check({ PGSSLMODE: 'prefer', SPOOL_OUTBOX_DATABASE_PASSWORD: 'x' }, /failed for user "relay"$/m);
+
+      const setTls = async (value: string) => {
+        await sql(`ALTER SYSTEM SET ssl = ${value}`);
+        await sql('SELECT pg_reload_conf()');
+        await until('the setting', async () => (await sql('SHOW ssl'))[0].ssl === value);
+      };
+      const trusted = { SPOOL_OUTBOX_DATABASE_URL: shop().url.replace('relay@', 'root@') };
+      await setTls('off');
+      try {
+        await check({ PGSSLMODE: 'require', ...trusted }, /does not support SSL connections\n$/);
+        await check({ PGSSLMODE: 'prefer', ...trusted }, /^Warning: .* is not encrypted.*\nThere are none/);
+      } finally {
+        await setTls('on');
+      }
+    });
+
+  it('names the threads behind refused rows in its health and metrics, with the way to free them', async () => {
+    const port = await findFreePort();
+    const get = async (path: string) => await (await fetch(`http://127.0.0.1:${port}${path}`)).text();
+    const remind = (payload: number) =>
+      task('remind', { dedupKey: 'remind-7', dedupWindowMs: 1_000, payload });
+    await insert(
+      [queue, 'änn', remind(1)],
+      [queue, 'änn', remind(2)],
+      [queue, 'änn', task('behind')],
+      [queue, null, task('torn', { threadId: 'bob' })],
+      [queue, null, '{'],
+      ...Array.from({ length: 10 }, (_, index): Row => ['absent', `t${index}`, task('x')]),
+    );
+    const relay = start(['--port', `${port}`]);
+    await relay.untilPrinted('Warning: The outbox raises the dedup window');
+    await until('the details', async () =>
+      (await get('/health/ready')).startsWith('ready\nBlocked threads: 12'),
+    );
+    const lines = (await get('/health/ready')).trim().split('\n');
+
+    expect(lines).toHaveLength(12);
+    expect(lines[2]).toMatch(/"änn" waits behind row 2 \(dedup_conflict\).* spool relay discard 2$/);
+    expect(lines[3]).toMatch(/"bob" waits behind row 4 \(thread_mismatch\)/);
+    expect(await get('/metrics')).toMatch(/relay_up 1$[^]*blocked_threads 12$/m);
+    await cli().json('relay', 'discard', '2', '--yes');
+    await until('the free thread', async () => /blocked_threads 11$/m.test(await get('/metrics')));
+    await untilPending(12);
+  });
+
+  it('leaves few statements on the server with a library that prepares each, as Prisma does', async () => {
+    const connection = await shop().connect();
+    const names = new Map<string, string>();
+    const run = async (text: string, ...values: unknown[]) => {
+      if (isMysql) return (await connection.execute(text, values))[0];
+      names.set(text, names.get(text) ?? `s${names.size}`);
+      return (await connection.query({ name: names.get(text), text, values })).rows;
+    };
+    const prisma = { $queryRawUnsafe: run, $executeRawUnsafe: run };
+    const { dialect } = shop().driver;
+    const preparing = new Outbox(prismaDriver(prisma, dialect));
+    const logger = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
+    const relay = preparing.relay({ client: client(), logger });
+    const { name: full } = await client().queues.put(freshName('full'), { limits: { maxLive: 1 } });
+    await client().tasks.enqueue(full, { payload: 0 });
+    await insert([full, null, task('x')], [queue, null, '{'], [queue, null, '{']);
+    for (let rows = 1; rows <= 12; rows += 1) {
+      for (let row = 0; row < rows; row += 1)
+        await preparing.enqueue(prisma, queue, { threadId: queue, payload: 1 });
+      await relay.flush();
+    }
+    const [{ Value }] = isMysql
+      ? await sql(`SHOW GLOBAL STATUS LIKE 'Prepared_stmt_count'`)
+      : (await connection.query('SELECT COUNT(*) AS "Value" FROM pg_prepared_statements')).rows;
+    // The insert, the mark, the page with and without a full queue, and three sizes of deletion.
+    expect(Number(Value)).toBe(7);
+    expect(await typesIn(queue)).toHaveLength(78);
+
+    await preparing.enqueue(prisma, queue, { payload: 1 });
+    await flushOn(prismaDriver({ ...prisma, $queryRawUnsafe: sql }, dialect));
+    expect(codesOf(await preparing.refused({ afterId: '1' }))).toEqual(['invalid_json', 'invalid_json']);
+    expect(await preparing.status()).toMatchObject({ pending: 3 });
+    connection.release();
   });
 
   it('outlasts a wrong password and outages of Spool and the database, and reports them', async () => {

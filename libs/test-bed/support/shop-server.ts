@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chown, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { appendFile, chown, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { mysql2Driver, pgDriver, type OutboxDriver } from '@spool/client/outbox';
@@ -61,16 +61,13 @@ const startPostgres = async (folder: string, options: { cwd: string }): Promise<
     `${folder}/data/pg_hba.conf`,
     'host all root 127.0.0.1/32 trust\nhostssl all relay 127.0.0.1/32 scram-sha-256\n',
   );
+  // An option of the command would win over a test's ALTER SYSTEM.
+  await appendFile(`${folder}/data/postgresql.conf`, 'ssl = on\n');
   const pool = new Pool({ host: '127.0.0.1', port, user: 'root', database: 'postgres' }).on(
     'error',
     () => undefined,
   );
-  const settings = [
-    '--ssl=on',
-    '--ssl_cert_file=../server.crt',
-    '--ssl_key_file=../server.key',
-    '--fsync=off',
-  ];
+  const settings = ['--ssl_cert_file=../server.crt', '--ssl_key_file=../server.key', '--fsync=off'];
   const start = async () => {
     const child = spawn(postgres, ['-D', 'data', '-h', '127.0.0.1', '-p', `${port}`, '-k', '', ...settings], {
       ...options,

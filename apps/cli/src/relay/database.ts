@@ -3,35 +3,54 @@ import type { Dialect, OutboxDriver } from '@spool/client/outbox';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { responseTimeoutSeconds, type Connection } from './connection.js';
 import { readDatabaseSettings } from './settings.js';
+import type { Warn } from './tls.js';
 
 const drivers = { mysql: () => import('./mysql.js'), postgres: () => import('./postgres.js') };
 const goodbyeMs = 1_000;
 
+/** An attempt without TLS needs a second socket. Null once the connection is given up. */
+interface SocketHolder {
+  socket: Socket | null;
+}
+
+const giveUp = (holder: SocketHolder): void => {
+  holder.socket?.destroy();
+  holder.socket = null;
+};
+
 /** A name with several addresses fails with an error that has no message. */
 const reasonOf = (error: unknown): string =>
   error instanceof AggregateError ? error.errors.map(messageOf).join(', ') : messageOf(error);
+
+/** PostgreSQL has a code for each error, and 28000 is that of a kind of connection that it does not allow. */
+const mayConcernTls = (error: unknown): boolean => {
+  if (!(error instanceof Error) || error instanceof AggregateError) return false;
+  if ('severity' in error && 'code' in error) return error.code === '28000';
+  return !('syscall' in error && (error.syscall === 'connect' || error.syscall === 'getaddrinfo'));
+};
 
 /**
  * One connection to the application's database, for one statement at a time. Any error ends the connection: after a
  * failover it may lead to a server that only reads. It writes no tasks, so no statement has values.
  */
 export class Database implements OutboxDriver<never> {
-  #link: { readonly socket: Socket; readonly connection: Promise<Connection> } | null = null;
+  #link: { readonly holder: SocketHolder; readonly connection: Promise<Connection> } | null = null;
   #interrupt: ((error: Error) => void) | null = null;
   #isClosed = false;
 
   constructor(
     readonly dialect: Dialect,
     private readonly environment: NodeJS.ProcessEnv,
+    private readonly warn: Warn,
   ) {}
 
   async read(statement: string): Promise<unknown> {
     if (this.#isClosed) throw new Error('The connection is closed.');
-    if (this.#link === null || this.#link.socket.destroyed) {
-      const socket = new Socket();
-      this.#link = { socket, connection: this.#connect(socket) };
+    if (this.#link?.holder.socket?.destroyed !== false) {
+      const holder = { socket: new Socket() };
+      this.#link = { holder, connection: this.#connect(holder) };
     }
-    const { socket, connection } = this.#link;
+    const { holder, connection } = this.#link;
     const timer = setTimeout(
       () => this.#interrupt?.(new Error(`No response within ${responseTimeoutSeconds} seconds.`)),
       responseTimeoutSeconds * 1_000,
@@ -42,7 +61,7 @@ export class Database implements OutboxDriver<never> {
         connection.then((open) => open.query(statement)).then(resolve, reject);
       });
     } catch (error) {
-      socket.destroy();
+      giveUp(holder);
       throw new CommandError(`The outbox database: ${reasonOf(error)}`, exitCodes.unreachable);
     } finally {
       clearTimeout(timer);
@@ -59,22 +78,34 @@ export class Database implements OutboxDriver<never> {
     this.#isClosed = true;
     const link = this.#link;
     let timer: NodeJS.Timeout | undefined;
-    if (link?.socket.destroyed === false)
+    if (link?.holder.socket?.destroyed === false)
       await new Promise((resolve) => {
         timer = setTimeout(resolve, goodbyeMs);
         link.connection.then((open) => open.end()).then(resolve, resolve);
       });
     clearTimeout(timer);
     this.#interrupt?.(new Error('The connection is closed.'));
-    link?.socket.destroy();
+    if (link !== null) giveUp(link.holder);
   }
 
   /** Reads the files again, because passwords and certificates are rotated. */
-  async #connect(socket: Socket): Promise<Connection> {
-    const settings = await readDatabaseSettings(this.environment);
+  async #connect(holder: SocketHolder): Promise<Connection> {
+    const settings = await readDatabaseSettings(this.environment, this.warn);
     const { connect } = await drivers[this.dialect]();
-    // Connecting would open a destroyed socket again.
-    if (socket.destroyed) throw new Error('The connection is closed.');
-    return await connect(settings, socket);
+    if (holder.socket === null) throw new Error('The connection is closed.');
+    try {
+      return await connect(settings, holder.socket);
+    } catch (error) {
+      if (settings.tls?.isOptional !== true || !mayConcernTls(error) || holder.socket === null) throw error;
+      holder.socket.destroy();
+      holder.socket = new Socket();
+      const connection = await connect({ ...settings, tls: null }, holder.socket).catch((second: unknown) => {
+        throw new AggregateError([error, second], '', { cause: second });
+      });
+      this.warn(
+        `The connection to the outbox database is not encrypted. Set PGSSLMODE=require to forbid that. TLS failed with: ${reasonOf(error)}`,
+      );
+      return connection;
+    }
   }
 }

@@ -1,4 +1,5 @@
 import { Outbox } from '@spool/client/outbox';
+import type { CommandContext } from '../context.js';
 import { messageOf, usageError } from '../errors.js';
 import { Database } from './database.js';
 import { readDatabaseSettings } from './settings.js';
@@ -20,14 +21,23 @@ const outboxOn = (database: Database, { table, dedupWindow }: OutboxPlace): Outb
   }
 };
 
+/** The settings are read again for each connection, and a command can have two. */
+const warned = new WeakMap<CommandContext['output'], Set<string>>();
+
 /** Runs a function with an outbox on a connection of its own, which opens at its first use and ends at the signal. */
 export const withOutbox = async (
   place: OutboxPlace,
-  signal: AbortSignal,
+  { signal, output }: CommandContext,
   use: (outbox: Outbox<never>) => Promise<void>,
 ): Promise<void> => {
-  const { dialect } = await readDatabaseSettings(place.environment);
-  const database = new Database(dialect, place.environment);
+  const given = warned.get(output) ?? new Set();
+  warned.set(output, given);
+  const warn = (message: string): void => {
+    if (!given.has(message)) output.warning(message);
+    given.add(message);
+  };
+  const { dialect } = await readDatabaseSettings(place.environment, warn);
+  const database = new Database(dialect, place.environment, warn);
   signal.addEventListener('abort', () => void database.close());
   try {
     await use(outboxOn(database, place));

@@ -27,7 +27,7 @@ const rowIdOf = (text: string): bigint => {
 
 /** `spool relay refused` */
 export const listRefused = (context: CommandContext, options: OutboxPlace & PagingOptions): Promise<void> =>
-  withOutbox(options, context.signal, (outbox) =>
+  withOutbox(options, context, (outbox) =>
     printList(context, columns, options, async ({ limit, cursor }) => {
       const rows = await outbox.refused(cursor === undefined ? {} : { afterId: String(rowIdOf(cursor)) });
       const items = rows.slice(0, limit).map(shown);
@@ -40,11 +40,11 @@ export const listRefused = (context: CommandContext, options: OutboxPlace & Pagi
 
 /** `spool relay discard` */
 export const discardRefused = (
-  { output, signal }: CommandContext,
+  context: CommandContext,
   given: string,
   options: OutboxPlace & ConfirmOptions,
 ): Promise<void> =>
-  withOutbox(options, signal, async (outbox) => {
+  withOutbox(options, context, async (outbox) => {
     const id = rowIdOf(given);
     const [row] = await outbox.refused({ afterId: String(id - 1n) });
     if (row?.id !== String(id))
@@ -52,7 +52,7 @@ export const discardRefused = (
         `There is no refused row ${id}: spool relay refused lists them.`,
         exitCodes.refused,
       );
-    await output.confirm(`Delete row ${id}, so that its task is never enqueued?`, options);
+    await context.output.confirm(`Delete row ${id}, so that its task is never enqueued?`, options);
     await outbox.discard(row.id);
-    await output.result({ discarded: true, ...shown(row) }, `Row ${id} is discarded.`);
+    await context.output.result({ discarded: true, ...shown(row) }, `Row ${id} is discarded.`);
   });

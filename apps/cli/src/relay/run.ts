@@ -21,7 +21,7 @@ const loggerOf = (output: Output): Logger => {
   return {
     debug: () => undefined,
     info: (_fields, message) => output.note(message),
-    warn: problem,
+    warn: (_fields, message) => output.warning(message),
     error: problem,
   };
 };
@@ -42,7 +42,7 @@ const relayUntilSignal = async (
 
 /** `spool relay run` */
 export const runRelay = (context: CommandContext, options: RunOptions): Promise<void> =>
-  withOutbox(options, context.signal, async (outbox) => {
+  withOutbox(options, context, async (outbox) => {
     const { poll: pollMs, refusedRetry: refusedRetryMs, host, port, table } = options;
     const relay = outbox.relay({
       client: context.client,
@@ -53,8 +53,8 @@ export const runRelay = (context: CommandContext, options: RunOptions): Promise<
     if (port === undefined) return await relayUntilSignal(context, relay, table);
     const { serveMonitor } = await import('./monitor.js');
     // Counting a long backlog must not delay the relay.
-    await withOutbox(options, context.signal, async (counted) => {
-      const server = await serveMonitor(counted, relay, { host, port });
+    await withOutbox(options, context, async (counted) => {
+      const server = await serveMonitor(counted, relay, { host, port, table });
       await relayUntilSignal(context, relay, table).finally(() => server.close().closeAllConnections());
     });
   });

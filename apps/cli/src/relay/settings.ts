@@ -2,20 +2,7 @@ import { isIP } from 'node:net';
 import type { Dialect } from '@spool/client/outbox';
 import { usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
-
-const prefix = 'SPOOL_OUTBOX_DATABASE';
-
-/** From the weakest to the strictest. */
-const tlsModes = ['off', 'required', 'verify-ca', 'verify-identity'] as const;
-type TlsMode = (typeof tlsModes)[number];
-
-/** The names of PostgreSQL and MySQL. */
-const otherModeNames = new Map<string, TlsMode>([
-  ['disable', 'off'],
-  ['disabled', 'off'],
-  ['require', 'required'],
-  ['verify-full', 'verify-identity'],
-]);
+import { prefix, readTls, type Tls, type Warn } from './tls.js';
 
 const dialects = new Map<string, Dialect>([
   ['mysql:', 'mysql'],
@@ -24,14 +11,6 @@ const dialects = new Map<string, Dialect>([
   ['postgresql:', 'postgres'],
 ]);
 const defaultPorts = { mysql: 3306, postgres: 5432 };
-
-interface Tls {
-  readonly rejectUnauthorized: boolean;
-  readonly verifyIdentity: boolean;
-  readonly ca?: string;
-  readonly cert?: string;
-  readonly key?: string;
-}
 
 /** How to reach the application's database. */
 export interface DatabaseSettings {
@@ -65,40 +44,11 @@ const readSecret = async (environment: NodeJS.ProcessEnv, name: string): Promise
   return (await readTextFile(file)).replace(/\r?\n$/, '');
 };
 
-const tlsModeOf = (text: string, origin: string): TlsMode => {
-  const name = text.toLowerCase().replace('_', '-');
-  const mode = otherModeNames.get(name) ?? tlsModes.find((known) => known === name);
-  if (mode === undefined) throw usageError(`${origin} must be one of ${tlsModes.join(', ')}.`);
-  return mode;
-};
-
-const readTls = async (environment: NodeJS.ProcessEnv, url: URL): Promise<Tls | null> => {
-  const modes = new Set([tlsModeOf(environment[`${prefix}_TLS`] || 'off', `${prefix}_TLS`)]);
-  for (const [name, value] of url.searchParams) {
-    // A parameter that is ignored may be the one that asks for encryption.
-    if (!/^ssl-?mode$/i.test(name))
-      throw usageError(`${prefix}_URL can have only the parameter sslmode or ssl-mode: remove the others.`);
-    modes.add(tlsModeOf(value, `The parameter ${name} of ${prefix}_URL`));
-  }
-  const mode = tlsModes.findLast((known) => modes.has(known));
-  const files: { ca?: string; cert?: string; key?: string } = {};
-  for (const part of ['ca', 'cert', 'key'] as const) {
-    const name = `${prefix}_TLS_${part.toUpperCase()}`;
-    const file = environment[name];
-    if (!file) continue;
-    if (mode === 'off' || (mode === 'required' && part === 'ca'))
-      throw usageError(`${name} has no effect: set ${prefix}_TLS to verify-identity or verify-ca.`);
-    files[part] = await readTextFile(file);
-    if (!files[part].includes('-----BEGIN ')) throw usageError(`${name} must name a PEM file.`);
-  }
-  if ('cert' in files !== 'key' in files)
-    throw usageError(`Set both ${prefix}_TLS_CERT and ${prefix}_TLS_KEY.`);
-  if (mode === 'off') return null;
-  return { rejectUnauthorized: mode !== 'required', verifyIdentity: mode === 'verify-identity', ...files };
-};
-
 /** Reads the settings and their files. None is an option, because `ps` shows those. Throws a usage error. */
-export const readDatabaseSettings = async (environment: NodeJS.ProcessEnv): Promise<DatabaseSettings> => {
+export const readDatabaseSettings = async (
+  environment: NodeJS.ProcessEnv,
+  warn: Warn = () => undefined,
+): Promise<DatabaseSettings> => {
   const text = await readSecret(environment, `${prefix}_URL`);
   if (text === '')
     throw usageError(
@@ -110,7 +60,7 @@ export const readDatabaseSettings = async (environment: NodeJS.ProcessEnv): Prom
   if (dialect === undefined || url.username === '' || url.hash !== '' || !/^\/[^/@]+$/.test(url.pathname))
     throw invalidUrl();
   const host = url.hostname.replaceAll(/[[\]]/g, '');
-  const tls = await readTls(environment, url);
+  const tls = await readTls(environment, url, dialect, warn);
   // The driver compares the certificate with a name only.
   if (dialect === 'mysql' && tls?.verifyIdentity === true && isIP(host) !== 0)
     throw usageError(

@@ -6,8 +6,10 @@ type Values = (string | null)[];
 /** Runs the statements of an outbox through the application's own database library. */
 export interface OutboxDriver<Transaction> {
   readonly dialect: Dialect;
+  /** True if the library keeps a prepared statement for each text. Only then does `read` get values. */
+  readonly prepares?: boolean;
   /** Returns the rows of a query, outside any transaction. */
-  read(statement: string): Promise<unknown>;
+  read(statement: string, values?: Values): Promise<unknown>;
   /** Runs a change in a transaction of the application; without one it commits at once. */
   write(statement: string, values: Values, transaction?: Transaction): Promise<unknown>;
 }
@@ -47,13 +49,14 @@ export const typeOrmDriver = (
 
 /** A PrismaClient, or the client of one of its interactive transactions. */
 export interface PrismaQueryable {
-  $queryRawUnsafe(statement: string): Promise<unknown>;
+  $queryRawUnsafe(statement: string, ...values: Values): Promise<unknown>;
   $executeRawUnsafe(statement: string, ...values: Values): Promise<unknown>;
 }
 
 /** For a PrismaClient. A transaction is the parameter of the callback of `$transaction`. */
 export const prismaDriver = (prisma: PrismaQueryable, dialect: Dialect): OutboxDriver<PrismaQueryable> => ({
   dialect,
-  read: (statement) => prisma.$queryRawUnsafe(statement),
+  prepares: true,
+  read: (statement, values = []) => prisma.$queryRawUnsafe(statement, ...values),
   write: (statement, values, transaction = prisma) => transaction.$executeRawUnsafe(statement, ...values),
 });

@@ -8,4 +8,4 @@ export {
 } from './drivers.js';
 export { Outbox, type OutboxOptions } from './outbox.js';
 export type { OutboxRelay, RelayActivity, RelayOptions } from './relay.js';
-export type { OutboxStatus, RefusedTask } from './table.js';
+export type { BlockedThread, BlockedThreads, OutboxStatus, RefusedTask } from './table.js';

@@ -2,12 +2,14 @@ import { issueMessage, limits, newTask, queueName } from '@spool/contracts';
 import { z } from 'zod';
 import { serialize, standInOf } from '../json-text.js';
 import { isRecord, sendableBody } from '../json.js';
+import { warningsTo } from '../logger.js';
 import type { NewTask } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
 import type { OutboxDriver } from './drivers.js';
+import { hasShorterWindow, randomKeyPrefix, warnOfRaisedWindow } from './raised-window.js';
 import { OutboxRelay, type RelayOptions } from './relay.js';
 import { refusedTaskOf } from './rows.js';
-import { OutboxTable, type OutboxStatus, type RefusedTask } from './table.js';
+import { OutboxTable, type BlockedThreads, type OutboxStatus, type RefusedTask } from './table.js';
 
 /** The options of an outbox. */
 export interface OutboxOptions {
@@ -59,7 +61,8 @@ export class Outbox<Transaction> {
 
   /**
    * Writes a task in a transaction. A task without a `dedupKey` gets a random one. Rejects with a TypeError for an invalid
-   * task, while the transaction can still roll back.
+   * task, while the transaction can still roll back. A `dedupWindowMs` below that of the outbox is raised to it, with a
+   * warning of the process.
    */
   async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
     if (!isRecord(transaction))
@@ -69,7 +72,7 @@ export class Outbox<Transaction> {
         'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
       );
     const sendable = sendableBody({ ...task, payload: task.payload }, true);
-    const dedupKey = task.dedupKey ?? `outbox-${globalThis.crypto.randomUUID()}`;
+    const dedupKey = task.dedupKey ?? `${randomKeyPrefix}${globalThis.crypto.randomUUID()}`;
     const keyed = {
       ...sendable,
       dedupKey,
@@ -79,6 +82,8 @@ export class Outbox<Transaction> {
       error: issueMessage,
     });
     if (error !== undefined) throw new TypeError(`Spool would refuse this task.\n${z.prettifyError(error)}`);
+    if (hasShorterWindow(task, this.#dedupWindowMs))
+      warnOfRaisedWindow(warningsTo(undefined), queue, this.#dedupWindowMs);
     await this.#table.insert(transaction, queue, keyed);
   }
 
@@ -90,6 +95,11 @@ export class Outbox<Transaction> {
   /** The backlog, for a health check or a metric. */
   status(): Promise<OutboxStatus> {
     return this.#table.readStatus();
+  }
+
+  /** The threads that wait behind refused rows, for a health check or a metric. It reads only those rows. */
+  blocked(): Promise<BlockedThreads> {
+    return this.#table.readBlocked();
   }
 
   /** The first 100 refused rows, or the next 100 after a row. Each holds back the later tasks of its thread. */

@@ -2,11 +2,13 @@ import { limits } from '@spool/contracts';
 import { captureContext } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
-import type { Logger } from '../logger.js';
+import { warningsTo, type Logger, type Warn } from '../logger.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
 import { FullQueues } from './full-queues.js';
+import { warnOfRaisedWindow } from './raised-window.js';
+import { RoundClock } from './round-clock.js';
 import { checkRow } from './rows.js';
 import { BatchSender } from './sending.js';
 import { pageRows, type OutboxRow, type OutboxTable, type StoredRow } from './table.js';
@@ -40,6 +42,7 @@ interface Batch {
 
 /** What has gone wrong so far with the rows of one page. */
 interface Setbacks {
+  readonly round: RoundClock;
   readonly heldThreads: Set<unknown>;
   readonly fullQueues: Set<string>;
   readonly blocked: unknown[];
@@ -70,6 +73,7 @@ export class OutboxRelay {
   readonly #stopping = new AbortController();
   readonly #sender: BatchSender;
   readonly #fullQueues: FullQueues;
+  readonly #warn: Warn;
   readonly #activity = { isWorking: false, relayed: 0, failures: 0 };
   #running: Promise<void> | null = null;
 
@@ -81,6 +85,7 @@ export class OutboxRelay {
   ) {
     this.#sender = new BatchSender(client, this.#stopping.signal);
     this.#fullQueues = new FullQueues(refusedRetryMs);
+    this.#warn = warningsTo(logger);
     this.#options = {
       client,
       logger,
@@ -109,12 +114,11 @@ export class OutboxRelay {
 
   /** Relays the tasks that are committed now. Rejects when Spool or the database is unavailable. */
   async flush(): Promise<void> {
-    // One time for the whole flush: it tries each refused task once, so they cannot crowd out the others.
-    const startedAtMs = Date.now();
-    for (;;) {
-      const rows = await this.table.readDue(startedAtMs, this.#fullQueues.at(startedAtMs));
-      const setbacks: Setbacks = { heldThreads: new Set(), fullQueues: new Set(), blocked: [] };
-      for (const batch of batchesOf(await this.#withoutMalformed(rows))) await this.#send(batch, setbacks);
+    for (const round = new RoundClock(Date.now()); ; round.endPage(Date.now())) {
+      const rows = await this.table.readDue(round.nowMs, this.#fullQueues.at(round.nowMs));
+      const setbacks: Setbacks = { round, heldThreads: new Set(), fullQueues: new Set(), blocked: [] };
+      for (const batch of batchesOf(await this.#withoutMalformed(rows, round)))
+        await this.#send(batch, setbacks);
       if (setbacks.blocked.length > 0) throw setbacks.blocked[0];
       this.#activity.isWorking = true;
       if (rows.length < pageRows) return;
@@ -145,7 +149,7 @@ export class OutboxRelay {
   }
 
   /** Marks the malformed rows, and leaves them out with the later rows of their threads. */
-  async #withoutMalformed(rows: readonly StoredRow[]): Promise<OutboxRow[]> {
+  async #withoutMalformed(rows: readonly StoredRow[], round: RoundClock): Promise<OutboxRow[]> {
     const valid: OutboxRow[] = [];
     const held = new Set<unknown>();
     for (const row of rows) {
@@ -153,10 +157,14 @@ export class OutboxRelay {
       if ('refusal' in checked) {
         this.#stopping.signal.throwIfAborted();
         held.add(row.threadHex).add(checked.otherThreadHex);
+        round.noteRefusal(row.id);
         await this.#markRefused(row.id, checked.refusal);
         const fields = { err: new TypeError(checked.refusal), outboxId: row.id, queue: row.queue };
         this.#options.logger.error(fields, 'A row of the outbox is malformed.');
-      } else if (row.threadHex === null || !held.has(row.threadHex)) valid.push(checked);
+      } else if (row.threadHex === null || !held.has(row.threadHex)) {
+        valid.push(checked);
+        if (checked.hasRaisedWindow) warnOfRaisedWindow(this.#warn, row.queue, this.dedupWindowMs);
+      }
     }
     return valid;
   }
@@ -169,7 +177,7 @@ export class OutboxRelay {
   /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
   async #send({ queue, rows: all }: Batch, setbacks: Setbacks): Promise<void> {
     const { logger } = this.#options;
-    const { heldThreads, fullQueues, blocked } = setbacks;
+    const { round, heldThreads, fullQueues, blocked } = setbacks;
     if (fullQueues.has(queue)) {
       for (const { task } of all) if (typeof task.threadId === 'string') heldThreads.add(task.threadId);
       return;
@@ -194,6 +202,7 @@ export class OutboxRelay {
     if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
     // The row is not the cause, so it is not marked. The other threads go on before the flush fails.
     if (!concernsTasks) return void blocked.push(error);
+    round.noteRefusal(first.id);
     const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);
     if (error instanceof SpoolProblem && error.code === 'queue_full') {
       fullQueues.add(queue);

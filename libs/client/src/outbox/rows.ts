@@ -5,6 +5,7 @@ import { replaceData } from '../json-tokens.js';
 import { assertSerializable, isRecord } from '../json.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
+import { hasShorterWindow, randomKeyPrefix } from './raised-window.js';
 import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
 
 /** Why a row cannot be sent. It quotes no payload, because it is logged. */
@@ -70,7 +71,7 @@ const threadOf = (hex: string | null, named: unknown): { readonly id: string | n
 export const checkRow = (
   { id, queue, threadHex, bytes }: StoredRow,
   minWindowMs: number,
-): OutboxRow | Malformed => {
+): (OutboxRow & { readonly hasRaisedWindow: boolean }) | Malformed => {
   if (bytes === null)
     return {
       refusal: `row_too_large: A task can have at most ${limits.taskBodyBytes} bytes. Store the data elsewhere, and send a reference to it.`,
@@ -95,7 +96,13 @@ export const checkRow = (
   if (error !== undefined) return { refusal: `invalid_queue: ${error.issues[0]?.message}` };
   const windowMs = task.dedupWindowMs ?? 0;
   const dedupWindowMs = typeof windowMs === 'number' ? Math.max(windowMs, minWindowMs) : windowMs;
-  return { id, queue, task: { ...task, ...(thread.id !== null && { threadId: thread.id }), dedupWindowMs } };
+  const hasRaisedWindow = hasShorterWindow(task, minWindowMs) && !task.dedupKey.startsWith(randomKeyPrefix);
+  return {
+    id,
+    queue,
+    hasRaisedWindow,
+    task: { ...task, ...(thread.id !== null && { threadId: thread.id }), dedupWindowMs },
+  };
 };
 
 /** A refused row as programs get it, whatever it holds. */

@@ -4,6 +4,7 @@ import { serialize } from '../json-text.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfBase64, bytesOfHex, hexOf, textOf } from './bytes.js';
 import type { OutboxDriver } from './drivers.js';
+import { Statements, type Slots } from './statements.js';
 
 /** A task that has not reached Spool. */
 export interface OutboxRow {
@@ -41,6 +42,24 @@ export interface OutboxStatus {
   readonly oldestAgeMs: number;
 }
 
+/** A thread whose rows are not sent, because they wait behind a refused row. */
+export interface BlockedThread {
+  readonly threadId: string;
+  /** The id of the refused row. */
+  readonly rowId: string;
+  /** The code of the refusal, such as `dedup_conflict`. */
+  readonly code: string;
+}
+
+/** The threads that wait behind refused rows. */
+export interface BlockedThreads {
+  readonly count: number;
+  /** The ten with the oldest refused rows. */
+  readonly threads: readonly BlockedThread[];
+}
+
+const listedThreads = 10;
+
 /** The most rows of one read. */
 export const pageRows = 100;
 
@@ -68,7 +87,8 @@ const expressions = {
     thread: 'o.thread_id',
     queue: 'CAST(queue AS BINARY)',
     otherThread: `LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), ${limits.threadIdBytes})`,
-    literal: (text: string) => `X'${hexOf(text)}'`,
+    blockedHex: 'HEX(blocked.thread)',
+    id: 'CAST(o.id AS CHAR)',
   },
   postgres: {
     hint: '',
@@ -77,7 +97,8 @@ const expressions = {
     thread: postgresThread,
     queue: 'queue',
     otherThread: `split_part(refusal, ': ', 2)`,
-    literal: (text: string) => `convert_from(decode('${hexOf(text)}', 'hex'), 'UTF8')`,
+    blockedHex: 'blocked.thread',
+    id: 'o.id::text',
   },
 };
 
@@ -109,8 +130,21 @@ const totals = z.object({
   oldest: z.coerce.number(),
 });
 
-/** The table of an outbox in the application's database. Numbers are written as digits, because libraries bind them differently. */
+const blockedRow = z.object({
+  total: z.coerce.number(),
+  thread_hex: z.string(),
+  row_id: z.string(),
+  refusal: z.string(),
+});
+
+/** Repeats an id up to 1, 10 or 100 of them, so that there are three statements to prepare. */
+const padded = (ids: readonly bigint[]): bigint[] =>
+  Array.from({ length: 10 ** Math.ceil(Math.log10(ids.length)) }, (_, index) => ids[index] ?? ids[0] ?? 0n);
+
+/** The table of an outbox in the application's database. */
 export class OutboxTable<Transaction> {
+  readonly #statements: Statements<Transaction>;
+
   /** Throws a RangeError for a name that would need quotes. */
   constructor(
     private readonly driver: OutboxDriver<Transaction>,
@@ -118,6 +152,7 @@ export class OutboxTable<Transaction> {
   ) {
     if (!/^[a-z_][a-z0-9_]{0,49}$/.test(name))
       throw new RangeError(`"table" must have 1 to 50 characters of a-z, 0-9 and underscore, not "${name}".`);
+    this.#statements = new Statements(driver);
   }
 
   /** One statement: the index is a constraint, which both dialects declare within the table. */
@@ -140,9 +175,9 @@ export class OutboxTable<Transaction> {
   }
 
   async insert(transaction: Transaction, queue: string, task: NewTask): Promise<void> {
-    const statement = `INSERT INTO ${this.name} (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ${Date.now()})`;
-    await this.driver.write(
-      this.#inDialect(statement),
+    await this.#statements.write(
+      (slots) =>
+        `INSERT INTO ${this.name} (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ${slots.number(Date.now())})`,
       [queue, task.threadId ?? null, serialize(task).text],
       transaction,
     );
@@ -150,31 +185,36 @@ export class OutboxTable<Transaction> {
 
   /** The oldest rows, except those that wait after a refusal or for a full queue, and the later ones of their threads. */
   async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<StoredRow[]> {
-    const { hint, columns, thread, otherThread, queue, literal } = expressions[this.driver.dialect];
-    const isFull = `${queue} IN (${fullQueues.map(literal).join(', ')})`;
-    const [orFull, andNotFull] =
-      fullQueues.length === 0 ? ['', ''] : [` OR ${isFull}`, ` AND NOT (${isFull})`];
+    const { hint, columns, thread, otherThread, queue } = expressions[this.driver.dialect];
+    const ifFull = (operator: string, slots: Slots): string =>
+      fullQueues.length === 0
+        ? ''
+        : ` ${operator} (${queue} IN (${fullQueues.map((name) => slots.text(hexOf(name))).join(', ')}))`;
     // The second thread waits also when the row is due, because an earlier refusal can keep that row out of the page.
-    const rows = await this.driver.read(`
+    const rows = await this.#statements.read(
+      (slots) => `
       SELECT ${hint} ${columns} FROM ${this.name} o
       LEFT JOIN (
-        SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${nowMs}${orFull} GROUP BY thread_id
+        SELECT thread_id, MIN(id) AS id FROM ${this.name} WHERE retry_at_ms > ${slots.number(nowMs)}${ifFull('OR', slots)} GROUP BY thread_id
       ) refused ON refused.thread_id = o.thread_id
       LEFT JOIN (
         SELECT ${otherThread} AS thread, MIN(id) AS id FROM ${this.name}
         WHERE retry_at_ms > 0 AND refusal LIKE '${mismatchCode}: %' GROUP BY 1
       ) named ON named.thread = ${thread}
-      WHERE o.retry_at_ms <= ${nowMs}${andNotFull}
+      WHERE o.retry_at_ms <= ${slots.number(nowMs)}${ifFull('AND NOT', slots)}
         AND (refused.id IS NULL OR o.id < refused.id) AND (named.id IS NULL OR o.id <= named.id)
-      ORDER BY o.id LIMIT ${pageRows}`);
+      ORDER BY o.id LIMIT ${pageRows}`,
+    );
     return z.array(row).parse(rows).map(storedRowOf);
   }
 
   async readRefused(afterId?: string): Promise<(StoredRow & { readonly refusal: string })[]> {
-    const rows = await this.driver.read(`
+    const rows = await this.#statements.read(
+      (slots) => `
       SELECT ${expressions[this.driver.dialect].columns}, o.refusal FROM ${this.name} o
-      WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL ${afterId === undefined ? '' : `AND o.id > ${BigInt(afterId)}`}
-      ORDER BY o.id LIMIT ${pageRows}`);
+      WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL ${afterId === undefined ? '' : `AND o.id > ${slots.number(BigInt(afterId))}`}
+      ORDER BY o.id LIMIT ${pageRows}`,
+    );
     return z
       .array(refusedRow)
       .parse(rows)
@@ -187,27 +227,46 @@ export class OutboxTable<Transaction> {
     return { pending, refused, oldestAgeMs: pending === 0 ? 0 : Math.max(0, Date.now() - oldest) };
   }
 
+  /** The threads of refused rows, and those that a mismatch names, each with its first such row. */
+  async readBlocked(): Promise<BlockedThreads> {
+    const { thread, otherThread, blockedHex, id } = expressions[this.driver.dialect];
+    const blocked = `
+      SELECT thread, MIN(id) AS id FROM (
+        SELECT ${thread} AS thread, o.id FROM ${this.name} o
+        WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL AND o.thread_id IS NOT NULL
+        UNION ALL
+        SELECT ${otherThread}, id FROM ${this.name} WHERE retry_at_ms > 0 AND refusal LIKE '${mismatchCode}: %'
+      ) held GROUP BY thread`;
+    const read = await this.driver.read(`
+      SELECT (SELECT COUNT(*) FROM (${blocked}) counted) AS total, ${blockedHex} AS thread_hex, ${id} AS row_id, o.refusal
+      FROM (${blocked}) blocked JOIN ${this.name} o ON o.id = blocked.id ORDER BY o.id, 2 LIMIT ${listedThreads}`);
+    const rows = z.array(blockedRow).parse(read);
+    return {
+      count: rows[0]?.total ?? 0,
+      threads: rows.map((found) => ({
+        threadId: textOf(bytesOfHex(found.thread_hex)),
+        rowId: found.row_id,
+        code: found.refusal.replace(/:.*/s, ''),
+      })),
+    };
+  }
+
   async markRefused(id: string, refusal: string, retryAtMs: number): Promise<void> {
-    const literal = expressions[this.driver.dialect].literal(storable(refusal));
-    const statement = `UPDATE ${this.name} SET refusal = ${literal}, retry_at_ms = ${retryAtMs} WHERE id = ${BigInt(id)}`;
-    await this.driver.write(statement, []);
+    await this.#statements.write(
+      (slots) => `UPDATE ${this.name} SET refusal = ${slots.text(hexOf(storable(refusal)))},
+        retry_at_ms = ${slots.number(retryAtMs)} WHERE id = ${slots.number(BigInt(id))}`,
+    );
   }
 
   async delete(ids: readonly string[]): Promise<void> {
-    const numbers = ids.map(BigInt);
-    // With IN, MySQL scans a small table, and waits for the rows of the application's open transactions.
-    const statement =
-      this.driver.dialect === 'mysql'
+    const given = ids.map(BigInt);
+    await this.#statements.write((slots) => {
+      const numbers = (slots.isBound ? padded(given) : given).map((id) => slots.number(id));
+      // With IN, MySQL scans a small table, and waits for the rows of the application's open transactions.
+      return this.driver.dialect === 'mysql'
         ? `DELETE o FROM (${numbers.map((id) => `SELECT ${id} AS id`).join(' UNION ALL ')}) sent
            STRAIGHT_JOIN ${this.name} o FORCE INDEX (PRIMARY) ON o.id = sent.id`
         : `DELETE FROM ${this.name} WHERE id IN (${numbers.join(', ')})`;
-    await this.driver.write(statement, []);
-  }
-
-  #inDialect(statement: string): string {
-    let position = 0;
-    return this.driver.dialect === 'mysql'
-      ? statement
-      : statement.replaceAll('?', () => `$${(position += 1)}`);
+    });
   }
 }

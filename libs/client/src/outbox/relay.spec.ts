@@ -1,0 +1,60 @@
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { silentLogger } from '../logger.js';
+import { MemorySpool } from '../testing/memory-spool.js';
+import { Outbox } from './outbox.js';
+import { OutboxRelay } from './relay.js';
+
+afterEach(() => void jest.restoreAllMocks());
+
+/** Each read takes 100 ms and each mark 10 ms. Returns the times at which row 0 is refused. */
+const flush = async (malformed: number, valid: number, refusedRetryMs: number) => {
+  let nowMs = 1;
+  jest.spyOn(Date, 'now').mockImplementation(() => nowMs);
+  const rows = new Map(Array.from({ length: malformed + valid }, (_, id) => [String(id), 0]));
+  const tries: number[] = [];
+  const table = {
+    readDue: async (dueMs: number) => {
+      nowMs += 100;
+      if (nowMs > 100_000) throw new Error('The refused rows crowd out the others.');
+      const ids = [...rows].filter(([, retryAtMs]) => retryAtMs <= dueMs).map(([id]) => id);
+      return ids.slice(0, 100).map((id) => {
+        const text = Number(id) < malformed ? '{' : `{"dedupKey":"${id}","payload":1}`;
+        return { id, queue: 'q', threadHex: null, bytes: new TextEncoder().encode(text) };
+      });
+    },
+    markRefused: async (id: string, _refusal: string, retryAtMs: number) => {
+      if (id === '0') tries.push(nowMs);
+      nowMs += 10;
+      rows.set(id, retryAtMs);
+    },
+    delete: async (ids: readonly string[]) => ids.forEach((id) => rows.delete(id)),
+  };
+  const { client } = new MemorySpool({ queues: { q: {} } });
+  await new OutboxRelay(table, { client, refusedRetryMs, logger: silentLogger }).flush();
+  expect(rows.size).toBe(malformed);
+  return tries;
+};
+
+describe('A busy relay', () => {
+  it('tries a refused row again whenever it is due', async () => {
+    expect(await flush(1, 1_000, 200)).toEqual([101, 411, 721, 1_031]);
+  });
+
+  it('sends the rows behind pages of refused rows that are always due', async () => {
+    expect((await flush(250, 500, 1)).length).toBeLessThan(4);
+  });
+});
+
+it('warns once for each queue when a writer raises the window of a given key', async () => {
+  const warning = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const driver = { dialect: 'mysql', read: async () => [], write: async () => undefined } as const;
+  const outbox = new Outbox(driver, { dedupWindowMs: 60_000 });
+  for (const task of [{ dedupKey: 'k' }, { dedupKey: 'k', dedupWindowMs: 60_000 }])
+    await outbox.enqueue({}, 'quiet', { payload: 1, ...task });
+  for (const dedupWindowMs of [0, 59_999])
+    await outbox.enqueue({}, 'loud', { payload: 1, dedupKey: 'k', dedupWindowMs });
+
+  expect(warning.mock.calls).toEqual([
+    [expect.stringContaining('queue loud to 60000 ms'), expect.anything()],
+  ]);
+});
