@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
+import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { Outbox } from '@spool/client/outbox';
@@ -79,7 +80,7 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
         ...queues,
       ],
       {
-        JDBC_URL: `jdbc:${kind === 'postgres' ? 'postgresql' : kind}://${address()}?user=root`,
+        JDBC_URL: `jdbc:${kind === 'postgres' ? 'postgresql' : kind}://${address()}?user=root&useServerPrepStmts=true&cachePrepStmts=true`,
         SPOOL_URL: url,
         SPOOL_API_KEY: spool.apiKey,
       },
@@ -209,6 +210,71 @@ describe.each(shopKinds)('The Java outbox on %s', (kind) => {
     await untilPending(relay, 0);
     for (const thread of threads) expect(await typesIn(thread)).toEqual(['a', 'b', 'c']);
     expect((await client().queues.get(full)).counts).toMatchObject({ ready: 213, waiting: 2 });
+  });
+
+  it.each([
+    ['Java', startJava],
+    ['spool relay', startNode],
+  ])('tries a full queue again while other rows keep coming, with %s', async (_name, startRelay) => {
+    const { name: full } = await client().queues.put(freshName('full'), { limits: { maxLive: 1 } });
+    await client().tasks.enqueue(full, { payload: 0 });
+    await outbox().createTable();
+    const page = () => Array.from({ length: 100 }, (): Row => [queue, null, task('busy')]);
+    await insert([full, full, task('a')], [full, full, task('b')], ...page(), ...page());
+    gate = async (request, forward) => {
+      const answer = await forward();
+      if (request.includes('busy')) {
+        await Promise.all([insert(...page()), client().queues.patch(full, { limits: null }), pause(100)]);
+      }
+      return answer;
+    };
+    const relay = startRelay(gatewayUrl());
+    await relay.until('the retry', async () => (await typesIn(full)).length === 2);
+    await relay.end();
+    gate = () => 503;
+
+    expect(await typesIn(full)).toEqual(['a', 'b']);
+  });
+
+  if (kind !== 'postgres')
+    it('leaves no prepared statements on the server, and warns of a row in another database', async () => {
+      const prepared = async () =>
+        Number((await sql(`SHOW GLOBAL STATUS LIKE 'Prepared_stmt_count'`))[0].Value);
+      await sql('CREATE DATABASE tenant');
+      await sql(outbox().tableDefinition.replace('spool_outbox', 'tenant.spool_outbox'));
+      const relay = startJava(spool.url, queue);
+      await relay.untilPrinted('Relaying 1');
+      await untilPending(relay, 0);
+      const before = await prepared();
+      for (let rows = 0; rows < 10; rows += 1) {
+        await insert([queue, null, task('x')]);
+        await untilPending(relay, 0);
+      }
+      expect(await prepared()).toBeLessThanOrEqual(before);
+
+      expect(await relay.end()).not.toContain('A task is written');
+      await insert([queue, null, task('x')]);
+      const writer = startJava(spool.url, '--tenant');
+      await writer.untilPrinted('A task is written to the database tenant, but the relay');
+    });
+
+  it('names the threads behind refused rows, and warns of a raised window', async () => {
+    await outbox().createTable();
+    const remind = (payload: number) =>
+      task('remind', { dedupKey: 'remind-7', dedupWindowMs: 1_000, payload });
+    await insert(
+      [queue, 'ann', remind(1)],
+      [queue, 'ann', remind(2)],
+      [queue, null, task('torn', { threadId: 'bob' })],
+    );
+    const relay = startJava(spool.url);
+    await relay.untilPrinted(`The outbox raises the dedup window of a task for the queue ${queue}`);
+    await relay.until('the refusals', async () => (await codes()).length === 2);
+    await relay.end();
+
+    await startJava(spool.url).untilPrinted(
+      'count=2, threads=[BlockedThread[threadId=ann, rowId=2, code=dedup_conflict, advice=Give the row a dedupKey of its own, or drop its task with: DELETE FROM spool_outbox WHERE id = 2], BlockedThread[threadId=bob, rowId=3',
+    );
   });
 
   it('marks a row that a gateway refuses, and none in an outage', async () => {

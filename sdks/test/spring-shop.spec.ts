@@ -120,6 +120,14 @@ describe.each(['spool-spring-boot-starter', 'spring-boot-4-tests'].map(bootOf))(
       await untilHealth('UP');
       await shop.until('the relay', async () => (await meter('outbox.relayed')) === 2);
       await shop.until('the backlog', async () => (await meter('outbox.pending.rows')) === 0);
+      await database().driver.read(
+        `INSERT INTO spool_outbox (queue, thread_id, task, created_at_ms) VALUES ('orders', 'bob', '{', 1)`,
+      );
+      await shop.until('the blocked thread', async () => (await meter('outbox.blocked.threads')) === 1);
+      expect(await actuator('health/spool')).toMatchObject({
+        status: 'UP',
+        details: { 'relay:thread:bob': expect.stringContaining('DELETE FROM spool_outbox WHERE id = ') },
+      });
       await shop.until(
         'the second handler',
         async () => (await tasks())[1]?.state === 'IN_PROGRESS' && (await meter('worker.running')) === 1,

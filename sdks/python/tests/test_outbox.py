@@ -5,6 +5,7 @@ import os
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
+from datetime import timedelta
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
@@ -140,6 +141,17 @@ def test_only_a_given_key_deduplicates() -> None:
     with engine.begin() as connection:
         for repeated in [task("twice"), replace(task("once"), dedup_key="own")] * 2:
             alchemy.enqueue(connection, QUEUE, repeated)
+
+
+def test_warns_once_of_a_window_that_the_relay_raises(caplog: pytest.LogCaptureFixture) -> None:
+    with engine.connect() as connection:
+        for window in [None, timedelta(days=30)]:
+            alchemy.enqueue(connection, "quiet", NewTask(1, dedup_key="k", dedup_window=window))
+        for short in [0, 1.5]:
+            alchemy.enqueue(connection, "loud", NewTask(1, dedup_key="k", dedup_window=short))
+        connection.rollback()
+    [message] = caplog.messages
+    assert "raises the dedup window of a task for the queue loud" in message
 
 
 def test_uses_the_given_codec() -> None:

@@ -1,15 +1,19 @@
 """The table and its rows, as docs/reference/outbox-table.md defines them."""
 
+import logging
 import re
 import time
 import uuid
 from dataclasses import replace
+from datetime import timedelta
+from functools import cache
 from typing import NamedTuple
 
 from spool import Codec, NewTask, _checks, _json
 from spool._new_task import encode_task
 
 DEFAULT_TABLE = "spool_outbox"
+_RELAY_WINDOW = timedelta(days=30)
 
 
 class _Dialect(NamedTuple):
@@ -70,13 +74,33 @@ def insert_sql(table: str) -> str:
     return f"INSERT INTO {check_table(table)} ({', '.join(Row._fields)}) VALUES (%s, %s, %s, %s)"
 
 
+def _is_short(window: float | timedelta) -> bool:
+    seconds = window.total_seconds() if isinstance(window, timedelta) else window
+    return seconds < _RELAY_WINDOW.total_seconds()
+
+
+@cache
+def _warn_of_raised_window(queue: str) -> None:
+    """Once for each queue. The relay raises the window, so a writer knows only the default."""
+    logging.getLogger("spool").warning(
+        "The outbox raises the dedup window of a task for the queue %s to that of the relay, "
+        "by default 30 days. A later task with the same key is dropped within that time, or "
+        "blocks its thread if it differs. Give each task a key of its own, or enqueue it "
+        "through the client.",
+        queue,
+    )
+
+
 def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     """Check the task now, because a row that is refused later holds back its thread."""
     _checks.queue(queue)
     _checks.instance("A task", task, NewTask)
     if task.dedup_mode not in (None, "keep"):
         raise ValueError("An outbox cannot replace or debounce, because it may send a task twice.")
+    own_window = None if task.dedup_key is None else task.dedup_window
     if task.dedup_key is None:
         task = replace(task, dedup_key=f"outbox-{uuid.uuid4()}")
     text = _json.write(encode_task(task, codec))
+    if own_window is not None and _is_short(own_window):
+        _warn_of_raised_window(queue)
     return Row(queue, task.thread_id, text, time.time_ns() // 1_000_000)

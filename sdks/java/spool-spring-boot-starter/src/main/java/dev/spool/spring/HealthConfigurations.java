@@ -19,7 +19,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 final class HealthConfigurations {
   private HealthConfigurations() {}
 
-  /** From the last calls of the workers and the relay, so that a probe waits for no server. */
+  /** The status is from the last calls of the workers and the relay, so it needs no server. */
   private record Report(String status, Map<String, Object> details) {
     /** Only what a restart mends, so that an outage of Spool fails no liveness probe. */
     static Report ofHandlers(WorkerLifecycle workers) {
@@ -52,6 +52,9 @@ final class HealthConfigurations {
       var details = new TreeMap<String, Object>();
       problems.forEach(
           (part, problem) -> details.put(part, problem.map(Throwable::toString).orElse("UP")));
+      if (relay != null && relay.isRunning()) {
+        details.putAll(relay.healthDetails());
+      }
       return new Report(
           problems.values().stream().anyMatch(Optional::isPresent) ? "DOWN" : "UP", details);
     }

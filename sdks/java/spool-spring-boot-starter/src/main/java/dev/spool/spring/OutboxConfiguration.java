@@ -13,6 +13,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(name = "spool.outbox.enabled", havingValue = "true")
@@ -69,6 +70,16 @@ class OutboxConfiguration {
       havingValue = "true",
       matchIfMissing = true)
   RelayLifecycle spoolOutboxRelay() {
-    return new RelayLifecycle(outbox, settings.relay());
+    return new RelayLifecycle(outbox, settings.relay(), isRouting());
+  }
+
+  /** Also behind a proxy, such as the usual LazyConnectionDataSourceProxy. */
+  private boolean isRouting() {
+    try {
+      return dataSource.isWrapperFor(AbstractRoutingDataSource.class);
+    } catch (SQLException | RuntimeException e) {
+      // A data source need not support the question.
+      return false;
+    }
   }
 }

@@ -16,14 +16,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -96,49 +92,22 @@ class SpoolMeters implements SmartInitializingSingleton {
     FunctionCounter.builder(
             "spool.outbox.failures", relay, it -> it.relay().map(OutboxRelay::failures).orElse(0L))
         .register(registry);
-    var backlog = new Backlog(relay.outbox());
-    Gauge.builder("spool.outbox.pending.rows", () -> backlog.read(Outbox.Status::pending))
+    var backlog = new SharedQuery<>(relay.outbox()::status, 1_000);
+    Gauge.builder("spool.outbox.pending.rows", () -> figure(backlog.read(), Outbox.Status::pending))
         .register(registry);
-    Gauge.builder("spool.outbox.refused.rows", () -> backlog.read(Outbox.Status::refused))
+    Gauge.builder("spool.outbox.refused.rows", () -> figure(backlog.read(), Outbox.Status::refused))
         .register(registry);
     TimeGauge.builder(
             "spool.outbox.oldest.age",
-            () -> backlog.read(status -> status.oldestAge().toMillis()),
+            () -> figure(backlog.read(), status -> status.oldestAge().toMillis()),
             TimeUnit.MILLISECONDS)
+        .register(registry);
+    Gauge.builder(
+            "spool.outbox.blocked.threads", () -> figure(relay.blocked(), Outbox.Blocked::count))
         .register(registry);
   }
 
-  /**
-   * The gauges of a scrape share one query. A slow database must not hold up the application's
-   * other meters.
-   */
-  private static final class Backlog {
-    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private final Outbox outbox;
-    private @Nullable FutureTask<Outbox.Status> query;
-    private long deadline;
-
-    Backlog(Outbox outbox) {
-      this.outbox = outbox;
-    }
-
-    synchronized Number read(Function<Outbox.Status, Number> figure) {
-      if (query == null || (query.isDone() && System.nanoTime() - deadline > 0)) {
-        query = new FutureTask<>(outbox::status);
-        deadline = System.nanoTime() + WAIT_NANOS;
-        var thread = new Thread(query, "spool-outbox-status");
-        thread.setDaemon(true);
-        thread.start();
-      }
-      try {
-        return figure.apply(query.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return Double.NaN;
-      } catch (ExecutionException | TimeoutException e) {
-        return Double.NaN;
-      }
-    }
+  private static <T> Number figure(Optional<T> result, Function<T, Number> part) {
+    return result.map(part).orElse(Double.NaN);
   }
 }

@@ -6,6 +6,7 @@ import dev.spool.client.NewTask;
 import dev.spool.client.SpoolClient;
 import dev.spool.client.outbox.Outbox;
 import java.math.BigDecimal;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,7 +14,9 @@ import java.util.List;
 final class RelayProgram {
   private RelayProgram() {}
 
-  public static void main(String[] queues) throws Exception {
+  public static void main(String[] arguments) throws Exception {
+    boolean hasTenant = List.of(arguments).contains("--tenant");
+    List<String> queues = hasTenant ? List.of() : List.of(arguments);
     var pool = new HikariDataSource();
     pool.setJdbcUrl(System.getenv("JDBC_URL"));
     pool.setMaximumPoolSize(1);
@@ -37,8 +40,19 @@ final class RelayProgram {
       }
     }
     long pending = outbox.status().pending();
+    System.out.println(outbox.blocked());
     try (var relay = outbox.startRelay(Duration.ofMillis(10), Duration.ofHours(1))) {
       System.out.println("Relaying " + pending);
+      if (hasTenant) {
+        while (relay.relayed() == 0) {
+          Thread.sleep(10);
+        }
+        try (var connection = DriverManager.getConnection(pool.getJdbcUrl())) {
+          connection.setAutoCommit(false);
+          connection.setCatalog("tenant");
+          outbox.enqueue(connection, "q", NewTask.of(1));
+        }
+      }
       System.in.read();
     }
   }

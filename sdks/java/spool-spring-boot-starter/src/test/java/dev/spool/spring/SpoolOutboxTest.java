@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.spool.client.FakeSpool;
 import dev.spool.client.NewTask;
 import dev.spool.client.TaskView;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -169,6 +172,28 @@ class SpoolOutboxTest {
                   .map(TaskView::payload)
                   .containsExactly(1);
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void reportsARoutingDataSourceBehindAProxy(boolean isRouting) {
+    var plain = new DriverManagerDataSource("jdbc:h2:mem:routed");
+    var routing = new IsolationLevelDataSourceRouter();
+    routing.setTargetDataSources(Map.of());
+    routing.setDefaultTargetDataSource(plain);
+    routing.afterPropertiesSet();
+    application("DataSourceTransactionManager")
+        .withBean(
+            DataSource.class, () -> new LazyConnectionDataSourceProxy(isRouting ? routing : plain))
+        .withPropertyValues("spool.outbox.relay.enabled=true")
+        .run(
+            context ->
+                assertThat(
+                        context
+                            .getBean(RelayLifecycle.class)
+                            .healthDetails()
+                            .containsKey("relay:routing"))
+                    .isEqualTo(isRouting));
   }
 
   @ParameterizedTest

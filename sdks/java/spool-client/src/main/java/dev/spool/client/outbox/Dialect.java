@@ -84,13 +84,32 @@ enum Dialect {
             columns,
             table,
             nowMs,
-            either(
-                "LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), 255)",
-                "split_part(refusal, ': ', 2)"),
-            either("o.thread_id", "encode(" + bytes("o.thread_id") + ", 'hex')"),
+            namedThread(),
+            ownThread(),
             OutboxTable.PAGE_ROWS,
             fullQueues.isEmpty() ? "" : " OR " + isFull,
             fullQueues.isEmpty() ? "" : " AND NOT (" + isFull + ")");
+  }
+
+  /** The threads of refused rows, and those that a mismatch names, each with its first such row. */
+  String readBlocked(String table) {
+    String blocked =
+        """
+        SELECT thread, MIN(id) AS id FROM (
+          SELECT %2$s AS thread, o.id FROM %1$s o
+          WHERE o.retry_at_ms > 0 AND o.refusal IS NOT NULL AND o.thread_id IS NOT NULL
+          UNION ALL
+          SELECT %3$s, id FROM %1$s WHERE retry_at_ms > 0 AND refusal LIKE 'thread_mismatch: %%'
+        ) held GROUP BY thread"""
+            .formatted(table, ownThread(), namedThread());
+    return """
+        SELECT (SELECT COUNT(*) FROM (%1$s) counted), %2$s, o.id, o.refusal
+        FROM (%1$s) blocked JOIN %3$s o ON o.id = blocked.id ORDER BY o.id, 2 LIMIT %4$s"""
+        .formatted(
+            blocked,
+            either("HEX(blocked.thread)", "blocked.thread"),
+            table,
+            OutboxTable.LISTED_THREADS);
   }
 
   String delete(String table, List<Long> ids) {
@@ -105,6 +124,16 @@ enum Dialect {
                 .map(id -> "SELECT " + id + " AS id")
                 .collect(Collectors.joining(" UNION ALL ")),
             table);
+  }
+
+  private String ownThread() {
+    return either("o.thread_id", "encode(" + bytes("o.thread_id") + ", 'hex')");
+  }
+
+  private String namedThread() {
+    return either(
+        "LEFT(UNHEX(SUBSTRING_INDEX(SUBSTRING_INDEX(refusal, ': ', 2), ': ', -1)), 255)",
+        "split_part(refusal, ': ', 2)");
   }
 
   /** A binary column and SQL_ASCII store any bytes, which a conversion would hide or fail on. */

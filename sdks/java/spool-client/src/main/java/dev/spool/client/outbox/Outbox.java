@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -31,9 +32,27 @@ public final class Outbox {
    */
   public record Status(long pending, long refused, Duration oldestAge) {}
 
+  /**
+   * The threads that wait behind refused rows.
+   *
+   * @param count how many there are
+   * @param threads the ten with the oldest refused rows
+   */
+  public record Blocked(long count, List<BlockedThread> threads) {}
+
+  /**
+   * A thread whose rows are not sent.
+   *
+   * @param threadId the thread
+   * @param rowId the id of the refused row
+   * @param code the code of the refusal, such as {@code dedup_conflict}
+   * @param advice how to free the thread
+   */
+  public record BlockedThread(String threadId, long rowId, String code, String advice) {}
+
   /** Uses the table {@code spool_outbox}. The data source must lead to the primary server. */
   public Outbox(SpoolClient client, DataSource dataSource) {
-    this(client, new OutboxTable(dataSource, "spool_outbox"), LONGEST_WINDOW);
+    this(client, new OutboxTable(dataSource, "spool_outbox", new Warnings()), LONGEST_WINDOW);
   }
 
   private Outbox(SpoolClient client, OutboxTable table, Duration dedupWindow) {
@@ -44,7 +63,8 @@ public final class Outbox {
 
   /** Returns an outbox on another table. */
   public Outbox withTable(String name) {
-    return new Outbox(client, new OutboxTable(table.dataSource(), name), dedupWindow);
+    return new Outbox(
+        client, new OutboxTable(table.dataSource(), name, new Warnings()), dedupWindow);
   }
 
   /**
@@ -68,7 +88,8 @@ public final class Outbox {
   }
 
   /**
-   * Writes a task in the connection's transaction. A task without a dedup key gets a random one.
+   * Writes a task in the connection's transaction. A task without a dedup key gets a random one. A
+   * dedup window below that of the outbox is raised to it, with a warning in the log.
    *
    * @throws IllegalArgumentException if the task is invalid
    * @throws IllegalStateException if the connection is in auto-commit mode
@@ -92,15 +113,24 @@ public final class Outbox {
       throw new IllegalArgumentException(
           "An outbox cannot replace or debounce, because it may send a task twice.");
     }
-    String key = task.dedupKey().orElseGet(() -> "outbox-" + UUID.randomUUID());
+    String key = task.dedupKey().orElseGet(() -> Warnings.RANDOM_KEY_PREFIX + UUID.randomUUID());
     Duration window =
         task.dedupWindow().filter(own -> own.compareTo(dedupWindow) > 0).orElse(dedupWindow);
-    return client.toJson(queue, task.withDedupKey(key).withDedupWindow(window));
+    String json = client.toJson(queue, task.withDedupKey(key).withDedupWindow(window));
+    if (task.dedupKey().isPresent() && !task.dedupWindow().orElse(window).equals(window)) {
+      table.warnings().raisedWindow(queue, window);
+    }
+    return json;
   }
 
   /** Counts the rows of the table. */
   public Status status() throws SQLException {
     return table.readStatus();
+  }
+
+  /** Finds the threads that wait behind refused rows. It reads only those rows. */
+  public Blocked blocked() throws SQLException {
+    return table.readBlocked();
   }
 
   /** Starts a relay that polls every 200 ms, and sends a refused row again after 30 seconds. */

@@ -101,11 +101,11 @@ public final class OutboxRelay implements AutoCloseable {
   }
 
   private void relayRound() throws SQLException {
-    // With one time, a round tries each refused row once, so they cannot crowd out the others.
-    long nowMs = System.currentTimeMillis();
+    var round = new RoundClock(System.currentTimeMillis());
     boolean hasMore = true;
     while (hasMore && isOpen) {
-      hasMore = pages.relayPage(nowMs);
+      hasMore = pages.relayPage(round);
+      round.endPage(System.currentTimeMillis());
       if (problem != null) {
         problem = null;
         LOG.log(Level.INFO, "The outbox relay works again.");

@@ -3,25 +3,30 @@ package dev.spool.client.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of an outbox. All but the insert borrow a connection and commit at once. */
-record OutboxTable(DataSource dataSource, String name) {
+record OutboxTable(DataSource dataSource, String name, Warnings warnings) {
   static final int PAGE_ROWS = 100;
+  static final int LISTED_THREADS = 10;
   private static final int REFUSAL_CHARACTERS = 1_000;
   private static final int NETWORK_TIMEOUT_MS = 60_000;
 
   private interface Work<T> {
-    T run(PreparedStatement statement) throws SQLException;
+    T run(Connection connection) throws SQLException;
+  }
+
+  private interface Rows<T> {
+    T read(ResultSet rows) throws SQLException;
   }
 
   private interface Reset extends AutoCloseable {
@@ -40,7 +45,7 @@ record OutboxTable(DataSource dataSource, String name) {
 
   void create() throws SQLException {
     try {
-      run(dialect -> dialect.create(name), PreparedStatement::execute);
+      run(connection -> update(connection, Dialect.of(connection).create(name)));
     } catch (SQLException e) {
       // PostgreSQL reports a duplicate when another process creates the table at the same moment.
       if (!Arrays.asList("23505", "42P07", "42710").contains(e.getSQLState())) {
@@ -51,6 +56,7 @@ record OutboxTable(DataSource dataSource, String name) {
 
   void insert(Connection transaction, String queue, @Nullable String threadId, String task)
       throws SQLException {
+    warnings.checkWritten(transaction);
     String sql =
         "INSERT INTO " + name + " (queue, thread_id, task, created_at_ms) VALUES (?, ?, ?, ?)";
     try (var statement = transaction.prepareStatement(sql)) {
@@ -64,64 +70,115 @@ record OutboxTable(DataSource dataSource, String name) {
 
   List<StoredRow> readPage(long nowMs, List<String> fullQueues) throws SQLException {
     return run(
-        dialect -> dialect.readPage(name, nowMs, fullQueues),
-        statement -> {
-          var page = new ArrayList<StoredRow>();
-          try (var rows = statement.executeQuery()) {
-            while (rows.next()) {
-              page.add(
-                  new StoredRow(
-                      rows.getLong(1),
-                      new String(rows.getBytes(2), UTF_8),
-                      rows.getBytes(3),
-                      rows.getBytes(4)));
-            }
-          }
-          return page;
+        connection -> {
+          warnings.noteRelayed(connection);
+          String sql = Dialect.of(connection).readPage(name, nowMs, fullQueues);
+          return query(connection, sql, OutboxTable::pageOf);
         });
   }
 
+  private static List<StoredRow> pageOf(ResultSet rows) throws SQLException {
+    var page = new ArrayList<StoredRow>();
+    while (rows.next()) {
+      page.add(
+          new StoredRow(
+              rows.getLong(1),
+              new String(rows.getBytes(2), UTF_8),
+              rows.getBytes(3),
+              rows.getBytes(4)));
+    }
+    return page;
+  }
+
   Outbox.Status readStatus() throws SQLException {
+    String sql = "SELECT COUNT(*), COUNT(refusal), MIN(created_at_ms) FROM " + name;
+    return run(connection -> query(connection, sql, OutboxTable::statusOf));
+  }
+
+  private static Outbox.Status statusOf(ResultSet row) throws SQLException {
+    row.next();
+    long pending = row.getLong(1);
+    long ageMs = pending == 0 ? 0 : Math.max(0, System.currentTimeMillis() - row.getLong(3));
+    return new Outbox.Status(pending, row.getLong(2), Duration.ofMillis(ageMs));
+  }
+
+  Outbox.Blocked readBlocked() throws SQLException {
     return run(
-        dialect -> "SELECT COUNT(*), COUNT(refusal), MIN(created_at_ms) FROM " + name,
-        statement -> {
-          try (var row = statement.executeQuery()) {
-            row.next();
-            long pending = row.getLong(1);
-            long ageMs =
-                pending == 0 ? 0 : Math.max(0, System.currentTimeMillis() - row.getLong(3));
-            return new Outbox.Status(pending, row.getLong(2), Duration.ofMillis(ageMs));
-          }
-        });
+        connection -> query(connection, Dialect.of(connection).readBlocked(name), this::blockedOf));
+  }
+
+  private Outbox.Blocked blockedOf(ResultSet rows) throws SQLException {
+    long count = 0;
+    var threads = new ArrayList<Outbox.BlockedThread>();
+    while (rows.next()) {
+      count = rows.getLong(1);
+      String threadId = new String(HexFormat.of().parseHex(rows.getString(2)), UTF_8);
+      long id = rows.getLong(3);
+      String code = rows.getString(4).split(":", 2)[0];
+      threads.add(new Outbox.BlockedThread(threadId, id, code, adviceFor(id, code)));
+    }
+    return new Outbox.Blocked(count, List.copyOf(threads));
+  }
+
+  private String adviceFor(long id, String code) {
+    if (code.equals("queue_full")) {
+      return "It goes on when the queue has room.";
+    }
+    return "%s, or drop its task with: DELETE FROM %s WHERE id = %s"
+        .formatted(
+            code.equals("dedup_conflict")
+                ? "Give the row a dedupKey of its own"
+                : "Fix the cause that the row's column refusal names",
+            name,
+            id);
   }
 
   /** Returns the refusal as it is stored. */
   String markRefused(long id, String refusal, long retryAtMs) throws SQLException {
     String ascii = TaskText.toAscii(refusal);
     String stored = ascii.substring(0, Math.min(ascii.length(), REFUSAL_CHARACTERS));
+    String sql = "UPDATE " + name + " SET refusal = ?, retry_at_ms = ? WHERE id = ?";
     return run(
-        dialect -> "UPDATE " + name + " SET refusal = ?, retry_at_ms = ? WHERE id = ?",
-        statement -> {
-          statement.setString(1, stored);
-          statement.setLong(2, retryAtMs);
-          statement.setLong(3, id);
-          statement.executeUpdate();
-          return stored;
+        connection -> {
+          try (var statement = connection.prepareStatement(sql)) {
+            statement.setString(1, stored);
+            statement.setLong(2, retryAtMs);
+            statement.setLong(3, id);
+            statement.executeUpdate();
+            return stored;
+          }
         });
   }
 
   void delete(List<Long> ids) throws SQLException {
-    run(dialect -> dialect.delete(name, ids), PreparedStatement::executeUpdate);
+    run(connection -> update(connection, Dialect.of(connection).delete(name, ids)));
+  }
+
+  /**
+   * Not prepared, because a driver's cache keeps each new text on the server. With parameters,
+   * PostgreSQL could keep the plan of an empty table for a backlog.
+   */
+  private static <T> T query(Connection connection, String sql, Rows<T> reader)
+      throws SQLException {
+    try (var statement = connection.createStatement();
+        var rows = statement.executeQuery(sql)) {
+      return reader.read(rows);
+    }
+  }
+
+  private static int update(Connection connection, String sql) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      return statement.executeUpdate(sql);
+    }
   }
 
   /** The pool is the application's, so it may have any defaults, and must get them back. */
-  private <T> T run(Function<Dialect, String> sql, Work<T> work) throws SQLException {
+  private <T> T run(Work<T> work) throws SQLException {
     try (var connection = dataSource.getConnection();
         var timeout = limitWaits(connection);
         var autoCommit = commitAtOnce(connection);
-        var isolation = hideUncommittedRows(connection);
-        var statement = connection.prepareStatement(sql.apply(Dialect.of(connection)))) {
-      return work.run(statement);
+        var isolation = hideUncommittedRows(connection)) {
+      return work.run(connection);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.spool.client.outbox.StoredRow.Malformed;
 import dev.spool.client.outbox.StoredRow.Valid;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,13 +56,14 @@ final class PageRelay {
   }
 
   /** Returns whether the page was full. */
-  boolean relayPage(long nowMs) throws SQLException {
+  boolean relayPage(RoundClock round) throws SQLException {
+    long nowMs = round.nowMs();
     List<String> full = fullQueues.keySet().stream().filter(name -> isFull(name, nowMs)).toList();
     List<StoredRow> page = table.readPage(nowMs, full);
     var heldThreads = new HashSet<String>();
     var outages = new ArrayList<SpoolException>();
-    for (Batch batch : batchesOf(withoutMalformed(page))) {
-      send(batch, nowMs, heldThreads, outages);
+    for (Batch batch : batchesOf(withoutMalformed(page, round))) {
+      send(batch, round, heldThreads, outages);
     }
     if (!outages.isEmpty()) {
       throw outages.get(0);
@@ -69,7 +71,7 @@ final class PageRelay {
     return page.size() == OutboxTable.PAGE_ROWS;
   }
 
-  private List<Valid> withoutMalformed(List<StoredRow> page) throws SQLException {
+  private List<Valid> withoutMalformed(List<StoredRow> page, RoundClock round) throws SQLException {
     var rows = new ArrayList<Valid>();
     var held = new HashSet<@Nullable String>();
     for (StoredRow row : page) {
@@ -77,10 +79,14 @@ final class PageRelay {
       if (checked instanceof Malformed malformed) {
         held.add(row.threadHex());
         held.add(malformed.otherThreadHex());
+        round.noteRefusal(row.id());
         refuse(row.id(), malformed.refusal());
       } else if (checked instanceof Valid valid
           && (row.threadHex() == null || !held.contains(row.threadHex()))) {
         rows.add(valid);
+        if (valid.hasRaisedWindow()) {
+          table.warnings().raisedWindow(valid.queue(), Duration.ofMillis(dedupWindowMs));
+        }
       }
     }
     return rows;
@@ -105,9 +111,10 @@ final class PageRelay {
     return batches;
   }
 
-  private void send(Batch batch, long nowMs, Set<String> heldThreads, List<SpoolException> outages)
+  private void send(
+      Batch batch, RoundClock round, Set<String> heldThreads, List<SpoolException> outages)
       throws SQLException {
-    if (isFull(batch.queue(), nowMs)) {
+    if (isFull(batch.queue(), round.nowMs())) {
       batch.rows().stream().map(Valid::threadId).filter(Objects::nonNull).forEach(heldThreads::add);
       return;
     }
@@ -122,10 +129,11 @@ final class PageRelay {
       relayed.addAndGet(rows.size());
     } else if (rows.size() > 1) {
       for (Valid row : rows) {
-        send(new Batch(batch.queue(), List.of(row)), nowMs, heldThreads, outages);
+        send(new Batch(batch.queue(), List.of(row)), round, heldThreads, outages);
       }
     } else {
       Valid row = rows.get(0);
+      round.noteRefusal(row.id());
       if (row.threadId() != null) {
         heldThreads.add(row.threadId());
       }

@@ -21,7 +21,9 @@ final class StoredRow {
   sealed interface Checked {}
 
   /** A task in a form that is safe to send twice. */
-  record Valid(long id, String queue, @Nullable String threadId, String json) implements Checked {}
+  record Valid(
+      long id, String queue, @Nullable String threadId, String json, boolean hasRaisedWindow)
+      implements Checked {}
 
   /** The refusal quotes no payload, because it is logged. The row may hold back a second thread. */
   record Malformed(String refusal, @Nullable String otherThreadHex) implements Checked {
@@ -72,8 +74,11 @@ final class StoredRow {
     if (thread != null && !task.has("threadId")) {
       task.put("threadId", new String(thread, UTF_8));
     }
-    task.raise("dedupWindowMs", dedupWindowMs);
-    return new Valid(id, queue, task.string("threadId"), task.toJson());
+    boolean hasOwnWindow =
+        task.has("dedupWindowMs")
+            && !String.valueOf(task.string("dedupKey")).startsWith(Warnings.RANDOM_KEY_PREFIX);
+    boolean isRaised = task.raise("dedupWindowMs", dedupWindowMs);
+    return new Valid(id, queue, task.string("threadId"), task.toJson(), hasOwnWindow && isRaised);
   }
 
   private Optional<Malformed> checkThread(TaskText task) {

@@ -1,0 +1,63 @@
+package dev.spool.client.outbox;
+
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Warns of rows that will not do what their writer expects. Each warning is logged once. */
+final class Warnings {
+  /** Begins the keys that a writer draws. They never repeat, so their window does not matter. */
+  static final String RANDOM_KEY_PREFIX = "outbox-";
+
+  private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
+
+  private final Set<String> given = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Database relayed;
+
+  private record Database(String url, @Nullable String name) {
+    static Database of(Connection connection) throws SQLException {
+      String url = String.valueOf(connection.getMetaData().getURL());
+      int parameters = url.indexOf('?');
+      return new Database(
+          parameters < 0 ? url : url.substring(0, parameters), connection.getCatalog());
+    }
+  }
+
+  void raisedWindow(String queue, Duration window) {
+    warn(
+        ("The outbox raises the dedup window of a task for the queue %s to %d ms. A later task"
+                + " with the same key is dropped within that time, or blocks its thread if it"
+                + " differs. Give each task a key of its own, or enqueue it through the client.")
+            .formatted(queue, window.toMillis()));
+  }
+
+  void noteRelayed(Connection connection) throws SQLException {
+    relayed = Database.of(connection);
+  }
+
+  /** The warning quotes no URL, which can have a password. */
+  void checkWritten(Connection transaction) throws SQLException {
+    Database read = relayed;
+    if (read == null) {
+      return;
+    }
+    Database written = Database.of(transaction);
+    if (!written.equals(read)) {
+      warn(
+          ("A task is written to the database %s, but the relay of this outbox reads the database"
+                  + " %s through another connection. Run a relay for each database, or the task"
+                  + " is never sent.")
+              .formatted(written.name(), read.name()));
+    }
+  }
+
+  private void warn(String message) {
+    if (given.add(message)) {
+      LOG.log(Level.WARNING, message);
+    }
+  }
+}

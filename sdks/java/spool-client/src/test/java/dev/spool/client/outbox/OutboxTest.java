@@ -1,0 +1,55 @@
+package dev.spool.client.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.spool.client.FakeSpool;
+import dev.spool.client.Jackson2Codec;
+import dev.spool.client.NewTask;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+
+class OutboxTest {
+  @Test
+  void warnsOnceForEachQueueWhenItRaisesTheWindowOfAGivenKey() {
+    var unused =
+        (DataSource)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (a, b, c) -> null);
+    var outbox =
+        new Outbox(new FakeSpool(new Jackson2Codec()), unused)
+            .withDedupWindow(Duration.ofMinutes(1));
+    var task = NewTask.of(1).withDedupKey("k");
+    var warnings = new ArrayList<String>();
+    var logger = Logger.getLogger(Outbox.class.getName());
+    logger.setFilter(line -> !warnings.add(line.getMessage()));
+    try {
+      outbox.toJson("quiet", task);
+      outbox.toJson("quiet", task.withDedupWindow(Duration.ofMinutes(1)));
+      outbox.toJson("loud", task.withDedupWindow(Duration.ZERO));
+      outbox.toJson("loud", task.withDedupWindow(Duration.ofSeconds(59)));
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(warnings).singleElement().asString().contains("queue loud to 60000 ms");
+  }
+
+  @Test
+  void letsRefusedRowsTakeHalfOfARoundAtMost() {
+    var round = new RoundClock(0);
+    round.noteRefusal(7);
+    round.endPage(100);
+    assertThat(round.nowMs()).isEqualTo(100);
+
+    round.noteRefusal(7);
+    round.endPage(600);
+    round.endPage(1_099);
+    assertThat(round.nowMs()).isEqualTo(100);
+    round.endPage(1_100);
+    assertThat(round.nowMs()).isEqualTo(1_100);
+  }
+}
