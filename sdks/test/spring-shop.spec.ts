@@ -116,10 +116,7 @@ describe.each(['spool-spring-boot-starter', 'spring-boot-4-tests'].map(bootOf))(
       });
       expect((await actuator('health/spoolHandlers')).status).toBe('UP');
       await client.queues.put('orders', { keepaliveTimeoutMs: 2_000 });
-      expect([await place('1'), await place('1'), await place('9007199254740993')]).toEqual([200, 500, 200]);
       await untilHealth('UP');
-      await shop.until('the relay', async () => (await meter('outbox.relayed')) === 2);
-      await shop.until('the backlog', async () => (await meter('outbox.pending.rows')) === 0);
       await database().driver.read(
         `INSERT INTO spool_outbox (queue, thread_id, task, created_at_ms) VALUES ('orders', 'bob', '{', 1)`,
       );
@@ -128,6 +125,11 @@ describe.each(['spool-spring-boot-starter', 'spring-boot-4-tests'].map(bootOf))(
         status: 'UP',
         details: { 'relay:thread:bob': expect.stringContaining('DELETE FROM spool_outbox WHERE id = ') },
       });
+      await database().driver.read('DELETE FROM spool_outbox');
+      expect([await place('1'), await place('1'), await place('9007199254740993')]).toEqual([200, 500, 200]);
+      await untilHealth('UP');
+      await shop.until('the relay', async () => (await meter('outbox.relayed')) === 2);
+      await shop.until('the backlog', async () => (await meter('outbox.pending.rows')) === 0);
       await shop.until(
         'the second handler',
         async () => (await tasks())[1]?.state === 'IN_PROGRESS' && (await meter('worker.running')) === 1,

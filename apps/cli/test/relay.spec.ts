@@ -7,6 +7,7 @@ import { rootCertificates } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { JsonText, SpoolClient } from '@spool/client';
 import { Outbox, pgDriver, prismaDriver, type OutboxDriver } from '@spool/client/outbox';
+import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { findFreePort } from '@spool/test-bed/replica.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
@@ -55,6 +56,19 @@ const flushOn = async (driver: OutboxDriver<unknown>) => {
 };
 
 const codesOf = (rows: { refusal: string }[]) => rows.map(({ refusal }) => refusal.split(':')[0]);
+
+it('does not fall back to plain text on a MariaDB without TLS', async () => {
+  const server = await DatabaseServer.start('mariadb', undefined, ['--skip-ssl']);
+  const { stderr } = await commandLine({
+    SPOOL_URL: spool.url,
+    SPOOL_API_KEY: spool.apiKey,
+    SPOOL_OUTBOX_DATABASE_URL: `${server.url}?ssl-mode=REQUIRED`,
+  })
+    .run(['relay', 'refused'])
+    .finally(() => server.close());
+
+  expect(stderr).toContain('does not support secure connection');
+});
 
 describe.each(shopKinds)('The relay on %s', (kind) => {
   const isMysql = kind !== 'postgres';
