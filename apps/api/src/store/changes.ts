@@ -16,9 +16,12 @@ export interface ChangeSnapshot {
 }
 
 const selectQueues = 'SELECT id, name, version, paused, updated_at FROM queues';
-/** A sum over the shards: the latest time alone would hide a transaction that began earlier and was committed later. */
-const sumTouched =
-  'SELECT queue_id, SUM(UNIX_TIMESTAMP(touched_at)) AS touched FROM counters GROUP BY queue_id';
+/**
+ * A sum over the shards: the latest time alone would hide a transaction that began earlier and was committed later.
+ * It is a difference, because the Unix time of MariaDB 10.11 ends in January 2038.
+ */
+const sumTouched = `
+  SELECT queue_id, SUM(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', touched_at)) AS touched FROM counters GROUP BY queue_id`;
 const selectMarks = 'SELECT kind, queue_id, version FROM change_marks';
 const upsertMarks =
   'INSERT INTO change_marks (kind, queue_id, version) VALUES ? ON DUPLICATE KEY UPDATE version = version + 1';
