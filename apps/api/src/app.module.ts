@@ -312,19 +312,19 @@ const databaseModules = ({ config }: ApplicationParts, opened: OpenedDataSources
   ];
 };
 
-const databaseProviders = ({ config, metrics, tracing }: ApplicationParts): Provider[] => [
+const databaseProviders = ({ config, logger, metrics, tracing }: ApplicationParts): Provider[] => [
   { provide: LivenessProbe, useFactory: () => new LivenessProbe(databaseServerOf(config)) },
   {
     provide: Database,
     inject: [getDataSourceToken(), LivenessProbe],
     useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe) =>
-      new Database(dataSource, metrics, liveness, tracing),
+      new Database(dataSource, metrics, liveness, tracing).logTo(logger),
   },
   {
     provide: UrgentDatabase,
     inject: [getDataSourceToken('urgent'), LivenessProbe],
     useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe) =>
-      new UrgentDatabase(dataSource, metrics, liveness, tracing),
+      new UrgentDatabase(dataSource, metrics, liveness, tracing).logTo(logger),
   },
 ];
 

@@ -29,6 +29,7 @@ export const auditTarget = z.object({
     'alert-channel',
     'alert-silence',
     'join',
+    'schema',
   ]),
   id: z.string().nullable(),
 });
@@ -50,6 +51,7 @@ export const auditTargetLabels: Readonly<Record<AuditTarget['type'], string>> = 
   deploy: 'deploy',
   'alert-channel': 'channel',
   'alert-silence': 'silence',
+  schema: 'schema',
 };
 
 /** An entry of the audit log, with the changed fields before and after. It holds no payloads and no secrets. */

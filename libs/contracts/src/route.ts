@@ -73,6 +73,7 @@ export const auditAction = z.enum([
   'alert-channel.test',
   'alert-silence.create',
   'alert-silence.delete',
+  'schema.raise-floor',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import type { Logger } from 'pino';
 import type { DataSource } from 'typeorm';
 import { SpoolError, unavailable } from '../shared/spool-error.js';
 import { noTracing, type Tracing } from '../telemetry/tracing.js';
@@ -11,7 +12,7 @@ import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, serverOf } from './data-source.js';
 import { adviceOn, errorKindOf, isDatabaseDown } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
-import { PipelinedSession, type Sql } from './pipelined-session.js';
+import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
 import { beginSnapshot } from './server/settings.js';
 
@@ -120,6 +121,7 @@ interface Attempt<Result> {
   readonly result: Result;
   /** The error of the COMMIT, where it leaves open whether the transaction took effect. */
   readonly commitError: Error | null;
+  readonly warnings: readonly Warning[];
 }
 
 /** Runs a transaction once. Throws the errors of a transaction that certainly had no effect. */
@@ -133,13 +135,14 @@ const attemptTransaction = async <Result>(
   let result: Result;
   const run = async (): Promise<Result> => (result = await work(session));
   return await session.manager.transaction(run).then(
-    () => ({ result, commitError: null }),
+    () => ({ result, commitError: null, warnings: session.warnings }),
     (error: unknown) => {
       if (session.commitOutcome === 'none') throw error;
       // After a commit, only a subscriber can have failed.
       const isKnown = session.commitOutcome === 'committed';
       return {
         result,
+        warnings: session.warnings,
         commitError: isKnown ? null : error instanceof Error ? error : new Error(String(error)),
       };
     },
@@ -155,6 +158,7 @@ export class Database {
   readonly pool: ConnectionPool;
   /** Whether the last write failed in a way that may keep every write from working. */
   private isWriteRefused = false;
+  private logger: Logger | undefined;
 
   constructor(
     readonly dataSource: DataSource,
@@ -163,6 +167,12 @@ export class Database {
     readonly tracing: Tracing = noTracing,
   ) {
     this.pool = new ConnectionPool(dataSource, liveness);
+  }
+
+  /** Names the log for the warnings of committed transactions. */
+  logTo(logger: Logger): this {
+    this.logger = logger;
+    return this;
   }
 
   /** Runs statements outside a transaction; again after a lost connection. Throws `unavailable`, or what `work` threw. */
@@ -229,6 +239,7 @@ export class Database {
         const attempt = await this.pool.use((connection) => attemptTransaction(connection, marker, work));
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         this.isWriteRefused = false;
+        for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {
         const cause = error instanceof UnknownOutcome ? error.cause : error;

@@ -39,10 +39,19 @@ export interface Sql {
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
   /** The same for a statement that changes rows. */
   changeAtEnd(statement: string, parameters?: readonly unknown[]): Promise<Change>;
+  /** Sends a statement that changes rows, and calls `then` just before the COMMIT. `then` may defer more statements. */
+  changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
+  /** Logs a warning once the transaction is committed, so never for an attempt that was rolled back. */
+  warnOnCommit(warning: Warning): void;
   /** The marker of the transaction; null outside of one, and where each statement travels alone. */
   readonly marker: IdMarker | null;
   /** Repositories of this session: their statements take their turn among the others, in the same transaction. */
   readonly manager: EntityManager;
+}
+
+export interface Warning {
+  readonly message: string;
+  readonly fields: Readonly<Record<string, unknown>>;
 }
 
 /** The connection of a session. */
@@ -84,7 +93,9 @@ const structured = (response: unknown): QueryResult => {
 export class PipelinedSession extends MysqlQueryRunner implements Sql {
   /** What came of the COMMIT. `unknown`: its response is missing, or does not rule out that it took effect. */
   commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
+  readonly warnings: Warning[] = [];
   private readonly statements: StatementQueue;
+  private readonly lastSteps: (() => Promise<void>)[] = [];
 
   constructor(
     private readonly link: Connection,
@@ -128,6 +139,17 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return changeOf(await this.statements.sendAtEnd(statement, parameters));
   }
 
+  changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void {
+    const changing = this.change(statement, parameters);
+    // A failure also fails every later statement, so the transaction may end before it looks at this one.
+    changing.catch(() => undefined);
+    this.lastSteps.push(async () => then(await changing));
+  }
+
+  warnOnCommit(warning: Warning): void {
+    this.warnings.push(warning);
+  }
+
   /** Queues a statement and waits for the driver's response to it. */
   send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
     return this.statements.send(statement, parameters);
@@ -162,6 +184,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
 
   /** COMMIT travels with the last statements and the marker. */
   private async commit(): Promise<void> {
+    for (const step of this.lastSteps) await step();
     this.options.marker?.write(this);
     this.defer('COMMIT');
     try {

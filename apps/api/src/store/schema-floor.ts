@@ -1,4 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
+import { systemAuditContext } from '../shared/caller.js';
+import { recordAudit } from './audit-log.js';
 
 /** The migration from which replicas know each feature. Older ones would break its rules. */
 const floors = {
@@ -17,6 +19,19 @@ export type Feature = keyof typeof floors;
 
 const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';
 
-/** Keeps the replicas that do not know a feature from serving (ADR 29). */
-export const requireReplicasWith = (sql: Sql, feature: Feature): void =>
-  sql.defer(raiseFloor, [floors[feature], floors[feature]]);
+/** Keeps the replicas that do not know a feature from serving (ADR 29). The one transaction that changes the row says so. */
+export const requireReplicasWith = (sql: Sql, feature: Feature): void => {
+  const floor = floors[feature];
+  sql.changeThen(raiseFloor, [floor, floor], ({ affectedRows }) => {
+    if (affectedRows === 0) return;
+    recordAudit(sql, systemAuditContext('schema.raise-floor'), {
+      target: { type: 'schema', id: null },
+      reason: 'This feature was used for the first time. Releases that do not know it can no longer run.',
+      after: { feature, floor },
+    });
+    sql.warnOnCommit({
+      message: 'a feature was used for the first time, so releases that do not know it can no longer run',
+      fields: { feature, floor },
+    });
+  });
+};
