@@ -106,9 +106,18 @@ export const actionTraits: Readonly<Record<OperationAction, ActionTraits>> = {
   drop: { subject: 'failed thread', done: 'released', audit: 'thread.resolve', isFinal: true },
 };
 
+/** Whether this release knows an action. A response or a stored operation can have one of a later release. */
+export const isKnownAction = (action: string): boolean => Object.hasOwn(actionTraits, action);
+
+/** The traits of an existing operation. An action of a later release has neutral ones. */
+export const traitsOf = (action: OperationAction): ActionTraits =>
+  isKnownAction(action)
+    ? actionTraits[action]
+    : { subject: 'task', done: 'processed', audit: 'operation.create' };
+
 /** The noun in which the progress of an action is counted. */
 export const unitOf = (action: OperationAction): 'task' | 'thread' =>
-  actionTraits[action].subject.endsWith('thread') ? 'thread' : 'task';
+  traitsOf(action).subject.endsWith('thread') ? 'thread' : 'task';
 
 /**
  * The state of an operation. `canary`: the first tasks are restarted, and the operation waits for their outcomes.
@@ -313,7 +322,9 @@ export type OperationTaskQuery = z.output<typeof operationTaskQuery>;
 export const operationTask = z.object({
   id: taskId
     .nullable()
-    .describe('The id of the task. For a thread, the id of the dead task that holds the thread, or null.'),
+    .describe(
+      'The id of the task. For a thread, the id of the dead task that holds the thread, or null. Null for a final task that was erased before it was enqueued.',
+    ),
   place: z.int(),
   queue: queueName.nullable().describe('Null for a hold that is listed under no queue.'),
   threadId: z.string().nullable(),

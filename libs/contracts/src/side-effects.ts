@@ -30,6 +30,22 @@ export const sideEffects = z.object({
   endedHolds: count
     .optional()
     .describe('For `erase`: how many threads go on, because the task whose death holds them is erased.'),
+  erasedFinalTasks: z
+    .object({ count, sample: z.array(joinId) })
+    .optional()
+    .describe(
+      'For `erase`: the open joins that are deleted, because their final tasks match. `sample` has up to ten ids of joins.',
+    ),
+  remainingFollowUps: z
+    .object({ count, sample: z.array(taskId) })
+    .optional()
+    .describe(
+      'For `erase`: the follow-ups of erased tasks that do not match, and so stay. `sample` has up to ten ids.',
+    ),
+  remainingSchedules: z
+    .object({ count, sample: z.array(z.string()) })
+    .optional()
+    .describe('For `erase`: the schedules whose tasks match. They stay. `sample` has up to ten names.'),
 });
 export type SideEffects = z.infer<typeof sideEffects>;
 
@@ -46,6 +62,19 @@ const describeReturn = ({ returnExpired, returnWithoutExpiry, returnWithoutJoin 
     returnWithoutJoin &&
       `${counted(returnWithoutJoin, 'task')} will belong to no join, because a join never opens again.`,
   ].filter((sentence) => typeof sentence === 'string');
+
+const describeErasure = ({
+  erasedFinalTasks: finals,
+  remainingFollowUps: followUps,
+  remainingSchedules: schedules,
+}: SideEffects): (string | undefined)[] => [
+  finals &&
+    `${counted(finals.count, 'final task')} will be erased first, and ${finals.count === 1 ? 'its join' : 'their joins'} deleted: ${listed(finals)}.`,
+  followUps &&
+    `${counted(followUps.count, 'follow-up')} of erased tasks will stay, because the filter does not select ${followUps.count === 1 ? 'it' : 'them'}: ${listed(followUps)}.`,
+  schedules &&
+    `${counted(schedules.count, 'schedule')} will stay, and can enqueue more such tasks: ${listed(schedules)}.`,
+];
 
 /** A preview, a forecast or an operation. */
 export interface ChangeWithSideEffects {
@@ -66,6 +95,7 @@ export const describeSideEffects = ({
     closed &&
       `${counted(closed.count, 'join')} will close, and Spool will enqueue ${closed.count === 1 ? 'its final task: join' : 'their final tasks: joins'} ${listed(closed)}. You cannot undo that.`,
     endedHolds && `${counted(endedHolds, 'held thread')} will go on without the task that died.`,
+    ...describeErasure(effects),
     ...describeReturn(effects).map((sentence) =>
       action === 'cancel' ? `After an undo, ${sentence}` : sentence,
     ),

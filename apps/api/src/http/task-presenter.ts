@@ -28,6 +28,11 @@ import type { ThreadView } from '../store/thread-views.js';
 import { readTraceparent } from '../telemetry/tracing.js';
 import { RawJson, RedactedJson } from './json.js';
 
+const toEndedJoin = (stored: string): EndedJoin => {
+  const { id, name, counts } = JSON.parse(stored) as EndedJoin;
+  return { id, name, counts };
+};
+
 /** A property that is left out of the response when its value is null. */
 const optional = <Name extends string, Value>(
   name: Name,
@@ -67,7 +72,7 @@ export const toAttributesResponse = ({
   schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
   followsFrom: followsFrom ?? undefined,
   joinId: joinId ?? undefined,
-  join: endedJoin === null ? undefined : (JSON.parse(endedJoin) as EndedJoin),
+  join: endedJoin === null ? undefined : toEndedJoin(endedJoin),
   expiresAt: expiresAtMs === null ? undefined : isoTime(expiresAtMs),
 });
 

@@ -1,8 +1,10 @@
 /** Finds the tasks of an erasure in all three tables of tasks (R32). */
 import type { DeadLetterRecord } from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { idsOf } from '../shared/collections.js';
+import { batchesWithin, idsOf } from '../shared/collections.js';
 import { isPinnedTask } from './finished-tasks.js';
+import { readFollowUpIdsOfAll } from './follow-up-ids.js';
 import { type Condition, hexOrNull, idValues, type Prepared, valuesOf, whereOf } from './sql.js';
 import { sharedConditions, type TaskSelection } from './task-search.js';
 import { leaseKeyOfTask } from './leases.js';
@@ -52,17 +54,39 @@ const fromIndex = ({ table }: Source, index = 'PRIMARY'): string =>
 const hasId = (ids: readonly string[]): Condition =>
   ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
 
+/** A final task also has the time of its join's creation, so it does not escape an erasure by being enqueued. */
+const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
+  const bounds = [
+    ...(from === undefined ? [] : [{ test: '>= ?', ms: from }]),
+    ...(to === undefined ? [] : [{ test: '< ?', ms: to }]),
+  ];
+  if (bounds.length === 0) return [];
+  const within = (time: string): string => bounds.map(({ test }) => `${time} ${test}`).join(' AND ');
+  return [
+    [
+      `(${within('t.enqueued_at')} OR ${within(`JSON_EXTRACT(t.ended_join, '$.createdAtMs') + 0`)})`,
+      ...bounds.map(({ ms }) => new Date(ms)),
+      ...bounds.map(({ ms }) => ms),
+    ],
+  ];
+};
+
+const conditionsOf = (selection: ErasureSelection): Condition[] => [
+  ...sharedConditions({ ...selection, from: undefined, to: undefined }),
+  ...isInTime(selection),
+];
+
 /** The narrowest way to the matching tasks `t` of a table, with the conditions on them. */
 const searchOf = (source: Source, selection: ErasureSelection): readonly [from: string, ...Condition[]] => {
   const { table, byQueue, byThread } = source;
   const { ids, tag, threadKeys, queueIds } = selection;
-  const conditions = sharedConditions(selection);
+  const conditions = conditionsOf(selection);
   if (ids !== undefined) return [fromIndex(source), hasId(ids), ...conditions];
   if (tag !== undefined)
     return [
       `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
       ['g.tag = ?', Buffer.from(tag, 'utf8')],
-      ...sharedConditions({ ...selection, tag: undefined }),
+      ...conditionsOf({ ...selection, tag: undefined }),
     ];
   if (threadKeys !== null && byThread !== null) return [fromIndex(source, byThread), ...conditions];
   if (threadKeys === null && queueIds === null) return [fromIndex(source), ...conditions];
@@ -182,4 +206,37 @@ export const countErasedByJoin = async (sql: Sql, selection: ErasureSelection): 
     inDlq: Number(row.in_dlq),
     holds: Number(row.holds),
   }));
+};
+
+const originsAtOnce = 10;
+
+const selectIds = async (sql: Sql, selection: ErasureSelection): Promise<string[]> => {
+  const [select, parameters] = selectErased(selection);
+  return idsOf(await sql.rows<{ id: string }>(select, parameters));
+};
+
+/** The existing follow-ups of up to `limit` selected tasks that are not selected themselves. */
+export const findRemainingFollowUps = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  limit: number,
+): Promise<string[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const [select, parameters] = selectErased(selection);
+  const origins = await sql.rows<{ id: string }>(
+    `SELECT /* scan: everything that the filter selects */ f.id FROM (${select}) e
+     STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = e.id WHERE f.follow_up_ids IS NOT NULL LIMIT ?`,
+    [...parameters, limit],
+  );
+  const linked = new Set(selection.linkedIds);
+  const named = selection.ids && new Set(selection.ids);
+  const remaining = new Set<string>();
+  for (const originIds of batchesWithin(idsOf(origins), originsAtOnce, () => 1)) {
+    const followUpIds = [...(await readFollowUpIdsOfAll(sql, originIds)).values()].flat();
+    const ids = followUpIds.filter((id) => named?.has(id) ?? true);
+    const selected = new Set(await selectIds(sql, { ...selection, ids, linkedIds: [] }));
+    const others = followUpIds.filter((id) => !selected.has(id) && !linked.has(id));
+    for (const { id } of await readLinkedTasks(sql, others)) remaining.add(id);
+  }
+  return [...remaining].sort(compareTaskIds);
 };

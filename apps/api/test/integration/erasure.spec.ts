@@ -344,3 +344,138 @@ describe('The filter by join', () => {
       expect(await operations.run({ action, filter })).toMatchObject({ done: 2 });
   });
 });
+
+describe('An erasure of final tasks (R32)', () => {
+  const openJoin = async (members: object[], task: object, waitForDead = false) => {
+    const [queue, finalQueue] = [await here.makeQueue(), await here.makeQueue()];
+    const response = await spool.call('POST', `/v1/queues/${queue}/tasks/batch`, {
+      tasks: members.map((member) => ({ payload: 1, ...member })),
+      join: { name: 'report', task: { queue: finalQueue, payload: 'Ann Lee', ...task }, waitForDead },
+    });
+    const id = parseResponse(routes.enqueueBatch.responses[201], 201, response).join?.id;
+    return { id, queue, finalQueue };
+  };
+  const rowOf = async (id) => (await readRows(spool, `SELECT * FROM joins WHERE id = ${id}`))[0];
+  const untilEnded = (id) => until('the end of the join', async () => (await rowOf(id)).closed_at !== null);
+
+  it.each(['tag', 'threadId', 'limitKey', 'type'])('takes the final task of a %s', async (name) => {
+    const mark = freshName('ann');
+    const given = { tags: ['other', mark], threadId: mark, limitKey: mark, type: mark };
+    const join = await openJoin([given, given], given);
+    const near = `${mark}A`;
+    const other = await openJoin([{}], {
+      tags: [mark.toUpperCase()],
+      threadId: near,
+      limitKey: near,
+      type: near,
+    });
+
+    const preview = await operations.preview(erasureOf({ [name]: mark }));
+    expect(preview).toMatchObject({ total: 3, eligible: 3, withoutThread: 0 });
+    expect(preview.queues).toContainEqual({ queue: join.finalQueue, count: 1, paused: false });
+    expect(preview.sideEffects).toEqual({ erasedFinalTasks: { count: 1, sample: [join.id] } });
+    const erasure = await operations.run(erasureOf({ [name]: mark }));
+
+    expect(erasure).toMatchObject({ total: 3, done: 3, failed: 0, sideEffects: preview.sideEffects });
+    expect((await operations.allTasks(erasure.id)).at(-1)).toMatchObject({ id: null, outcome: 'deleted' });
+    await untilEnded(join.id);
+    expect(await leftIn(join.finalQueue)).toEqual([]);
+    expect(await rowOf(join.id)).toMatchObject({ name: null, final_task: '{}', final_payload: '' });
+    expect(await rowOf(other.id)).toMatchObject({ state: 'open' });
+  });
+
+  it('takes a final task whose members do not match, and lets them run', async () => {
+    const tag = freshName('ann');
+    const join = await openJoin([{}], { tags: [tag] });
+    expect(await operations.preview(erasureOf({ tag }))).toMatchObject({ total: 1, withoutThread: 1 });
+    expect(await operations.run(erasureOf({ tag }))).toMatchObject({ total: 1, done: 1, state: 'completed' });
+    await here.complete([await here.takeOne(join.queue)]);
+    await untilEnded(join.id);
+    expect(await leftIn(join.finalQueue)).toEqual([]);
+  });
+
+  it('takes the final task of a join that waits for a dead task', async () => {
+    const tags = [freshName('ann')];
+    const join = await openJoin([{ tags, maxAttempts: 1 }], { tags }, true);
+    await here.fail([await here.takeOne(join.queue)]);
+    expect(await operations.run(erasureOf({ tag: tags[0] }))).toMatchObject({ total: 2, done: 2 });
+    await untilEnded(join.id);
+    expect(await leftIn(join.finalQueue)).toEqual([]);
+  });
+
+  it('takes the final task before workers finish the members', async () => {
+    const tags = [freshName('ann')];
+    const join = await openJoin(repeat(3, { tags }), { tags });
+    await interrupted(erasureOf({ tag: tags[0] }), async () => {
+      await workOff(here, join.queue);
+      await untilEnded(join.id);
+      expect(await leftIn(join.finalQueue)).toEqual([]);
+    });
+  });
+
+  it('takes a final task that was enqueued after the time of the preview, but none of a later join', async () => {
+    const tags = [freshName('ann')];
+    const join = await openJoin([{}], { tags });
+    await byHand(spool, 'UPDATE joins SET created_at = created_at - INTERVAL 1 SECOND WHERE id = ?', [
+      join.id,
+    ]);
+    const { takenAt } = await operations.preview(erasureOf({ tag: tags[0] }));
+    const [closed, open] = [await openJoin([{}], { tags }), await openJoin([{}], { tags })];
+    for (const { id, queue } of [join, closed]) {
+      await workOff(here, queue);
+      await untilEnded(id);
+    }
+
+    expect(await operations.run(erasureOf({ tag: tags[0], to: takenAt }))).toMatchObject({ total: 1 });
+    expect(await leftIn(join.finalQueue)).toEqual([]);
+    expect(await leftIn(closed.finalQueue)).toHaveLength(1);
+    expect(await rowOf(open.id)).toMatchObject({ state: 'open' });
+  });
+
+  it('leaves no final task of joins that close while it starts', async () => {
+    const tags = [freshName('ann')];
+    const joins = [];
+    for (let count = 0; count < 6; count += 1) joins.push(await openJoin([{}], { tags }));
+    await workOff(here, joins[0].queue);
+    const [erasure] = await Promise.all([
+      operations.run(erasureOf({ tag: tags[0] })),
+      ...joins.map(({ queue }) => workOff(here, queue)),
+    ]);
+    expect(erasure).toMatchObject({ total: 6, done: 6 });
+    for (const { id, finalQueue } of joins) {
+      await untilEnded(id);
+      expect(await leftIn(finalQueue)).toEqual([]);
+    }
+  });
+
+  it('keeps a final task in a queue that its creator does not cover, and says that the join closes', async () => {
+    const tags = [freshName('ann')];
+    const join = await openJoin([{ tags }], { tags });
+    const limited = new OperationCalls(await callerForQueues(spool, [join.queue]));
+    expect(await limited.preview(erasureOf({ tag: tags[0] }))).toMatchObject({
+      total: 1,
+      sideEffects: { closedJoins: { sample: [join.id] } },
+    });
+  });
+
+  it('names the follow-ups and the schedules that stay', async () => {
+    const queue = await here.makeQueue();
+    const tags = [freshName('ann')];
+    await here.enqueue(queue, { tags });
+    const { id, leaseToken } = await here.takeOne(queue);
+    const followUps = [{ payload: 1, tags }, { payload: 2 }, { payload: 3 }];
+    await spool.call('POST', `/v1/tasks/${id}/complete`, { leaseToken, followUps });
+    const [gone, stays] = await leftIn(queue);
+    await spool.call('DELETE', `/v1/tasks/${gone}`);
+    const schedule = { queue, task: { payload: 1, tags }, specs: [{ cron: '@yearly' }] };
+    await spool.call('PUT', `/v1/schedules/${tags[0]}`, schedule);
+
+    expect((await operations.preview(erasureOf({ tag: tags[0] }))).sideEffects).toEqual({
+      remainingFollowUps: { count: 1, sample: [stays] },
+      remainingSchedules: { count: 1, sample: tags },
+    });
+    expect((await operations.preview(erasureOf({ ids: [id] }))).sideEffects).toMatchObject({
+      remainingFollowUps: { count: 2 },
+    });
+  });
+});

@@ -79,6 +79,7 @@ const tablesOfNewRows = [
 
 /** The tables that the order leaves out, each with the reason why its locks close no cycle. */
 const unorderedTables: Readonly<Record<string, string>> = {
+  audit_log: 'each row is new',
   awaited_endings: 'the lock of the task guards the row',
   deleted_tasks: 'the lock of the task guards the row',
   expiry_checks: 'the lock of the task guards the row',
@@ -155,6 +156,8 @@ const violationsOf = (statements: readonly RecordedStatement[]): string[] => {
         violations.push(`${table} after ${later}: ${text}`);
       heldTables.add(table);
     }
+    // Nobody else sees a new operation, so its creation may write it again.
+    if (text.startsWith('INSERT INTO operations ')) heldTables.add('operations');
     // A claim inserts the leases of the tasks that it has locked.
     if (isWaitFree && heldTables.has('tasks')) heldTables.add('leases');
     if (isLock) for (const key of [...keys, ...currentIds]) heldKeys.add(key);
@@ -565,6 +568,8 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       );
       await enqueue([{ threadId: 'stopped' }], 'stopping');
       await failForGood(1, 'stopping');
+      const batch = newTaskBatch.parse({ tasks: [{ payload: 1 }], join: { task: { payload: 1 } } });
+      await service.enqueues.enqueueBatch('orders', { ...batch, audit, idempotency: null });
       const erasure = operationRequest.parse({ action: 'erase', filter: {} });
       await step((await service.operations.create(erasure, audit, null)).id);
     },

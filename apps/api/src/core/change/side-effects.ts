@@ -1,10 +1,10 @@
 /** Predicts what a change does to expiries (E5), joins (J3) and holds (R32). It locks and writes nothing. */
-import type { OperationAction, SideEffects } from '@spool/contracts';
+import { limits, type OperationAction, type SideEffects } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
 import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/changed-tasks.js';
-import { countErasedByJoin } from '../../store/erased-tasks.js';
+import { countErasedByJoin, findRemainingFollowUps } from '../../store/erased-tasks.js';
 import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
 import { readJoins } from '../../store/joins.js';
 
@@ -72,16 +72,21 @@ const sumOf = <Name extends string>(
   name: Name,
 ): number | undefined => items.reduce((sum, item) => sum + item[name], 0) || undefined;
 
-const effectsOfLeaving = (joins: readonly TouchedJoin[]): SideEffects => {
-  const closedIds = idsOf(joins.filter(({ closes }) => closes));
-  return {
-    leaveJoin: sumOf(joins, 'lost'),
-    closedJoins:
-      closedIds.length === 0
-        ? undefined
-        : { count: closedIds.length, sample: closedIds.slice(0, sampleSize) },
-  };
-};
+/** Undefined for none. */
+export const sampled = (all: readonly string[]): { count: number; sample: string[] } | undefined =>
+  all.length === 0 ? undefined : { count: all.length, sample: all.slice(0, sampleSize) };
+
+const effectsOfLeaving = (joins: readonly TouchedJoin[]): SideEffects => ({
+  leaveJoin: sumOf(joins, 'lost'),
+  closedJoins: sampled(idsOf(joins.filter(({ closes }) => closes))),
+});
+
+interface Change {
+  readonly action: OperationAction;
+  readonly scheduledAt?: number | undefined;
+  /** The joins whose final tasks an erasure deletes. */
+  readonly deletedJoinIds?: readonly string[];
+}
 
 const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
   Object.values(effects).some((effect) => effect !== undefined) ? effects : undefined;
@@ -89,7 +94,7 @@ const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
 /** The side effects of an action on some tasks; undefined for none. */
 export const predictSideEffects = async (
   sql: Sql,
-  { action, scheduledAt }: { readonly action: OperationAction; readonly scheduledAt?: number | undefined },
+  { action, scheduledAt, deletedJoinIds = [] }: Change,
   selection: ChangedTasks['selection'],
 ): Promise<SideEffects | undefined> => {
   if (action === 'reschedule' && scheduledAt !== undefined) {
@@ -98,10 +103,15 @@ export const predictSideEffects = async (
   }
   if (action === 'erase' && 'action' in selection) {
     const erased = await countErasedByJoin(sql, selection);
-    const leaving = erased.map((group) => ({ ...group, count: group.live + group.inDlq }));
+    const deleted = new Set<string | null>(deletedJoinIds);
+    const leaving = erased
+      .filter(({ joinId }) => !deleted.has(joinId))
+      .map((group) => ({ ...group, count: group.live + group.inDlq }));
     return unlessEmpty({
       ...effectsOfLeaving(await readTouchedJoins(sql, leaving)),
       endedHolds: sumOf(erased, 'holds'),
+      erasedFinalTasks: sampled(deletedJoinIds),
+      remainingFollowUps: sampled(await findRemainingFollowUps(sql, selection, limits.batchItems)),
     });
   }
   const movement = movements[action];

@@ -140,14 +140,15 @@ const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: n
 
 const enqueueFinalTask = async (
   transaction: TaskTransaction,
-  { id, finalTask }: JoinRecord,
+  { id, finalTask, createdAtMs }: JoinRecord,
   queue: QueueRecord | undefined,
   ended: EndedJoin,
 ): Promise<string> => {
   if (queue === undefined)
     throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
   const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
-  const attributes = { ...arrival.attributes, endedJoin: JSON.stringify(ended) };
+  // An erasure selects by this time, also when the join is gone (R32).
+  const attributes = { ...arrival.attributes, endedJoin: JSON.stringify({ ...ended, createdAtMs }) };
   const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
   const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();
   return taskId;

@@ -8,7 +8,6 @@ import {
   type PreviewedThread,
   type PreviewPaging,
 } from '@spool/contracts';
-import { predictSideEffects } from '../../core/change/side-effects.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Caller } from '../../shared/caller.js';
@@ -17,6 +16,7 @@ import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { countHeldBySelected } from '../../store/death-holds.js';
 import { findEarlierDead } from '../../store/earlier-dead.js';
+import type { WaitingFinalTask } from '../../store/final-tasks.js';
 import { readLeases } from '../../store/leases.js';
 import {
   countByQueue,
@@ -36,6 +36,7 @@ import {
 import { readClock } from '../../store/sql.js';
 import { readReach } from '../../store/thread-runs.js';
 import { readThreads, threadKeyOf } from '../../store/threads.js';
+import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { selectionOf } from './operations.service.js';
 
 /** Predicts the effect of an operation (a dry run). */
@@ -54,12 +55,14 @@ export class OperationPreviewService {
       const nowMs = await readClock(sql);
       const filterUntilNow = { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) };
       const selection = await selectionOf(sql, { ...request, filter: filterUntilNow }, caller);
+      const finalTasks = await findFinalTasks(sql, { ...request, filter: filterUntilNow }, caller);
       const totals = {
         action,
         takenAt: isoTime(nowMs),
-        ...toTotals(action, await countByQueue(sql, selection)),
+        ...toTotals(action, await withFinalTasks(sql, await countByQueue(sql, selection), finalTasks)),
         earlierDead: page.after === null ? await findEarlierDead(sql, selection) : undefined,
-        sideEffects: page.after === null ? await predictSideEffects(sql, request, selection) : undefined,
+        sideEffects:
+          page.after === null ? await sideEffectsOf(sql, request, selection, finalTasks) : undefined,
       };
       if (actionTraits[action].subject !== 'dead task')
         return { ...totals, ...(await previewSample(sql, selection)) };
@@ -82,6 +85,30 @@ export class OperationPreviewService {
     });
   }
 }
+
+/** Counts the final tasks of an erasure in the queues that would get them. */
+const withFinalTasks = async (
+  sql: Sql,
+  counted: readonly SelectedOfQueue[],
+  finalTasks: readonly WaitingFinalTask[],
+): Promise<readonly SelectedOfQueue[]> => {
+  if (finalTasks.length === 0) return counted;
+  const byQueue = groupBy(finalTasks, ({ queueId }) => queueId);
+  const byName = new Map(counted.map((one) => [one.queue, one]));
+  for (const { id, name, isPaused } of await listQueues(sql)) {
+    const tasks = byQueue.get(id);
+    if (tasks === undefined) continue;
+    const { count = 0, withoutThread = 0 } = byName.get(name) ?? {};
+    byName.set(name, {
+      queue: name,
+      isPaused,
+      count: count + tasks.length,
+      excluded: 0,
+      withoutThread: withoutThread + tasks.filter(({ hasThread }) => !hasThread).length,
+    });
+  }
+  return [...byName.values()].sort((left, right) => ((left.queue ?? '') < (right.queue ?? '') ? -1 : 1));
+};
 
 const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) => {
   const sum = (name: 'count' | 'excluded' | 'withoutThread'): number =>

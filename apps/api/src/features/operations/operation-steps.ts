@@ -1,4 +1,4 @@
-import { actionTraits, type OperationAction } from '@spool/contracts';
+import { isKnownAction, type OperationAction, traitsOf } from '@spool/contracts';
 import {
   consumeRate,
   decideOperation,
@@ -45,13 +45,13 @@ const actions: Readonly<Record<OperationAction, Action>> = {
 
 /** Whether an operation is verified only once the tasks that it ran again have ended. */
 export const awaitsEnds = ({ action }: Pick<OperationRecord, 'action'>): boolean =>
-  actionTraits[action].awaitsEnds === true;
+  traitsOf(action).awaitsEnds === true;
 
 /** An operation as the engine's decisions see it. */
 export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): OperationSnapshot => ({
   ...operation,
   awaitsEnds: awaitsEnds(operation),
-  isFinal: actionTraits[operation.action].isFinal === true,
+  isFinal: traitsOf(operation.action).isFinal === true,
   isVerified: operation.verifiedAtMs !== null,
   ended: {
     passed: counts.passed,
@@ -78,7 +78,8 @@ export const withStepsToTake = async (
   const nowUs = (await readClock(sql)) * 1_000;
   return operations.filter((operation) => {
     const counted = counts.get(operation.id);
-    if (counted === undefined) return false;
+    // The replicas of a later release carry out its actions.
+    if (counted === undefined || !isKnownAction(operation.action)) return false;
     return decideOperation(snapshotOf(operation, counted), { nowUs, limit: 1 }).kind !== 'wait';
   });
 };

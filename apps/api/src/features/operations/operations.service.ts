@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   actionTraits,
+  isKnownAction,
   limits,
   type Operation,
   type OperationDetail,
@@ -14,7 +15,6 @@ import {
   unitOf,
 } from '@spool/contracts';
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
-import { predictSideEffects } from '../../core/change/side-effects.js';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -25,6 +25,7 @@ import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import { narrowByTag } from '../../store/dead-task-search.js';
+import { eraseFinalTasks, listAsErased } from '../../store/final-tasks.js';
 import {
   addCoveredQueues,
   countByQueue,
@@ -64,6 +65,7 @@ import { noteErasure } from '../../store/recent-attempts.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
 import { findLinkedIds } from './erasure.js';
+import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
 
 const maxRepeatedFailures = 50;
@@ -299,12 +301,15 @@ const checkMove = (target: QueueRecord, origins: readonly QueueRecord[]): void =
 const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext): Promise<Operation> => {
   await lockCreation(sql);
   const { caller } = audit;
+  if (request.action === 'erase') requireReplicasWith(sql, 'erasure');
+  // Final tasks go before the selection, which then finds those of the joins that have closed meanwhile.
+  const finalTasks = await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller));
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
   const { dryRun: _dryRun, ...given } = rest;
   // Stored with the parameters, so that the responses and the audit entry of the operation show them.
-  const parameters = { ...given, sideEffects: await predictSideEffects(sql, request, selection) };
+  const parameters = { ...given, sideEffects: await sideEffectsOf(sql, request, selection, finalTasks) };
   const id = await insertOperation(sql, {
     action,
     filter,
@@ -316,15 +321,17 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
     pacedUntilUs: usedUntilUsFrom(ratePerSecond, createdAtMs),
     createdAtMs,
   });
-  const total = await coverSelected(sql, { id, parameters }, selection, limits.operationTasks);
+  const covered = await coverSelected(sql, { id, parameters }, selection, limits.operationTasks);
+  // The members of a join that was created meanwhile may be covered, and their erasure would close it.
+  const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
+  listAsErased(sql, { id, createdAtMs }, covered, erased);
   await storeCoveredQueues(sql, id, selection.queueIds);
   if (parameters.toQueue !== undefined)
     await addCoveredQueues(sql, id, [(await findTarget(sql, parameters.toQueue, caller)).id]);
   const created = await readOperation(sql, id);
   if (created === null) throw operationNotFound(id);
-  const record = { ...created, total };
+  const record = { ...created, total: covered + erased.length, done: erased.length };
   storeOperation(sql, record);
-  if (action === 'erase') requireReplicasWith(sql, 'erasure');
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
   recordCreation(sql, audit, record);
@@ -365,6 +372,11 @@ const commandIn = async (
   const before = await lockOperation(sql, id);
   if (before === null) throw operationNotFound(id);
   await toVisibleResponse(sql, before, audit.caller);
+  if (!isKnownAction(before.action))
+    throw new SpoolError(
+      'conflict',
+      `This replica is too old for the action "${before.action}". Try again when it has been upgraded.`,
+    );
   // The threads of an operation were checked for its creator only.
   const restores = command === 'undo' && before.action === 'cancel';
   if ((restores || canHoldUpOthers(before.action)) && before.createdBy !== audit.caller.name)
