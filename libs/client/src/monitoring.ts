@@ -1,4 +1,5 @@
-import { changeEvent, endEvent, routes, type ChangeEvent } from '@spool/contracts';
+import { changeEvent, endEvent, routes, type ChangeEvent, type ChangeKind } from '@spool/contracts';
+import { z } from 'zod';
 import { isUnexpectedAnswer, SpoolConnectionError } from './errors.js';
 import { isOutage, isTransient, jitteredDelayMs, wait } from './retry.js';
 import type { BodyOf, CallOptions, QueryOf, Transport } from './transport.js';
@@ -37,10 +38,17 @@ export type SpoolEvent =
 
 const reconnectDelays = { initialMs: 500, maxMs: 10_000 };
 
+// A later service may have further kinds and reasons. They pass, as the values of every enumeration do.
+const changeOfAnyKind = changeEvent.shape.changes.element.extend({
+  kind: z.custom<ChangeKind>((kind) => typeof kind === 'string'),
+});
+const changesOfAnyKind = changeEvent.extend({ changes: z.array(changeOfAnyKind) });
+const endOfAnyReason = endEvent.extend({ reason: z.string() });
+
 const eventOf = ({ name, data }: StreamedEvent): SpoolEvent | null => {
   switch (name) {
     case 'change':
-      return { kind: 'change', changes: changeEvent.parse(JSON.parse(data)).changes };
+      return { kind: 'change', changes: changesOfAnyKind.parse(JSON.parse(data)).changes };
     case 'ready':
     case 'reset':
     case 'alive':
@@ -97,7 +105,7 @@ export class Events {
       for (const streamed of parser.parse(chunk)) {
         position.lastId = streamed.id ?? position.lastId;
         if (streamed.name === 'end') {
-          const { reason } = endEvent.parse(JSON.parse(streamed.data));
+          const { reason } = endOfAnyReason.parse(JSON.parse(streamed.data));
           throw new SpoolConnectionError(`Spool ended the stream of events: ${reason}.`);
         }
         const event = eventOf(streamed);

@@ -202,6 +202,52 @@ describe('The client and the route catalogue', () => {
   });
 });
 
+/** A response with every member of a schema, an unknown member in each object, and unknown values of enumerations. */
+const laterResponse = (schema, request, name = '') => {
+  const { type, ...definition } = schema.def;
+  const of = (inner, innerName = name) => laterResponse(inner, request, innerName);
+  if (definition.innerType !== undefined) return of(definition.innerType);
+  if (type === 'pipe') return of(definition.in);
+  if (type === 'union') return of(definition.options[0]);
+  if (type === 'literal') return definition.values[0];
+  if (type === 'array') {
+    const length = name === 'fail' ? 0 : (request?.[name]?.length ?? 1);
+    return Array.from({ length }, () => of(definition.element));
+  }
+  if (type !== 'object') return { enum: 'added-later', number: 1, boolean: true }[type] ?? '12';
+  const members = Object.entries(definition.shape).map(([key, member]) => [key, of(member, key)]);
+  return { addedLater: { id: 'x', items: [null] }, ...Object.fromEntries(members) };
+};
+
+describe('A later service', () => {
+  it.each(Object.entries<Route>(routes).filter(([name]) => name in everyCall))(
+    'is understood by %s',
+    async (name, route) => {
+      const [status, schema] = Object.entries(route.responses).at(-1);
+      server.respondWith((response, request) =>
+        json(Number(status), schema === null ? undefined : laterResponse(schema, request.body))(
+          response,
+          request,
+        ),
+      );
+      const result = JSON.stringify((await everyCall[name]()) ?? null);
+      expect(result.includes('addedLater')).toBe(schema !== null);
+    },
+  );
+
+  it('can send unknown events, kinds of changes and reasons for the end of a stream', async () => {
+    const change = { changes: [{ kind: 'added-later', queues: null, addedLater: 1 }], addedLater: 1 };
+    const stream = `event: later\ndata: {}\n\nevent: change\ndata: ${JSON.stringify(change)}\n\nevent: end\ndata: {"reason":"later"}\n\n`;
+    server.respondWith(
+      (response) => void response.writeHead(200, { 'content-type': 'text/event-stream' }).end(stream),
+    );
+    const events = [];
+    for await (const event of client.events.follow()) if (events.push(event) === 2) break;
+    const expected = { kind: 'change', changes: [{ kind: 'added-later', queues: null }] };
+    expect(events).toEqual([expected, expected]);
+  });
+});
+
 describe('Addresses', () => {
   it.each([
     ['*', '/v1/threads/*'],

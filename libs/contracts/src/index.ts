@@ -26,7 +26,7 @@ export * from './route.js';
 export * from './routes.js';
 export * from './scalars.js';
 export * from './schedule.js';
-export { memberPaths } from './schema-members.js';
+export { memberPaths, splitUnknown } from './schema-members.js';
 export * from './search.js';
 export * from './session.js';
 export * from './side-effects.js';

@@ -31,6 +31,27 @@ export const memberPaths = ({ shape }: { readonly shape: z.ZodRawShape }, kind?:
     return kind === undefined || kindOf(inner) === kind ? [name] : [];
   });
 
+/** A response of a later release without the members that a schema does not have, and their paths. It checks no value. */
+export const splitUnknown = (schema: Schema, value: unknown): { known: unknown; unknownPaths: string[] } => {
+  const unknownPaths: string[] = [];
+  const knownOf = (of: Schema, part: unknown, path: string): unknown => {
+    const inner = layersOf(of).at(-1);
+    if (inner instanceof z.ZodArray && Array.isArray(part))
+      return part.map((item, index) => knownOf(inner.element, item, `${path}${index}.`));
+    if (!(inner instanceof z.ZodObject) || typeof part !== 'object' || part === null) return part;
+    const members = new Map(Object.entries<Schema>(inner.shape));
+    return Object.fromEntries(
+      Object.entries(part).flatMap(([name, member]) => {
+        const memberSchema = members.get(name);
+        if (memberSchema !== undefined) return [[name, knownOf(memberSchema, member, `${path}${name}.`)]];
+        unknownPaths.push(path + name);
+        return [];
+      }),
+    );
+  };
+  return { known: knownOf(schema, value, ''), unknownPaths };
+};
+
 type Members = z.ZodRecord<z.ZodString, z.ZodUnknown>;
 
 type PatchShape<Shape extends z.ZodRawShape> = {

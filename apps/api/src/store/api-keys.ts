@@ -10,7 +10,10 @@ const whileCurrent =
     `IF(${alias}.previous_ends_at > NOW(3), ${alias}.${column}, NULL)`;
 const hasExpired = (alias: string): string => `COALESCE(${alias}.expires_at <= NOW(3), 0)`;
 
-const storedScopes = z.array(permission);
+/** A scope of a later release allows nothing here. */
+const storedScopes = z
+  .array(z.string())
+  .transform((scopes) => scopes.flatMap((scope) => permission.safeParse(scope).data ?? []));
 const storedPatterns = z.array(queuePattern);
 
 /** An API key as stored, with a hash of its secret. */

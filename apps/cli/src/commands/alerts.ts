@@ -1,4 +1,6 @@
 import {
+  alertChannel,
+  splitUnknown,
   alertChannelType,
   healthProblemKind,
   healthProblemSeverity,
@@ -14,6 +16,7 @@ import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, ReportedError, usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
+import { describeUnknown } from './later-settings.js';
 import { printSigningSecret } from './push.js';
 
 const channelColumns: readonly Column<AlertChannel>[] = [
@@ -64,6 +67,9 @@ const setChannel = async ({ client, output }: CommandContext, name: string, opti
     throw usageError(
       'To create a channel or change its type, give --type and either --address or --address-file.',
     );
+  const { unknownPaths } = splitUnknown(alertChannel, stored);
+  if (unknownPaths.length > 0)
+    output.warning(`${describeUnknown(unknownPaths)} Those that are settings of ${name} get their defaults.`);
   const mail = type === 'email' ? stored : undefined;
   const channel = await client.alerts.putChannel(name, {
     type,

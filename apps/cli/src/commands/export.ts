@@ -5,6 +5,7 @@ import { Document, visit, type ScalarTag } from 'yaml';
 import { readAll, subcommand } from '../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../context.js';
 import { withoutDefaults } from './changes.js';
+import { describeUnknown, unknownOfQueue, unknownOfSchedule } from './later-settings.js';
 import { configurationOf } from './queues-apply.js';
 import { hasRedactedValue, scheduleEntry, settingsOf } from './schedules-file.js';
 
@@ -13,7 +14,8 @@ const queueDefaults = queueConfiguration.parse({});
 const queueEntry = (queue: Queue): Record<string, unknown> => {
   const { backoff, retention, ...others } = configurationOf(queue);
   // The default of `maxMs` follows `initialMs`.
-  const usualMaxMs = queueConfiguration.parse({ backoff: { initialMs: backoff.initialMs } }).backoff.maxMs;
+  const usualMaxMs = queueConfiguration.safeParse({ backoff: { initialMs: backoff.initialMs } }).data?.backoff
+    .maxMs;
   const short = {
     ...others,
     // Elsewhere the push would get a random secret, and its receiver would refuse every task.
@@ -62,6 +64,12 @@ const exportAll = async (context: CommandContext, names: readonly string[]): Pro
     );
   for (const { name } of schedules.filter(({ task }) => hasRedactedValue(task.payload)))
     output.warning(`The payload of schedule ${name} has redacted values. ${elsewhere}`);
+  const unknown = [
+    ...queues.map((queue) => [`queue ${queue.name}`, unknownOfQueue(queue)] as const),
+    ...schedules.map((schedule) => [`schedule ${schedule.name}`, unknownOfSchedule(schedule)] as const),
+  ];
+  for (const [what, paths] of unknown.filter(([, some]) => some.length > 0))
+    output.warning(`${describeUnknown(paths)} The file lacks them for ${what}. Upgrade the command.`);
   const file = {
     queues: Object.fromEntries(queues.map((queue) => [queue.name, queueEntry(queue)])),
     schedules: Object.fromEntries(

@@ -8,6 +8,7 @@ import {
   operationOutcome,
   operationState,
   taskPhase,
+  traitsOf,
   unitOf,
   type Operation,
   type OperationAction,
@@ -40,9 +41,15 @@ import {
 import { ifReadable, warnOfSideEffects } from './side-effects.js';
 
 /** Describes a filter: `queue=orders errorType=HTTP_503`. */
+/** A filter of a later release can have any JSON. */
+const describeFilterValue = (name: string, value: unknown): string => {
+  if (name === 'ids' && Array.isArray(value)) return formatCounted(value.length, 'id');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+};
+
 const describeFilter = (filter: Operation['filter']): string =>
   Object.entries(filter)
-    .map(([name, value]) => `${name}=${Array.isArray(value) ? formatCounted(value.length, 'id') : value}`)
+    .map(([name, value]) => `${name}=${describeFilterValue(name, value)}`)
     .join(' ');
 
 const operationColumns: readonly Column<Operation>[] = [
@@ -79,7 +86,7 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
 const showOperation = async ({ output }: CommandContext, operation: OperationDetail): Promise<void> => {
   if (output.isJson) return await output.document(operation);
   const { verified, failures, failedAgain } = operation;
-  const isRestart = actionTraits[operation.action].awaitsEnds === true;
+  const isRestart = traitsOf(operation.action).awaitsEnds === true;
   await output.details([
     ['operation', operation.id],
     ['action', operation.action],
@@ -111,7 +118,7 @@ const showOperation = async ({ output }: CommandContext, operation: OperationDet
 /** Prints the outcome of an operation. Throws a CommandError if it was cancelled or has failures. */
 const printOutcome = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { id, action, done, failed, state, verified } = operation;
-  const verb = actionTraits[action].done;
+  const verb = traitsOf(action).done;
   const { passed, failedAgain } = verified;
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed and ${failedAgain} failed again since`;
   const not = failed === 0 ? '' : `, ${failed} not`;

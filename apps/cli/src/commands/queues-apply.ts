@@ -4,6 +4,7 @@ import {
   queueConfiguration,
   queueName,
   settingsOfQueue,
+  splitUnknown,
   withoutUnusedSettings,
   type Queue,
   type QueueConfiguration,
@@ -13,16 +14,19 @@ import {
 import type { CommandContext } from '../context.js';
 import type { ApplyCheck } from './apply-check.js';
 import type { ApplyFile, Entry } from './apply-file.js';
-import { differs, givenValue, type SettingChange, type Step } from './changes.js';
+import { differs, givenValue, type Describe, type SettingChange, type Step } from './changes.js';
+import { describeUnknown, onlyVersion, queuePatchOf, unknownOfQueue } from './later-settings.js';
 
 type WantedQueue = Entry<QueueConfiguration>;
 
 export const readQueues = (file: ApplyFile): WantedQueue[] =>
   file.read('queues', queueName, queueConfiguration);
 
-/** The settings of a queue, without its state. */
-export const configurationOf = (queue: Queue): QueueConfiguration =>
-  queueConfiguration.parse(settingsOfQueue(queue));
+/** The settings of a queue that this release knows. A value that only a later release allows stays as it is. */
+export const configurationOf = (queue: Queue): QueueConfiguration => {
+  const { known } = splitUnknown(queueConfiguration, settingsOfQueue(queue));
+  return queueConfiguration.safeParse(known).data ?? (known as QueueConfiguration);
+};
 
 const withoutSecrets = (
   { secret = hiddenValue, ...push }: QueuePushRequest,
@@ -82,6 +86,23 @@ const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefine
   wanted.push?.secret === hiddenValue && present?.push
     ? { ...wanted, push: { ...wanted.push, secret: undefined } }
     : wanted;
+
+/** The patch that keeps the unknown settings of a queue; null if it has none. */
+const patchOfNewer = (present: Queue, wanted: QueueConfiguration, describe: Describe, check: ApplyCheck) => {
+  const unknown = unknownOfQueue(present);
+  if (unknown.length === 0) return null;
+  const before = configurationOf(present);
+  check.warn(describe([], `${describeUnknown(unknown)} The file does not reset them.`));
+  // No patch can remove this member.
+  if (before.retention.cancelledMs !== undefined && wanted.retention.cancelledMs === undefined)
+    check.issues.push(
+      describe(
+        ['retention'],
+        'This command cannot remove "cancelledMs" and keep the settings that it does not know. Set "cancelledMs", or upgrade the command.',
+      ),
+    );
+  return queuePatchOf(before, wanted);
+};
 
 /** The queues of a file beside those of Spool. */
 export class QueueApply {
@@ -161,7 +182,11 @@ export class QueueApply {
     // The queue is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const run = () => queues.put(name, withoutUnusedSettings(wanted), { condition });
+    const patch = present === undefined ? null : patchOfNewer(present, wanted, describe, check);
+    const run = () =>
+      present === undefined || patch === null
+        ? queues.put(name, withoutUnusedSettings(wanted), { condition })
+        : queues.patch(name, patch, onlyVersion(present.version));
     return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
   }
 

@@ -1,8 +1,15 @@
-import type { QueueConfiguration, Schedule } from '@spool/contracts';
+import { queueConfiguration, type QueueConfiguration, type Schedule } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
 import type { ApplyCheck } from './apply-check.js';
 import type { Step } from './changes.js';
-import { changesBetween, hasRedactedValue, isNoteIgnored, type WantedSchedule } from './schedules-file.js';
+import { describeUnknown, onlyVersion, schedulePatchOf, unknownOfSchedule } from './later-settings.js';
+import {
+  changesBetween,
+  hasRedactedValue,
+  isNoteIgnored,
+  settingsOf,
+  type WantedSchedule,
+} from './schedules-file.js';
 
 /** The schedules of a file beside those of Spool. */
 export class ScheduleApply {
@@ -63,10 +70,19 @@ export class ScheduleApply {
       return schedule;
     }
     if (queue === undefined) return schedule;
+    const unknown = present === undefined ? [] : unknownOfSchedule(present);
+    if (unknown.length > 0)
+      this.check.warn(
+        describe(
+          [],
+          `${describeUnknown(unknown)} The file resets them only inside "specs" or "task.backoff", if it changes that setting.`,
+        ),
+      );
     const { warnings, unchangedSecrets } = await this.check.ask(describe, () =>
       this.context.client.schedules.check(name, {
         configuration: settings,
-        assumedThreadScope: queue.threadScope,
+        // Spool has stored a scope that this release does not know, so nothing needs to be assumed.
+        assumedThreadScope: queueConfiguration.shape.threadScope.safeParse(queue.threadScope).data,
       }),
     );
     this.#warn(schedule, 'specs', warnings);
@@ -84,7 +100,14 @@ export class ScheduleApply {
     // The schedule is as the difference showed it, or the call is refused.
     const condition =
       present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
-    const { warnings } = await schedules.put(name, schedule.settings, { condition });
+    const { warnings } =
+      present === undefined || unknownOfSchedule(present).length === 0
+        ? await schedules.put(name, schedule.settings, { condition })
+        : await schedules.patch(
+            name,
+            schedulePatchOf(settingsOf(present), schedule.settings),
+            onlyVersion(present.version),
+          );
     this.#warn(schedule, 'specs', warnings);
   }
 

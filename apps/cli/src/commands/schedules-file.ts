@@ -1,6 +1,7 @@
 import {
   scheduleConfiguration,
   scheduleName,
+  splitUnknown,
   type Schedule,
   type ScheduleConfiguration,
   type ScheduleConfigurationInput,
@@ -36,20 +37,20 @@ const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInp
   const payload = parseExact(task.payload);
   return {
     ...others,
-    task: { ...task, payload },
+    // A patch removes a limit key by storing null.
+    task: { ...task, limitKey: task.limitKey ?? undefined, payload },
     specs: specs.map((spec) => ('cron' in spec ? spec : { ...spec, anchor: isoTime(spec.anchor) })),
     startAt: isoTimeOrNull(startAt),
     endAt: isoTimeOrNull(endAt),
   };
 };
 
-export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput =>
-  toInput(
-    scheduleConfiguration.parse({
-      ...Object.fromEntries(settingNames.map((name) => [name, schedule[name]])),
-      task: prepareTask(schedule.task),
-    }),
-  );
+/** The settings of a schedule that this release knows. A value that only a later release allows stays as it is. */
+export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput => {
+  const known = splitUnknown(scheduleConfiguration, schedule).known as ScheduleConfigurationInput;
+  const { data } = scheduleConfiguration.safeParse({ ...known, task: prepareTask(known.task) });
+  return data === undefined ? known : toInput(data);
+};
 
 const {
   queue: _,

@@ -49,6 +49,10 @@ const changeOf = (now: TaskSummary, before: TaskSummary | undefined): TailEventK
     case 'DEAD':
       // Deaths come from the list of dead tasks, which has tasks of any age.
       return null;
+    default:
+      // A state of a later release.
+      now.state satisfies never;
+      return null;
   }
 };
 

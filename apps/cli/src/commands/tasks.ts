@@ -107,6 +107,9 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
 const withTime = (text: string, at: string | undefined): string =>
   at === undefined ? text : `${text} ${formatTime(at)}`;
 
+/** A code of a later release is printed as it is. The type keeps a known code from getting here. */
+const asCode = (code: never): string => code;
+
 /** Describes when a task or a thread runs next. */
 export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
   switch (code) {
@@ -126,6 +129,8 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
       return 'when a slot is free';
     case 'none':
       return 'never';
+    default:
+      return asCode(code);
   }
 };
 
@@ -165,6 +170,8 @@ const describeCause = (cause: Cause): string => {
       return `No worker has dequeued from ${queue ?? 'the queue'} in the last minutes.`;
     case 'no_worker_for_type':
       return `No worker of ${queue ?? 'the queue'} asks for the type of task ${taskId ?? ''}.`;
+    default:
+      return `It waits for a cause that this command does not know: ${asCode(code)}.`;
   }
 };
 

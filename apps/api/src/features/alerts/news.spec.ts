@@ -202,3 +202,20 @@ describe('The size of a message', () => {
     expect([sizes.length, named]).toEqual([4, queues]);
   });
 });
+
+describe('An alert of a later release', () => {
+  it.each([null, 0])('is neither ended nor changed, with goneSinceMs %p', (goneSinceMs) => {
+    const alert = { kind: 'added-later', queue: 'orders', severity: 'grave', beganAtMs: 0, returns: 0 };
+    const told = { lastMessageAtMs: 0, alerts: [{ ...alert, goneSinceMs, endedAtMs: null, addedLater: 1 }] };
+    const settings = { minSeverity: 'warning', queues: ['*'] };
+    const situation = {
+      nowMs: 600_000,
+      alerts: [],
+      silences: [],
+      settings,
+      isSending: false,
+      pace: usualPace,
+    };
+    expect(newsFor(told, situation)).toEqual({ told, news: null });
+  });
+});

@@ -1,5 +1,10 @@
 /** Decides what a channel is told, from what it knows and the alerts of the moment. */
-import { healthProblemSeverity, type HealthProblemSeverity, limits } from '@spool/contracts';
+import {
+  healthProblemKind,
+  healthProblemSeverity,
+  type HealthProblemSeverity,
+  limits,
+} from '@spool/contracts';
 import { patternMatches } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import type { ChannelSettings } from '../../store/alert-channels.js';
@@ -75,8 +80,14 @@ const isWanted = (alert: Alert, situation: Situation): boolean =>
   isCovered(alert, situation) &&
   !isSilenced(alert, situation);
 
-const isOver = ({ endedAtMs, goneSinceMs, returns }: ToldAlert, { nowMs, pace }: Situation): boolean =>
-  endedAtMs === null && goneSinceMs !== null && nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
+/** Only the replicas of a later release can see whether an alert of its kinds goes on. */
+const isKnownKind = (kind: string): boolean => healthProblemKind.safeParse(kind).success;
+
+const isOver = ({ kind, endedAtMs, goneSinceMs, returns }: ToldAlert, { nowMs, pace }: Situation): boolean =>
+  isKnownKind(kind) &&
+  endedAtMs === null &&
+  goneSinceMs !== null &&
+  nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
 
 /** Notes which alerts are gone. Those of a queue that the channel has left are forgotten: they are not over. */
 const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Situation): ToldAlert[] =>
@@ -84,6 +95,7 @@ const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Sit
     const { nowMs } = situation;
     if (!isCovered(alert, situation)) return [];
     if (alert.endedAtMs !== null) return nowMs - alert.endedAtMs < rememberedMs ? alert : [];
+    if (!isKnownKind(alert.kind)) return alert;
     const { isActive = false, isLingering = false } = current.get(keyOf(alert)) ?? {};
     return { ...alert, goneSinceMs: isActive || isLingering ? null : (alert.goneSinceMs ?? nowMs) };
   });
