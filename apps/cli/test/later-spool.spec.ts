@@ -188,7 +188,7 @@ describe('Settings of a later Spool', () => {
     expect(stdout).toBe((await direct.run(['export', 'whole', 'parked'])).stdout);
     expect(stderr).toMatch(/limits\.perKey\.rate\.addedLater.* for queue whole/);
     expect(stderr).toMatch(/specs\.0\.addedLater.* for schedule whole/);
-    expect(stderr).not.toMatch(/counts|lastRuns/);
+    expect(stderr).not.toMatch(/counts|lastRuns|unhandledTypes|limitUsage/);
     expect(await through(withFields).json('apply', await saved(stdout), '--yes')).toMatchObject({
       changes: [],
     });

@@ -246,7 +246,9 @@ describe('The audit log', () => {
 
   it('begins with the credentials of the first start', async () => {
     const { items } = await log('&actor=system');
-    expect(items.map(({ action }) => action).toSorted()).toEqual(['api-key.create', 'operator.create']);
+    const actions = items.map(({ action }) => action);
+    expect(actions.splice(-2).toSorted()).toEqual(['api-key.create', 'operator.create']);
+    expect(actions.filter((action) => action !== 'schema.raise-floor')).toEqual([]);
   });
 
   it('loses the entries past its retention, and no others', async () => {

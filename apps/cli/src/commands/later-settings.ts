@@ -1,8 +1,8 @@
 /** A newer Spool has settings that this release does not know. A PUT would reset them, so they are changed with a PATCH. */
 import {
   isObject,
-  queue as queueSchema,
   queueConfiguration,
+  queueDetail,
   schedule as scheduleSchema,
   scheduleConfiguration,
   splitUnknown,
@@ -23,7 +23,7 @@ const unknownOf = (value: Members, response: z.ZodObject, configuration: z.ZodOb
   return splitUnknown(configuration, settings).unknownPaths;
 };
 
-export const unknownOfQueue = (queue: Queue): string[] => unknownOf(queue, queueSchema, queueConfiguration);
+export const unknownOfQueue = (queue: Queue): string[] => unknownOf(queue, queueDetail, queueConfiguration);
 
 export const unknownOfSchedule = (schedule: Schedule): string[] =>
   unknownOf(schedule, scheduleSchema, scheduleConfiguration);
