@@ -35,8 +35,6 @@ type task struct {
 	Payload        json.RawMessage
 	// The lease lasts at least until leaseEnd. At the dequeue, the queue's maxRunMs allowed it until maxEnd.
 	leaseEnd, maxEnd time.Time
-	// When the dequeue was sent by this clock, and received by Spool's.
-	sent, received time.Time
 }
 
 // handle is your work. It must end soon after ctx.
@@ -127,7 +125,6 @@ func claim(action string, body object, timeout time.Duration) (*task, error) {
 	var response struct {
 		Tasks               []task
 		LeaseMs, MaxLeaseMs int64
-		ReceivedAt          time.Time
 	}
 	text, err := call(queue+"/"+action, body, timeout, id)
 	if err == nil {
@@ -142,7 +139,6 @@ func claim(action string, body object, timeout time.Duration) (*task, error) {
 	t := &response.Tasks[0]
 	t.leaseEnd = sent.Add(time.Duration(response.LeaseMs) * time.Millisecond)
 	t.maxEnd = sent.Add(cmp.Or(time.Duration(response.MaxLeaseMs)*time.Millisecond, math.MaxInt64/2))
-	t.sent, t.received = sent, response.ReceivedAt
 	return t, nil
 }
 
@@ -150,15 +146,12 @@ func (t *task) keepalive(deadline time.Time) error {
 	return repeat(deadline, func(timeout time.Duration) error {
 		sent := time.Now()
 		text, err := call("/v1/tasks/"+t.ID+"/keepalive", object{"leaseToken": t.LeaseToken}, timeout, "")
-		var response struct{ LeaseExpiresAt time.Time }
+		// An older service sends no leaseMs.
+		response := struct{ LeaseMs int64 }{min(lease, t.maxEnd.Sub(sent)).Milliseconds()}
 		if err = cmp.Or(err, json.Unmarshal(text, &response)); err != nil {
 			return err
 		}
-		t.leaseEnd = sent.Add(lease)
-		// The expiry shows the queue's maxRunMs, which can change while the task runs.
-		if end := t.sent.Add(response.LeaseExpiresAt.Sub(t.received)); !t.received.IsZero() && end.Before(t.leaseEnd) {
-			t.leaseEnd = end
-		}
+		t.leaseEnd = sent.Add(time.Duration(response.LeaseMs) * time.Millisecond)
 		return nil
 	})
 }

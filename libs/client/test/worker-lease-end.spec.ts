@@ -50,6 +50,24 @@ describe('A change of maxRunMs while a handler runs', () => {
     );
   });
 
+  it('is not suspected because the clock of the database has stepped back', async () => {
+    const { work, enqueue, states } = setUp(({ url, send }) =>
+      url.endsWith('/keepalive')
+        ? send().then(async (response) =>
+            Response.json(
+              JSON.parse(
+                (await response.text()).replaceAll(/"leaseExpiresAt":"\d{4}/g, '"leaseExpiresAt":"2001'),
+              ),
+            ),
+          )
+        : undefined,
+    );
+    await enqueue(1);
+    work(() => sleep(40_000));
+    await pass(41_000);
+    expect(states()).toEqual(['COMPLETED']);
+  });
+
   it('is not suspected because a dequeue has travelled for long', async () => {
     const { work, enqueue, states } = setUp(
       ({ url, send }) => (url.endsWith('/dequeue') ? sleep(4_500).then(send) : undefined),

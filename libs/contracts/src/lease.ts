@@ -240,13 +240,23 @@ const promoted = {
   promoted: taskId.optional().describe('The id of the task that is next in the thread after this call.'),
 };
 
+const extended = {
+  leaseExpiresAt: timestampOut,
+  leaseMs: z
+    .int()
+    .optional()
+    .describe(
+      'The lease lasts this long from the moment when you sent the request. This is less than you asked for if the `maxRunMs` of the queue ends it.',
+    ),
+};
+
 /** A prolonged lease. */
-export const keepaliveResult = z.object({ ...ok, leaseExpiresAt: timestampOut });
+export const keepaliveResult = z.object({ ...ok, ...extended });
 export type KeepaliveResult = z.infer<typeof keepaliveResult>;
 /** The member in progress, and what is left of its reservation. */
 export const runningResult = z.object({
   ...ok,
-  leaseExpiresAt: timestampOut,
+  ...extended,
   reservedIds: z
     .array(taskId)
     .describe('The reserved tasks that the worker may start next, in running order.'),

@@ -54,6 +54,26 @@ describe('A lease', () => {
     await here.complete([held]);
   });
 
+  it('says in the result of a keepalive how far the present maxRunMs lets it go', async () => {
+    const queue = await here.makeQueue({ maxRunMs: hourMs });
+    await here.enqueue(queue, { threadId: freshName('thread') });
+    const held = await here.takeOne(queue, { keepaliveTimeoutMs: 2 * hourMs });
+    const leaseMsWith = async (maxRunMs: number) => {
+      await here.putQueue(queue, { maxRunMs });
+      const { running } = await here.exchange(queue, {
+        running: [{ id: held.id, leaseToken: held.leaseToken }],
+      });
+      return [okOf(await elsewhere.keepalive([held])).leaseMs, okOf(running ?? []).leaseMs];
+    };
+    for (const leaseMs of await leaseMsWith(hourMs)) {
+      expect(leaseMs).toBeLessThanOrEqual(hourMs);
+      expect(leaseMs).toBeGreaterThan(hourMs - 60_000);
+    }
+    for (const maxRunMs of [3 * hourMs, 0])
+      expect(await leaseMsWith(maxRunMs)).toEqual([2 * hourMs, 2 * hourMs]);
+    await here.complete([held]);
+  });
+
   it('lapses at maxRunMs despite keepalives', async () => {
     const queue = await here.makeQueue({ maxRunMs: 1_000, maxAttempts: 1 });
     const { id } = await here.enqueue(queue);

@@ -73,7 +73,7 @@ export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRec
 }
 
 const expiryMsOf = (
-  { nowMs }: Pick<Store, 'nowMs'>,
+  { nowMs }: Store,
   { queue }: TaskRecord,
   startedAtMs: number,
   extendMs: number | undefined,
@@ -96,7 +96,6 @@ const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request
   const { nowMs } = store;
   countInRates(store, task, 1);
   const expiresAtMs = expiryMsOf(store, task, nowMs, keepaliveTimeoutMs);
-  const realMs = performance.now();
   task.lease = {
     token: store.nextId(),
     workerId,
@@ -105,7 +104,7 @@ const claim = (store: Store, task: TaskRecord, { workerId, dequeueId, ...request
     expiresAtMs,
     durationMs: keepaliveTimeoutMs,
     dequeueId,
-    realTimes: dequeueId === null ? null : { grantedAtMs: realMs, startedAtMs: realMs },
+    realStartMs: performance.now(),
     reservation: null,
   };
   task.state = 'IN_PROGRESS';
@@ -334,12 +333,10 @@ const cancelDequeues = (store: Store, queue: QueueRecord, dequeueIds: readonly s
     );
 };
 
-/** A worker takes an expiry that stands still for the end of `maxRunMs`. So it is told one that includes the real time. */
-const expiryToTell = (store: Store, { task, lease }: Held, extendMs: number | undefined): number => {
-  if (lease.realTimes === null) return lease.expiresAtMs;
-  const { grantedAtMs, startedAtMs } = lease.realTimes;
-  const clock = { nowMs: store.nowMs + Math.floor(performance.now() - grantedAtMs) };
-  return expiryMsOf(clock, task, lease.startedAtMs + Math.floor(startedAtMs - grantedAtMs), extendMs);
+/** The run so far includes real time, because the caller counts `maxRunMs` on its own clock. */
+const leaseMsOf = (store: Store, { task, lease }: Held, extendMs: number | undefined): number => {
+  const startedAtMs = lease.startedAtMs - Math.floor(performance.now() - lease.realStartMs);
+  return Math.max(0, Math.round(expiryMsOf(store, task, startedAtMs, extendMs) - store.nowMs));
 };
 
 const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
@@ -352,7 +349,8 @@ const keepalive = (store: Store, item: KeepaliveItem): KeepaliveResult => {
   return {
     id: task.id,
     status: 'ok',
-    leaseExpiresAt: isoTime(expiryToTell(store, { task, lease }, extendMs)),
+    leaseExpiresAt: isoTime(lease.expiresAtMs),
+    leaseMs: leaseMsOf(store, { task, lease }, extendMs),
   };
 };
 

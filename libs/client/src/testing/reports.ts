@@ -18,8 +18,13 @@ const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
   if (thread.current !== null) thread.current.eligibleAtMs = null;
   const ids = lease.reservation?.ids ?? [];
   const reservation = lease.reservation && { ...lease.reservation, ids: ids.slice(ids.indexOf(task.id) + 1) };
-  const realTimes = lease.realTimes && { ...lease.realTimes, startedAtMs: performance.now() };
-  task.lease = { ...lease, reservation, realTimes, startedAtMs: nowMs, progress: undefined };
+  task.lease = {
+    ...lease,
+    reservation,
+    realStartMs: performance.now(),
+    startedAtMs: nowMs,
+    progress: undefined,
+  };
   task.state = 'IN_PROGRESS';
   task.attempt += 1;
   task.eligibleAtMs = null;

@@ -59,8 +59,8 @@ export interface LeaseRecord {
   readonly durationMs: number | undefined;
   /** The id by which a cancel releases it, until its first keepalive. */
   dequeueId: string | null;
-  /** By `performance.now()`, when it was granted and when its task began. Null unless its dequeue had an id, as a worker's has. */
-  readonly realTimes: { readonly grantedAtMs: number; readonly startedAtMs: number } | null;
+  /** When its task began, by `performance.now()`. */
+  readonly realStartMs: number;
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;

@@ -2,12 +2,18 @@ import { dequeueIdHeader, keepaliveTimeoutHeader, type LeasedTask, type LeaseTer
 import type { WorkerEmitter } from './events.js';
 import { clockOffsetMsOf } from './expiry.js';
 import { stopMarginMs, type HeldTask, type HeldTasks } from './held-task.js';
-import { keepaliveDelayMs, leaseEndAfterWaitMs, promisedEndMs, type Leases } from './leases.js';
+import {
+  keepaliveDelayMs,
+  leaseEndAfterWaitMs,
+  promisedEndMs,
+  type CallTimes,
+  type Leases,
+} from './leases.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { LoopWatch } from './loop-watch.js';
 import type { WorkerSettings } from './options.js';
-import { RunLimit, type CallTimes } from './run-limit.js';
+import { RunLimit } from './run-limit.js';
 
 export interface DequeueParts {
   readonly settings: WorkerSettings;
@@ -92,9 +98,8 @@ export class Dequeues {
       isTakenAtStop: isStopping(),
       clockOffsetMs: clockOffsetMsOf(first, timeoutMs, times, now),
     };
-    const untilRead = { sentAtMs: read.sentAtMs, respondedAtMs: now.monotonicMs };
     const taken = tasks.map((task) => {
-      const own = { limit: new RunLimit(task, terms, untilRead), ...grant };
+      const own = { limit: new RunLimit(read.sentAtMs, terms.maxLeaseMs), ...grant };
       return task.reservation === undefined
         ? held.add(task, own)
         : reservations.hold(task, own, times.sentAtMs);

@@ -1,7 +1,7 @@
 /** When held tasks expire (E1). Their times are those of Spool's clock, from which the worker's may be far off. */
 import type { LeasedTask } from '@spool/contracts';
 import type { HeldTask } from './held-task.js';
-import type { CallTimes } from './run-limit.js';
+import type { CallTimes } from './leases.js';
 
 /** The grant of a long poll is assumed to be at most this much older than its response. */
 const transitMs = 100;

@@ -1,7 +1,7 @@
 import type { LeasedTask } from '@spool/contracts';
 import type { LeaseLostError } from './errors.js';
 import type { FailedSendings } from './failed-sendings.js';
-import type { CallTimes, RunLimit } from './run-limit.js';
+import type { RunLimit } from './run-limit.js';
 import { release, type Settlement } from './settlement.js';
 
 /** See {@link HeldTask}. */
@@ -231,11 +231,6 @@ export class HeldTask {
   /** Counted from the request, the lease never ends later than by Spool's clock. */
   extendLease(sentAtMs: number): void {
     this.#leaseEndsAtMs = sentAtMs + this.timeoutMs;
-  }
-
-  /** Spool has extended its lease to this time of its own clock. */
-  noteExpiry(leaseExpiresAt: string, times: CallTimes): void {
-    this.limit?.follow(leaseExpiresAt, times);
   }
 
   /** A request that extends the lease got no response, and may have reached Spool. */

@@ -5,7 +5,13 @@ import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
 import type { WorkerSettings } from './options.js';
 import { ProgressSender } from './progress.js';
-import { nextAskAtMs, type CallTimes } from './run-limit.js';
+import { nextAskAtMs } from './run-limit.js';
+
+/** When a call was sent and answered, by the worker's monotonic clock. */
+export interface CallTimes {
+  readonly sentAtMs: number;
+  readonly respondedAtMs: number;
+}
 
 /**
  * When the keepalive timeout of a response's leases ends at the earliest (R31). Null from an older service, and where
@@ -227,7 +233,7 @@ export class Leases {
   #apply(held: HeldTask, result: KeepaliveResult | ItemRefusal | undefined, sentAtMs: number): boolean {
     if (result?.status === 'ok') {
       held.extendLease(sentAtMs);
-      held.noteExpiry(result.leaseExpiresAt, { sentAtMs, respondedAtMs: performance.now() });
+      held.limit?.follow(result.leaseMs, held.timeoutMs, sentAtMs);
       this.watchRun(held);
       return true;
     }

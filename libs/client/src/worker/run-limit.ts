@@ -1,47 +1,23 @@
-import type { LeasedTask, LeaseTerms } from '@spool/contracts';
-
-/** When a call was sent and answered, by the worker's monotonic clock. */
-export interface CallTimes {
-  readonly sentAtMs: number;
-  readonly respondedAtMs: number;
-}
-
-/** Covers the rounding of both clocks, and their drift between two keepalives. */
-const clockSlackMs = 50;
-
-/**
- * How far the queue's `maxRunMs` lets a lease go. The limit can change while a task runs, and only the `leaseExpiresAt`
- * of a keepalive shows that. That time counts only where it contradicts the known limit, because its translation to the
- * worker's clock is early by the time that the dequeue has travelled.
- */
+/** How far the queue's `maxRunMs` lets a lease go. The limit can change while a task runs. */
 export class RunLimit {
   #endsAtMs: number;
-  /** The worker's clock minus Spool's, at least. NaN for an older service. */
-  readonly #offsetMs: number;
-  /** Unless the limit cuts it, a keepalive's expiry is at least this far ahead of its sending. */
-  #leadMs: number;
   #sentAtMs: number;
 
-  constructor({ leaseExpiresAt }: LeasedTask, terms: LeaseTerms, { sentAtMs, respondedAtMs }: CallTimes) {
-    this.#endsAtMs = sentAtMs + (terms.maxLeaseMs ?? Number.POSITIVE_INFINITY);
-    this.#offsetMs = sentAtMs - Date.parse(terms.receivedAt ?? '');
-    this.#leadMs = Date.parse(leaseExpiresAt) - respondedAtMs;
+  /** From the response to a dequeue that was sent at this time. */
+  constructor(sentAtMs: number, maxLeaseMs = Number.POSITIVE_INFINITY) {
+    this.#endsAtMs = sentAtMs + maxLeaseMs;
     this.#sentAtMs = sentAtMs;
   }
 
-  /** By the worker's monotonic clock. After a raise, it is as far as Spool has extended the lease. */
+  /** By the worker's monotonic clock. Infinite while the limit is not known to be near. */
   get endsAtMs(): number {
     return this.#endsAtMs;
   }
 
-  /** Takes the result of a call that has extended the lease. */
-  follow(leaseExpiresAt: string, { sentAtMs, respondedAtMs }: CallTimes): void {
-    const expiresAtMs = Date.parse(leaseExpiresAt);
-    const endsAtMs = expiresAtMs + this.#offsetMs;
-    if (sentAtMs < this.#sentAtMs || Number.isNaN(endsAtMs)) return;
-    const isCut = expiresAtMs - sentAtMs < this.#leadMs - clockSlackMs;
-    if (isCut || endsAtMs > this.#endsAtMs) this.#endsAtMs = endsAtMs;
-    this.#leadMs = expiresAtMs - respondedAtMs;
+  /** Takes the result of a call that asked for `timeoutMs` more. An older service sends no `leaseMs`. */
+  follow(leaseMs: number | undefined, timeoutMs: number, sentAtMs: number): void {
+    if (leaseMs === undefined || sentAtMs < this.#sentAtMs) return;
+    this.#endsAtMs = leaseMs < timeoutMs ? sentAtMs + leaseMs : Number.POSITIVE_INFINITY;
     this.#sentAtMs = sentAtMs;
   }
 }

@@ -217,9 +217,17 @@ const confirmLeases = async (
     confirmed.flatMap(({ named, after: { key, taskId, expiresAtMs } }) =>
       named.map((item) => {
         const reservedIds = (item.id === taskId ? standing.get(key) : undefined) ?? [];
+        const leaseMs = Math.max(0, expiresAtMs - locked.nowMs);
         return [
           item,
-          { id: item.id, status: 'ok', leaseExpiresAt: isoTime(expiresAtMs), reservedIds, confirmedAtMs },
+          {
+            id: item.id,
+            status: 'ok',
+            leaseExpiresAt: isoTime(expiresAtMs),
+            leaseMs,
+            reservedIds,
+            confirmedAtMs,
+          },
         ] as const;
       }),
     ),

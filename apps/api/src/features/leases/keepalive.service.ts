@@ -88,7 +88,8 @@ const keepaliveIn = async (
     // A second item on a lease keeps the progress that the first reported, unless it reports its own.
     const progress = extension.progress ?? extensions.get(extension.key)?.progress ?? null;
     extensions.set(extension.key, { ...extension, progress });
-    return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(extension.expiresAtMs) };
+    const leaseMs = Math.max(0, extension.expiresAtMs - locked.nowMs);
+    return { id: item.id, status: 'ok', leaseExpiresAt: isoTime(extension.expiresAtMs), leaseMs };
   });
   const stored = [...extensions.values()];
   await extendLeases(sql, stored);

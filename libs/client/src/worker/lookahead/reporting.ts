@@ -71,7 +71,7 @@ export class Reporter {
       return;
     }
     reservation.confirm(result, sentAtMs, nowMs);
-    running.noteExpiry(result.leaseExpiresAt, { sentAtMs, respondedAtMs: nowMs });
+    running.limit?.follow(result.leaseMs, running.timeoutMs, sentAtMs);
     leases.watchRun(reservation.current ?? running);
     if (!handBack || (reservation.current ?? running) !== running) return;
     const hasFinished = running.stage === 'unreported';

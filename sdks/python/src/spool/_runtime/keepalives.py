@@ -30,7 +30,7 @@ class Keepalives:
                 _abandon(
                     lease,
                     "The queue's maxRunMs is nearly over."
-                    if lease.is_final and not lease.limit.raised
+                    if lease.is_final
                     else "Keepalives do not get through, and the lease is about to end.",
                 )
             if lease.attempt and lease.attempt.progress and now >= lease.progress_at:

@@ -5,7 +5,6 @@ from time import monotonic
 
 from .._json import Fields
 from .attempt import Attempt
-from .run_limit import RunLimit
 
 _LIMIT_MARGIN_SECONDS = 3
 _WAIT_SECONDS = 5
@@ -27,7 +26,8 @@ class Lease:
             "keepaliveTimeoutMs", task.seconds("keepaliveTimeoutMs", fallback_timeout)
         )
         self.end = sent_at + response.seconds("leaseMs", 0)
-        self.limit = RunLimit(task, response, sent_at)
+        self._max_end = sent_at + response.seconds("maxLeaseMs", math.inf)
+        """How far the queue's maxRunMs lets the lease go, which can change while the task runs."""
         self._plan_keepalive(
             self.arrived_at + self.timeout / 3 if self.is_final else self.end - self.timeout * 2 / 3
         )
@@ -48,7 +48,7 @@ class Lease:
     @property
     def is_final(self) -> bool:
         """Whether the queue's maxRunMs allows no extension."""
-        return self.end >= self.limit.end
+        return self.end >= self._max_end
 
     @property
     def abandoned(self) -> bool:
@@ -65,8 +65,11 @@ class Lease:
         self.renewals += 1
         if sent_at >= self._confirmed_at:
             self._confirmed_at = sent_at
-            self.limit.follow(result, sent_at)
-        self.end = min(self._confirmed_at + self.timeout, self.limit.end)
+            # An older service sends no leaseMs.
+            if "leaseMs" in result:
+                left = result.seconds("leaseMs", 0)
+                self._max_end = sent_at + left if left < self.timeout else math.inf
+        self.end = min(self._confirmed_at + self.timeout, self._max_end)
         self._plan_keepalive(self._confirmed_at + self.timeout / 3)
 
     def confirm_since(self, time: float) -> bool:
@@ -96,8 +99,8 @@ class Lease:
 
     @property
     def _limit_stop(self) -> float:
-        span = max(0, min(self.timeout, self.limit.end - self.arrived_at))
-        return self.limit.end - min(_LIMIT_MARGIN_SECONDS, span / 5)
+        span = max(0, min(self.timeout, self._max_end - self.arrived_at))
+        return self._max_end - min(_LIMIT_MARGIN_SECONDS, span / 5)
 
     def _plan_keepalive(self, at: float) -> None:
         """Shortly before the limit, keepalives come more often, to find out that it was raised."""

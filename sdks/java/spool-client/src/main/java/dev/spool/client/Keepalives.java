@@ -37,7 +37,7 @@ final class Keepalives {
       if (lease.isEnding(now)) {
         abandon(
             lease,
-            lease.isFinal() && !lease.limit.isRaised()
+            lease.isFinal()
                 ? "The queue's maxRunMs is nearly over."
                 : "Keepalives do not get through, and the lease is about to end.");
       }

@@ -21,7 +21,9 @@ final class Lease {
   final long timeoutMs;
   final long arrivedAt = Time.now();
   final long expiresAt;
-  final RunLimit limit;
+
+  /** How far the queue's maxRunMs lets the lease go. The limit can change while the task runs. */
+  private long maxEnd;
 
   long end;
   long keepaliveAt;
@@ -54,7 +56,7 @@ final class Lease {
     timeoutMs =
         response.number("keepaliveTimeoutMs", task.number("keepaliveTimeoutMs", fallbackTimeoutMs));
     end = sentAt + response.number("leaseMs", 0);
-    limit = new RunLimit(task, response, sentAt);
+    maxEnd = sentAt + response.number("maxLeaseMs", Time.NEVER);
     planKeepalive(isFinal() ? arrivedAt + timeoutMs / 3 : end - timeoutMs * 2 / 3);
     expiresAt =
         task.has("expiresAt")
@@ -70,9 +72,13 @@ final class Lease {
     renewals++;
     if (sentAt >= confirmedAt) {
       confirmedAt = sentAt;
-      limit.follow(result, sentAt);
+      // An older service sends no leaseMs.
+      if (result.has("leaseMs")) {
+        long leaseMs = result.number("leaseMs", 0);
+        maxEnd = sentAt + (leaseMs < timeoutMs ? leaseMs : Time.NEVER);
+      }
     }
-    end = Math.min(confirmedAt + timeoutMs, limit.end());
+    end = Math.min(confirmedAt + timeoutMs, maxEnd);
     planKeepalive(confirmedAt + timeoutMs / 3);
   }
 
@@ -105,7 +111,7 @@ final class Lease {
 
   /** Whether the queue's maxRunMs allows no extension. */
   boolean isFinal() {
-    return end >= limit.end();
+    return end >= maxEnd;
   }
 
   boolean hasTimeToStart(long now) {
@@ -118,8 +124,8 @@ final class Lease {
   }
 
   private long limitStop() {
-    long spanMs = Math.max(0, Math.min(timeoutMs, limit.end() - arrivedAt));
-    return limit.end() - Math.min(LIMIT_MARGIN_MS, spanMs / 5);
+    long spanMs = Math.max(0, Math.min(timeoutMs, maxEnd - arrivedAt));
+    return maxEnd - Math.min(LIMIT_MARGIN_MS, spanMs / 5);
   }
 
   /** Shortly before the limit, keepalives come more often, to find out that it was raised. */
@@ -134,7 +140,7 @@ final class Lease {
         : millis(task, "leaseExpiresAt") - timeoutMs;
   }
 
-  static long millis(Json object, String name) {
+  private static long millis(Json object, String name) {
     return Instant.parse(object.string(name)).toEpochMilli();
   }
 }
