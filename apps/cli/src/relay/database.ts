@@ -99,9 +99,9 @@ export class Database implements OutboxDriver<never> {
       if (settings.tls?.isOptional !== true || !mayConcernTls(error) || holder.socket === null) throw error;
       holder.socket.destroy();
       holder.socket = new Socket();
-      const connection = await connect({ ...settings, tls: null }, holder.socket).catch((second: unknown) => {
-        throw new AggregateError([error, second], '', { cause: second });
-      });
+      const connection = await connect({ ...settings, tls: null }, holder.socket).catch((second: unknown) =>
+        Promise.reject(new AggregateError([error, second])),
+      );
       this.warn(
         `The connection to the outbox database is not encrypted. Set PGSSLMODE=require to forbid that. TLS failed with: ${reasonOf(error)}`,
       );
