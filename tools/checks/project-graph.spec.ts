@@ -52,7 +52,9 @@ const isAffected = (file: string, used: string): boolean => {
   const reached = new Set([projectOf(file).name]);
   for (const name of reached) for (const { target } of graph.dependencies[name]) reached.add(target);
   const { namedInputs } = JSON.parse(readFileSync(inRoot('nx.json'), 'utf8'));
-  const inputs = projectOf(file).data.targets['test']?.inputs ?? [];
+  const inputs = (projectOf(file).data.targets['test']?.inputs ?? []).filter(
+    (input) => typeof input === 'string',
+  );
   return (
     reached.has(projectOf(used)?.name) ||
     [...inputs, ...namedInputs.default, ...namedInputs.test].some((input) =>

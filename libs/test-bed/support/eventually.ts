@@ -45,9 +45,7 @@ export const sweepOnce = async ({
 
 /** Makes the leases of these tasks lapse now. On a busy machine, the search for lapses finds an earlier time only later. */
 export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Promise<unknown> =>
-  database.write((sql) =>
-    sql.change(`UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`, [ids]),
-  );
+  database.write((sql) => sql.change(`UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`, [ids]));
 
 /** Makes the leases of these tasks lapse, and expires them. */
 export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {
