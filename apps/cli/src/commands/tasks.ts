@@ -5,6 +5,7 @@ import {
   taskState,
   type Cause,
   type ChainStep,
+  type Explanation,
   type NextStep,
   type TaskAttempt,
   type TaskDetail,
@@ -132,6 +133,12 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
     default:
       return asCode(code);
   }
+};
+
+const describeRun = ({ state, causes, next }: Explanation): string => {
+  if (state === 'IN_PROGRESS') return 'now';
+  const waitsAsSuspect = next.code === 'after_slot' && causes.some(({ suspect }) => suspect === true);
+  return waitsAsSuspect ? 'when a worker without a suspect dequeues' : describeNextStep(next);
 };
 
 const describeCause = (cause: Cause): string => {
@@ -331,12 +338,12 @@ const addReadCommands = (tasks: Command): void => {
     withContext(async ({ client, output }, id: string) => {
       const explanation = await client.tasks.explain(id);
       if (output.isJson) return await output.document(explanation);
-      const { state, phase, causes, next } = explanation;
+      const { state, phase, causes } = explanation;
       await output.details([
         ['task', id],
         ['state', phase === null ? state : `${state}, ${phase}`],
         ...causes.map((cause, index) => [index === 0 ? 'because' : 'since', describeCause(cause)] as const),
-        ['it runs', describeNextStep(next)],
+        ['it runs', describeRun(explanation)],
       ]);
     }),
   );
