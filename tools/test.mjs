@@ -4,15 +4,16 @@
  * and the tests of HTTP, the client, the command line, the manual and the console. It starts what it needs and stops
  * what it started.
  *
- * `npm run test:all` adds the files marked `// @slow`, the integration tests on every server that is found, and the short
- * form of `npm run prove`. With `--rest`, it runs only the slow files and the prover.
+ * `npm run test:all` adds the files marked `// @slow` or `// @nightly`, the integration tests on every server that is
+ * found, and the short form of `npm run prove`. With `--rest`, it runs only those files and the prover.
  *
- * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches. `--without-plans` leaves
- * out the query plans that follow a whole run of the integration tests.
+ * `node tools/test.mjs integration queues` runs one part, and in it the files whose path matches. Commas separate several
+ * parts, and `--pace quick,slow` runs only the files of these paces.
  */
 import './system/system-check.mjs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { describeDeploymentCoverage, findDeploymentPrograms } from './deployment/programs.mjs';
 import { findBrowser } from './system/find-program.mjs';
 import { prepareLanguages } from './testing/languages/install.mjs';
@@ -20,6 +21,7 @@ import { prepareBuild, preparePackages } from './build/prepare.mjs';
 import { findTestServers } from './private-database/find-server.mjs';
 import { listenForStop } from './system/processes.mjs';
 import { groupsOfParts, subjects } from './testing/parts.mjs';
+import { paces as allPaces } from './testing/pragmas.mjs';
 import { oceanBaseParts, testOceanBase } from './testing/seekdb/test.mjs';
 import { installKubernetes } from './testing/servers/install-conda.mjs';
 import { makeTestDirectory, removeTestDirectory } from './testing/test-directory.mjs';
@@ -43,7 +45,7 @@ import {
 /** @typedef {import('./testing/test-run.mjs').Context} Context */
 /** @typedef {import('./testing/test-run.mjs').FileResult} FileResult */
 /** @typedef {import('./testing/test-run.mjs').PartResult} PartResult */
-/** @typedef {{ parts: Set<string>, patterns: string[], pace?: 'quick' | 'slow' }} Selection */
+/** @typedef {{ parts: Set<string>, patterns: string[], paces: readonly string[] }} Selection */
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const testParts = ['unit', 'integration', ...Object.keys(subjects)];
@@ -74,17 +76,31 @@ const report = (message) => console.log(message);
  * @param {string[]} options the command line: nothing for the quick tests, or a part and patterns of test files
  * @returns {Selection}
  */
-function parseOptions([part, ...patterns]) {
-  if (part === undefined) return { parts: new Set(quickParts), patterns, pace: 'quick' };
-  if (part === 'all' && patterns.length === 0) return { parts: new Set([...quickParts, 'prove']), patterns };
-  if (part === 'all' && patterns.join() === '--rest')
-    return { parts: new Set([...testParts, 'prove']), patterns: [], pace: 'slow' };
-  const parts = allParts.includes(part) ? [part] : groupsOfParts.get(part);
-  if (parts !== undefined) return { parts: new Set(parts), patterns };
+function parseOptions(options) {
+  const { values, positionals } = parseArgs({
+    args: options,
+    options: { pace: { type: 'string' }, rest: { type: 'boolean', default: false } },
+    allowPositionals: true,
+  });
+  const [names, ...patterns] = positionals;
+  if (options.length === 0) return { parts: new Set(quickParts), patterns, paces: ['quick'] };
+  const paces = values.pace?.split(',') ?? allPaces.filter((pace) => !values.rest || pace !== 'quick');
+  const isAll = names === 'all' && patterns.length === 0;
+  const parts = isAll
+    ? [...(values.rest ? testParts : quickParts), 'prove']
+    : (names ?? '').split(',').flatMap((name) => groupsOfParts.get(name) ?? name);
+  if (
+    parts.every((part) => allParts.includes(part)) &&
+    paces.every((pace) => allPaces.some((one) => one === pace))
+  )
+    return { parts: new Set(parts), patterns, paces };
   throw new Error(
-    `Use: node tools/test.mjs [${allParts.join(' | ')}] [pattern of test files]\n or: node tools/test.mjs all [--rest]`,
+    `Use: node tools/test.mjs [${allParts.join(' | ')}] [pattern of test files] [--pace ${allPaces.join()}]\n or: node tools/test.mjs all [--rest]`,
   );
 }
+
+/** @param {Pick<Selection, 'paces'>} selection */
+const isQuick = ({ paces }) => paces.join() === 'quick';
 
 /**
  * @param {Context} context
@@ -102,16 +118,16 @@ async function runChecks(context) {
 /**
  * Runs the tests of one or several parts, then the query plans of the statements that a whole integration run recorded.
  *
- * @param {Selection & { deployments: string[], hasPlans: boolean }} selection
+ * @param {Selection & { deployments: string[] }} selection
  * @param {Context} context
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-async function runTests({ parts, patterns, pace, deployments, hasPlans }, context) {
+async function runTests({ parts, patterns, paces, deployments }, context) {
   const onServers = partsOnServers.filter((part) => parts.has(part));
   const projects = onServers.flatMap((part) =>
     context.servers
       .filter(({ kind }) => part !== 'integration' || (integrationServer ?? kind) === kind)
-      .slice(0, pace === 'quick' || partsOnOneServer.includes(part) ? 1 : undefined)
+      .slice(0, isQuick({ paces }) || partsOnOneServer.includes(part) ? 1 : undefined)
       .map(({ kind }) => `${part} ${kind}`),
   );
   projects.push(...deployments.map((name) => `deployment ${name}`));
@@ -119,8 +135,8 @@ async function runTests({ parts, patterns, pace, deployments, hasPlans }, contex
   if (parts.has('unit')) projects.unshift('unit');
   if (projects.length === 0) return { parts: [], files: [] };
   const isSequential = parts.has('size') || parts.has('sdks');
-  const tests = await runJest(projects, patterns, { ...context, pace, isSequential });
-  if (!hasPlans || !parts.has('integration') || patterns.length > 0) return tests;
+  const tests = await runJest(projects, patterns, { ...context, paces, isSequential });
+  if (!parts.has('integration') || patterns.length > 0) return tests;
   const planProjects = context.servers.map(({ kind }) => `plans ${kind}`);
   const plans = await runJest(planProjects, [], context);
   return { parts: [...tests.parts, ...plans.parts], files: [...tests.files, ...plans.files] };
@@ -144,8 +160,7 @@ async function runThenKill(run, kill) {
  * @returns {Promise<number>} the exit code
  */
 async function test(options) {
-  const hasPlans = !options.includes('--without-plans');
-  const selection = parseOptions(options.filter((option) => option !== '--without-plans'));
+  const selection = parseOptions(options);
   const { parts } = selection;
   const stop = listenForStop();
   const { signal } = stop;
@@ -179,7 +194,7 @@ async function test(options) {
     const context = { root, directory, servers, signal };
     const tests = isOnOceanBase
       ? await testOceanBase(selection, context)
-      : await runThenKill(() => runTests({ ...selection, deployments, hasPlans }, context), kill);
+      : await runThenKill(() => runTests({ ...selection, deployments }, context), kill);
     const variables = needsServers ? preparedFolders(directory) : {};
     const proved = parts.has('prove') ? [await runProver({ ...context, variables })] : [];
     if (signal.aborted) return stop.exitCode();
@@ -189,9 +204,9 @@ async function test(options) {
     if (parts.has('integration') && integrationServer !== undefined)
       report(`The integration tests ran on ${integrationServer} only.`);
     if (parts.has('deployment')) report(describeDeploymentCoverage(deployments));
-    if (parts.has('cli') && selection.pace !== 'quick' && !process.env['SPOOL_TEST_POSTGRES'])
+    if (parts.has('cli') && selection.paces.includes('nightly') && !process.env['SPOOL_TEST_POSTGRES'])
       report('Not covered: `spool relay` on PostgreSQL. Set SPOOL_TEST_POSTGRES=/path/to/postgres.');
-    if (selection.pace === 'quick') report('`npm run test:all` adds the slow tests and the prover.');
+    if (isQuick(selection)) report('`npm run test:all` adds the slow tests and the prover.');
     const minutes = ((performance.now() - startedAt) / 60_000).toFixed(1);
     const { passed, failed } = sumParts(results);
     report(`\n${formatParts(results)}\n\nTook ${minutes} minutes.\n\n${passed} passed, ${failed} failed`);

@@ -1,4 +1,4 @@
-// @slow It compiles and runs the benchmark.
+// @nightly It compiles and runs the benchmark.
 // @builds package @spool/test-bed
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';

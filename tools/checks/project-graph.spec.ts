@@ -1,3 +1,4 @@
+// @slow It starts many programs.
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

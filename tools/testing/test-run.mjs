@@ -115,10 +115,10 @@ export function runProver(context, options = ['--minutes', String(proverMinutes)
  *
  * @param {string[]} projects
  * @param {string[]} patterns of test files; empty: all
- * @param {Context & { isSequential?: boolean, pace?: 'quick' | 'slow' | undefined }} context
+ * @param {Context & { isSequential?: boolean, paces?: readonly string[] | undefined }} context `paces`: by default, all
  * @returns {Promise<{ parts: PartResult[], files: FileResult[] }>}
  */
-export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential, pace }) {
+export async function runJest(projects, patterns, { root, directory, servers, signal, isSequential, paces }) {
   console.log(`\n── ${projects.join(', ')}`);
   const report = path.join(directory, 'report.json');
   rmSync(report, { force: true });
@@ -139,7 +139,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
   const environment = {
     ...environmentWithoutSettings(),
     TMPDIR: directory,
-    SPOOL_TEST_PACE: pace,
+    SPOOL_TEST_PACE: paces?.join(),
     SPOOL_TEST_REPORT: report,
     SPOOL_TEST_SERVERS: JSON.stringify(servers),
   };
@@ -152,7 +152,7 @@ export async function runJest(projects, patterns, { root, directory, servers, si
     ? /** @type {FileResult[]} */ (JSON.parse(readFileSync(report, 'utf8')))
     : [];
   // Not every project has slow files.
-  const isWhole = patterns.length === 0 && pace !== 'slow';
+  const isWhole = patterns.length === 0 && paces?.includes('quick') !== false;
   return { parts: countFiles(files, { projects, exitCode: code, isWhole }), files };
 }
 

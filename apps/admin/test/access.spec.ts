@@ -1,4 +1,4 @@
-// @slow It visits every page in a browser.
+// @nightly It visits every page in a browser.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it } from '@jest/globals';

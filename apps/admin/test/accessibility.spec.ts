@@ -1,4 +1,4 @@
-// @slow It visits every page in a browser.
+// @nightly It visits every page in a browser.
 import { describe, it } from '@jest/globals';
 import { noteBusyHour } from '@spool/test-bed/support/filled-tables.js';
 import { fillForPicture } from '@spool/test-bed/support/picture.js';

@@ -1,3 +1,4 @@
+// @slow It follows long paths in a browser.
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from '@jest/globals';
 import { operationPreview } from '@spool/contracts';

@@ -1,3 +1,4 @@
+// @slow It fills a form in a browser.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { memberPaths, queueConfiguration } from '@spool/contracts';
 import {

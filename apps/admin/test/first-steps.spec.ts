@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 // @builds @spool/client
 import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

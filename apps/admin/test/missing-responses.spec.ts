@@ -1,4 +1,4 @@
-// @slow It visits every page in a browser.
+// @nightly It visits every page in a browser.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import { signInAdmin, signInNew } from '@spool/test-bed/support/callers.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';

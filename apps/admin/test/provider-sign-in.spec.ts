@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { AuditEntry, Operator, Page, Problem, Session } from '@spool/contracts';
 import type { ApiResponse } from '@spool/test-bed/caller.js';

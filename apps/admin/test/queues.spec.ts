@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import type { Locator } from 'playwright-core';
 import { takeOne } from '@spool/test-bed/support/picture.js';

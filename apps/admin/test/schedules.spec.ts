@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import { JsonText } from '@spool/client';
 import { chooseAction, rowsOf, setUpConsole, takePicture, toast } from './support/console.js';

@@ -1,4 +1,4 @@
-// @slow It follows long paths in a browser.
+// @nightly It follows long paths in a browser.
 import { expect, it } from '@jest/globals';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { makeTroubles } from '@spool/test-bed/support/troubles.js';

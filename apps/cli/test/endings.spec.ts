@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// @slow It runs every command twice.
+// @nightly It runs every command twice.
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';

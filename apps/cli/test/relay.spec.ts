@@ -1,4 +1,4 @@
-// @slow It starts and kills database servers and relays.
+// @nightly It starts and kills database servers and relays.
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';

@@ -1,4 +1,4 @@
-// @slow It searches every interleaving of small histories.
+// @nightly It searches every interleaving of small histories.
 import { describe, expect, it } from '@jest/globals';
 import type { Command } from '@spool/oracle/commands.js';
 import {

@@ -1,4 +1,4 @@
-// @slow It searches histories for each wrong engine.
+// @nightly It searches histories for each wrong engine.
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Member, MemberReference, ThreadChange, ThreadSnapshot } from '../src/index.js';

@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 // @builds @spool/demo
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 // @builds @spool/nestjs @spool/examples
 import { symlink } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { Webhook } from 'standardwebhooks';

@@ -1,3 +1,4 @@
+// @slow It starts many programs.
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { prepareBuild, preparePackages } from '../../build/prepare.mjs';
-import { buildsOf, pragmaOf } from '../pragmas.mjs';
+import { buildsOf, paceOf, pragmaOf } from '../pragmas.mjs';
 import { bundledPrograms } from '../test-servers.mjs';
 
 // Its types describe only its CommonJS form.
@@ -15,10 +15,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { signal } = new AbortController();
 
 /** @param {string} file */
-function isAtPace(file) {
-  const pace = process.env['SPOOL_TEST_PACE'];
-  return pace === undefined || (pace === 'slow') === (pragmaOf(file, 'slow') !== undefined);
-}
+const isAtPace = (file) => process.env['SPOOL_TEST_PACE']?.split(',').includes(paceOf(file)) ?? true;
 
 /** @param {string[]} files */
 async function prepare(files) {

@@ -1,3 +1,4 @@
+// @slow It compiles the declarations of every release.
 // @builds @spool/client @spool/nestjs
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';

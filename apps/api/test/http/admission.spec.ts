@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';

@@ -1,4 +1,4 @@
-// @slow It waits for the real intervals of the stream.
+// @nightly It waits for the real intervals of the stream.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { createdApiKey, limits, type Problem } from '@spool/contracts';
 import { signInAdmin, signInNew } from '@spool/test-bed/support/callers.js';

@@ -1,4 +1,4 @@
-// @slow It sends thousands of requests.
+// @nightly It sends thousands of requests.
 import { unescape } from 'node:querystring';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { bodyBytesOf, type Route } from '@spool/contracts';

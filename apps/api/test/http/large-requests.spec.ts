@@ -1,4 +1,4 @@
-// @slow It sends the largest bodies.
+// @nightly It sends the largest bodies.
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

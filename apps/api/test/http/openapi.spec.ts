@@ -1,4 +1,4 @@
-// @slow It installs and runs generators of clients.
+// @nightly It installs and runs generators of clients.
 // @installs tools/testing/openapi
 import { execFile } from 'node:child_process';
 import { mkdir, rm, writeFile } from 'node:fs/promises';

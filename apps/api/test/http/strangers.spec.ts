@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { describe, expect, it, jest } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { makeOperator, operatorPassword } from '@spool/test-bed/support/callers.js';

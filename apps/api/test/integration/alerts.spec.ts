@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { hiddenValue, limits, type Problem } from '@spool/contracts';

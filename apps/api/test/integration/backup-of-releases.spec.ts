@@ -1,4 +1,4 @@
-// @slow It restores and migrates the data of every release.
+// @nightly It restores and migrates the data of every release.
 import { expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';

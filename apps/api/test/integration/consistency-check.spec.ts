@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';

@@ -1,4 +1,4 @@
-// @slow It kills and restarts replicas under traffic.
+// @nightly It kills and restarts replicas under traffic.
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';

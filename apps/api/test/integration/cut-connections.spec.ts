@@ -1,4 +1,4 @@
-// @slow It cuts a connection at each statement of each call.
+// @nightly It cuts a connection at each statement of each call.
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';

@@ -1,4 +1,4 @@
-// @slow It cuts each connection of a start.
+// @nightly It cuts each connection of a start.
 import { describe, expect, it } from '@jest/globals';
 import { ResettingProxy } from '@spool/test-bed/support/database-faults.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';

@@ -1,4 +1,4 @@
-// @slow It starts database servers of its own.
+// @nightly It starts database servers of its own.
 import { execFile } from 'node:child_process';
 import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

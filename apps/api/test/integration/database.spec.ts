@@ -1,4 +1,4 @@
-// @slow It sends thousands of requests.
+// @nightly It sends thousands of requests.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';

@@ -1,4 +1,4 @@
-// @slow It searches the whole database and every read route several times.
+// @nightly It searches the whole database and every read route several times.
 import { brotliCompressSync, deflateRawSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
 import { deadTaskGroup, pushResponses, recentErrors } from '@spool/contracts';

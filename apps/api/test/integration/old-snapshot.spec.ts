@@ -1,4 +1,4 @@
-// @slow It sends thousands of requests.
+// @nightly It sends thousands of requests.
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';

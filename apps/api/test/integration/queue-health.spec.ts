@@ -1,4 +1,4 @@
-// @slow It waits for the jobs and the cached metrics of two replicas.
+// @nightly It waits for the jobs and the cached metrics of two replicas.
 import { describe, expect, it } from '@jest/globals';
 import { pageOf, statistics, worker } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

@@ -1,5 +1,5 @@
 // @builds @spool/api
-// @slow starts a replica as a process, and may wait for leases to end
+// @nightly starts a replica as a process, and may wait for leases to end
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

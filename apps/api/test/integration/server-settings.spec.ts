@@ -1,4 +1,4 @@
-// @slow It starts database servers of its own.
+// @nightly It starts database servers of its own.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 // @builds @spool/api
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';

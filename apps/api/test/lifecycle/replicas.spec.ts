@@ -1,4 +1,4 @@
-// @slow It kills and restarts replicas under traffic.
+// @nightly It kills and restarts replicas under traffic.
 import type { Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';

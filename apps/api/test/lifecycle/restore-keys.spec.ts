@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 import path from 'node:path';
 import { beforeAll, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';

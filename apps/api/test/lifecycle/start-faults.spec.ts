@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 // @builds @spool/api
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { text } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { Replica } from '@spool/test-bed/replica.js';

@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';

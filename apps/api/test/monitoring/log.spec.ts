@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 import { describe, expect, it } from '@jest/globals';
 import type { Replica } from '@spool/test-bed/replica.js';
 import { until } from '@spool/test-bed/support/eventually.js';

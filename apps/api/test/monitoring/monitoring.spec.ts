@@ -1,4 +1,4 @@
-// @slow It runs a real Prometheus.
+// @nightly It runs a real Prometheus.
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';

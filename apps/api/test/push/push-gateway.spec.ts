@@ -1,4 +1,4 @@
-// @slow It runs a real HAProxy.
+// @nightly It runs a real HAProxy.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { startHaproxy } from '@spool/test-bed/haproxy.js';

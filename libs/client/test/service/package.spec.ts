@@ -1,4 +1,4 @@
-// @slow It starts many programs.
+// @nightly It starts many programs.
 // @builds @spool/examples
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-// @slow It waits for real timeouts.
+// @nightly It waits for real timeouts.
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError } from '@spool/client';
 import { until } from '@spool/test-bed/support/eventually.js';

@@ -1,4 +1,4 @@
-// @slow It runs many seeds.
+// @nightly It runs many seeds.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, SpoolClient, Worker, type Handler } from '@spool/client';

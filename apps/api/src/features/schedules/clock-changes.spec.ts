@@ -1,4 +1,4 @@
-// @slow It compares each minute around many changes of the clocks.
+// @nightly It compares each minute around many changes of the clocks.
 import { expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { cronTimesOf } from '../../shared/cron/cron.js';
