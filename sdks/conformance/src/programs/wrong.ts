@@ -33,6 +33,7 @@ const {
 const call = callerOf(SPOOL_URL, SPOOL_API_KEY);
 const running = new Map<Task, AbortController>();
 let hasHung = false;
+let isStopping = false;
 const isIn = (...names: string[]): boolean => names.includes(queue);
 
 /** The status is 0 without a response. */
@@ -63,7 +64,8 @@ const complete = async (task: Task): Promise<void> => {
   const { text, serial, amount, log } = task.payload;
   if (log !== undefined && isIn('hanging-log')) await send(task, 'logs');
   const { status } = await send(task, 'complete', { result: { text, serial, amount } });
-  if (status === 0 && isIn('lost-exchange', 'random-kills')) await sleep(200).then(() => run(task, 5_000));
+  if (status === 0 && isIn('lost-exchange')) await run(task, 5_000);
+  else if (status === 0 && isIn('random-kills')) await sleep(200).then(() => run(task, 5_000));
   else if (status === 429 && isIn('retry-after')) await complete(task);
   else if (status === 403) await send(task, 'complete');
   else if (status >= 400) await send(task, 'fail', { error: { message: 'Refused.' } });
@@ -92,6 +94,7 @@ const run = async (task: Task, keepaliveEveryMs: number): Promise<void> => {
 };
 
 const shutDown = async (): Promise<void> => {
+  isStopping = true;
   for (const [task, stop] of running) {
     stop.abort();
     while (isIn('lost-release', 'sigterm-early-return', 'sigterm-finished') && running.has(task))
@@ -105,7 +108,7 @@ const shutDown = async (): Promise<void> => {
 const work = async (): Promise<never> => {
   process.once('SIGTERM', () => void shutDown());
   for (;;) {
-    const max = Number(CONFORMANCE_SLOTS) - running.size;
+    const max = isStopping ? 0 : Number(CONFORMANCE_SLOTS) - running.size;
     const workerId = isIn('poison-task') ? randomUUID() : 'wrong';
     const response =
       max > 0 ? await post(`queues/${queue}/dequeue`, { workerId, max, waitMs: 20_000 }) : null;
