@@ -423,11 +423,14 @@ describe('A stop', () => {
 
     const stopped = worker.stop({ graceMs: 60_000 });
     await untilSettled(record, 4);
+    // The open poll can take a released task once more, before its cancel arrives.
     for (const { id } of others)
-      expect(await here.task(id)).toMatchObject({ state: 'ENQUEUED', phase: 'ready', attempt: 0 });
+      await until(`the release of task ${id}`, async () => (await here.task(id)).state === 'ENQUEUED');
     finish();
     await stopped;
 
+    for (const { id } of others)
+      expect(await here.task(id)).toMatchObject({ state: 'ENQUEUED', phase: 'ready', attempt: 0 });
     expect(await here.task(first?.id ?? '')).toMatchObject({ state: 'COMPLETED', attempt: 1 });
     expect(worker.counts).toEqual({ waiting: 0, running: 0, unsettled: 0, overdue: 0 });
   });
