@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { deadTaskGroup, type DeadTaskGroup, pageOf } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

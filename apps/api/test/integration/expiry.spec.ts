@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';

@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { type HealthProblem, healthProblems, type HealthProblems, type Problem } from '@spool/contracts';

@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, type Problem, queue as queueSchema } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

@@ -1,3 +1,4 @@
+// @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases } from '@spool/test-bed/support/eventually.js';
