@@ -188,8 +188,8 @@ export const controls: readonly Control[] = [
     name: 'a lapse does not count as an attempt',
     layers: wrongApi(
       'features/leases/expire-leases.job.js',
-      'const outcomes = failed.map((task)=>failedOutcome(',
-      "const outcomes = failed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>failedOutcome(",
+      'const outcomes = failed.map((task)=>{',
+      "const outcomes = failed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>{",
     ),
     reason: /^order: /,
     trouble: 'none',
