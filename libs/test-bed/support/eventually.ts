@@ -4,6 +4,7 @@ import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { ExpireLeases } from '@spool/api/features/leases/expire-leases.job.js';
 import { PruneFinished, PruneHousekeeping } from '@spool/api/features/retention/prune.job.js';
+import { stopJobs } from './jobs.js';
 import { forAllTests, type TestSibling, type TestSpool } from './spool.js';
 
 const timeoutMs = 60_000;
@@ -47,10 +48,15 @@ export const sweepOnce = async ({
 export const lapseAtOnce = ({ database }: TestSpool, ids: readonly string[]): Promise<unknown> =>
   database.write((sql) => sql.change(`UPDATE leases SET expires_at = NOW(3) WHERE task_id IN (?)`, [ids]));
 
-/** Makes the leases of these tasks lapse, and expires them. */
+/** Makes the leases of these tasks lapse, and expires them. The locks of a scheduled run would hide them from a claim. */
 export const expireLeases = async (spool: TestSpool, ids: readonly string[]): Promise<void> => {
-  await lapseAtOnce(spool, ids);
-  await spool.application.app.get(ExpireLeases).run();
+  const starts = await Promise.all(spool.applications().map((one) => stopJobs(one, ExpireLeases)));
+  try {
+    await lapseAtOnce(spool, ids);
+    await spool.application.app.get(ExpireLeases).run();
+  } finally {
+    for (const start of starts) start();
+  }
 };
 
 /** Creates a folder for all tests of a file, and deletes it after them. */

@@ -101,6 +101,8 @@ export interface TestSpool {
   callWith(apiKey: string): Call;
   /** Starts another replica in this process over the same database; it ends with this one. */
   startSibling(): Promise<TestSibling>;
+  /** This replica's application, and those of its siblings. */
+  applications(): SpoolApplication[];
   /** Ends the replica and drops its database. */
   close(): Promise<void>;
 }
@@ -164,6 +166,7 @@ export const startSpool = async (options: TestSpoolOptions = {}): Promise<TestSp
       siblings.push(sibling);
       return sibling;
     },
+    applications: () => [first, ...siblings].map(({ application }) => application),
     close: async () => {
       await Promise.all([first, ...siblings].map((replica) => replica.close()));
       await testDatabase.drop();
@@ -193,6 +196,7 @@ export const setUpSpool = ({ atEnd, ...options }: SpoolStageOptions = {}): TestS
     },
   );
   return {
+    applications: () => there().applications(),
     get url() {
       return there().url;
     },
