@@ -1,4 +1,4 @@
-// @slow It calls every route.
+// @nightly It calls every route.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import {
   type AuditEntry,

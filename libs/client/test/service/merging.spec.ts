@@ -1,4 +1,4 @@
-// @slow It sends thousands of requests.
+// @nightly It sends thousands of requests.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
