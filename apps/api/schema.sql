@@ -599,6 +599,13 @@ CREATE TABLE sessions (
   KEY sessions_by_operator (username, created_at)
 );
 
+CREATE TABLE shard_blocks (
+  `id` TINYINT UNSIGNED NOT NULL,
+  `holder` BINARY(16) NOT NULL,
+  `renewed_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE sign_in_attempts (
   `subject` BINARY(32) NOT NULL,
   `began_at` DATETIME(3) NOT NULL,

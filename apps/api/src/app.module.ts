@@ -11,6 +11,7 @@ import { RefusedLeases } from './core/claim/refused-leases.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './scheduler/job-scheduler.js';
 import { AddressGuard } from './outbound/address-guard.js';
+import { CounterShards } from './core/transaction/counter-shards.js';
 import { Notifier } from './core/transaction/notifier.js';
 import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
 import { TaskTransactions } from './core/transaction/task-transactions.js';
@@ -91,6 +92,7 @@ import { QueueCheckService } from './features/queues/queue-check.service.js';
 import { QueueCountsService } from './features/queues/queue-counts.service.js';
 import { QueuesController } from './features/queues/queues.controller.js';
 import { QueuesService } from './features/queues/queues.service.js';
+import { ReserveShards } from './features/queues/reserve-shards.job.js';
 import { PruneQuotes } from './features/retention/prune-quotes.job.js';
 import { PruneFinished, PruneHousekeeping } from './features/retention/prune.job.js';
 import { RunSchedules } from './features/schedules/run-schedules.job.js';
@@ -248,11 +250,11 @@ const services: Provider[] = [
     inject: [CONFIG],
     useFactory: ({ redactedPaths }: Config) => new Redaction(redactedPaths),
   },
+  { provide: CounterShards, useFactory: () => new CounterShards(Math.random()) },
   {
     provide: TaskTransactions,
-    inject: [Database, Notifier, QueueStatsRecorder],
-    useFactory: (database: Database, notifier: Notifier, recorder: QueueStatsRecorder) =>
-      new TaskTransactions(database, notifier, recorder),
+    inject: [Database, Notifier, QueueStatsRecorder, CounterShards],
+    useFactory: (...parts: ConstructorParameters<typeof TaskTransactions>) => new TaskTransactions(...parts),
   },
 ];
 
@@ -276,6 +278,7 @@ const jobs = [
   ForgetDeletedQueues,
   RecordWorkers,
   RecountJoins,
+  ReserveShards,
   RunSchedules,
   StepOperations,
 ];

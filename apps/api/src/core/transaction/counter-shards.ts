@@ -1,32 +1,34 @@
-import { counterShards } from '../../store/counters.js';
-
-const shardsPerReplica = 16;
+import { blockCount, shardsPerBlock } from '../../store/shard-blocks.js';
 
 /**
  * Gives each running transaction of this replica its own shard of the counters, so that transactions wait for each
- * other's counter rows only when two replicas have drawn the same block of shards.
+ * other's counter rows only when two replicas use the same block of shards.
  */
 export class CounterShards {
-  private readonly firstShard: number;
-  private readonly free: number[];
+  /** It may change at any time: a running transaction keeps its shard. */
+  block: number;
+  /** How many transactions have asked for a shard. */
+  uses = 0;
+  private readonly freeOffsets = Array.from(
+    { length: shardsPerBlock },
+    (_, index) => shardsPerBlock - 1 - index,
+  );
 
-  /** `random` (0 to 1) draws this replica's block. */
+  /** `random` (0 to 1) draws the block that is used until the replica has found a free one. */
   constructor(random: number) {
-    this.firstShard = Math.floor(random * (counterShards / shardsPerReplica)) * shardsPerReplica;
-    this.free = Array.from(
-      { length: shardsPerReplica },
-      (_, index) => this.firstShard + shardsPerReplica - 1 - index,
-    );
+    this.block = Math.floor(random * blockCount);
   }
 
   /** Runs work with a shard. Beyond sixteen transactions at once some share the first. */
   async withShard<Result>(work: (shard: number) => Promise<Result>): Promise<Result> {
-    const shard = this.free.pop();
-    if (shard === undefined) return await work(this.firstShard);
+    this.uses += 1;
+    const firstShard = this.block * shardsPerBlock;
+    const offset = this.freeOffsets.pop();
+    if (offset === undefined) return await work(firstShard);
     try {
-      return await work(shard);
+      return await work(firstShard + offset);
     } finally {
-      this.free.push(shard);
+      this.freeOffsets.push(offset);
     }
   }
 }

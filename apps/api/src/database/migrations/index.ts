@@ -53,6 +53,7 @@ import { LimitQueueSizes1764789000000 } from './1764789000000-limit-queue-sizes.
 import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-tasks.js';
 import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attempts-of-workers.js';
 import { SeparateSuspects1764792000000 } from './1764792000000-separate-suspects.js';
+import { CreateShardBlocks1764793000000 } from './1764793000000-create-shard-blocks.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -113,4 +114,5 @@ export const migrations: readonly Migration[] = [
   NoteDeletedTasks1764790000000,
   CountAttemptsOfWorkers1764791000000,
   SeparateSuspects1764792000000,
+  CreateShardBlocks1764793000000,
 ];

@@ -1,0 +1,22 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const createShardBlocks = `
+CREATE TABLE IF NOT EXISTS shard_blocks (
+  id         TINYINT UNSIGNED NOT NULL,
+  holder     BINARY(16) NOT NULL,
+  renewed_at DATETIME(3) NOT NULL,
+  PRIMARY KEY (id)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+
+/** Which replica counts in which block of shards. Older replicas draw a block at random, so the floor stays. */
+export class CreateShardBlocks1764793000000 implements MigrationInterface {
+  readonly name = 'CreateShardBlocks1764793000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createShardBlocks);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    await runner.query('DROP TABLE IF EXISTS shard_blocks');
+  }
+}

@@ -1,0 +1,44 @@
+import { randomBytes } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { CounterShards } from '../../core/transaction/counter-shards.js';
+import { Database } from '../../database/database.js';
+import type { Job } from '../../scheduler/job-scheduler.js';
+import { renewBlock, takeFreeBlock } from '../../store/shard-blocks.js';
+
+/** A third of the time for which a block stays taken. */
+const renewAfterMs = 20_000;
+
+/**
+ * Moves this replica to a block of counter shards that no other replica uses, and keeps that block while tasks change.
+ * An idle replica writes nothing. If it loses its block meanwhile, it takes another one when it has work again.
+ */
+@Injectable()
+export class ReserveShards implements Job {
+  readonly name = 'reserve-shards';
+  readonly intervalMs = 1_000;
+  private readonly holder = randomBytes(16);
+  private usesSeen = 0;
+  private reservedAtMs: number | null = null;
+
+  constructor(
+    private readonly database: Database,
+    private readonly shards: CounterShards,
+  ) {}
+
+  /** The first run begins with the replica, which does not wait for it. */
+  listenForWork(start: () => void): void {
+    start();
+  }
+
+  async run(nowMs = performance.now()): Promise<void> {
+    const { shards, holder, reservedAtMs } = this;
+    const isIdle = shards.uses === this.usesSeen;
+    this.usesSeen = shards.uses;
+    if (reservedAtMs !== null && (isIdle || nowMs - reservedAtMs < renewAfterMs)) return;
+    const block = await this.database.write(async (sql) =>
+      (await renewBlock(sql, shards.block, holder)) ? shards.block : await takeFreeBlock(sql, holder),
+    );
+    shards.block = block ?? shards.block;
+    this.reservedAtMs = nowMs;
+  }
+}
