@@ -67,6 +67,7 @@ export const figuresOf = (workload: WorkloadName, results: readonly RunResult[])
 export const formatValue = (value: number, unit: Unit): string => {
   switch (unit) {
     case 'tasks/s':
+    case 'calls/s':
     case 'per task':
       return Number(value.toPrecision(3)).toLocaleString('en');
     case 'ms':
@@ -77,6 +78,7 @@ export const formatValue = (value: number, unit: Unit): string => {
       return value.toFixed(1);
     case 'MB':
     case 'rows':
+    case 'calls':
     case 'µs/task':
       return value.toFixed(0);
   }

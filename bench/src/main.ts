@@ -6,15 +6,16 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { readCheckouts } from './checkouts.js';
+import { readCheckouts, titleAt } from './checkouts.js';
 import { roundsForRatio, type RunResult } from './figures.js';
-import { measureRuns, plan, runsOf, type PlannedWorkload } from './plan.js';
+import { measureRuns, plan, runsOf, type PlannedRun, type PlannedWorkload } from './plan.js';
 import { machineText, placeResults, reportResults, versionsText } from './report.js';
 import { BenchServers, type SqlServer } from './servers/servers.js';
 import { isSideName, sides, unavailableReason, type SideName } from './sides/catalogue.js';
-import { isWorkloadName, workloads } from './workloads/catalogue.js';
+import { isWorkloadName, type WorkloadName, workloads } from './workloads/catalogue.js';
 
 const usage = `Use: npm run bench -- [--workload W1,W3] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
+                      [--variant exchange,64] [--seconds 5] [--profile]
 Without options everything in the plan is measured and docs/performance.md is written.`;
 
 const parseList = <Name extends string>(
@@ -35,6 +36,16 @@ const parsePositive = (text: string): number => {
   return value;
 };
 
+const parseVariants = (text: string | undefined, named: readonly WorkloadName[]): string[] => {
+  const known = [...new Set(named.flatMap((name) => workloads[name].variants))];
+  const variants = text?.split(',') ?? [];
+  const unknown = variants.find((one) => !known.includes(one));
+  if (unknown === undefined) return variants;
+  throw new Error(
+    `"${unknown}" is no variant. The workloads of --workload have ${known.join(', ') || 'none'}.\n${usage}`,
+  );
+};
+
 const readOptions = (given: readonly string[]) => {
   const { values } = parseArgs({
     args: [...given],
@@ -44,9 +55,13 @@ const readOptions = (given: readonly string[]) => {
       rounds: { type: 'string' },
       workload: { type: 'string' },
       side: { type: 'string' },
+      variant: { type: 'string' },
+      seconds: { type: 'string' },
+      profile: { type: 'boolean', default: false },
       against: { type: 'string', multiple: true, default: [] },
     },
   });
+  const named = parseList(values.workload, isWorkloadName);
   return {
     form: values.full ? 'full' : 'short',
     /** A further factor on all sizes. */
@@ -54,8 +69,13 @@ const readOptions = (given: readonly string[]) => {
     /** Null: the number of rounds of the form. */
     rounds: values.rounds === undefined ? null : Math.ceil(parsePositive(values.rounds)),
     /** Empty: all, like `sides`. */
-    workloads: parseList(values.workload, isWorkloadName),
+    workloads: named,
     sides: parseList(values.side, isSideName),
+    choice: {
+      variants: parseVariants(values.variant, named),
+      seconds: values.seconds === undefined ? null : parsePositive(values.seconds),
+    },
+    isProfiled: values.profile,
     /** Other checkouts, which take turns with each side of Spool. */
     against: readCheckouts(values.against),
   } as const;
@@ -64,8 +84,20 @@ const readOptions = (given: readonly string[]) => {
 type Options = ReturnType<typeof readOptions>;
 
 /** Whether the whole plan is measured at its proper size; only then the report goes into the documentation. */
-const isComplete = ({ size, rounds, workloads: chosen, sides: chosenSides, against }: Options): boolean =>
-  size === 1 && rounds === null && [...chosen, ...chosenSides, ...against].length === 0;
+const isComplete = ({
+  size,
+  rounds,
+  workloads: chosen,
+  sides: chosenSides,
+  against,
+  choice,
+  isProfiled,
+}: Options): boolean =>
+  size === 1 &&
+  rounds === null &&
+  choice.seconds === null &&
+  !isProfiled &&
+  [...chosen, ...chosenSides, ...against].length === 0;
 
 /** The plan of the form. A workload or a side that is asked for by name runs in either form. */
 const choose = ({ form, workloads: named, sides: namedSides }: Options): PlannedWorkload[] =>
@@ -83,6 +115,12 @@ const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
 
 const page = fileURLToPath(new URL('../../docs/performance.md', import.meta.url));
 const detailsFile = fileURLToPath(new URL('../.data/performance.md', import.meta.url));
+
+const profilesFolder = fileURLToPath(new URL('../.data/profiles', import.meta.url));
+
+/** A later round replaces the profiles of an earlier one. */
+const profilesOf = ({ workload, side, checkout }: PlannedRun): string =>
+  path.join(profilesFolder, `${workload} ${titleAt(side, checkout)}`.replaceAll(' ', '-'));
 
 const commandText = ({ form }: Options): string => {
   const given = process.argv.slice(2).filter((argument) => argument !== '--full');
@@ -149,10 +187,17 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
       ({ size, fastSides = [] }, side) =>
         size[fastSides.includes(side) ? 'full' : options.form] * options.size,
       options.against,
-    );
+    ).map((run) => ({
+      ...run,
+      choice: options.choice,
+      profiles: options.isProfiled ? profilesOf(run) : undefined,
+    }));
     const results = await measureRuns(runs, servers, signal);
     if (signal.aborted) return 1;
-    for (const file of writeReport(options, servers, results))
+    for (const file of [
+      ...writeReport(options, servers, results),
+      ...(options.isProfiled ? [profilesFolder] : []),
+    ])
       console.log(`Written: ${path.relative(process.cwd(), file)}`);
     return reportCorrectness(results);
   } finally {

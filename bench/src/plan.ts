@@ -5,6 +5,7 @@ import type { Contender, RunResult } from './figures.js';
 import type { Job, JobResult } from './run-job.js';
 import type { BenchServers } from './servers/servers.js';
 import { isSpool, sides, type SideName } from './sides/catalogue.js';
+import type { Endpoint } from './sides/side.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 
 /** `short` is the default; `full` has every peer and takes hours. */
@@ -25,14 +26,70 @@ export interface PlannedWorkload {
 }
 
 const spool: readonly SideName[] = ['spool-mariadb', 'spool-mysql'];
+const binlog: readonly SideName[] = ['spool-mysql-binlog'];
 const lookahead: readonly SideName[] = ['spool-lookahead-mariadb', 'spool-lookahead-mysql'];
 const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
   {
+    workload: 'W31',
+    sides: ['spool-mariadb', ...binlog, 'restate'],
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.3, full: 1 },
+  },
+  {
+    workload: 'W36',
+    sides: ['spool-mariadb', ...binlog, 'groupmq-fsync'],
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W29',
+    sides: binlog,
+    moreSides: spool,
+    rounds: { short: 3, full: 5 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W30',
+    sides: binlog,
+    moreSides: spool,
+    rounds: { short: 0, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W32',
+    sides: binlog,
+    moreSides: [...spool, 'groupmq-fsync'],
+    rounds: { short: 3, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W33',
+    sides: binlog,
+    moreSides: [...spool, 'groupmq-fsync'],
+    rounds: { short: 0, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'W34',
+    sides: binlog,
+    moreSides: spool,
+    rounds: { short: 3, full: 3 },
+    size: { short: 1, full: 1 },
+  },
+  {
+    workload: 'W35',
+    sides: binlog,
+    moreSides: spool,
+    rounds: { short: 0, full: 3 },
+    size: { short: 1, full: 1 },
+  },
+  {
     workload: 'W14',
     sides: [...spool, 'groupmq-fsync'],
+    moreSides: binlog,
     rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
@@ -46,12 +103,14 @@ export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'W21',
     sides: [...spool, 'fastify'],
+    moreSides: binlog,
     rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
   {
     workload: 'W22',
     sides: [...spool, 'restate'],
+    moreSides: binlog,
     rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
@@ -77,7 +136,7 @@ export const plan: readonly PlannedWorkload[] = [
     workload: 'W3',
     sides: [...spool, ...lookahead, 'groupmq-fsync', 'pg-boss'],
     fastSides: [...lookahead, 'groupmq-fsync', 'groupmq'],
-    moreSides: [...floor, 'groupmq', 'graphile-worker'],
+    moreSides: [...binlog, ...floor, 'groupmq', 'graphile-worker'],
     rounds: { short: 3, full: 5 },
     size: { short: 0.1, full: 1 },
   },
@@ -110,7 +169,7 @@ export const plan: readonly PlannedWorkload[] = [
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */
-export type PlannedRun = Omit<Job, 'endpoint'> & Contender;
+export type PlannedRun = Omit<Job, 'endpoint'> & Contender & Pick<Endpoint, 'profiles'>;
 
 /** All runs in order: a workload's rounds one after the other, each with every side once (A B A B). */
 export const runsOf = (
@@ -161,9 +220,9 @@ const measureRun = async (
   signal: AbortSignal,
 ): Promise<RunResult> => {
   const { endpoint, release } = await servers.allocate(sides[run.side].server);
-  const { workload, side, checkout } = run;
+  const { workload, side, checkout, profiles } = run;
   try {
-    const result = await runJob({ ...run, endpoint: { ...endpoint, checkout } }, signal);
+    const result = await runJob({ ...run, endpoint: { ...endpoint, checkout, profiles } }, signal);
     return result.status === 'done'
       ? { workload, side, checkout, readings: result.run.readings, errors: result.run.violations }
       : { workload, side, checkout, readings: [], errors: [result.reason] };
@@ -173,9 +232,9 @@ const measureRun = async (
 };
 
 const resultText = ({ workload, side, checkout, readings, errors }: RunResult): string => {
-  const figures = readings
-    .filter(({ unit }) => unit !== 'ratio')
-    .map(({ metric, unit, value, size }) => `  ${metric}: ${Number(value.toPrecision(4))} ${unit} (${size})`);
+  const figures = readings.map(
+    ({ metric, unit, value, size }) => `  ${metric}: ${Number(value.toPrecision(4))} ${unit} (${size})`,
+  );
   return [
     `${workload} ${titleAt(side, checkout)}`,
     ...figures,

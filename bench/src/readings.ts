@@ -1,5 +1,15 @@
 /** The unit of a figure. */
-export type Unit = 'tasks/s' | 'ms' | 'MB' | 'rows' | 'µs/task' | 'per task' | '% of a core' | 'ratio';
+export type Unit =
+  | 'tasks/s'
+  | 'ms'
+  | 'MB'
+  | 'rows'
+  | 'calls'
+  | 'calls/s'
+  | 'µs/task'
+  | 'per task'
+  | '% of a core'
+  | 'ratio';
 
 /** One measured value of one run. */
 export interface Reading {

@@ -7,6 +7,7 @@ const workloads = [
   { workload: 'W1', title: 'W1: threads', purpose: 'Keyed work.', section: 'Batches and a single thread' },
   { workload: 'W2', title: 'W2: free', purpose: 'Free work.', section: 'Batches and a single thread' },
   { workload: 'W14', title: 'Calls', purpose: 'Single calls.', section: 'Ordinary calls' },
+  { workload: 'W32', title: 'Steady', purpose: 'Costs.', section: 'Many queues', isAboutCosts: true },
 ] as const;
 const header = {
   date: '2031-02-03',
@@ -52,9 +53,14 @@ describe('reportResults', () => {
     expect(summary).toContain('| 500 tasks | 100 | 400 with 5,000 tasks | 0.25 |');
   });
 
-  it('puts ordinary calls first, and leaves out a section without figures', () => {
-    const { summary } = report(run([rate(1)]), { ...run([rate(2)]), workload: 'W14' });
+  it('puts many queues and ordinary calls first, and leaves out a section without figures', () => {
+    const { summary } = report(
+      run([rate(1)]),
+      { ...run([rate(2)]), workload: 'W14' },
+      { ...run([rate(3)]), workload: 'W32' },
+    );
     expect(summary.match(/^## .*/gm)).toEqual([
+      '## Many queues',
       '## Ordinary calls',
       '## Batches and a single thread',
       '## The run',
@@ -123,6 +129,13 @@ describe('reportResults', () => {
       expect(details).toContain(part);
       expect(summary).not.toContain(part);
     }
+  });
+
+  it('has the costs per task in the summary if the workload is about them', () => {
+    const commits: SizedReading = { metric: 'commits', unit: 'per task', value: 4.4, size: '12 s' };
+    expect(report({ ...run([commits]), workload: 'W32' }).summary).toContain(
+      '| commits, per task | 12 s | 4.4 |',
+    );
   });
 });
 

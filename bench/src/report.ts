@@ -21,14 +21,14 @@ export interface ReportHeader {
   readonly absent: readonly string[];
 }
 
-interface Reported extends Pick<Workload, 'title' | 'purpose'> {
+interface Reported extends Pick<Workload, 'title' | 'purpose' | 'isAboutCosts'> {
   readonly workload: WorkloadName;
   readonly section: Section;
 }
 
 const resultsStart = '<!-- results: written by npm run bench -->';
 const resultsEnd = '<!-- end of results -->';
-/** Costs per task matter to those who change Spool, so only the details have them. */
+/** Costs per task matter to those who change Spool, so only the details have them, unless they are the subject. */
 const costUnits: ReadonlySet<Unit> = new Set(['µs/task', 'per task']);
 
 /** The summary for docs/performance.md, and the details with every figure. */
@@ -45,9 +45,9 @@ export const reportResults = (
     const tables = tablesOf(
       measured
         .filter(({ section }) => section === heading)
-        .map(({ title, figures }) => ({
+        .map(({ title, figures, isAboutCosts = false }) => ({
           title,
-          figures: figures.filter(({ unit }) => !costUnits.has(unit)),
+          figures: figures.filter(({ unit }) => isAboutCosts || !costUnits.has(unit)),
         })),
     );
     return tables.length === 0 ? [] : [`## ${heading}`, text, ...tables];
@@ -79,6 +79,7 @@ const runText = ({ date, command, machine, versions, absent }: ReportHeader): st
 const serverTitles: Readonly<Record<ServerName, string>> = {
   mariadb: 'MariaDB',
   mysql: 'MySQL',
+  'mysql-binlog': 'MySQL',
   oceanbase: 'OceanBase',
   redis: 'Redis',
   'redis-fsync': 'Redis',

@@ -1,6 +1,7 @@
 /** Runs one workload on one side in a process of its own: each run starts with cold code and a fresh heap. */
 import type { SideName } from './sides/catalogue.js';
 import type { Endpoint } from './sides/side.js';
+import { type Choice, wholeWorkload } from './variants.js';
 import { type WorkloadName, workloads } from './workloads/catalogue.js';
 import type { WorkloadRun } from './workloads/workload.js';
 
@@ -11,6 +12,7 @@ export interface Job {
   readonly endpoint: Endpoint;
   /** A factor on the numbers of tasks and on durations. */
   readonly size: number;
+  readonly choice?: Choice;
 }
 
 /** The message that this process sends back. */
@@ -18,9 +20,9 @@ export type JobResult =
   | { readonly status: 'done'; readonly run: WorkloadRun }
   | { readonly status: 'failed'; readonly reason: string };
 
-const run = async ({ workload, side, endpoint, size }: Job): Promise<JobResult> => {
+const run = async ({ workload, side, endpoint, size, choice = wholeWorkload }: Job): Promise<JobResult> => {
   try {
-    return { status: 'done', run: await workloads[workload].run(side, endpoint, size) };
+    return { status: 'done', run: await workloads[workload].run(side, endpoint, size, choice) };
   } catch (error) {
     const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { status: 'failed', reason };

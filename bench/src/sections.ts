@@ -1,5 +1,11 @@
 /** The sections of docs/performance.md in their order, each with the text above its tables. */
 export const sections = {
+  'Many queues':
+    'MySQL with a binary log syncs that log, and each group of commits waits 2 ms in place of a standby. MariaDB and ' +
+    'the peers have no such wait. Under a steady load, tasks arrive at random times, each in a new thread. Each ' +
+    'queue has two Node workers with 8 slots, and a handler takes 20 ms. The time to the start counts from the ' +
+    'beginning of the enqueue call. The load and the CPU of the service are sums over its replicas, and its memory ' +
+    'is that of the largest replica.',
   'Ordinary calls':
     'These workloads use each product as its README shows. A caller enqueues one task and waits for the response, ' +
     "and the product's own worker runs the tasks. In the rows with idempotency keys, Spool's client has " +

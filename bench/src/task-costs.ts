@@ -102,11 +102,18 @@ const readPackets = (url: string): Map<string, number> => {
   return new Map(sockets.map(([, client = '', packets]) => [client, Number(packets)]));
 };
 
-const readStatements = async (url: string): Promise<number> => {
+/** A transaction that changed no row is not logged. A write outside a transaction is logged, but is no `COMMIT`. */
+const counters = {
+  statements: 'Questions',
+  commits: 'Com_commit',
+  'logged transactions': 'Binlog_cache_use',
+};
+
+const readStatus = async (url: string): Promise<Map<string, number>> => {
   const connection = await createConnection({ uri: url });
   try {
-    const [[row]] = await connection.query<RowDataPacket[]>("SHOW GLOBAL STATUS LIKE 'Questions'");
-    return Number(row?.['Value']);
+    const [rows] = await connection.query<RowDataPacket[]>('SHOW GLOBAL STATUS');
+    return new Map(rows.map((row) => [String(row['Variable_name']), Number(row['Value'])]));
   } finally {
     await connection.end();
   }
@@ -118,15 +125,18 @@ const readStatements = async (url: string): Promise<number> => {
  */
 export const startDatabaseTraffic = async (url: string): Promise<(tasks: number) => Promise<Reading[]>> => {
   if (!url.startsWith('mysql:')) return () => Promise.resolve([]);
-  const statementsBefore = await readStatements(url);
+  const before = await readStatus(url);
   const packetsBefore = readPackets(url);
   return async (tasks) => {
     const packets = [...readPackets(url)].reduce(
       (sum, [client, count]) => sum + count - (packetsBefore.get(client) ?? 0),
       0,
     );
-    const statements = (await readStatements(url)) - statementsBefore;
-    return Object.entries({ packets, statements })
+    const after = await readStatus(url);
+    const counts = Object.entries(counters).map(
+      ([metric, name]) => [metric, (after.get(name) ?? 0) - (before.get(name) ?? 0)] as const,
+    );
+    return [['packets', packets] as const, ...counts]
       .filter(([, count]) => count > 0)
       .map(([metric, count]) => ({ metric, unit: 'per task', value: count / tasks }));
   };

@@ -6,6 +6,7 @@ export interface BenchTask {
   /** Position in its thread, from 0; 0 for tasks without a thread. */
   readonly sequence: number;
   readonly limitKey?: string;
+  readonly type?: string;
   /** Pads the payload to the size of a small order. */
   readonly note: string;
 }

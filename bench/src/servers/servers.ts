@@ -14,6 +14,7 @@ import path from 'node:path';
 
 /** A server of Spool's that runs for the benchmark only. */
 export interface SqlServer {
+  readonly name: ServerName;
   readonly kind: 'mariadb' | 'mysql' | 'oceanbase';
   readonly version: string;
   /** The URL of root, without a database name. */
@@ -82,7 +83,7 @@ export class BenchServers {
     sqlServers: readonly SqlServer[],
     needed: ReadonlySet<ServerName>,
   ): Promise<BenchServers> {
-    const versions = new Map<ServerName, string>(sqlServers.map(({ kind, version }) => [kind, version]));
+    const versions = new Map<ServerName, string>(sqlServers.map(({ name, version }) => [name, version]));
     for (const server of sqlServers) await tune(server);
     const redis = findRedis();
     if (redis !== null) versions.set('redis', redis).set('redis-fsync', redis);
@@ -114,8 +115,9 @@ export class BenchServers {
     switch (server) {
       case 'mariadb':
       case 'mysql':
+      case 'mysql-binlog':
       case 'oceanbase': {
-        const found = this.sqlServers.find(({ kind }) => kind === server);
+        const found = this.sqlServers.find((one) => one.name === server);
         if (found === undefined) throw new Error(`${server} is not available.`);
         const { rootUrl, pid } = found;
         await runStatements(rootUrl, [`CREATE DATABASE ${name} CHARACTER SET utf8mb4`]);

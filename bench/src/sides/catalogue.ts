@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
-import type { Endpoint, OrdinarySide, Side } from './side.js';
+import type { Endpoint, OrdinarySide, QueuesSide, Side } from './side.js';
 import type { SpoolSide } from './spool-side.js';
 
 /** A server that a side runs on. */
 export type ServerName =
   | 'mariadb'
   | 'mysql'
+  | 'mysql-binlog'
   | 'oceanbase'
   | 'redis'
   | 'redis-fsync'
@@ -36,6 +37,7 @@ const postgresql = { server: 'postgresql', isDurable: true } as const;
 const descriptions = {
   'spool-mariadb': { title: 'Spool on MariaDB', ...mariadb },
   'spool-mysql': { title: 'Spool on MySQL', ...mysql },
+  'spool-mysql-binlog': { title: 'Spool on MySQL with a binary log', ...mysql, server: 'mysql-binlog' },
   'spool-oceanbase': { title: 'Spool on OceanBase', server: 'oceanbase', isDurable: true, taskShare: 1 },
   'spool-lookahead-mariadb': {
     title: 'Spool on MariaDB, lookahead 100 (shares commits)',
@@ -91,6 +93,7 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
   switch (name) {
     case 'spool-mariadb':
     case 'spool-mysql':
+    case 'spool-mysql-binlog':
     case 'spool-oceanbase':
     case 'spool-lookahead-mariadb':
     case 'spool-lookahead-mysql':
@@ -122,6 +125,14 @@ export const openOrdinarySide = async (name: SideName, endpoint: Endpoint): Prom
   if (packageName === 'bullmq') return new (await import('./peers/bullmq-side.js')).BullmqSide(endpoint.url);
   if (isSpool(name)) return openSpool(name, endpoint);
   throw new Error(`The side ${name} has no ordinary calls.`);
+};
+
+export const openQueuesSide = async (name: SideName, endpoint: Endpoint): Promise<QueuesSide> => {
+  if (sides[name].packageName === 'groupmq')
+    return new (await import('./peers/groupmq-queues.js')).GroupmqQueues(endpoint.url);
+  if (isSpool(name))
+    return new (await import('./spool-queues.js')).SpoolQueues(await openSpool(name, endpoint));
+  throw new Error(`The side ${name} does not run with many queues.`);
 };
 
 const readManifest = (packageName: string): unknown => {

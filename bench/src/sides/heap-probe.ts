@@ -4,7 +4,8 @@ import { runInNewContext } from 'node:vm';
 
 let collect: (() => void) | undefined;
 
-process.on('message', () => {
+process.on('message', (message) => {
+  if (message !== 'heap') return;
   setFlagsFromString('--expose-gc');
   collect ??= runInNewContext('gc') as () => void;
   collect();

@@ -2,7 +2,6 @@ import { openSpool, type SideName } from './catalogue.js';
 import { type PushReceiver, startPushReceiver } from './push-receiver.js';
 import { RestCaller } from './rest-caller.js';
 import type { Endpoint, OpenSide, PushingSide } from './side.js';
-import { queue } from './spool-side.js';
 
 /** A server that takes Spool's enqueues. */
 export interface RestSide extends OpenSide {
@@ -17,6 +16,7 @@ export const openRestSide = async (name: SideName, endpoint: Endpoint): Promise<
     rest,
     storesTasks: spool !== null,
     serviceIds: spool?.serviceIds ?? [endpoint.serverId],
+    replicas: spool?.replicas,
     async close() {
       rest.close();
       await spool?.close();
@@ -34,10 +34,12 @@ export const openPushingSide = async (name: SideName, endpoint: Endpoint): Promi
   let receiver: PushReceiver | undefined;
   return {
     serviceIds: spool.serviceIds,
-    add: (task) => rest.add(task),
-    async pushTo(handle) {
+    replicas: spool.replicas,
+    add: (task, queue) => rest.add(task, queue),
+    async pushTo(handle, queues) {
       receiver = await startPushReceiver(handle);
-      await spool.client.queues.patch(queue, { push: { url: receiver.url, concurrency: pushConcurrency } });
+      const push = { url: receiver.url, concurrency: pushConcurrency };
+      for (const queue of queues) await spool.client.queues.put(queue, { push });
     },
     async close() {
       rest.close();

@@ -14,26 +14,29 @@ export class RestCaller {
   private readonly poster: JsonPoster;
 
   constructor({ url, apiKey }: { readonly url: string; readonly apiKey: string }) {
-    this.poster = new JsonPoster(`${url}/v1/queues`, { authorization: `Bearer ${apiKey}` });
+    this.poster = new JsonPoster(`${url}/v1`, { authorization: `Bearer ${apiKey}` });
   }
 
-  async add(task: BenchTask): Promise<void> {
-    await this.poster.post(`/${queue}/tasks`, taskInput(task), 201);
+  /** Rejects unless the response has the `status`. */
+  async add(task: BenchTask, queueName = queue, status = 201): Promise<void> {
+    await this.poster.post(`/queues/${queueName}/tasks`, taskInput(task), status);
   }
 
-  async addRepeatably(task: BenchTask): Promise<void> {
-    await this.poster.post(`/${queue}/tasks`, taskInput(task), 201, { 'idempotency-key': randomUUID() });
+  async addRepeatably(task: BenchTask, queueName = queue): Promise<void> {
+    await this.poster.post(`/queues/${queueName}/tasks`, taskInput(task), 201, {
+      'idempotency-key': randomUUID(),
+    });
   }
 
   /** Completes the task that is done, and dequeues the next one if there is any. */
   async exchange(
     queueName: string,
-    dequeue: { readonly workerId: string; readonly waitMs: number },
+    dequeue: { readonly workerId: string; readonly waitMs: number; readonly types?: readonly string[] },
     done?: LeasedTask,
   ): Promise<LeasedTask | undefined> {
     const complete = done === undefined ? [] : [{ id: done.id, leaseToken: done.leaseToken }];
     const text = await this.poster.post(
-      `/${queueName}/exchange`,
+      `/queues/${queueName}/exchange`,
       { complete, dequeue: { ...dequeue, max: 1 } },
       200,
     );
@@ -41,6 +44,10 @@ export class RestCaller {
     if (response.complete.some(({ status }) => status === 'error'))
       throw new Error(`A completion was refused: ${text}`);
     return response.tasks[0];
+  }
+
+  async complete({ id, leaseToken }: LeasedTask): Promise<void> {
+    await this.poster.post(`/tasks/${id}/complete`, { leaseToken }, 200);
   }
 
   close(): void {

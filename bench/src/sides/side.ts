@@ -19,10 +19,17 @@ export interface Consumer {
   readonly end: (task: BenchTask, outcome: Outcome) => void;
 }
 
+export interface Profilable {
+  /** Returns the function that ends the profile and writes it to a file. */
+  startProfile(): Promise<(file: string) => Promise<void>>;
+}
+
 /** Anything that a workload runs on. */
 export interface OpenSide {
   /** The processes of the service, where the side has one beside the client. */
   readonly serviceIds?: readonly number[];
+  /** The replicas of Spool, for `--profile`. */
+  readonly replicas?: readonly Profilable[] | undefined;
   close(): Promise<void>;
 }
 
@@ -30,9 +37,18 @@ export type PushHandler = (payload: unknown) => Promise<void>;
 
 /** A server that takes a task in a plain request, and calls a handler over HTTP. */
 export interface PushingSide extends OpenSide {
-  /** Serves the handler in this process, and has the server call it. */
-  pushTo(handle: PushHandler): Promise<void>;
-  add(task: BenchTask): Promise<void>;
+  /** Serves the handler in this process, and has the server call it for the tasks of these queues. */
+  pushTo(handle: PushHandler, queues: readonly string[]): Promise<void>;
+  add(task: BenchTask, queue: string): Promise<void>;
+}
+
+/** A product with many queues, called through its own library with the default settings. */
+export interface QueuesSide extends OpenSide {
+  /** A peer has no replicas. */
+  prepare(queues: readonly string[], replicas: number): Promise<void>;
+  add(task: BenchTask, queue: string): Promise<void>;
+  /** Returns the function that stops the worker. That function rejects if the worker has had an error. */
+  startWorker(queue: string, slots: number, handle: PushHandler): () => Promise<void>;
 }
 
 /** A task queue under test, driven through its own best interface. */
@@ -152,4 +168,6 @@ export interface Endpoint {
   readonly adminUrl?: string;
   /** The checkout whose service and client run; by default, this one. */
   readonly checkout?: string | undefined;
+  /** The folder for the profiles of this run, if `--profile` asks for them. */
+  readonly profiles?: string | undefined;
 }

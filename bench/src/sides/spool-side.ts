@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type Serializable, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -68,6 +68,12 @@ export class SpoolSide implements OrdinarySide {
   /** Starts another replica, which shares the producers and workers from now on. */
   async scaleOut(): Promise<void> {
     this.balanced.push(await this.openReplica());
+  }
+
+  /** Creates queues with the default configuration, and starts replicas until there are so many. */
+  async prepare(queues: readonly string[], replicas: number): Promise<void> {
+    for (const name of queues) await this.client.queues.put(name);
+    while (this.replicas.length < replicas) await this.openReplica();
   }
 
   get serviceIds(): readonly number[] {
@@ -146,6 +152,7 @@ const unmergedClientOf = (library: ClientLibrary, { url, apiKey }: ApiProcess): 
 export const taskInput = (task: BenchTask) => ({
   payload: task,
   limitKey: task.limitKey,
+  type: task.type,
   ...(task.threadId === null ? {} : { threadId: task.threadId }),
 });
 
@@ -186,6 +193,7 @@ const startWorker = (
 const repository = new URL('../../../', import.meta.url);
 const endWithParent = new URL('tools/launcher/end-with-parent.mjs', repository).href;
 const heapProbe = new URL('heap-probe.js', import.meta.url).href;
+const profileProbe = new URL('profile-probe.js', import.meta.url).href;
 const readyText = 'Spool is ready at ';
 
 /** A replica of the API in a process of its own. */
@@ -197,11 +205,12 @@ class ApiProcess {
   ) {}
 
   /** Starts the API as `npm start` does and waits until it serves. */
-  static async start({ url, directory, checkout }: Endpoint): Promise<ApiProcess> {
+  static async start({ url, directory, checkout, profiles }: Endpoint): Promise<ApiProcess> {
     const port = await findFreePort();
+    const imports = [heapProbe, ...(profiles === undefined ? [] : [profileProbe]), endWithParent];
     const child = spawn(
       process.execPath,
-      ['--enable-source-maps', '--import', heapProbe, '--import', endWithParent, apiProgramOf(checkout)],
+      ['--enable-source-maps', ...imports.flatMap((one) => ['--import', one]), apiProgramOf(checkout)],
       {
         env: {
           PATH: process.env['PATH'],
@@ -230,8 +239,14 @@ class ApiProcess {
 
   /** The heap and the buffers that are in use after a full collection. */
   async heapMb(): Promise<number> {
-    this.child.send('heap');
-    return Number((await once(this.child, 'message'))[0]) / 2 ** 20;
+    return Number(await this.ask('heap')) / 2 ** 20;
+  }
+
+  async startProfile(): Promise<(file: string) => Promise<void>> {
+    await this.ask('profile');
+    return async (file) => {
+      await this.ask({ file });
+    };
   }
 
   async stop(): Promise<void> {
@@ -239,6 +254,11 @@ class ApiProcess {
     const exit = once(this.child, 'exit');
     this.child.kill('SIGTERM');
     await exit;
+  }
+
+  private async ask(probeMessage: Serializable): Promise<unknown> {
+    this.child.send(probeMessage);
+    return (await once(this.child, 'message'))[0];
   }
 }
 

@@ -1,20 +1,24 @@
 import type { Section } from '../sections.js';
-import { openOrdinarySide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
+import { openOrdinarySide, openQueuesSide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
 import { openPushingSide, openRestSide } from '../sides/http-sides.js';
 import type { Endpoint, OpenSide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { soak } from '../soak/soak.js';
+import type { Choice } from '../variants.js';
 import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
 import { erasure } from './erasure.js';
+import { isolation } from './isolation.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
 import { libraries } from './libraries.js';
+import { libraryInManyQueues, pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { maxLive } from './max-live.js';
 import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
 import { plainRequests, postToHandler } from './plain-http.js';
 import { snapshotInOneThread, snapshotInThreads, snapshotWithoutThreads } from './snapshot.js';
+import { steadyLoad } from './steady-load.js';
 import {
   failures,
   freeTasks,
@@ -37,10 +41,12 @@ const runnable = <Needed extends OpenSide>(
   section,
   title: workload.title,
   purpose: workload.purpose,
-  async run(name: SideName, endpoint: Endpoint, size: number): Promise<WorkloadRun> {
+  isAboutCosts: workload.isAboutCosts,
+  variants: (workload.variants ?? []).map(String),
+  async run(name: SideName, endpoint: Endpoint, size: number, choice: Choice): Promise<WorkloadRun> {
     const side = await open(name, endpoint);
     try {
-      return await workload.run(side, size, endpoint);
+      return await workload.run(side, size, endpoint, choice);
     } finally {
       await side.close();
     }
@@ -83,6 +89,14 @@ export const workloads = {
   W26: onSpool(libraries, 'Node, Java and Python'),
   W27: onSpool(erasure),
   W28: onSpool(maxLive),
+  W29: onSpool(requestsInManyQueues(1), 'Many queues'),
+  W30: onSpool(requestsInManyQueues(3), 'Many queues'),
+  W31: runnable(pushInManyQueues, openPushingSide, 'Many queues'),
+  W32: runnable(steadyLoad(3), openQueuesSide, 'Many queues'),
+  W33: runnable(steadyLoad(1), openQueuesSide, 'Many queues'),
+  W34: onSpool(isolation(1), 'Many queues'),
+  W35: onSpool(isolation(3), 'Many queues'),
+  W36: runnable(libraryInManyQueues, openQueuesSide, 'Many queues'),
   soak: onSpool(soak),
 };
 

@@ -130,7 +130,7 @@ const startCommitProbe = async (databaseUrl: string) => {
 export const memoryReading = (metric: string, megabytes: number | null): Reading[] =>
   megabytes === null ? [] : [{ metric, unit: 'MB', value: megabytes }];
 
-const secondsText = (seconds: number): string => `${Number(seconds.toPrecision(3))} s`;
+export const secondsText = (seconds: number): string => `${Number(seconds.toPrecision(3))} s`;
 
 /** W4. */
 export const mixed: Workload<SpoolSide> = {

@@ -1,3 +1,4 @@
+import { startProfiles } from '../profiles.js';
 import { type Reading, sized, tasksText } from '../readings.js';
 import { callOneByOne, type Endpoint, type OpenSide } from '../sides/side.js';
 import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
@@ -13,11 +14,13 @@ export class Parts {
 
   /** `work` resolves with its rate. */
   async measure(metric: string, count: number, work: () => Promise<number>) {
+    const writeProfiles = await startProfiles(this.side, this.endpoint, metric);
     const traffic = await startDatabaseTraffic(this.endpoint.url);
     const service = this.side.serviceIds ?? [];
     const processorTime = startProcessorTime({ database: this.endpoint.serverId, service });
     const rate: Reading = { metric, unit: 'tasks/s', value: await work() };
     const costs = [...processorTime(count), ...(await traffic(count))];
+    await writeProfiles(count);
     const named = costs.map((cost) => ({ ...cost, metric: `${metric}: ${cost.metric}` }));
     return { rate, readings: sized(tasksText(count), [rate, ...named]) };
   }

@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
-import { median, sized, type SizedReading, tasksText } from '../readings.js';
+import { median, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
 import type { RestSide } from '../sides/http-sides.js';
+import type { RestCaller } from '../sides/rest-caller.js';
 import { callOneByOne, callInAnyOrder, type OpenSide, type PushingSide } from '../sides/side.js';
 import { queue } from '../sides/spool-side.js';
 import { residentMemoryMb } from '../task-costs.js';
@@ -11,12 +12,12 @@ import { memoryReading } from './latency.js';
 import { Parts } from './parts.js';
 import { rateOf, scaled, type Workload, type WorkloadRun } from './workload.js';
 
-const callers = 64;
+export const callers = 64;
 const threadCount = 1_000;
 /** Lets a side finish the task before, so that the next one is alone. */
 const lonePauseMs = 10;
 
-const elapsedMsOf = async (work: () => Promise<unknown>): Promise<number> => {
+export const elapsedMsOf = async (work: () => Promise<unknown>): Promise<number> => {
   const startedAtMs = performance.now();
   await work();
   return performance.now() - startedAtMs;
@@ -35,35 +36,43 @@ const measureAlone = async (
   return { metric, unit: 'ms', value: median(timesMs), size: tasksText(tasks.length) };
 };
 
+/** The resident memory of the largest replica. */
+export const serviceMemory = ({ serviceIds = [] }: OpenSide): Reading[] => {
+  const megabytes = serviceIds.flatMap((id) => residentMemoryMb(id) ?? []);
+  return memoryReading('memory of the service', megabytes.length === 0 ? null : Math.max(...megabytes));
+};
+
 /** Warms the side up with the same work at half the size, measures it, and reads its memory. */
-const measureWarm = async (
+export const measureWarm = async (
   side: OpenSide,
   size: number,
   measure: (size: number) => Promise<WorkloadRun>,
 ): Promise<WorkloadRun> => {
   const warm = await measure(size / 2);
   const { readings, violations } = await measure(size);
-  const memory = (side.serviceIds ?? []).flatMap((id) =>
-    memoryReading('memory of the service', residentMemoryMb(id)),
-  );
   return {
-    readings: [...readings, ...sized('at the end', memory)],
+    readings: [...readings, ...sized('at the end', serviceMemory(side))],
     violations: [...new Set([...warm.violations, ...violations])],
   };
 };
 
 /** A worker ends when it gets no task: whoever holds a task of a thread comes back for the next one. */
-const exchangeAll = ({ rest }: RestSide, ledger: Ledger): Promise<unknown> =>
+export const exchangeAll = (
+  ledger: Ledger,
+  placeOf: (worker: number) => { readonly rest: RestCaller; readonly queueName: string },
+  filter: { readonly types?: readonly string[] } = {},
+): Promise<unknown> =>
   Promise.all(
     Array.from({ length: callers }, async (_, index) => {
-      const dequeue = { workerId: `worker-${index}`, waitMs: 0 };
-      let held = await rest.exchange(queue, dequeue);
+      const { rest, queueName } = placeOf(index);
+      const dequeue = { workerId: `worker-${index}`, waitMs: 0, ...filter };
+      let held = await rest.exchange(queueName, dequeue);
       while (held !== undefined) {
         const task = readTask(held.payload);
         ledger.begin(task);
         await nextTurn();
         ledger.end(task, 'completed');
-        held = await rest.exchange(queue, dequeue, held);
+        held = await rest.exchange(queueName, dequeue, held);
       }
     }),
   );
@@ -90,7 +99,10 @@ export const plainRequests: Workload<RestSide> = {
       const count = many.length + few.length;
       const ledger = new Ledger({ isOrdered: true });
       const exchanged = await parts.measure(metric, count, async () =>
-        rateOf(count, await elapsedMsOf(() => exchangeAll(side, ledger))),
+        rateOf(
+          count,
+          await elapsedMsOf(() => exchangeAll(ledger, () => ({ rest: side.rest, queueName: queue }))),
+        ),
       );
       return {
         readings: [...enqueued.readings, ...exchanged.readings, lone],
@@ -109,12 +121,12 @@ export const postToHandler: Workload<PushingSide> = {
     const generator = new TaskGenerator();
     const parts = new Parts(side, endpoint);
     const arrivals = new Arrivals();
-    const add = (task: BenchTask) => side.add(task);
+    const add = (task: BenchTask) => side.add(task, queue);
     const deliver = (metric: string, tasks: readonly BenchTask[], send: typeof callOneByOne) =>
       parts.measure(metric, tasks.length, async () =>
         rateOf(tasks.length, await arrivals.time(tasks.length, () => send(tasks, callers, add))),
       );
-    await side.pushTo(arrivals.handle);
+    await side.pushTo(arrivals.handle, [queue]);
     return measureWarm(side, fullSize, async (size) => {
       const many = generator.spread(scaled(15_000, size), threadCount);
       const spread = await deliver('in 1,000 threads', many, callOneByOne);

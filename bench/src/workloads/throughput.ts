@@ -72,10 +72,10 @@ const pushConcurrency = 500;
 export const pushed: Workload<SpoolSide> = {
   title: `Push in 1,000 threads at concurrency ${pushConcurrency}`,
   purpose: 'Push delivery: one signed request per task, to a receiver that responds at once.',
-  async run(spool, size, endpoint) {
+  async run(spool, size, endpoint, choice) {
     const side = await PushSide.open(spool, pushConcurrency);
     try {
-      const { readings, violations } = await threads.run(side, size, endpoint);
+      const { readings, violations } = await threads.run(side, size, endpoint, choice);
       return { readings: readings.filter(({ metric }) => metric !== 'enqueued'), violations };
     } finally {
       await side.close();

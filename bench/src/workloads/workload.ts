@@ -2,6 +2,7 @@ import { Ledger } from '../ledger.js';
 import type { SizedReading } from '../readings.js';
 import type { Consumer, Endpoint, Load, OpenSide, Side } from '../sides/side.js';
 import type { BenchTask, Outcome, TaskGenerator } from '../task.js';
+import type { Choice } from '../variants.js';
 
 /** The result of one run of a workload on one side. */
 export interface WorkloadRun {
@@ -19,7 +20,11 @@ export interface Workload<Needed extends OpenSide = Side> {
   readonly title: string;
   /** The meaning of the figures, in a sentence. */
   readonly purpose: string;
-  run(side: Needed, size: number, endpoint: Endpoint): Promise<WorkloadRun>;
+  /** Whether the summary shows the costs per task too. */
+  readonly isAboutCosts?: boolean | undefined;
+  /** What `--variant` can name. */
+  readonly variants?: readonly (string | number)[];
+  run(side: Needed, size: number, endpoint: Endpoint, choice: Choice): Promise<WorkloadRun>;
 }
 
 /** Several runs as one, with the name of each in its metrics. */

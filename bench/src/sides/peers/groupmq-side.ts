@@ -12,7 +12,7 @@ import {
   type OrdinarySide,
 } from '../side.js';
 
-const groupOf = ({ threadId, number }: BenchTask): string => threadId ?? `free-${number}`;
+export const groupOf = ({ threadId, number }: BenchTask): string => threadId ?? `free-${number}`;
 
 /** groupmq on Redis: a group for each thread, run by its own worker. */
 export class GroupmqSide implements OrdinarySide {

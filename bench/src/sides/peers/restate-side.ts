@@ -22,7 +22,7 @@ const untilAccepted = async (call: () => Promise<unknown>): Promise<unknown> => 
   }
 };
 
-/** A thread is the key of a virtual object, whose handler runs for one task at a time. */
+/** A queue is a virtual object. A thread is a key of that object, whose handler runs for one task at a time. */
 export class RestateSide implements PushingSide {
   readonly serviceIds: readonly number[];
   private readonly ingress: JsonPoster;
@@ -37,22 +37,22 @@ export class RestateSide implements PushingSide {
     this.admin = new JsonPoster(adminUrl);
   }
 
-  async pushTo(handle: PushHandler): Promise<void> {
+  async pushTo(handle: PushHandler, queues: readonly string[]): Promise<void> {
     const handlers = {
       run: (_context: ObjectContext, payload: unknown) => handle(payload),
       ping: (_context: ObjectContext, _payload: unknown) => Promise.resolve(),
     };
-    const services = [object({ name: 'bench', handlers })];
+    const services = queues.map((name) => object({ name, handlers }));
     // By default the SDK prints lines for every task, which Spool's receiver does not pay for.
     this.receiver.on('request', createEndpointHandler({ services, logger: () => {} }));
     await once(this.receiver.listen(0, '127.0.0.1'), 'listening');
     const uri = `http://127.0.0.1:${(this.receiver.address() as AddressInfo).port}`;
     await untilAccepted(() => this.admin.post('/deployments', { uri }, 201));
-    await untilAccepted(() => this.ingress.post('/bench/start/ping', {}, 200));
+    for (const queue of queues) await untilAccepted(() => this.ingress.post(`/${queue}/start/ping`, {}, 200));
   }
 
-  async add(task: BenchTask): Promise<void> {
-    await this.ingress.post(`/bench/${task.threadId ?? task.number}/run/send`, task, 202);
+  async add(task: BenchTask, queue: string): Promise<void> {
+    await this.ingress.post(`/${queue}/${task.threadId ?? task.number}/run/send`, task, 202);
   }
 
   async close(): Promise<void> {

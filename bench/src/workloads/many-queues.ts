@@ -1,0 +1,226 @@
+import { Ledger } from '../ledger.js';
+import { ratioReading, type Reading, sized, type SizedReading } from '../readings.js';
+import { inTurn } from '../sides/in-turn.js';
+import { RestCaller } from '../sides/rest-caller.js';
+import { callInAnyOrder, callOneByOne, type PushingSide, type QueuesSide } from '../sides/side.js';
+import { type SpoolSide, taskInput } from '../sides/spool-side.js';
+import { type BenchTask, readTask, TaskGenerator } from '../task.js';
+import { chosenOf } from '../variants.js';
+import { Arrivals } from './arrivals.js';
+import { Parts } from './parts.js';
+import { callers, elapsedMsOf, exchangeAll, measureWarm } from './plain-http.js';
+import { countText, queueNames } from './queue-names.js';
+import { rateOf, scaled, type Workload } from './workload.js';
+
+/** Every caller gets the same number of threads. */
+const threadCount = 16 * callers;
+const batchSize = 500;
+const batchesInFlight = 8;
+
+interface Measured {
+  readonly rate: Reading;
+  readonly readings: readonly SizedReading[];
+}
+
+/** Measures the same work with each number of queues, and divides each rate by the rate of one queue. */
+const compare = async (
+  metric: string,
+  queueCounts: readonly number[],
+  measure: (metric: string, queueCount: number) => Promise<Measured>,
+): Promise<SizedReading[]> => {
+  const all: SizedReading[] = [];
+  let inOne: Reading | undefined;
+  for (const queueCount of queueCounts) {
+    const queuesText = countText(queueCount, 'queue');
+    const { rate, readings } = await measure(`${metric} in ${queuesText}`, queueCount);
+    const ratios =
+      inOne === undefined ? [] : [ratioReading(`${metric}: ${queuesText} ÷ 1 queue`, rate, inOne)];
+    all.push(...readings, ...sized(readings[0]?.size ?? '', ratios));
+    if (queueCount === 1) inOne = rate;
+  }
+  return all;
+};
+
+/** Tasks in new threads. Each thread has one caller and one queue, whatever the number of queues. */
+class Spread {
+  private static readonly generator = new TaskGenerator();
+  private static count = 0;
+  readonly queues: readonly string[];
+  readonly tasks: readonly BenchTask[];
+
+  constructor(taskCount: number, queueCount: number) {
+    this.queues = queueNames(queueCount);
+    this.tasks = Spread.generator.spread(taskCount, threadCount, `spread-${++Spread.count}`);
+  }
+
+  callerOf(task: BenchTask): number {
+    return this.threadOf(task) % callers;
+  }
+
+  queueOf(task: BenchTask): string {
+    return inTurn(this.queues, this.threadOf(task));
+  }
+
+  private threadOf({ number }: BenchTask): number {
+    return (number - (this.tasks[0]?.number ?? 0)) % threadCount;
+  }
+}
+
+const fillInBatches = ({ client }: SpoolSide, spread: Spread, more: Pick<BenchTask, 'type'>): Promise<void> =>
+  callInAnyOrder(spread.queues, batchesInFlight, async (queue) => {
+    const own = spread.tasks.filter((task) => spread.queueOf(task) === queue);
+    const inputs = own.map((task) => taskInput({ ...more, ...task }));
+    while (inputs.length > 0) await client.tasks.enqueueBatch(queue, inputs.splice(0, batchSize));
+  });
+
+const drainInBatches = ({ client }: SpoolSide, { queues }: Spread, ledger: Ledger): Promise<void> =>
+  callInAnyOrder(queues, batchesInFlight, async (queue) => {
+    const dequeue = { workerId: 'batches', max: batchSize };
+    let complete: { id: string; leaseToken: string }[] = [];
+    do {
+      const { tasks } = await client.tasks.exchange(queue, { complete, dequeue });
+      for (const { payload } of tasks) ledger.begin(readTask(payload));
+      for (const { payload } of tasks) ledger.end(readTask(payload), 'completed');
+      complete = tasks.map(({ id, leaseToken }) => ({ id, leaseToken }));
+    } while (complete.length > 0);
+  });
+
+const callMetrics = {
+  enqueue: 'enqueued',
+  keys: 'enqueued with an `Idempotency-Key`',
+  exchange: 'exchanged',
+  types: 'exchanged with `types`',
+} as const;
+type Call = keyof typeof callMetrics;
+const calls: readonly Call[] = ['enqueue', 'keys', 'exchange', 'types'];
+const requestQueueCounts = [1, 8, 64];
+const type = 'order';
+
+/** Measures one kind of plain call. Batches do the other half of the work, outside the measurement. */
+class PlainCalls {
+  readonly violations: string[] = [];
+  private readonly rests: readonly RestCaller[];
+  private readonly parts: Parts;
+
+  constructor(private readonly side: SpoolSide) {
+    this.rests = side.replicas.map((replica) => new RestCaller(replica));
+    this.parts = new Parts(side, side.endpoint);
+  }
+
+  async measure(call: Call, metric: string, spread: Spread): Promise<Measured> {
+    const { side, rests, parts } = this;
+    const { tasks, queues } = spread;
+    const ledger = new Ledger({ isOrdered: true });
+    let measured: Measured;
+    if (call === 'enqueue' || call === 'keys') {
+      const add = call === 'keys' ? 'addRepeatably' : 'add';
+      measured = await parts.enqueue(metric, tasks, callers, (task) =>
+        inTurn(rests, spread.callerOf(task))[add](task, spread.queueOf(task)),
+      );
+      await drainInBatches(side, spread, ledger);
+    } else {
+      await fillInBatches(side, spread, call === 'types' ? { type } : {});
+      const placeOf = (worker: number) => ({
+        rest: inTurn(rests, worker),
+        queueName: inTurn(queues, worker),
+      });
+      const exchange = () => exchangeAll(ledger, placeOf, call === 'types' ? { types: [type] } : {});
+      measured = await parts.measure(metric, tasks.length, async () =>
+        rateOf(tasks.length, await elapsedMsOf(exchange)),
+      );
+    }
+    this.violations.push(...ledger.violations(tasks.length));
+    return measured;
+  }
+
+  close(): void {
+    for (const rest of this.rests) rest.close();
+  }
+}
+
+/** W29 and W30. */
+export const requestsInManyQueues = (replicas: number): Workload<SpoolSide> => ({
+  title: `${callers} plain callers, ${countText(replicas, 'replica')}`,
+  purpose: 'Whether callers that are spread over many queues get the rate that they get in one queue.',
+  variants: [...calls, ...requestQueueCounts],
+  async run(side, fullSize, _endpoint, choice) {
+    const queueCounts = chosenOf(requestQueueCounts, choice);
+    await side.prepare(queueCounts.flatMap(queueNames), replicas);
+    const plain = new PlainCalls(side);
+    try {
+      return await measureWarm(side, fullSize, async (size) => {
+        const readings: SizedReading[] = [];
+        for (const call of chosenOf(calls, choice)) {
+          const measure = (metric: string, queueCount: number) =>
+            plain.measure(call, metric, new Spread(scaled(20_000, size), queueCount));
+          readings.push(...(await compare(callMetrics[call], queueCounts, measure)));
+        }
+        return { readings, violations: plain.violations };
+      });
+    } finally {
+      plain.close();
+    }
+  },
+});
+
+const pushQueueCounts = [1, 50];
+
+/** W31. */
+export const pushInManyQueues: Workload<PushingSide> = {
+  title: 'From a POST to a pushed handler',
+  purpose: 'The whole way of a task in one queue and in many. Restate has a virtual object for each queue.',
+  variants: pushQueueCounts,
+  async run(side, fullSize, endpoint, choice) {
+    const queueCounts = chosenOf(pushQueueCounts, choice);
+    const parts = new Parts(side, endpoint);
+    const arrivals = new Arrivals();
+    await side.pushTo(arrivals.handle, queueCounts.flatMap(queueNames));
+    return measureWarm(side, fullSize, async (size) => {
+      const count = scaled(15_000, size);
+      const readings = await compare('delivered', queueCounts, (metric, queueCount) => {
+        const spread = new Spread(count, queueCount);
+        const send = () =>
+          callOneByOne(spread.tasks, callers, (task) => side.add(task, spread.queueOf(task)));
+        return parts.measure(metric, count, async () => rateOf(count, await arrivals.time(count, send)));
+      });
+      return { readings, violations: arrivals.violations() };
+    });
+  },
+};
+
+const libraryQueueCounts = [1, 8, 64];
+
+/** W36. */
+export const libraryInManyQueues: Workload<QueuesSide> = {
+  title: `Each product's Node library, ${callers} callers and ${callers} slots`,
+  purpose: 'Enqueues, and then a drain. Each queue has one worker with an even share of the slots.',
+  variants: libraryQueueCounts,
+  async run(side, fullSize, endpoint, choice) {
+    const queueCounts = chosenOf(libraryQueueCounts, choice);
+    const parts = new Parts(side, endpoint);
+    const arrivals = new Arrivals();
+    await side.prepare(queueCounts.flatMap(queueNames), 1);
+    return measureWarm(side, fullSize, async (size) => {
+      const count = scaled(30_000, size);
+      const enqueued = await compare('enqueued', queueCounts, (metric, queueCount) => {
+        const spread = new Spread(count, queueCount);
+        return parts.enqueue(metric, spread.tasks, callers, (task) => side.add(task, spread.queueOf(task)));
+      });
+      const drained = await compare('drained', queueCounts, async (metric, queueCount) => {
+        let stops: (() => Promise<void>)[] = [];
+        const start = (): Promise<void> => {
+          stops = queueNames(queueCount).map((queue) =>
+            side.startWorker(queue, callers / queueCount, arrivals.handle),
+          );
+          return Promise.resolve();
+        };
+        const measured = await parts.measure(metric, count, async () =>
+          rateOf(count, await arrivals.time(count, start)),
+        );
+        await Promise.all(stops.map((stop) => stop()));
+        return measured;
+      });
+      return { readings: [...enqueued, ...drained], violations: arrivals.violations() };
+    });
+  },
+};
