@@ -77,7 +77,14 @@ const enqueuedTaskOf = (given: z.output<typeof enqueuedTask>): EnqueuedTask => {
   const repeated = given.deduplicated === true ? { deduplicated: true as const } : {};
   if (!('scheduledAt' in given)) return { id, scheduledAtMs: 0, enqueuedAtMs: 0, ...repeated };
   const { scheduledAt, enqueuedAt } = given;
-  return { id, scheduledAtMs: Date.parse(scheduledAt), enqueuedAtMs: Date.parse(enqueuedAt), ...repeated };
+  const shown = { queue: given.queue, marker: String(given.payload) };
+  return {
+    id,
+    scheduledAtMs: Date.parse(scheduledAt),
+    enqueuedAtMs: Date.parse(enqueuedAt),
+    shown,
+    ...repeated,
+  };
 };
 
 const claimedTaskOf = (given: z.output<typeof leasedTask>): ClaimedTask => ({
@@ -87,6 +94,7 @@ const claimedTaskOf = (given: z.output<typeof leasedTask>): ClaimedTask => ({
   threadId: given.threadId,
   type: given.type,
   marker: String(given.payload),
+  ...(given.tags === undefined ? {} : { tags: given.tags }),
   attempt: given.attempt,
   maxAttempts: given.maxAttempts,
   enqueuedAtMs: Date.parse(given.enqueuedAt),
@@ -136,6 +144,7 @@ interface HttpRequest {
   readonly method: string;
   readonly path: string;
   readonly body: unknown;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly read: (body: unknown) => Partial<CallResponse>;
 }
 
@@ -210,13 +219,15 @@ const requestForExchange = (
 };
 
 /** Converts a call to its HTTP request. */
-const toHttpRequest = ({ queue, sent, items, claim, queueCommand }: CallRequest): HttpRequest => {
+const toHttpRequest = (request: CallRequest): HttpRequest => {
+  const { queue, sent, items, claim, queueCommand, idempotencyKey } = request;
   const [item] = items;
   if (queue === null) {
     if (item === undefined) throw new Error('An empty call cannot be sent.');
     return requestForItems(item, items);
   }
-  if (sent.length > 0) return requestForSent(queue, sent);
+  const headers = idempotencyKey === undefined ? {} : { 'idempotency-key': idempotencyKey };
+  if (sent.length > 0) return { ...requestForSent(queue, sent), headers };
   if (queueCommand !== null) return post(`/v1/queues/${queue}/${queueCommand}`, {}, () => ({}));
   if (claim !== null && item === undefined)
     return post(`/v1/queues/${queue}/dequeue`, claim, (body) => claimsOf(dequeueResponse.parse(body)));
@@ -311,11 +322,28 @@ export class RecordingClient {
     await this.post(`/v1/operations/${id}/${command}`, {});
   }
 
-  private async post(path: string, body: object): Promise<{ status: number; text: string } | null> {
+  /** Creates or replaces a queue, or deletes it for null. Returns whether that was acknowledged. */
+  async changeQueue(queue: string, configuration: object | null): Promise<boolean> {
+    const method = configuration === null ? 'DELETE' : 'PUT';
+    const response = await this.unrecorded({
+      method,
+      path: `/v1/queues/${queue}`,
+      body: configuration ?? undefined,
+    });
+    return response !== null && response.status < 300;
+  }
+
+  private post(path: string, body: object): Promise<{ status: number; text: string } | null> {
+    return this.unrecorded({ method: 'POST', path, body });
+  }
+
+  private async unrecorded(
+    request: Omit<HttpRequest, 'read'>,
+  ): Promise<{ status: number; text: string } | null> {
     const url = this.installation.urlOf(this.random.pick(this.installation.runningIndexes) ?? 0);
     if (url === null) return null;
     try {
-      return await this.fetch(url, { method: 'POST', path, body }, this.timeoutMs);
+      return await this.fetch(url, request, this.timeoutMs);
     } catch {
       return null;
     }
@@ -352,12 +380,16 @@ export class RecordingClient {
 
   private async fetch(
     url: string,
-    { method, path, body }: Omit<HttpRequest, 'read'>,
+    { method, path, body, headers }: Omit<HttpRequest, 'read'>,
     timeoutMs: number,
   ): Promise<{ status: number; text: string }> {
     const response = await fetch(`${url}${path}`, {
       method,
-      headers: { ...this.installation.credentials, 'content-type': 'application/json' },
+      headers: {
+        ...this.installation.credentials,
+        ...(body !== undefined && { 'content-type': 'application/json' }),
+        ...headers,
+      },
       body: JSON.stringify(body),
       signal: AbortSignal.timeout(timeoutMs),
     });
@@ -388,6 +420,11 @@ export class ApiReader {
   /** All tasks of a queue, in one state or in any. */
   tasks(queue: string, state?: TaskSummary['state']): Promise<TaskSummary[]> {
     return this.all(page, '/v1/tasks', { queue, ...(state === undefined ? {} : { state }) });
+  }
+
+  /** The tasks of all queues that have a tag. */
+  taggedTasks(tag: string): Promise<TaskSummary[]> {
+    return this.all(page, '/v1/tasks', { tag });
   }
 
   deadTasks(queue: string): Promise<DeadTask[]> {

@@ -42,6 +42,7 @@ export interface Control {
     | 'expiry'
     | 'early-tasks'
     | 'suspects'
+    | 'bursts'
     | 'snapshot';
   /** Set if few sequences of calls show the bug, so that a short run may miss it. */
   readonly needsMinutes?: true;

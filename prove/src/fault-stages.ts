@@ -188,7 +188,8 @@ const runTrafficWithFaults = async <Of extends FaultTarget>(
   const outages = outagesOf(installation.recorder.entries, times);
   for (const { fault, unavailableMs, untilPromotedMs } of outages)
     log(`  ${fault}: no response for ${unavailableMs} ms, no progress of a thread for ${untilPromotedMs} ms`);
-  return { ...checked, findings: [...checked.findings, ...internalErrors(installation)], outages };
+  const findings = [...checked.findings, ...internalErrors(installation)];
+  return { ...checked, findings, outages, notes: traffic.notes };
 };
 
 const faultStage = (faults: readonly Fault[], of: Omit<Stage, 'run' | 'minOperations'>): Stage => ({
@@ -386,7 +387,7 @@ const runOnCluster = async (context: StageContext): Promise<StageResult> => {
   const refusals = installation.logLines(/refused a second lease/).map((line) => refusalOf(line));
   const notes =
     refusals.length === 0 ? [] : [`the lease's key refused ${refusals.length}: ${refusals.join('; ')}`];
-  return { ...result, notes };
+  return { ...result, notes: [...(result.notes ?? []), ...notes] };
 };
 
 /** Three Galera nodes behind HAProxy. The writer is killed, stalled, and replaced while it lives. */

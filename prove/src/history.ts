@@ -20,6 +20,7 @@ export interface SentTask {
   readonly dedupKey?: string;
   readonly priority?: number;
   readonly limitKey?: string;
+  readonly tags?: readonly string[];
 }
 
 /** A task that a completion carries. With `isCompared`, its `dedupKey` conflicts with that of any other task. */
@@ -87,6 +88,9 @@ export interface CallRequest {
   readonly items: readonly Item[];
   readonly claim: ClaimRequest | null;
   readonly queueCommand: QueueCommand | null;
+  readonly idempotencyKey?: string;
+  /** The code with which the service must refuse the call. */
+  readonly dueRefusal?: string;
 }
 
 /** A command to a queue. */
@@ -108,6 +112,8 @@ export interface EnqueuedTask {
   readonly enqueuedAtMs: number;
   /** Set if it is the first task of the `dedupKey`. Its times are 0 if it is gone. */
   readonly deduplicated?: true;
+  /** What the response says of the task, unless it is gone. */
+  readonly shown?: { readonly queue: string; readonly marker: string };
 }
 
 /** A claimed task, as the response describes it. */
@@ -118,6 +124,7 @@ export interface ClaimedTask {
   readonly threadId: string | null;
   readonly type: string | null;
   readonly marker: string;
+  readonly tags?: readonly string[];
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly enqueuedAtMs: number;
@@ -244,14 +251,13 @@ export class Recorder {
 export const countEntries = (entries: readonly Entry[]): Partial<Counts> => {
   const ended = (status: Entry['status']): number =>
     entries.filter((entry) => entry.status === status).length;
+  const enqueued = entries.flatMap(({ response }) => response?.enqueued ?? []);
   return {
     operations: entries.length,
     acknowledged: ended('answered'),
     refused: ended('refused'),
     unknown: ended('unknown'),
-    tasks: entries
-      .flatMap(({ response }) => response?.enqueued ?? [])
-      .filter(({ deduplicated }) => deduplicated !== true).length,
+    tasks: new Set(enqueued.flatMap(({ id, deduplicated }) => (deduplicated === true ? [] : [id]))).size,
   };
 };
 

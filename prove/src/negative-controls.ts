@@ -22,7 +22,7 @@ import { Random } from './random.js';
 import type { ControlRun, Stage, StageContext } from './stage.js';
 import type { StepTraffic } from './step-traffic.js';
 import { SuspectTraffic } from './suspect-traffic.js';
-import { checkTraffic, controlTraffic, Traffic, trafficQueues } from './traffic.js';
+import { checkTraffic, controlTraffic, onlyBursts, Traffic, trafficQueues } from './traffic.js';
 import path from 'node:path';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -171,8 +171,13 @@ const minCalls = 600;
 const maxSlices = 4;
 const drainMs = 4_000;
 
-const runOn = async (installation: Installation, trouble: Trouble, seed: number): Promise<Finding[]> => {
-  const traffic = new Traffic(installation, new Random(seed), controlTraffic);
+const runOn = async (
+  installation: Installation,
+  trouble: Trouble,
+  seed: number,
+  plan = controlTraffic,
+): Promise<Finding[]> => {
+  const traffic = new Traffic(installation, new Random(seed), plan);
   await traffic.prepare();
   const { entries } = installation.recorder;
   for (let slices = 0; slices < maxSlices && entries.length < minCalls; slices += 1) {
@@ -260,6 +265,7 @@ const runModified = async (
       if (workload === 'snapshot') return await runUnderSnapshot(installation, seed);
       if (workload === 'early-tasks') return await awaitEarlyTasks(installation, seed);
       if (workload === 'suspects') return await raceForSuspects(installation, seed);
+      if (workload === 'bursts') return await runOn(installation, trouble, seed, onlyBursts);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));

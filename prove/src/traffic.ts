@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Backoff, QueueSettings } from '@spool/oracle/installation.js';
+import { BurstTraffic, deletedQueue, teamQueues } from './burst-traffic.js';
 import { checkHistory } from './checker/check-history.js';
 import {
   collectEvidence,
@@ -9,6 +10,7 @@ import {
   readFinalStates,
 } from './checker/evidence.js';
 import { checkPromisedLeases } from './checker/lease-checks.js';
+import { checkDeletedQueue, checkQueues, checkRefusals } from './checker/queue-checks.js';
 import { ApiReader, RecordingClient } from './clients.js';
 import {
   type ClaimedTask,
@@ -77,6 +79,8 @@ interface TrafficPlan {
   readonly threadLifetimeMs: number;
   /** The number of live tasks at which producers wait. */
   readonly maxLive: number;
+  /** Whether {@link BurstTraffic} runs beside the other clients. */
+  readonly hasBursts: boolean;
 }
 
 /** Traffic with every kind of call, dense enough for concurrent calls on one thread. */
@@ -87,6 +91,7 @@ export const denseTraffic: TrafficPlan = {
   concurrentThreads: 10,
   threadLifetimeMs: 2_500,
   maxLive: 120,
+  hasBursts: true,
 };
 
 /** Denser traffic on fewer threads, which shows a bug sooner. */
@@ -95,7 +100,11 @@ export const controlTraffic: TrafficPlan = {
   concurrentThreads: 5,
   threadLifetimeMs: 2_000,
   maxLive: 80,
+  hasBursts: false,
 };
+
+/** Nothing but calls that share transactions across queues. */
+export const onlyBursts: TrafficPlan = { ...denseTraffic, producers: 0, workers: 0, operators: 0 };
 
 const maxRemembered = 200;
 
@@ -539,6 +548,7 @@ export class Traffic {
   private readonly workers: readonly Worker[];
   private readonly actors: readonly Actor[];
   private readonly closer: RecordingClient;
+  private readonly bursts: BurstTraffic | null;
 
   constructor(
     private readonly installation: Installation,
@@ -551,7 +561,9 @@ export class Traffic {
     const { state } = this;
     const reader = new ApiReader(installation);
     this.workers = named('worker', plan.workers, (one) => new Worker(one, reader, random.fork(), state));
+    this.bursts = plan.hasBursts ? new BurstTraffic(installation, random.fork()) : null;
     this.actors = [
+      ...(this.bursts === null ? [] : [this.bursts]),
       ...named('producer', plan.producers, (one) => new Producer(one, random.fork(), state, plan)),
       ...this.workers,
       ...named('operator', plan.operators, (one) => new Operator(one, random.fork(), state)),
@@ -559,10 +571,15 @@ export class Traffic {
     this.closer = client('closer');
   }
 
+  get notes(): string[] {
+    return this.bursts === null ? [] : [this.bursts.summary];
+  }
+
   /** Creates the queues and the schedules. */
   async prepare(): Promise<void> {
     const reader = new ApiReader(this.installation);
     for (const { name, ...configuration } of trafficQueues) await reader.putQueue(name, configuration);
+    await this.bursts?.prepare();
     await prepareSchedules(this.installation);
   }
 
@@ -577,7 +594,7 @@ export class Traffic {
       while (condition()) await actor.act();
     };
     await Promise.all(this.actors.map(keepActing));
-    await Promise.all(this.workers.map((worker) => worker.finish()));
+    await Promise.all([...this.workers.map((worker) => worker.finish()), this.bursts?.finish()]);
   }
 
   /**
@@ -587,13 +604,15 @@ export class Traffic {
   async drain(withinMs = drainTimeoutMs): Promise<Finding[]> {
     const { findings } = this.state;
     const reader = new ApiReader(this.installation);
-    for (const queue of trafficQueueNames) await this.closer.sendQueueCommand(queue, 'resume');
+    const queues = [...trafficQueueNames, ...((await this.bursts?.reopen()) ?? [])];
+    await Promise.all(queues.map((queue) => this.closer.sendQueueCommand(queue, 'resume')));
     const deadlineMs = performance.now() + withinMs;
     for (;;) {
-      await Promise.all(trafficQueueNames.map((queue) => this.claimAndComplete(queue)));
+      await Promise.all(queues.map((queue) => this.claimAndComplete(queue)));
       const running = await this.cancelOperations(reader);
-      const left = await this.liveTasks(reader);
-      if (left.length === 0 && running.length === 0) return findings;
+      const left = await this.liveTasks(reader, queues);
+      if (left.length === 0 && running.length === 0)
+        return [...findings, ...((await this.bursts?.checkTags()) ?? [])];
       if (performance.now() > deadlineMs) {
         const text =
           left.length === 0
@@ -617,15 +636,12 @@ export class Traffic {
     const claim = { max: 50, waitMs: 200, workerId: 'closer', keepaliveTimeoutMs: 5_000 };
     const { response } = await this.closer.dequeue(queue, claim);
     const items = (response?.claimed ?? []).map(({ id, token }): Item => ({ verb: 'complete', id, token }));
-    if (items.length > 0) await this.closer.settle(items);
+    if (items.length > 0) await this.closer.exchange(queue, items, null);
   }
 
-  private async liveTasks(reader: ApiReader): Promise<string[]> {
+  private async liveTasks(reader: ApiReader, queues: readonly string[]): Promise<string[]> {
     const lists = await Promise.all(
-      trafficQueueNames.flatMap((queue) => [
-        reader.tasks(queue, 'ENQUEUED'),
-        reader.tasks(queue, 'IN_PROGRESS'),
-      ]),
+      queues.flatMap((queue) => [reader.tasks(queue, 'ENQUEUED'), reader.tasks(queue, 'IN_PROGRESS')]),
     );
     return lists.flat().map(({ id }) => id);
   }
@@ -640,11 +656,14 @@ export const checkTraffic = async (
   const { undosStartedAtMs } = recorder;
   const reader = new ApiReader(installation);
   const operations = await readOperations(reader);
-  const lists = await Promise.all(trafficQueueNames.map((queue) => reader.tasks(queue)));
+  const calledQueues = new Set(recorder.entries.map(({ request }) => request.queue));
+  const queues = [...trafficQueues, ...teamQueues.filter(({ name }) => calledQueues.has(name))];
+  const lists = await Promise.all(queues.map(({ name }) => reader.tasks(name)));
   const listed = lists.flat();
   const lineage = collectLineage(listed, operations);
   const entries = [
-    ...recorder.entries,
+    // The records of a deleted queue are gone, and the search for an order needs them.
+    ...recorder.entries.filter(({ request }) => request.queue !== deletedQueue),
     ...entriesOfOperations(operations, lineage, { undosStartedAtMs, readAtMs: nowMs() }),
   ];
   recorder.addDiscarded(
@@ -654,11 +673,14 @@ export const checkTraffic = async (
   );
   const evidence = collectEvidence(entries, lineage);
   const finalStates = await readFinalStates(reader, entries, evidence, listed);
-  const { findings, threads, undecided } = checkHistory(entries, evidence, finalStates, trafficQueues);
+  const { findings, threads, undecided } = checkHistory(entries, evidence, finalStates, queues);
   return {
     counts: { ...countEntries(recorder.entries), threads, undecided },
     findings: [
       ...found,
+      ...checkQueues(recorder.entries, collectEvidence(recorder.entries, lineage), finalStates),
+      ...checkRefusals(recorder.entries, deletedQueue),
+      ...checkDeletedQueue(recorder.entries, deletedQueue),
       ...findings,
       ...checkPromisedLeases(entries),
       ...(await checkSchedules(installation)),
@@ -680,6 +702,6 @@ export const steadyTraffic: Stage = {
     const { entries } = installation.recorder;
     await traffic.runWhile(() => goesOn(steadyTraffic, context, entries.length));
     const stuck = await traffic.drain();
-    return await checkTraffic(installation, stuck);
+    return { ...(await checkTraffic(installation, stuck)), notes: traffic.notes };
   },
 };

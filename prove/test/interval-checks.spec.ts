@@ -149,6 +149,7 @@ describe('The interval checks', () => {
   it.each([
     ['payload', { marker: 'm1?' }],
     ['type', { type: 'another' }],
+    ['tag', { tags: ['another'] }],
     ['thread', { threadId: 'U' }],
     ['queue', { queue: 'r' }],
     ['maxAttempts', { maxAttempts: 4 }],
@@ -166,6 +167,17 @@ describe('The interval checks', () => {
       expect(rulesBroken(sending, restart, claiming(2, changed))).toContain('R13');
     },
   );
+
+  it('find a task of a type that its dequeue did not ask for', () => {
+    const asking = (types: readonly (string | null)[], type: string | null): Entry => {
+      const entry = dequeue([0, 10], 1, 1, { type });
+      return { ...entry, request: { ...entry.request, claim: { ...claim, types } } };
+    };
+    expect(rulesBroken(asking(['mail'], 'mail'))).toEqual([]);
+    expect(rulesBroken(asking(['mail', null], null))).toEqual([]);
+    expect(rulesBroken(asking(['mail'], 'print'))).toEqual(['types']);
+    expect(rulesBroken(asking(['mail'], null))).toEqual(['types']);
+  });
 
   it('R13: find a result that is not kept', () => {
     const completed = perform([20, 30], { verb: 'complete', id: 1, token: 1, result: 'done' });

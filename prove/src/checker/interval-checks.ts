@@ -340,6 +340,7 @@ const keptAsSent: Check = ({ evidence, entries }) => {
     const fields: readonly (readonly [name: string, actual: unknown, wanted: unknown])[] = [
       ['the payload', claimed.marker, sent.marker],
       ['the type', claimed.type, sent.type ?? null],
+      ['the tags', claimed.tags?.join() ?? null, sent.tags?.join() ?? null],
       ['the thread', claimed.threadId, isForwarded ? null : sent.threadId],
       ['the queue', claimed.queue, isForwarded ? claimed.queue : queue],
       [
