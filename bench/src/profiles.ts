@@ -49,6 +49,8 @@ const functionLines = (files: readonly string[], tasks: number): string[] => {
     );
     for (const [index, id] of samples.entries()) {
       const name = names.get(id) ?? '';
+      // The profiler's own start takes about a second.
+      if (name.includes('node:inspector')) continue;
       ownMicros.set(name, (ownMicros.get(name) ?? 0) + (timeDeltas[index] ?? 0));
     }
   }

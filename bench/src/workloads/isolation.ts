@@ -8,6 +8,7 @@ import type { SpoolSide } from '../sides/spool-side.js';
 import { readTask, TaskGenerator } from '../task.js';
 import { chosenOf, durationMsOf } from '../variants.js';
 import { secondsText } from './latency.js';
+import { elapsedMsOf } from './plain-http.js';
 import { countText, queueNames } from './queue-names.js';
 import { rateOf, type Workload } from './workload.js';
 
@@ -131,16 +132,18 @@ const lockThread = async (url: string, rests: readonly RestCaller[]): Promise<Tr
   await connection.query('SELECT 1 FROM threads WHERE thread_key = ? FOR UPDATE', [found[0]?.['thread_key']]);
   return async (durationMs) => {
     const untilMs = performance.now() + durationMs;
+    let slowestMs = 0;
     const callers = calls.map(async (call, index) => {
       for (let turn = index; performance.now() < untilMs; turn += 1) {
-        await Promise.allSettled([call(inTurn(rests, turn))]);
+        const elapsedMs = await elapsedMsOf(() => Promise.allSettled([call(inTurn(rests, turn))]));
+        slowestMs = Math.max(slowestMs, elapsedMs);
         await pause(lockedPauseMs);
       }
     });
     await pause(durationMs);
     await connection.end();
     await Promise.all(callers);
-    return [];
+    return [{ metric: 'slowest call of that thread', unit: 'ms', value: slowestMs }];
   };
 };
 

@@ -165,7 +165,11 @@ export const steadyLoad = (replicas: number): Workload<QueuesSide> => ({
       const part = load === 'peak' ? 'at the peak' : `at ${load} per second`;
       readings.push(...(await measure(side, endpoint, part, () => traffic.run(load, durationMs))));
     }
-    await Promise.all(stops.map((stop) => stop()));
-    return { readings: sized(secondsText(durationMs / 1_000), readings), violations: traffic.violations() };
+    const errors = new Set<string>();
+    await Promise.all(stops.map((stop) => stop().catch((error: unknown) => errors.add(String(error)))));
+    return {
+      readings: sized(secondsText(durationMs / 1_000), readings),
+      violations: [...traffic.violations(), ...errors],
+    };
   },
 });
