@@ -1,5 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { DurationSketch } from '../shared/duration-sketch.js';
+import { sqlTime } from '../shared/time.js';
+import { deferRows, rowTable } from './sql.js';
 
 /** The measured durations: `wait` from the scheduled time to the dequeue, `run` from there to the end of the attempt. */
 export type Measured = 'wait' | 'run';
@@ -19,7 +21,9 @@ const selectOfBucket = `
   SELECT queue_id, bucket_at, wait_sketch, run_sketch FROM statistics FORCE INDEX (PRIMARY)
   WHERE queue_id IN (?) AND width_s = ? AND bucket_at = ?`;
 const updateSketches = `
-  UPDATE statistics SET wait_sketch = ?, run_sketch = ? WHERE queue_id = ? AND width_s = ? AND bucket_at = ?`;
+  UPDATE /* any order */ ${rowTable({ queue: 'BIGINT', width: 'INT', bucket: 'DATETIME(3)', waits: 'TEXT CHARACTER SET ascii', runs: 'TEXT CHARACTER SET ascii' })} j
+  STRAIGHT_JOIN statistics s FORCE INDEX (PRIMARY) ON s.queue_id = j.queue AND s.width_s = j.width AND s.bucket_at = j.bucket
+  SET s.wait_sketch = j.waits, s.run_sketch = j.runs`;
 const selectOfPeriod = `
   SELECT /* scan: every bucket of the period */ queue_id, bucket_at, wait_sketch, run_sketch
   FROM statistics FORCE INDEX (PRIMARY)
@@ -37,15 +41,21 @@ export const addSketches = async (
   bucket: { readonly widthSeconds: number; readonly at: Date },
 ): Promise<void> => {
   if (byQueue.size === 0) return;
-  const key = [bucket.widthSeconds, bucket.at];
-  for (const row of await sql.rows<SketchRow>(selectOfBucket, [[...byQueue.keys()], ...key])) {
+  const stored = await sql.rows<SketchRow>(selectOfBucket, [
+    [...byQueue.keys()],
+    bucket.widthSeconds,
+    bucket.at,
+  ]);
+  const key = { width: bucket.widthSeconds, bucket: sqlTime(bucket.at.getTime()) };
+  const rows = stored.map((row) => {
     const sum = emptySketches();
     const added = byQueue.get(row.queue_id) ?? emptySketches();
     addRow(sum, row);
     sum.wait.addAll(added.wait);
     sum.run.addAll(added.run);
-    sql.defer(updateSketches, [sum.wait.toText(), sum.run.toText(), row.queue_id, ...key]);
-  }
+    return { queue: row.queue_id, waits: sum.wait.toText(), runs: sum.run.toText(), ...key };
+  });
+  await deferRows(sql, updateSketches, rows);
 };
 
 /** Which sketches to read: `toMs` is exclusive. */

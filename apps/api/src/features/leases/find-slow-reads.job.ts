@@ -25,6 +25,8 @@ const queuesPerRun = 2;
 /** No multiple of the server's pace of purges, so that the timings meet each part of it. */
 const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
+/** An old snapshot slows all queues, so until one has a bookmark, it is enough to begin with one queue per this time. */
+const calmPauseMs = 1_000;
 
 /** The last slow timing of a queue that has a bookmark. */
 interface Timing {
@@ -42,6 +44,7 @@ export class FindSlowReads implements Job {
   /** The queues without a bookmark whose last timings were slow, with the number of those. */
   private readonly suspects = new Map<number, number>();
   private reportAtMs = 0;
+  private calmUntilMs = 0;
   private readonly reads;
 
   constructor(
@@ -74,10 +77,12 @@ export class FindSlowReads implements Job {
   }
 
   private busiestQueues(): number[] {
+    const isCalm = this.timings.size === 0;
+    if (isCalm && performance.now() < this.calmUntilMs) return [];
     return [...this.transactions.bookmarks.usedMs]
       .filter(([id, spentMs]) => spentMs >= usedForMs && !this.timings.has(id) && !this.suspects.has(id))
       .sort(([, left], [, right]) => right - left)
-      .slice(0, queuesPerRun)
+      .slice(0, isCalm ? 1 : queuesPerRun)
       .map(([id]) => id);
   }
 
@@ -88,6 +93,7 @@ export class FindSlowReads implements Job {
     this.suspects.delete(queueId);
     const timing = await this.time(queueId);
     const { readMs } = timing;
+    this.calmUntilMs = performance.now() + calmPauseMs;
     if (readMs < slowReadMs) return;
     if (slowOnes < (readMs < certainMs ? timingsInRow.slow : 2)) {
       this.suspects.set(queueId, slowOnes);

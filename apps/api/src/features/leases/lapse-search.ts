@@ -8,6 +8,8 @@ import { type Timed, timed } from '../../store/timed-reads.js';
 
 /** A busy server makes any one search slow, so it takes this many in a row. */
 const slow = { searches: 3, ms: 5 } as const;
+/** A timing takes two more statements, so after a quick search the next ones are not timed for this long. */
+const untimedMs = 2_000;
 /** A lease may have lapsed by the time that its transaction commits. */
 const openCommitMs = 1_000;
 
@@ -19,6 +21,7 @@ export class LapseSearch {
   private slowSearches = 0;
   /** By `performance.now()`. */
   private fromStartAtMs = 0;
+  private timeAtMs = 0;
   /** By the database's clock. */
   private searchedUntilMs = 0;
 
@@ -60,6 +63,11 @@ export class LapseSearch {
     const startedAtMs = performance.now();
     if (this.isSlow && startedAtMs < this.fromStartAtMs)
       return await this.read({ expiresAtMs: Math.max(0, this.searchedUntilMs - openCommitMs), key: '' });
+    if (this.slowSearches === 0 && startedAtMs < this.timeAtMs) {
+      const result = await this.database.read((sql) => findLapsed(sql, null, this.pageSize));
+      return { result, tookMs: 0, nowMs: this.searchedUntilMs };
+    }
+    this.timeAtMs = startedAtMs + untimedMs;
     const page = await this.read(null);
     this.slowSearches = page.tookMs >= slow.ms ? this.slowSearches + 1 : 0;
     this.fromStartAtMs = startedAtMs + Math.min(maxDelayMs, pauseFactor * page.tookMs);
