@@ -39,7 +39,7 @@ const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
  * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, dumps of
- * MariaDB, packets of several statements, bookmarks, and in seekdb a detector of deadlocks.
+ * MariaDB, packets of several statements, transactions across queues, bookmarks, and in seekdb a detector of deadlocks.
  */
 const ofInnodb = [
   'server-settings',
@@ -47,6 +47,7 @@ const ofInnodb = [
   'migrations',
   'backup-of-releases',
   'packets',
+  'shared-transactions',
   'deadlocks',
   'old-snapshot',
 ];

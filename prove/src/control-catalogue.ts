@@ -213,8 +213,8 @@ export const controls: readonly Control[] = [
         edits: [
           api(
             'core/claim/claim.js',
-            'if (seen === null || seen.isPaused || requests.length === 0)',
-            'if (seen === null || requests.length === 0)',
+            'if (queue === undefined || queue.isPaused || requests.length === 0)',
+            'if (queue === undefined || requests.length === 0)',
           ),
         ],
       },
@@ -225,6 +225,17 @@ export const controls: readonly Control[] = [
     ],
     reason: /^R14: /,
     trouble: 'none',
+  },
+  {
+    name: "a caller gets another queue's task",
+    layers: wrongApi(
+      'store/ready-steps.js',
+      'byPart.get(part) ?? []',
+      'byPart.get(batch.length - 1 - part) ?? []',
+    ),
+    reason: /^queue: .* was handed out to a dequeue of /,
+    trouble: 'none',
+    workload: 'bursts',
   },
   {
     name: 'an answer is given before its commit',
@@ -427,7 +438,7 @@ export const controls: readonly Control[] = [
     layers: wrongApi(
       'core/claim/exchange.js',
       'const results = await applyReports(transaction, reports);',
-      "const results = seen?.isPaused && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports);",
+      "const results = groups.some(({ queueName })=>transaction.cache.queueNamed(queueName)?.isPaused) && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports);",
     ),
     reason: /^(order|R1|R12|R13): /,
     trouble: 'pauses',

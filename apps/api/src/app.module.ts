@@ -319,9 +319,9 @@ const databaseProviders = ({ config, logger, metrics, tracing }: ApplicationPart
   { provide: LivenessProbe, useFactory: () => new LivenessProbe(databaseServerOf(config)) },
   {
     provide: Database,
-    inject: [getDataSourceToken(), LivenessProbe],
-    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe) =>
-      new Database(dataSource, metrics, liveness, tracing).logTo(logger),
+    inject: [getDataSourceToken(), LivenessProbe, UrgentDatabase],
+    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe, urgent: UrgentDatabase) =>
+      new Database(dataSource, metrics, liveness, tracing).logTo(logger).watchFrom(urgent),
   },
   {
     provide: UrgentDatabase,

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { systemAuditContext } from '@spool/api/shared/caller.js';
-import { type ClaimedTask, sharesOf } from '@spool/api/core/claim/claim.js';
+import type { ClaimedTask } from '@spool/api/core/claim/lease-tasks.js';
 import { exchangeTasks } from '@spool/api/core/claim/exchange.js';
 import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
@@ -78,9 +78,9 @@ export class PlainSqlSide implements Side {
       ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
     );
     const requests = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];
-    const { claim } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
-      exchangeTasks(transaction, queueName, { items, running: [] }, requests),
+    const { claims } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
+      exchangeTasks(transaction, { items, running: [] }, [{ queueName, requests }]),
     );
-    return (await sharesOf(claim)).flat();
+    return (await claims[0]?.shares())?.flat() ?? [];
   }
 }

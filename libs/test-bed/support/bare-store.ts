@@ -3,7 +3,8 @@ import { queueConfiguration } from '@spool/contracts';
 import type { DataSource } from 'typeorm';
 import { changeTasks, promotedFor } from '@spool/api/core/change/change-tasks.js';
 import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
-import { type ClaimedTask, claimTasks, sharesOf } from '@spool/api/core/claim/claim.js';
+import type { ClaimedTask } from '@spool/api/core/claim/lease-tasks.js';
+import { type Claim, claimTasks } from '@spool/api/core/claim/claim.js';
 import { loadLockedTasks, type Outcome } from '@spool/api/core/transaction/locked-tasks.js';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
@@ -95,7 +96,7 @@ export class BareStore {
   async take(max: number, queueName = 'orders'): Promise<readonly ClaimedTask[]> {
     const request = { max, workerId: 'worker-1', keepaliveTimeoutMs: null };
     const claim = await this.transactions.run({ kind: 'other' }, (transaction) =>
-      claimTasks(transaction, queueName, [request]),
+      claimTasks(transaction, [{ queueName, requests: [request] }]),
     );
     return (await sharesOf(claim))[0] ?? [];
   }
@@ -129,6 +130,10 @@ export class BareStore {
     await this.parts?.testDatabase.drop();
   }
 }
+
+/** The tasks of each request of committed claims. */
+export const sharesOf = async (claims: readonly Claim[]): Promise<(readonly ClaimedTask[])[]> =>
+  (await Promise.all(claims.map((claim) => claim.shares()))).flat();
 
 /** One store for all tests of a file. */
 export const setUpStore = (): BareStore => {

@@ -1,7 +1,7 @@
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
-import { resetConnection, serverOf, serverTypeOf, socketOf } from './data-source.js';
+import { isPipelinedOn, resetConnection, serverOf, serverTypeOf, socketOf } from './data-source.js';
 import {
   DatabaseUnavailable,
   hasTimedOut,
@@ -12,8 +12,9 @@ import {
 } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { type Connection, PipelinedSession } from './pipelined-session.js';
-import { type ServerKind, traitsOf } from './server/kinds.js';
+import type { ServerKind } from './server/kinds.js';
 import { prepareSession } from './server/settings.js';
+import type { StallWatch } from './stall-watch.js';
 
 /** How long a caller waits for a connection while all are in use. */
 const borrowTimeoutMs = 10_000;
@@ -47,15 +48,15 @@ export class BorrowedConnection implements Connection {
   readonly serverKind: ServerKind;
   readonly isPipelined: boolean;
   isUsable = true;
+  watch: StallWatch | null = null;
 
   constructor(
     readonly dataSource: DataSource,
     private readonly connection: PoolConnection,
     private readonly liveness: LivenessProbe,
   ) {
-    const { kind, isClustered } = serverTypeOf(dataSource);
-    this.serverKind = kind;
-    this.isPipelined = traitsOf[kind].isPipelined && !isClustered;
+    this.serverKind = serverTypeOf(dataSource).kind;
+    this.isPipelined = isPipelinedOn(dataSource);
   }
 
   /** Sends a packet of statements and waits for the response, however long the server works on it. */
@@ -63,10 +64,8 @@ export class BorrowedConnection implements Connection {
     const { circuitBreaker } = this.liveness;
     try {
       const sent = this.send(statement, parameters);
-      const response = await this.liveness.waitFor(
-        serverIds.get(this.connection) ?? String(this.connection.threadId),
-        sent,
-      );
+      const id = serverIds.get(this.connection) ?? String(this.connection.threadId);
+      const response = await this.liveness.waitFor(id, this.watch?.waitFor(id, sent) ?? sent);
       circuitBreaker.noteResponse(this.connection);
       return response;
     } catch (error) {
@@ -105,6 +104,7 @@ export class BorrowedConnection implements Connection {
 
   /** Gives a usable connection back to the pool. */
   release(): void {
+    if (this.watch?.hasInterrupted === true) this.discard();
     if (this.isUsable) this.connection.release();
   }
 }
@@ -127,6 +127,11 @@ export class ConnectionPool {
     private readonly dataSource: DataSource,
     private readonly liveness: LivenessProbe,
   ) {}
+
+  /** The most connections that it holds. */
+  get size(): number {
+    return this.dataSource.options.poolSize ?? 1;
+  }
 
   get usage(): PoolUsage {
     return { inUse: this.inUse, idle: Math.max(0, this.known.size - this.inUse), waiting: this.waiting };

@@ -215,3 +215,9 @@ export const openDataSource = async (options: DataSourceOptions): Promise<DataSo
 /** The type of the server of a data source that has the options of {@link dataSourceOptions}. */
 export const serverTypeOf = ({ options }: Pick<DataSource, 'options'>): ServerType =>
   (options as SpoolOptions).serverType;
+
+/** Whether several statements may travel to its server in one packet. */
+export const isPipelinedOn = (dataSource: DataSource): boolean => {
+  const { kind, isClustered } = serverTypeOf(dataSource);
+  return traitsOf[kind].isPipelined && !isClustered;
+};

@@ -27,6 +27,11 @@ export class TransactionConflict extends Error {
   override readonly name = 'TransactionConflict';
 }
 
+/** A transaction was interrupted because it made no progress, most likely behind a lock. It is not repeated as it is. */
+export class TransactionStalled extends Error {
+  override readonly name = 'TransactionStalled';
+}
+
 /** A setting of the server keeps Spool from using it until somebody changes it. The message names the setting. */
 export class UnsuitableServer extends Error {
   override readonly name = 'UnsuitableServer';
@@ -197,6 +202,11 @@ export const hasTimedOut = (error: unknown): boolean => {
   const code = driverPropertyOf(error, 'code');
   return code === 'ETIMEDOUT' || code === 'PROTOCOL_SEQUENCE_TIMEOUT';
 };
+
+/** Whether a transaction was given up because another one holds a lock; looks into the cause of the error, too. */
+export const isBlocked = (error: unknown): boolean =>
+  error instanceof TransactionStalled ||
+  (error instanceof Error && errorKindOf(error.cause) === 'lock-timeout');
 
 /** Whether the connection cannot be used after this error. */
 export const isConnectionLost = (error: unknown): boolean => {

@@ -9,12 +9,13 @@ import type {
   TransactionPurpose,
 } from '../telemetry/transaction-kinds.js';
 import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
-import { connectDataSource, type DatabaseServer, serverOf } from './data-source.js';
-import { adviceOn, errorKindOf, isDatabaseDown } from './database-error.js';
+import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
+import { adviceOn, errorKindOf, isDatabaseDown, TransactionStalled } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
 import { beginSnapshot } from './server/settings.js';
+import { type SideRead, StallWatch } from './stall-watch.js';
 
 /** The next step after a failed transaction. */
 export type RetryDecision =
@@ -122,6 +123,7 @@ interface Attempt<Result> {
   /** The error of the COMMIT, where it leaves open whether the transaction took effect. */
   readonly commitError: Error | null;
   readonly warnings: readonly Warning[];
+  readonly hasWritten: boolean;
 }
 
 /** Runs a transaction once. Throws the errors of a transaction that certainly had no effect. */
@@ -135,7 +137,7 @@ const attemptTransaction = async <Result>(
   let result: Result;
   const run = async (): Promise<Result> => (result = await work(session));
   return await session.manager.transaction(run).then(
-    () => ({ result, commitError: null, warnings: session.warnings }),
+    () => ({ result, commitError: null, warnings: session.warnings, hasWritten: session.hasWritten }),
     (error: unknown) => {
       if (session.commitOutcome === 'none') throw error;
       // After a commit, only a subscriber can have failed.
@@ -143,6 +145,7 @@ const attemptTransaction = async <Result>(
       return {
         result,
         warnings: session.warnings,
+        hasWritten: session.hasWritten,
         commitError: isKnown ? null : error instanceof Error ? error : new Error(String(error)),
       };
     },
@@ -159,6 +162,7 @@ export class Database {
   /** Whether the last write failed in a way that may keep every write from working. */
   private isWriteRefused = false;
   private logger: Logger | undefined;
+  private sideRead: SideRead = (work) => this.read(work);
 
   constructor(
     readonly dataSource: DataSource,
@@ -173,6 +177,17 @@ export class Database {
   logTo(logger: Logger): this {
     this.logger = logger;
     return this;
+  }
+
+  /** Names the connections over which it looks at a stalled transaction, since its own may all be stalled. */
+  watchFrom(other: Database): this {
+    this.sideRead = (work) => other.read(work);
+    return this;
+  }
+
+  /** False on OceanBase and in a Galera cluster. */
+  get isPipelined(): boolean {
+    return isPipelinedOn(this.dataSource);
   }
 
   /** Runs statements outside a transaction; again after a lost connection. Throws `unavailable`, or what `work` threw. */
@@ -225,23 +240,29 @@ export class Database {
 
   /** Throws the error that prevents writes. It writes a commit marker only if the last write was refused. */
   async requireWrites(): Promise<void> {
-    if (this.isWriteRefused) await this.write(() => Promise.resolve());
+    if (this.isWriteRefused) await this.write(async (sql) => new CommitMarker().write(sql));
   }
 
   private async writeUntilDone<Result>(
     work: (sql: Sql) => Promise<Result>,
-    { callers = 1, isTriedApart = false }: TransactionPurpose,
+    { callers = 1, isTriedApart = false, isWatched = false }: TransactionPurpose,
   ): Promise<Result> {
-    const policy = isTriedApart && callers > 1 ? new RetryPolicy(1) : new RetryPolicy();
+    const policy = isWatched || (isTriedApart && callers > 1) ? new RetryPolicy(1) : new RetryPolicy();
     for (;;) {
+      const watch = isWatched ? new StallWatch(this.sideRead) : null;
       try {
         const marker = new CommitMarker();
-        const attempt = await this.pool.use((connection) => attemptTransaction(connection, marker, work));
+        const attempt = await this.pool.use((connection) => {
+          connection.watch = watch;
+          return attemptTransaction(connection, marker, work);
+        });
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
-        this.isWriteRefused = false;
+        if (attempt.hasWritten) this.isWriteRefused = false;
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {
+        if (watch?.hasInterrupted === true && errorKindOf(error) === 'interrupted')
+          throw new TransactionStalled('The transaction waited for a row.', { cause: error });
         const cause = error instanceof UnknownOutcome ? error.cause : error;
         this.isWriteRefused ||= keepsWritesFromWorking(errorKindOf(cause));
         await this.waitOrGiveUp(policy, error);

@@ -94,6 +94,8 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   /** What came of the COMMIT. `unknown`: its response is missing, or does not rule out that it took effect. */
   commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
   readonly warnings: Warning[] = [];
+  /** Whether the work has sent anything but reads. */
+  hasWritten = false;
   private readonly statements: StatementQueue;
   private readonly lastSteps: (() => Promise<void>)[] = [];
 
@@ -124,10 +126,12 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   async change(statement: string, parameters: readonly unknown[] = []): Promise<Change> {
+    this.hasWritten = true;
     return changeOf(await this.send(statement, parameters));
   }
 
   defer(statement: string, parameters: readonly unknown[] = []): void {
+    this.hasWritten = true;
     this.statements.defer(statement, parameters);
   }
 
@@ -136,6 +140,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   async changeAtEnd(statement: string, parameters: readonly unknown[] = []): Promise<Change> {
+    this.hasWritten = true;
     return changeOf(await this.statements.sendAtEnd(statement, parameters));
   }
 
@@ -166,6 +171,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     if (statement === 'START TRANSACTION') return this.begin();
     if (statement === 'COMMIT') return this.commit();
     if (statement === 'ROLLBACK') return this.rollBack();
+    this.hasWritten ||= !statement.startsWith('SELECT ');
     const response = this.send(statement, parameters);
     return isStructured ? response.then(structured) : response;
   }
@@ -178,20 +184,23 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
 
   /** START TRANSACTION travels with the first statements. */
   private async begin(): Promise<void> {
-    if (this.options.begin === undefined) this.defer('START TRANSACTION');
+    if (this.options.begin === undefined) this.statements.defer('START TRANSACTION', []);
     else await this.options.begin(this);
   }
 
-  /** COMMIT travels with the last statements and the marker. */
+  /**
+   * COMMIT travels with the last statements and the marker. A transaction that has only read gets no marker, so its commit
+   * does not wait for the disk, and it can be repeated whatever became of that commit.
+   */
   private async commit(): Promise<void> {
     for (const step of this.lastSteps) await step();
-    this.options.marker?.write(this);
-    this.defer('COMMIT');
+    if (this.hasWritten) this.options.marker?.write(this);
+    this.statements.defer('COMMIT', []);
     try {
       await this.statements.flush();
       this.commitOutcome = 'committed';
     } catch (error) {
-      if (this.statements.hasSentAll && !hasNoEffect(error)) {
+      if (this.hasWritten && this.statements.hasSentAll && !hasNoEffect(error)) {
         this.commitOutcome = 'unknown';
         this.link.discard();
       }

@@ -15,7 +15,7 @@ import type {
 } from '@spool/contracts';
 import { isExpiredAt } from '@spool/thread-engine';
 import type { Confirmation } from '../core/change/report.js';
-import type { ClaimedTask } from '../core/claim/claim.js';
+import type { ClaimedTask } from '../core/claim/lease-tasks.js';
 import { type Caller, coversQueue } from '../shared/caller.js';
 import { SpoolError } from '../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';

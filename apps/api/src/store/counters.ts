@@ -61,7 +61,7 @@ const upsertCounters =
 const sumCounters =
   'SELECT queue_id, SUM(live) AS live, SUM(in_progress) AS in_progress, SUM(waiting) AS waiting, SUM(dead) AS dead, ' +
   'SUM(completed) AS completed FROM counters WHERE queue_id IN (?) GROUP BY queue_id';
-const sumLive = 'SELECT SUM(live) AS live FROM counters WHERE queue_id = ?';
+const sumLive = 'SELECT queue_id, SUM(live) AS live FROM counters WHERE queue_id IN (?) GROUP BY queue_id';
 const deleteCounters = 'DELETE FROM counters WHERE queue_id = ?';
 
 /** Writes counter changes into a shard: one of the last statements of a transaction. */
@@ -109,9 +109,9 @@ export const readCounters = async (
   return totals;
 };
 
-/** The number of a queue's ENQUEUED and IN_PROGRESS tasks, without a lock. */
-export const readLiveCount = async (sql: Sql, queueId: number): Promise<number> =>
-  Number((await sql.rows<{ live: string | number | null }>(sumLive, [queueId]))[0]?.live ?? 0);
+/** The numbers of ENQUEUED and IN_PROGRESS tasks by queue id, without a lock. A queue that never had a task is missing. */
+export const readLiveCounts = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> =>
+  new Map((await sql.rows<CounterRow>(sumLive, [queueIds])).map((row) => [row.queue_id, Number(row.live)]));
 
 /** Deletes the counters of a deleted queue. */
 export const removeCounters = async (sql: Sql, queueId: number): Promise<void> => {

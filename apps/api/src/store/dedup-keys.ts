@@ -1,5 +1,6 @@
 import type { KnownTask } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
+import { groupBy } from '../shared/collections.js';
 import { pruningByExpiry, sortedBytes } from './sql.js';
 
 const noTask = '0';
@@ -7,14 +8,16 @@ const lockKeys = (count: number): string => `
   INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at)
   VALUES ${Array.from({ length: count }, () => `(?, ?, ${noTask}, NOW(3))`).join(', ')}
   ON DUPLICATE KEY UPDATE task_id = task_id`;
-const selectKeys = `
-  SELECT /* any order */ dedup_key, task_id, digest, expires_at > NOW(3) AS is_open FROM dedup_keys FORCE INDEX (PRIMARY)
-  WHERE queue_id = ? AND dedup_key IN (?)`;
+const selectKeys = (queueCount: number): string => `
+  SELECT /* any order */ queue_id, dedup_key, task_id, digest, expires_at > NOW(3) AS is_open
+  FROM dedup_keys FORCE INDEX (PRIMARY)
+  WHERE ${Array<string>(queueCount).fill('queue_id = ? AND dedup_key IN (?)').join(' OR ')}`;
 const storeKeys =
   'INSERT INTO dedup_keys (queue_id, dedup_key, task_id, expires_at, digest) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), expires_at = VALUES(expires_at), digest = VALUES(digest)';
 
 interface KeyRow {
+  queue_id: number;
   dedup_key: Buffer;
   task_id: string;
   digest: Buffer | null;
@@ -35,28 +38,35 @@ const digestOf = ({ task_id: taskId, digest }: KeyRow): string | null =>
     ? digest.subarray(idBytes).toString('hex')
     : null;
 
-/** Locks a queue's dedup keys, in order. Returns the first task of each key whose window is open. */
+/** A dedup key of a queue. */
+export interface QueueKey {
+  readonly queueId: number;
+  readonly key: string;
+}
+
+/** Locks dedup keys, in order. Returns the first task of each key whose window is open, by queue id and key. */
 export const lockDedupKeys = async (
   sql: Sql,
-  queueId: number,
-  keys: Iterable<string>,
-): Promise<Map<string, KnownTask>> => {
-  const sorted = sortedBytes(keys);
-  if (sorted.length === 0) return new Map();
-  sql.defer(
-    lockKeys(sorted.length),
-    sorted.flatMap((key) => [queueId, key]),
-  );
-  const rows = await sql.rows<KeyRow>(selectKeys, [queueId, sorted]);
-  const open = rows.filter((row) => row.task_id !== noTask && Number(row.is_open) === 1);
-  return new Map(
-    open.map((row) => [row.dedup_key.toString('utf8'), { taskId: row.task_id, digest: digestOf(row) }]),
-  );
+  keys: readonly QueueKey[],
+): Promise<Map<number, Map<string, KnownTask>>> => {
+  if (keys.length === 0) return new Map();
+  const byQueue = [...groupBy(keys, ({ queueId }) => queueId)]
+    .map(([queueId, ofQueue]) => [queueId, sortedBytes(ofQueue.map(({ key }) => key))] as const)
+    .sort(([left], [right]) => left - right);
+  const sorted = byQueue.flatMap(([queueId, ofQueue]) => ofQueue.map((key) => [queueId, key]));
+  sql.defer(lockKeys(sorted.length), sorted.flat());
+  const rows = await sql.rows<KeyRow>(selectKeys(byQueue.length), byQueue.flat());
+  const known = new Map(byQueue.map(([queueId]) => [queueId, new Map<string, KnownTask>()]));
+  for (const row of rows)
+    if (row.task_id !== noTask && Number(row.is_open) === 1)
+      known
+        .get(row.queue_id)
+        ?.set(row.dedup_key.toString('utf8'), { taskId: row.task_id, digest: digestOf(row) });
+  return known;
 };
 
 /** A window to open. */
-export interface DedupWindow {
-  readonly key: string;
+export interface DedupWindow extends QueueKey {
   readonly taskId: string;
   readonly expiresAtMs: number;
   /** A SHA-256 of the task's content, in hexadecimal. */
@@ -64,12 +74,12 @@ export interface DedupWindow {
 }
 
 /** Opens the windows of keys that this transaction has locked. */
-export const openDedupWindows = (sql: Sql, queueId: number, windows: readonly DedupWindow[]): void => {
+export const openDedupWindows = (sql: Sql, windows: readonly DedupWindow[]): void => {
   if (windows.length === 0) return;
   const rows = windows
     .map((window) => ({ ...window, bytes: Buffer.from(window.key, 'utf8') }))
-    .sort((left, right) => left.bytes.compare(right.bytes))
-    .map(({ bytes, taskId, expiresAtMs, digest }) => [
+    .sort((left, right) => left.queueId - right.queueId || left.bytes.compare(right.bytes))
+    .map(({ queueId, bytes, taskId, expiresAtMs, digest }) => [
       queueId,
       bytes,
       taskId,

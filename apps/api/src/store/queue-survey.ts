@@ -1,5 +1,6 @@
 /** Reads that cover many queues at once, to find those in which a waiting caller has nothing to get. */
 import type { Sql } from '../database/pipelined-session.js';
+import type { QueueWait } from './ready-index.js';
 import { selectEach } from './sql.js';
 import { withStoppersBefore } from './stoppers.js';
 
@@ -9,15 +10,16 @@ const selectCommitsDigest = `
   SELECT SUM(CRC32(m.mark)) AS digest FROM (
     SELECT mark FROM transaction_marks FORCE INDEX (transaction_marks_by_age)
     WHERE made_at <= NOW(3) ORDER BY made_at DESC LIMIT ${latestMarkers}) m`;
-const selectQueuesDigest = `
-  SELECT /* scan: one row per queue */
-    CONCAT_WS(' ', COUNT(*), SUM(id), SUM(version), SUM(IF(paused = 1, CRC32(id), 0))) AS digest FROM queues`;
-const selectStates = 'SELECT /* scan: one row per queue */ id, version, paused FROM queues';
+const queuesDigest = "CONCAT_WS(' ', COUNT(*), SUM(id), SUM(version), SUM(IF(paused = 1, CRC32(id), 0)))";
+const selectQueuesDigest = `SELECT /* scan: one row per queue */ ${queuesDigest} AS digest FROM queues`;
+const selectStates = 'SELECT /* scan: one row per queue */ id, version, paused, had_limits FROM queues';
 const countDueEntries = (ranges: number): string => `
-  SELECT IF(e.ready_at <= NOW(3) + INTERVAL ? MICROSECOND, e.queue_id, 0) AS due_in, COUNT(*) AS entries FROM (
-    SELECT queue_id, ready_at FROM tasks FORCE INDEX (tasks_ready)
+  SELECT IF(e.ready_at <= NOW(3) + INTERVAL ? MICROSECOND, e.queue_id, 0) AS due_in, COUNT(*) AS entries,
+    TIMESTAMPDIFF(MICROSECOND, NOW(3), MIN(IF(e.lane = '', e.ready_at, NULL))) / 1000 AS wait_ms, NULL AS digest FROM (
+    SELECT queue_id, lane, ready_at FROM tasks FORCE INDEX (tasks_ready)
     WHERE ${Array<string>(ranges).fill('queue_id BETWEEN ? AND ?').join(' OR ')} LIMIT ?) e
-  GROUP BY due_in`;
+  GROUP BY due_in
+  UNION ALL SELECT /* scan: one row per queue */ 0, 0, NULL, ${queuesDigest} FROM queues`;
 const selectAnyLane = '(SELECT queue_id FROM lanes FORCE INDEX (PRIMARY) WHERE queue_id = ? LIMIT 1)';
 
 const readDigest = async (sql: Sql, statement: string): Promise<string> =>
@@ -27,22 +29,27 @@ const readDigest = async (sql: Sql, statement: string): Promise<string> =>
 export const readCommitsDigest = (sql: Sql): Promise<string> => readDigest(sql, selectCommitsDigest);
 
 /** A text that changes when a queue is created, configured, paused, resumed or deleted. */
-export const readQueuesDigest = (sql: Sql): Promise<string> => readDigest(sql, selectQueuesDigest);
+const readQueuesDigest = (sql: Sql): Promise<string> => readDigest(sql, selectQueuesDigest);
 
 export interface QueueStates {
   readonly digest: string;
-  readonly byId: ReadonlyMap<number, { readonly version: number; readonly isPaused: boolean }>;
+  readonly byId: ReadonlyMap<number, Omit<QueueWait, 'waitMs'>>;
 }
 
 /** Needs a snapshot, so that the digest is that of the states. */
 export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
   const [digest, rows] = await Promise.all([
     readQueuesDigest(sql),
-    sql.rows<{ id: number; version: number; paused: number }>(selectStates),
+    sql.rows<{ id: number; version: number; paused: number; had_limits: number }>(selectStates),
   ]);
   return {
     digest,
-    byId: new Map(rows.map(({ id, version, paused }) => [id, { version, isPaused: paused === 1 }])),
+    byId: new Map(
+      rows.map((row) => [
+        row.id,
+        { version: row.version, isPaused: row.paused === 1, hasHadLimits: row.had_limits === 1 },
+      ]),
+    ),
   };
 };
 
@@ -65,19 +72,36 @@ interface Scan {
   readonly hasStoppers: boolean;
 }
 
-/** The queues that have a task due within `aheadMs`, in any lane. Null if they have too many entries to read them all. */
-export const scanForDue = async (sql: Sql, scan: Scan): Promise<Set<number> | null> => {
+export interface Scanned {
+  /**
+   * The queues that have a task due within `aheadMs` in any lane, each with the time until that holds for its main lane.
+   * Null if they have too many entries to read them all.
+   */
+  readonly waitsMs: Map<number, number> | null;
+  /** As in {@link QueueStates}. */
+  readonly digest: string;
+}
+
+export const scanForDue = async (sql: Sql, scan: Scan): Promise<Scanned> => {
+  if (scan.queueIds.length === 0) return { waitsMs: new Map(), digest: await readQueuesDigest(sql) };
   const ranges = rangesOf(scan.queueIds);
   const read = () =>
-    sql.rows<{ due_in: number | string; entries: number | string }>(countDueEntries(ranges.length), [
-      scan.aheadMs * 1_000,
-      ...ranges.flat(),
-      scan.maxEntries,
-    ]);
+    sql.rows<{
+      due_in: number | string;
+      entries: number | string;
+      wait_ms: number | string | null;
+      digest: string | null;
+    }>(countDueEntries(ranges.length), [scan.aheadMs * 1_000, ...ranges.flat(), scan.maxEntries]);
   const nextIds = ranges.map(([, last]) => last + 1);
   const rows = await (scan.hasStoppers ? withStoppersBefore(sql, nextIds, read) : read());
-  if (rows.reduce((sum, row) => sum + Number(row.entries), 0) === scan.maxEntries) return null;
-  return new Set(rows.map((row) => Number(row.due_in)).filter((id) => id !== 0));
+  const digest = String(rows.find((row) => row.digest !== null)?.digest);
+  if (rows.reduce((sum, row) => sum + Number(row.entries), 0) === scan.maxEntries)
+    return { waitsMs: null, digest };
+  const due = rows.filter((row) => Number(row.due_in) !== 0);
+  return {
+    waitsMs: new Map(due.map((row) => [Number(row.due_in), Math.max(0, Number(row.wait_ms ?? Infinity))])),
+    digest,
+  };
 };
 
 /** Those of these queues that may have parked tasks. */

@@ -1,13 +1,11 @@
 import { limits } from '@spool/contracts';
-import { comparePositions, rankOf, type ReadyPosition, splitRank, suspectLapses } from '@spool/thread-engine';
+import { rankOf, type ReadyPosition, splitRank, suspectLapses } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { traitsOf } from '../database/server/kinds.js';
 import { idsOf } from '../shared/collections.js';
-import { isUnexpired } from './expiry-checks.js';
 import { leaseKeyOfTask } from './leases.js';
 import { type Condition, idValues, type Prepared, selectEach, textOrNull, valuesOf, whereOf } from './sql.js';
 import { withReadyStoppers } from './stoppers.js';
-import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
+import type { LiveTask } from './tasks.js';
 
 /*
  * The ready index has the eligible tasks of a queue by lane, priority, time and id (ADR 37). The main lane, whose name is
@@ -91,11 +89,6 @@ export interface ReadyTask extends LiveTask, ReadyEntry {
   readonly payload: string;
 }
 
-interface ReadyRow extends LiveTaskRow {
-  ready_at: Date;
-  payload: string;
-}
-
 interface EntryRow extends PositionRow {
   payload_bytes: number;
 }
@@ -104,30 +97,14 @@ interface EntryRow extends PositionRow {
  * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
  * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
  */
-const stepEntries = (step: ReadyStep): string =>
+export const stepEntries = (step: ReadyStep): string =>
   `SELECT ${positionColumns}, payload_bytes, type, lapses ${fromStep(step)} LIMIT ?`;
-const stepEnd = (step: ReadyStep, columns: string): string =>
+export const stepEnd = (step: ReadyStep, columns: string): string =>
   `(SELECT ${columns} ${fromStep(step)} LIMIT 1 OFFSET ?)`;
-const selectReadyOfTypes = (step: ReadyStep, isOfTypes: string): string => `
-  (SELECT ${positionColumns}, payload_bytes FROM (${stepEntries(step)}) r
-    WHERE ${isOfTypes} ORDER BY ${positionColumns} LIMIT ?)
-  UNION ALL ${stepEnd(step, `${positionColumns}, NULL`)}`;
 const selectReadyTypes = (step: ReadyStep): string => `
   (SELECT r.type, r.ready_priority, MIN(r.ready_at) AS first_at, MAX(r.ready_at) AS last_at, NULL AS end_id
     FROM (${stepEntries(step)}) r GROUP BY r.type, r.ready_priority)
   UNION ALL ${stepEnd(step, 'NULL, ready_priority, ready_at, ready_at, id')}`;
-const lockReadyById = `
-  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
-  WHERE t.id IN (?) AND t.queue_id = ? AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
-/** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
-const lockEntries = (selectEntries: string, id: string): string => `
-  SELECT r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at, r.payload_bytes AS entry_bytes,
-    ${liveColumns}, t.payload FROM (${selectEntries}) r
-  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = ${id} AND t.queue_id = ?
-    AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
-const withTotals = (selectEntries: string): string => `
-  SELECT e.*, SUM(e.payload_bytes + ${envelopeBytes}) OVER (ORDER BY ${positionColumns} ROWS UNBOUNDED PRECEDING) AS total
-  FROM (${selectEntries}) e`;
 const markClaimedById = `
   UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.ready_at = NULL, t.lane = '', t.attempt = t.attempt + 1 WHERE t.id IN (?)`;
 const selectWait = `
@@ -135,12 +112,6 @@ const selectWait = `
     SELECT ready_at ${fromMainLane} AND ${isDueSoon}
     ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
   FROM queues q WHERE q.id = ?`;
-
-const readyTaskOf = (row: ReadyRow): ReadyTask =>
-  Object.assign(liveTaskOf(row), {
-    rank: rankOf(row.ready_priority, row.ready_at.getTime()),
-    payload: row.payload,
-  });
 
 /** A step of a walk along the main lane of a queue: up to `entries` ready tasks after a position. */
 export interface ReadyStep {
@@ -167,10 +138,17 @@ export const stepValues = (
   limitOrOffset = entries,
 ): unknown[] => [queueId, ...bookmark.map((atMs) => new Date(atMs)), ...positionValues(after), limitOrOffset];
 
-const entriesOf = (step: ReadyStep): Prepared =>
+/** Selects the entries of a step. Further columns begin with a comma. */
+export const entriesOf = (step: ReadyStep, [columns, values]: Prepared = ['', []]): Prepared =>
   step.after === firstPosition && step.bookmark === undefined
-    ? [`SELECT ${positionColumns}, payload_bytes ${fromFirstReady}`, [step.queueId, step.entries]]
-    : [`SELECT ${positionColumns}, payload_bytes ${fromStep(step)} LIMIT ?`, stepValues(step)];
+    ? [
+        `SELECT ${positionColumns}, payload_bytes${columns} ${fromFirstReady}`,
+        [...values, step.queueId, step.entries],
+      ]
+    : [
+        `SELECT ${positionColumns}, payload_bytes${columns} ${fromStep(step)} LIMIT ?`,
+        [...values, ...stepValues(step)],
+      ];
 
 /** The entries of a step, in order; without a lock. */
 export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
@@ -199,33 +177,6 @@ export const filterCondition = ({ list, skipsSuspects }: ReadyFilter): Condition
     ...(skipsSuspects === true ? [[`lapses < ${suspectLapses}`] as const] : []),
   ];
   return [whereOf(conditions), ...valuesOf(conditions)];
-};
-
-/**
- * The first `limit` entries of one step that the filter takes. `end` is the last entry of the step, or null when
- * the lane ends in it. Without a lock.
- */
-export const findReadyOfTypes = async (
-  sql: Sql,
-  step: ReadyStep,
-  filter: ReadyFilter,
-  limit: number,
-): Promise<{ readonly found: ReadyEntry[]; readonly end: ReadyPosition | null }> => {
-  const [isOfTypes, ...typeValues] = filterCondition(filter);
-  // On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text.
-  const rows = await readStep<PositionRow & { payload_bytes: number | string | null }>(
-    sql,
-    step,
-    selectReadyOfTypes(step, isOfTypes),
-    [...stepValues(step), ...typeValues, limit, ...stepValues(step, step.entries - 1)],
-  );
-  const found: ReadyEntry[] = [];
-  let end: ReadyPosition | null = null;
-  for (const row of rows) {
-    if (row.payload_bytes === null) end = positionOf(row);
-    else found.push({ payloadBytes: Number(row.payload_bytes), ...positionOf(row) });
-  }
-  return { found, end };
 };
 
 /** The types in one step, each with its first rank. */
@@ -257,55 +208,6 @@ export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTyp
     else end = { id: row.end_id, rank };
   }
   return { types, lastRank, end };
-};
-
-/** Locks those of these tasks that are still ready and that no other transaction is claiming. */
-export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<ReadyTask[]> =>
-  ids.length === 0
-    ? []
-    : (await sql.rows<ReadyRow>(lockReadyById, [idValues(ids), queueId])).map(readyTaskOf);
-
-const readThenLock = async (sql: Sql, step: ReadyStep, maxBytes: number) => {
-  const entries = await findReady(sql, step);
-  let bytes = 0;
-  const fitting = entries.filter(({ payloadBytes }) => (bytes += payloadBytes + envelopeBytes) <= maxBytes);
-  return { entries, tasks: await lockReady(sql, step.queueId, idsOf(fitting)) };
-};
-
-/**
- * Reads the entries of a step, in order, and locks their tasks: except those that another transaction has locked or
- * taken, and those behind the first `maxBytes` of a response.
- */
-export const lockStep = async (
-  sql: Sql,
-  step: ReadyStep,
-  maxBytes: number,
-): Promise<{ readonly entries: ReadyEntry[]; readonly tasks: ReadyTask[] }> => {
-  if (step.bookmark !== undefined || !traitsOf[sql.serverKind].skipsToNulls)
-    return await readThenLock(sql, step, maxBytes);
-  const [selectEntries, values] = entriesOf(step);
-  const alwaysFits = step.entries * (limits.payloadBytes + envelopeBytes) <= maxBytes;
-  const statement: Prepared = alwaysFits
-    ? [lockEntries(selectEntries, 'r.id'), [...values, step.queueId]]
-    : [
-        lockEntries(withTotals(selectEntries), 'IF(r.total <= ?, r.id, NULL)'),
-        [...values, maxBytes, step.queueId],
-      ];
-  const rows = await sql.rows<
-    { entry_id: string; entry_priority: number; entry_at: Date; entry_bytes: number } & (
-      | ReadyRow
-      | { id: null }
-    )
-  >(...statement);
-  const entries = rows.map((row) => ({
-    rank: rankOf(row.entry_priority, row.entry_at.getTime()),
-    id: row.entry_id,
-    payloadBytes: row.entry_bytes,
-  }));
-  return {
-    entries: entries.sort(comparePositions),
-    tasks: rows.filter((row) => row.id !== null).map(readyTaskOf),
-  };
 };
 
 /** Counts an attempt of these tasks, and removes them from the ready index. */

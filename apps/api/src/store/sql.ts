@@ -214,12 +214,13 @@ export const insertGenerating = async (
   statement: string,
   batches: readonly (readonly (readonly unknown[])[])[],
 ): Promise<string[]> => {
+  const needsIncrement = batches.some(({ length }) => length > 1);
   const [before, changes, after] = await Promise.all([
-    incrementOf(sql),
+    needsIncrement ? incrementOf(sql) : 1n,
     Promise.all(batches.map((rows) => sql.change(statement, [rows]))),
-    incrementOf(sql),
+    needsIncrement && !sql.isPipelined ? incrementOf(sql) : null,
   ]);
-  if (before !== after) throw new TransactionConflict('auto_increment_increment changed');
+  if (before !== (after ?? before)) throw new TransactionConflict('auto_increment_increment changed');
   return changes.flatMap(({ insertId }, index) =>
     (batches[index] ?? []).map((_row, place) => String(BigInt(insertId) + BigInt(place) * before)),
   );

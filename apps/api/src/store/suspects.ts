@@ -57,6 +57,7 @@ export const readLapses = async (sql: Sql, id: string): Promise<number> =>
   (await sql.rows<{ lapses: number }>(selectLapses, [id]))[0]?.lapses ?? 0;
 
 const findFreeWorkers = async (sql: Sql, workerIds: readonly string[]): Promise<string[]> => {
+  if (workerIds.length === 0) return [];
   const rows = await sql.rows<HolderRow>(selectHolding, [sortedBytes(workerIds)]);
   const holding = new Set(rows.map((row) => row.worker_id.toString('utf8')));
   return [...new Set(workerIds)].filter((workerId) => !holding.has(workerId));

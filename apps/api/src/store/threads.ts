@@ -11,6 +11,7 @@ import {
   insertedAt,
   keyValues,
   msOrNull,
+  readClock,
   rowTable,
   selectEach,
 } from './sql.js';
@@ -91,7 +92,8 @@ const fromThreads = `
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
 export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
-  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry
+  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry,
+    NOW(3) AS now
   ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
   WHERE t.thread_key IN (?)`;
 const selectThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;
@@ -108,6 +110,12 @@ const updateThreadsByKey = `
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
   SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1,
     t.line_start = j.line, t.line_decisions = j.seen + 1`;
+/** The same for one thread, without the cost of a derived table. */
+const updateThreadByKey = `
+  UPDATE /* any order */ threads t FORCE INDEX (PRIMARY)
+  SET t.front_task_id = COALESCE(?, ${insertedAt('?')}), t.size = ?, t.last_arrival_at = ?, t.decisions = t.decisions + 1,
+    t.line_start = ?, t.line_decisions = ? + 1
+  WHERE t.thread_key = ?`;
 const pinThreadsByKey =
   'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
@@ -152,6 +160,8 @@ type CurrentMember = Omit<ThreadMember, 'threadKey'>;
 export interface ThreadsWithCurrent {
   readonly threads: ReadonlyMap<string, ThreadRecord>;
   readonly currentMembers: ReadonlyMap<string, CurrentMember>;
+  /** The database's time after the locks. */
+  readonly nowMs: number;
 }
 
 /** Reads threads that this transaction has locked, and their current members without a lock. */
@@ -159,11 +169,14 @@ export const readThreadsWithCurrent = async (
   sql: Sql,
   keys: Iterable<string>,
 ): Promise<ThreadsWithCurrent> => {
-  const rows = await sql.rows<ThreadRow & CurrentMemberRow>(selectThreadsWithCurrent, [keyValues(keys)]);
+  const rows = await sql.rows<ThreadRow & CurrentMemberRow & { now: Date }>(selectThreadsWithCurrent, [
+    keyValues(keys),
+  ]);
   const members = rows.map(currentMemberOf).filter((member) => member !== null);
   return {
     threads: indexBy(rows.map(threadRecordOf), ({ key }) => key),
     currentMembers: indexBy(members, ({ id }) => id),
+    nowMs: rows[0]?.now.getTime() ?? (await readClock(sql)),
   };
 };
 
@@ -204,7 +217,14 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
       line: line && sqlTimeOrNull(line.lineStartMs),
       seen: line?.decisions,
     }));
-  sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
+  const [only] = rows;
+  if (only === undefined || rows.length > 1) {
+    sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
+    return;
+  }
+  const { hex, front, place, size, arrival, line, seen } = only;
+  const [id, decisions] = [front, seen].map((digits) => (digits === undefined ? null : BigInt(digits)));
+  sql.defer(updateThreadByKey, [id, place, size, arrival, line, decisions, new HexBytes(hex)]);
 };
 
 /** Pins or unpins the current members of locked threads. */

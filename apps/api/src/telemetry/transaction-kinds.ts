@@ -29,6 +29,8 @@ export interface TransactionPurpose {
   readonly callers?: number;
   /** Whether its callers are tried one by one when it fails: then it waits out one lock timeout only. */
   readonly isTriedApart?: boolean;
+  /** Whether it ends with `TransactionStalled` where it would wait for a row for long. */
+  readonly isWatched?: boolean;
 }
 
 /** Counts how transactions ended. */

@@ -12,7 +12,7 @@ import { eventually, sweepOnce, until } from '@spool/test-bed/support/eventually
 import { setUpProcesses } from '@spool/test-bed/support/replicas.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls, untilWaiting } from '@spool/test-bed/support/task-calls.js';
-import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+import { enqueueServiceOver } from '../support/enqueue-service.js';
 import { LoadShedder } from '../../src/http/load-shedder.js';
 import { testAuditContext } from '../support/test-caller.js';
 import { openRaw, rawPost } from '../support/fuzz-requests.js';
@@ -160,7 +160,7 @@ describe('A replica whose connections are all in use', () => {
   const beginSlowBatch = async (queue: string): Promise<() => Promise<unknown>> => {
     const transactions = new FrozenTransactions(small);
     const batch = [1, 2].map((payload) => newTask.parse({ payload }));
-    const enqueued = new EnqueueService(transactions).enqueue(queue, batch, testAuditContext(), null);
+    const enqueued = enqueueServiceOver(transactions).enqueue(queue, batch, testAuditContext(), null);
     await transactions.freeze.received;
     return () => {
       transactions.thaw.send();

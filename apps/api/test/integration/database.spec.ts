@@ -1,5 +1,6 @@
 // @nightly It sends thousands of requests.
 import { setTimeout as pause } from 'node:timers/promises';
+import { sharesOf } from '@spool/test-bed/support/bare-store.js';
 import { describe, expect, it } from '@jest/globals';
 import { newTask } from '@spool/contracts';
 import { expectConsistent, readCounter } from '@spool/test-bed/support/consistency.js';
@@ -11,9 +12,9 @@ import {
   readRows,
 } from '@spool/test-bed/support/database-faults.js';
 import { idsOf, noBackoff, repeat, setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
+import { claimTasks } from '../../src/core/claim/claim.js';
 import { Database } from '../../src/database/database.js';
-import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+import { enqueueServiceOver } from '../support/enqueue-service.js';
 import { testAuditContext } from '../support/test-caller.js';
 import { MixedTraffic } from '../support/traffic.js';
 
@@ -89,7 +90,7 @@ describe('A transaction that stalls', () => {
 
     const frozen = new FrozenTransactions(spool);
     const earlierTask = newTask.parse({ threadId, scheduledAt: '2001-01-01T00:00:00Z', payload: null });
-    const enqueuing = new EnqueueService(frozen).enqueue(queue, [earlierTask], testAuditContext(), null);
+    const enqueuing = enqueueServiceOver(frozen).enqueue(queue, [earlierTask], testAuditContext(), null);
     await frozen.freeze.received;
     const witness = await holdOpen(spool, 'SELECT 1', []);
     const completing = here.complete([held]);
@@ -110,7 +111,9 @@ describe('A transaction that stalls', () => {
 
     const frozen = new FrozenTransactions(spool);
     const demand = { max: 500, workerId: 'frozen', keepaliveTimeoutMs: null };
-    const taking = frozen.run({ kind: 'dequeue' }, (transaction) => claimTasks(transaction, queue, [demand]));
+    const taking = frozen.run({ kind: 'dequeue' }, (transaction) =>
+      claimTasks(transaction, [{ queueName: queue, requests: [demand] }]),
+    );
     await frozen.freeze.received;
 
     const one = await here.dequeue(queue, { max: 1 });

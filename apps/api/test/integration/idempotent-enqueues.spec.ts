@@ -31,7 +31,7 @@ const callOf = (queue: string, [key, given]: Keyed) => {
   const task = newTask.parse({ payload: key, ...given });
   const digest = sha256(`${queue} ${key}`).toString('hex', 0, 16);
   const idempotency = key === null ? null : { digest, secret: sha256(JSON.stringify([key, task])) };
-  return { tasks: [task], audit, idempotency };
+  return { queueName: queue, tasks: [task], audit, idempotency };
 };
 
 /** Makes calls in one turn, so that all but the first two share a transaction. Returns each task or code. */
@@ -54,7 +54,7 @@ const inOneTransaction = async (queue: string, keyed: readonly Keyed[]) => {
   const calls = keyed.map((call) => callOf(queue, call));
   const outcomes = await faulty()
     .application.app.get(TaskTransactions)
-    .run({ kind: 'enqueue' }, (transaction) => enqueueOnce(transaction, queue, calls));
+    .run({ kind: 'enqueue' }, (transaction) => enqueueOnce(transaction, calls));
   return JSON.parse(writeJson(outcomes.flat()));
 };
 

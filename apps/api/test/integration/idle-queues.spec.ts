@@ -38,7 +38,7 @@ const watch = async (queues: readonly string[], bookmarks = new Bookmarks()) => 
     const clock = jest.spyOn(performance, 'now').mockReturnValue(startMs + afterMs);
     const found = idleQueues.find(() => ids);
     clock.mockRestore();
-    const idle = await found;
+    const { idle } = await found;
     return queues.filter((_, place) => !idle.has(ids[place] ?? 0));
   };
 };
@@ -137,7 +137,7 @@ describe('A caller that waits in an idle queue', () => {
       if (callers === undefined) throw new Error('No caller waits.');
       // The real time for a renewal is too short for a busy machine. The unit tests of the class cover it.
       const renewal = jest.spyOn(callers, 'awaitsRenewal', 'get').mockReturnValue(true);
-      const claims = countStatements(spool.database, /transaction_marks \(/);
+      const claims = countStatements(spool.database, /SKIP LOCKED/);
       const second = here.takeOne(queue, { waitMs, workerId: 'renewing' });
       await until('the second wait', () => callers.waitingCount === 2);
       renewal.mockRestore();

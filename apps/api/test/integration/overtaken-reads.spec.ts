@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
-import { setUpStore } from '@spool/test-bed/support/bare-store.js';
+import { setUpStore, sharesOf } from '@spool/test-bed/support/bare-store.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
-import { claimTasks, sharesOf } from '../../src/core/claim/claim.js';
+import { claimTasks } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
@@ -232,7 +232,7 @@ describe('A dequeue', () => {
     ]);
     const request = { max: ids.length, workerId: 'worker-1', keepaliveTimeoutMs: null };
     const meanwhile = await store.transactions.run({ kind: 'other' }, async (transaction) => {
-      await claimTasks(transaction, 'orders', [request]);
+      await claimTasks(transaction, [{ queueName: 'orders', requests: [request] }]);
       return await store.take(ids.length);
     });
     expect(idsOf(meanwhile)).toEqual(ids.slice(31));
@@ -250,7 +250,7 @@ describe('A dequeue', () => {
         (statement) => statement.includes('FROM queues'),
         () => setPaused(1),
       );
-      return await claimTasks(new TaskTransaction(watched), 'orders', [demand]);
+      return await claimTasks(new TaskTransaction(watched), [{ queueName: 'orders', requests: [demand] }]);
     });
     expect(await sharesOf(await taking)).toEqual([[]]);
     expect(await store.take(10)).toEqual([]);
@@ -271,9 +271,9 @@ describe('An exchange', () => {
         ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
       );
       await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
-      const { claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
-        exchangeTasks(transaction, 'orders', { items, running: [] }, [
-          { max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null },
+      const { claims: claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
+        exchangeTasks(transaction, { items, running: [] }, [
+          { queueName: 'orders', requests: [{ max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null }] },
         ]),
       );
       expect(await sharesOf(claim)).toMatchObject([[{ id: nextId, attempt: 1 }]]);
@@ -307,7 +307,7 @@ it.each([
     transactions.bookmarks.byQueue.set(record?.id ?? 0, new QueueBookmark());
     const request = { max: 2, workerId: 'worker-1', keepaliveTimeoutMs: null, ...filter };
     const claim = await transactions.run({ kind: 'dequeue' }, (transaction) =>
-      claimTasks(transaction, queue, [request]),
+      claimTasks(transaction, [{ queueName: queue, requests: [request] }]),
     );
     expect(idsOf((await sharesOf(claim)).flat())).toEqual([moved, last.id]);
   },

@@ -52,7 +52,7 @@ describe('A queue with maxLive (L8)', () => {
     expect(await spool.database.read((sql) => findQueue(sql, queue))).toMatchObject({ hasHadLimits: false });
     const rows = jest.spyOn(PipelinedSession.prototype, 'rows');
     for (const name of [queue, other]) await send(name);
-    expect(rows.mock.calls.filter(([text]) => text.startsWith('SELECT SUM(live)'))).toHaveLength(1);
+    expect(rows.mock.calls.filter(([text]) => text.includes('SUM(live) AS live FROM'))).toHaveLength(1);
     rows.mockRestore();
   });
 

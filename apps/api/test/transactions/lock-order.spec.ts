@@ -224,21 +224,17 @@ const connect = () => {
   const workers = new WorkersSeen(database);
   const cursors = new Cursors(Buffer.alloc(32));
   const refusedLeases = new RefusedLeases(transactions, logger, metrics);
-  const longPolls = new LongPollQueues(
-    database,
-    notifier,
-    new Claims(transactions, workers, refusedLeases),
-    metrics,
-  );
+  const claims = new Claims(transactions, workers, refusedLeases);
+  const longPolls = new LongPollQueues(database, notifier, claims, metrics);
   const dequeues = new DequeueService(transactions, longPolls, new Shutdown());
   return {
     database,
     transactions,
     dequeues,
-    enqueues: new EnqueueService(transactions),
+    enqueues: new EnqueueService(transactions, new QueueStatsRecorder(database), longPolls),
     settling: new SettleService(transactions),
     keepalives: new KeepaliveService(database),
-    exchanges: new ExchangeService(transactions, dequeues, workers, refusedLeases),
+    exchanges: new ExchangeService(transactions, dequeues, claims),
     tasks: new TasksService(database, transactions, workers, cursors),
     holds: new ThreadHoldsService(database, transactions, cursors),
     deadTasks: new DeadTasksService(database, transactions, new Redaction([]), cursors),

@@ -6,7 +6,7 @@ import { freshName } from '@spool/test-bed/support/spool.js';
 import { applyReports } from '../../src/core/change/report.js';
 import type { SettleItem } from '../../src/core/change/settle.js';
 import { completeItems, completeResultOf } from '../../src/features/leases/settle.service.js';
-import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+import { enqueueServiceOver } from '../support/enqueue-service.js';
 import { testAuditContext, testCaller } from '../support/test-caller.js';
 
 const store = setUpStore();
@@ -40,7 +40,7 @@ describe('Merged settling calls', () => {
 
 describe('Merged enqueues', () => {
   const enqueueTogether = async (queue: string, given: Partial<NewTaskInput>, count: number) => {
-    const service = new EnqueueService(store.transactions);
+    const service = enqueueServiceOver(store.transactions);
     const tasks = [newTask.parse({ payload: null, ...given })];
     return (
       await Promise.all(

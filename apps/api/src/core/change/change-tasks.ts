@@ -7,8 +7,9 @@ import {
 } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
+import { deleteEndedRows } from '../../store/ended-rows.js';
 import { insertCancelled } from '../../store/finished-tasks.js';
-import { deleteLeases } from '../../store/leases.js';
+
 import { type HoldRecord, storeHolds } from '../../store/thread-holds.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -18,6 +19,7 @@ import {
   changeOf,
   type ChangeOptions,
   isCancellation,
+  isFinal,
   type Promotions,
   queueOf,
   staysLive,
@@ -66,16 +68,21 @@ export const changeTasks = async (
   await recordRestartEnds(work);
   insertFailures(work);
   const endedKeys = new Set(changes.flatMap(({ task }) => task.lease?.key ?? []));
-  deleteLeases(
-    transaction.sql,
-    [...endedKeys].filter((key) => advances?.has(key) !== true),
-  );
+  deleteEndedRows(transaction.sql, {
+    taskIds: idsOf(changes.filter(isFinal)),
+    leaseKeys: [...endedKeys].filter((key) => advances?.has(key) !== true),
+    threadKeys: endedThreadsOf(threadPlans),
+  });
   const promotions = await writeThreads(work);
   noteLimits(work);
   recordStats(work);
   recordSteps(work);
   return promotions;
 };
+
+/** The threads whose last member has left (R10). */
+const endedThreadsOf = ({ plans }: ThreadPlans): string[] =>
+  [...plans].filter(([, { current }]) => current?.kind !== 'member').map(([key]) => key);
 
 /** Nothing quotes a task that has not run. But a push delivers reserved members before their attempt is counted. */
 const deletesQuotedTask = (change: Change): boolean =>
@@ -112,6 +119,7 @@ export const electHeads = async (
     isHeld: heldKeys.has(key),
   }));
   const threadPlans = await planThreads(transaction, batches, locked);
+  deleteEndedRows(transaction.sql, { taskIds: [], leaseKeys: [], threadKeys: endedThreadsOf(threadPlans) });
   await writeThreads({ transaction, locked, changes: [], batches, threadPlans });
 };
 

@@ -15,7 +15,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { comparableText } from '../../shared/exact-json.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { lockDedupKeys, openDedupWindows } from '../../store/dedup-keys.js';
+import { openDedupWindows, type QueueKey } from '../../store/dedup-keys.js';
 import { updateExpiries } from '../../store/expiry-checks.js';
 import { hasReserved } from '../../store/leases.js';
 import type { QueueRecord } from '../../store/queues.js';
@@ -27,6 +27,7 @@ import { lockOrCreateThreads } from '../../store/threads.js';
 export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
   readonly id: string;
   readonly task: NewTask;
+  readonly queue: QueueRecord;
 }
 
 /** The tasks of a request after their dedup keys were applied. */
@@ -50,15 +51,23 @@ export const allNew = (fresh: readonly NewTask[]): Deduplicated => ({
   replaced: [],
 });
 
-/** Locks the keys of tasks, replaces waiting tasks where that is asked for, and finds the new ones. Throws `dedup_conflict`. */
+/** The keys that have to be locked for these tasks. */
+export const keysOf = (queue: QueueRecord, tasks: readonly NewTask[]): QueueKey[] =>
+  tasks.flatMap((task) =>
+    task.dedupKey === undefined || windowMsOf(task, queue) === 0
+      ? []
+      : { queueId: queue.id, key: task.dedupKey },
+  );
+
+/** Replaces waiting tasks where that is asked for, and finds the new ones. The keys are locked. Throws `dedup_conflict`. */
 export const applyDedupKeys = async (
   transaction: TaskTransaction,
   queue: QueueRecord,
   given: readonly NewTask[],
+  firstTasks: ReadonlyMap<string, KnownTask> | undefined,
 ): Promise<Deduplicated> => {
   const keyed = given.map((task) => (windowMsOf(task, queue) === 0 ? withoutKey(queue, task) : task));
-  const keys = keyed.flatMap(({ dedupKey }) => dedupKey ?? []);
-  const known = await lockDedupKeys(transaction.sql, queue.id, keys);
+  const known = new Map(firstTasks);
   const tasks = withLastReplacements(keyed);
   const candidates = new Map<string, NewTask>();
   for (const task of tasks.filter(isReplacing)) {
@@ -77,17 +86,24 @@ export const applyDedupKeys = async (
 };
 
 /** Opens the windows of the keys of stored tasks. That of a replaceable task begins when the task is due. */
-export const openWindows = (sql: Sql, queue: QueueRecord, stored: readonly StoredTask[]): void => {
-  const windows = stored.flatMap(({ id, task, enqueuedAtMs, scheduledAtMs }) => {
+export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
+  const windows = stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
     const delayMs = isReplacing(task)
       ? Math.min(limits.delayMs, Math.max(0, scheduledAtMs - enqueuedAtMs))
       : 0;
     return dedup === null
       ? []
-      : [{ ...dedup, taskId: id, expiresAtMs: enqueuedAtMs + delayMs + windowMsOf(task, queue) }];
+      : [
+          {
+            ...dedup,
+            queueId: queue.id,
+            taskId: id,
+            expiresAtMs: enqueuedAtMs + delayMs + windowMsOf(task, queue),
+          },
+        ];
   });
-  openDedupWindows(sql, queue.id, windows);
+  openDedupWindows(sql, windows);
 };
 
 export const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
@@ -133,7 +149,8 @@ const replaceWaiting = async (
   const locked = await loadLockedTasks(transaction, [...candidates.keys()], { areLeased: false });
   const replaced = [...candidates]
     .filter(([id]) => locked.tasks.get(id)?.queueId === queue.id)
-    .flatMap(([id, task]) => replacementOf(locked, id, task) ?? []);
+    .flatMap(([id, task]) => replacementOf(locked, id, task) ?? [])
+    .map((replacement) => ({ queue, ...replacement }));
   const payloads = replaced.map(({ id, task: { payload } }) => ({ id, payload }));
   for (const { payload } of payloads) transaction.noteStored(payload);
   await updatePayloads(transaction.sql, payloads);
@@ -155,7 +172,7 @@ const replacementOf = (
   { tasks, leases, nowMs }: LockedTasks,
   id: string,
   task: NewTask,
-): StoredTask | null => {
+): Omit<StoredTask, 'queue'> | null => {
   const live = tasks.get(id);
   if (live === undefined) return null;
   const requestedAtMs = task.scheduledAt ?? nowMs + (task.delayMs ?? 0);

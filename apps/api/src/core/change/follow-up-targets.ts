@@ -4,7 +4,7 @@ import { type DedupRequest, deduplicate, type KnownTask } from '@spool/thread-en
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
-import { groupBy, indexBy } from '../../shared/collections.js';
+import { indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { lockDedupKeys } from '../../store/dedup-keys.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
@@ -33,7 +33,7 @@ export interface FollowUpTargets {
 export const followUpsOf = (item: SettleItem): readonly FollowUp[] =>
   item.kind === 'complete' ? (item.followUps ?? []) : [];
 
-const keyIn = (queue: QueueRecord, dedupKey: string): string => `${queue.id} ${dedupKey}`;
+const keyIn = (queue: Pick<QueueRecord, 'id'>, dedupKey: string): string => `${queue.id} ${dedupKey}`;
 
 /** Locks the queues, dedup keys and threads of follow-ups. The threads of all located tasks are locked with them. */
 export const lockFollowUpTargets = async (
@@ -103,22 +103,13 @@ const targetOf = (
 };
 
 const lockKeys = async (sql: Sql, targeted: readonly TargetedTask[]): Promise<Map<string, KnownTask>> => {
-  const keyed = groupBy(
-    targeted.filter(({ dedup }) => dedup !== null),
-    ({ queue }) => queue,
+  const keys = targeted.flatMap(({ queue, dedup, task }) =>
+    dedup === null || task.dedupKey === undefined ? [] : { queueId: queue.id, key: task.dedupKey },
   );
-  const byQueue = [...keyed].sort(([left], [right]) => left.id - right.id);
-  const found = await Promise.all(
-    byQueue.map(async ([queue, tasks]) => {
-      const known = await lockDedupKeys(
-        sql,
-        queue.id,
-        tasks.flatMap(({ task }) => task.dedupKey ?? []),
-      );
-      return [...known].map(([key, first]) => [keyIn(queue, key), first] as const);
-    }),
+  const known = [...(await lockDedupKeys(sql, keys))];
+  return new Map(
+    known.flatMap(([id, ofQueue]) => [...ofQueue].map(([key, first]) => [keyIn({ id }, key), first])),
   );
-  return new Map(found.flat());
 };
 
 /**

@@ -163,14 +163,11 @@ const insertFollowUps = async (
     const [id, placed] = [newIds[index], placement.tasks[index]];
     return id === undefined || placed === undefined ? [] : { ...placed.row, ...followUp, id };
   });
-  for (const [queue, tasks] of groupBy(stored, (one) => one.queue)) {
-    openWindows(
-      transaction.sql,
-      queue,
-      tasks.filter(({ dedup }) => dedup !== null),
-    );
-    markAwaited(transaction.sql, idsOf(tasks.filter(({ task }) => task.awaited === true)));
-  }
+  openWindows(
+    transaction.sql,
+    stored.filter(({ dedup }) => dedup !== null),
+  );
+  markAwaited(transaction.sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
   transaction.followUps += fresh.length;
   return {
     ids: sources.map((source) => (source.kind === 'known' ? source.taskId : (newIds[source.index] ?? ''))),

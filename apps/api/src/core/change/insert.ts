@@ -110,10 +110,7 @@ export const placeTasks = async <Given extends Arrival>(
   arrivals: readonly Given[],
 ): Promise<Placement<Given>> => {
   const { sql } = transaction;
-  const [{ threads, currentMembers }, nowMs] = await Promise.all([
-    lockThreadsOf(sql, arrivals),
-    readClock(sql),
-  ]);
+  const { threads, currentMembers, nowMs } = await lockThreadsOf(sql, arrivals);
   const schedule = scheduleAll(arrivals, threads, nowMs);
   const batches = batchesOf(arrivals, threads, schedule);
   const threadPlans = await planThreads(transaction, batches, { ...nothingLocked, currentMembers });
@@ -178,7 +175,8 @@ const nothingLocked = { tasks: new Map(), leases: new Map(), earliestOthers: new
 const lockThreadsOf = async (sql: Sql, inserts: readonly Arrival[]): Promise<ThreadsWithCurrent> => {
   const threads = inserts.map(({ thread }) => thread).filter((thread) => thread !== null);
   const identities = indexBy(threads, ({ key }) => key);
-  if (identities.size === 0) return { threads: new Map(), currentMembers: new Map() };
+  if (identities.size === 0)
+    return { threads: new Map(), currentMembers: new Map(), nowMs: await readClock(sql) };
   lockOrCreateThreads(sql, [...identities.values()]);
   const locked = await readThreadsWithCurrent(sql, identities.keys());
   const collision = threads.find(({ key, threadId }) => locked.threads.get(key)?.threadId !== threadId);

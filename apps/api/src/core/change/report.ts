@@ -46,6 +46,16 @@ export const hasFollowUps = ({ items }: Reports): boolean =>
 export const sizeOfItems = (items: readonly SettleItem[]): number =>
   items.reduce((size, item) => size + 1 + followUpsOf(item).length, 0);
 
+/** About the bytes that items store. */
+export const bytesOfItems = (items: readonly SettleItem[]): number =>
+  items.reduce((bytes, item) => bytes + bytesOfItem(item), 0);
+
+const bytesOfItem = (item: SettleItem): number => {
+  if (item.kind === 'release') return 0;
+  if (item.kind === 'fail') return item.error.message.length + (item.error.stack?.length ?? 0);
+  return followUpsOf(item).reduce((bytes, { payload }) => bytes + payload.length, item.result?.length ?? 0);
+};
+
 /** Locks the tasks of reports, settles them, and passes each lease to the member that its worker is running. */
 export const applyReports = async (
   transaction: TaskTransaction,

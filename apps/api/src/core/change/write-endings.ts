@@ -20,7 +20,7 @@ import {
 } from '../../store/operation-tasks.js';
 import { storeLapses } from '../../store/suspects.js';
 import { deleteTags } from '../../store/task-tags.js';
-import { deleteTasks, readPayloads } from '../../store/tasks.js';
+import { readPayloads } from '../../store/tasks.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import {
   type ChangeTo,
@@ -172,11 +172,11 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
   if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 
-/** Deletes ended tasks from the live table, and the history of those that leave no record. */
+/** Deletes what else belongs to ended tasks, and the history of those that leave no record. */
 export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
   const ids = idsOf(ended);
-  deleteTasks(transaction.sql, ids);
+
   deleteChecks(transaction.sql, idsOf(ended.filter(({ task }) => task.expiresAtMs !== null)));
   transaction.cache.forgetLocations(ids);
   const forgotten = ended.filter((change) => isForgotten(locked, change));

@@ -2,13 +2,7 @@ import { decideEligibleAtMs, eligibleAtMsAfter, isExpiredAt, rankOf } from '@spo
 import { checkAtExpiry } from '../../store/expiry-checks.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { type TaskUpdate, updateTasks } from '../../store/tasks.js';
-import {
-  deleteThreads,
-  type LineStart,
-  promoteMembers,
-  type ThreadUpdate,
-  updateThreads,
-} from '../../store/threads.js';
+import { type LineStart, promoteMembers, type ThreadUpdate, updateThreads } from '../../store/threads.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
 import { demotedMembers, lineAfter, memberOf, writePins } from '../transaction/thread-plans.js';
 import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';
@@ -128,21 +122,19 @@ const writePromotions = (
   promoteMembers(transaction.sql, rows);
 };
 
-/** Updates the rows of threads without a promotion; threads whose last member has left are deleted (R10). */
+/** Updates the rows of threads that go on without a promotion. */
 const writeOtherThreads = (
   { transaction, locked, threadPlans }: Work,
   promotions: Promotions,
   lines: Lines,
 ): void => {
-  const ended: string[] = [];
   const updates: ThreadUpdate[] = [];
   for (const [key, { current, size }] of threadPlans.plans) {
     if (promotions.has(key)) continue;
     const lastArrivalMs = locked.threads.get(key)?.lastArrivalMs ?? null;
     if (current?.kind === 'member')
       updates.push({ key, current: { id: current.id }, size, lastArrivalMs, line: lines.get(key) });
-    else ended.push(key);
   }
-  deleteThreads(transaction.sql, ended);
+
   updateThreads(transaction.sql, updates);
 };

@@ -1,7 +1,7 @@
 import { limits } from '@spool/contracts';
 import { comparePositions, isSuspect, rankOf } from '@spool/thread-engine';
-import { idsOf } from '../../shared/collections.js';
-import { lockSuccessors, type Successor } from '../../store/earliest-members.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
+import { lockEarliestOthers, lockSuccessors, type Successor } from '../../store/earliest-members.js';
 import type { QueueRecord } from '../../store/queues.js';
 import { findReady, firstPosition, type ReadyEntry, type ReadyTask } from '../../store/ready-index.js';
 import type { Promotions } from '../change/changes.js';
@@ -20,40 +20,52 @@ import {
   lockLocated,
 } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import { type Claim, claimLocked, type ClaimRequest, claimTasks, readySelectionOf } from './claim.js';
-import {
-  fittingResponse,
-  type LockedReady,
-  lockInMainLane,
-  type ReadySelection,
-  replaceSuspects,
-} from './ready-tasks.js';
+import type { ClaimGroup } from './claim-request.js';
+import { type Claim, Claiming, claimTasks } from './claim.js';
+import { fittingResponse, type LockedReady, lockInMainLanes, type ReadySelection } from './ready-tasks.js';
 
 /**
- * Settles items, then claims tasks of a queue. Where the items only complete, the claim reads what it needs with the
+ * Settles items, then claims tasks for groups. Where the items only complete, the claim reads what it needs with the
  * locks of the settling, and gets the same tasks with one packet less (ADR 43). Throws what {@link claimTasks} throws.
  */
 export const exchangeTasks = async (
   transaction: TaskTransaction,
-  queueName: string,
   reports: Reports,
-  requests: readonly ClaimRequest[],
-): Promise<{ readonly results: ReportResults; readonly claim: Claim }> => {
-  const seen = transaction.cache.queueNamed(queueName);
-  const onlyCompletes = reports.items.every(({ kind }) => kind === 'complete') && !hasFollowUps(reports);
-  if (seen === undefined || !claimsByPosition(seen) || !onlyCompletes || requests.length === 0) {
+  groups: readonly ClaimGroup[],
+): Promise<{ readonly results: ReportResults; readonly claims: Claim[] }> => {
+  const ids = idsOfReports(reports);
+  if (ids.length === 0)
+    return { results: { settled: [], running: [] }, claims: await claimTasks(transaction, groups) };
+  const claiming = claimingAhead(transaction, reports, groups);
+  const [selections] = claiming?.turns ?? [];
+  if (claiming === null || selections === undefined || claiming.turns.length > 1) {
     const results = await applyReports(transaction, reports);
-    return { results, claim: await claimTasks(transaction, queueName, requests) };
+    return { results, claims: await claimTasks(transaction, groups) };
   }
-  const located = await locateLeased(transaction, idsOfReports(reports));
+  const located = await locateLeased(transaction, ids);
   const complete = located.locations.some(({ threadKey }) => threadKey !== null)
     ? completeMembers
     : completeFree;
-  const selection = readySelectionOf(seen, requests);
-  const { results, ready } = await complete(transaction, located, reports, selection);
+  const { results, ready } = await complete(transaction, located, reports, selections);
   // Only now has a worker that completes a suspect given it up.
-  const admitted = await replaceSuspects(transaction, selection, ready);
-  return { results, claim: await claimLocked(transaction, selection, admitted, requests) };
+  await claiming.chooseInMainLanes(selections, ready);
+  return { results, claims: await claiming.lease() };
+};
+
+/** Null where the claims have to wait until the items are settled. */
+const claimingAhead = (
+  transaction: TaskTransaction,
+  reports: Reports,
+  groups: readonly ClaimGroup[],
+): Claiming | null => {
+  if (reports.items.some(({ kind }) => kind !== 'complete') || hasFollowUps(reports)) return null;
+  const seen = groups.flatMap(({ queueName }) => transaction.cache.queueNamed(queueName) ?? []);
+  if (seen.length < groups.length || !seen.every(claimsByPosition)) return null;
+  return new Claiming(
+    transaction,
+    groups,
+    indexBy(seen, ({ name }) => name),
+  );
 };
 
 /** Whether a claim takes the first ready tasks, and each has the position that its promotion gives it. */
@@ -65,22 +77,33 @@ type Completion = (
   transaction: TaskTransaction,
   located: LocatedTasks,
   reports: Reports,
-  selection: ReadySelection,
-) => Promise<{ readonly results: ReportResults; readonly ready: LockedReady }>;
+  selections: readonly ReadySelection[],
+) => Promise<{ readonly results: ReportResults; readonly ready: readonly LockedReady[] }>;
 
 /** The end of a free task makes no other ready, so the claim need not wait for it. */
-const completeFree: Completion = async (transaction, located, reports, selection) => {
-  const [locked, ready] = await Promise.all([
+const completeFree: Completion = async (transaction, located, reports, selections) => {
+  const [locked, found] = await Promise.all([
     lockLocated(transaction, located),
-    lockInMainLane(transaction, selection),
+    lockInMainLanes(transaction, selections),
   ]);
   // A corrupt task can be both leased and ready, and a claim does not skip the locks of its own transaction.
-  const tasks = ready.tasks.filter(({ id }) => (locked.tasks.get(id)?.lease ?? null) === null);
-  return { results: await applyLockedReports(transaction, locked, reports), ready: { ...ready, tasks } };
+  const isUnleased = ({ id }: ReadyTask): boolean => (locked.tasks.get(id)?.lease ?? null) === null;
+  const ready = found.map((one) => ({ ...one, tasks: one.tasks.filter(isUnleased) }));
+  return { results: await applyLockedReports(transaction, locked, reports), ready };
 };
 
-/** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
-const completeMembers: Completion = async (transaction, located, reports, selection) => {
+/**
+ * It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. For several
+ * queues that read would cost more than the packet that it may save.
+ */
+const completeMembers: Completion = async (transaction, located, reports, selections) => {
+  const settleThenLock = async (locked: LockedTasks): ReturnType<Completion> => {
+    const results = await applyLockedReports(transaction, locked, reports);
+    return { results, ready: await lockInMainLanes(transaction, selections) };
+  };
+  const [selection] = selections;
+  if (selection === undefined || selection.isShared)
+    return await settleThenLock(await lockLocated(transaction, located, lockEarliestOthers));
   const queueId = selection.queue.id;
   const bookmark = transaction.cache.bookmarks.of(queueId);
   const step = { queueId, after: firstPosition, entries: selection.wanted, bookmark };
@@ -89,10 +112,7 @@ const completeMembers: Completion = async (transaction, located, reports, select
     findReady(transaction.sql, step),
   ]);
   const queue = locked.queues.get(selection.queue.id);
-  if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) {
-    const results = await applyLockedReports(transaction, locked, reports);
-    return { results, ready: await lockInMainLane(transaction, selection) };
-  }
+  if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) return await settleThenLock(locked);
   let claimables: readonly Claimable[] = firstReady;
   let successors: readonly ReadyTask[] = [];
   const results = await applyLockedReports(transaction, locked, reports, {
@@ -104,10 +124,11 @@ const completeMembers: Completion = async (transaction, located, reports, select
   });
   const needsOthers = successors.length < Math.min(selection.wanted, claimables.length);
   if (needsOthers)
-    return { results, ready: await lockInMainLane(transaction, { taken: successors, ...selection }) };
+    return { results, ready: await lockInMainLanes(transaction, [{ taken: successors, ...selection }]) };
+  const isDrained = claimables.length < selection.wanted;
   return {
     results,
-    ready: { tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false },
+    ready: [{ tasks: successors, queueNow: { queue, nowMs: locked.nowMs }, isUnfinished: false, isDrained }],
   };
 };
 

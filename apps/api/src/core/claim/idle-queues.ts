@@ -5,31 +5,48 @@ import {
   findQueuesWithLanes,
   type QueueStates,
   readCommitsDigest,
-  readQueuesDigest,
   readQueueStates,
   scanForDue,
+  type Scanned,
 } from '../../store/queue-survey.js';
+import type { QueueWait } from '../../store/ready-index.js';
 import type { Bookmarks } from '../transaction/bookmarks.js';
 import { lookIntoEach } from './queue-waits.js';
 
 /** A survey is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
 const trustedForMs = 1_000;
-/** Reaches beyond the first search after that time. */
+/** After so many searches in a row that saw commits, those of the next second survey without asking. */
+const busyFrom = 4;
+/** Reaches beyond the first search after {@link trustedForMs}. */
 const aheadMs = trustedForMs + 200;
 /** From this number of tasks on, a look into a queue costs less than a scan of its entries. */
 const largeFrom = 100;
 const spareEntries = 2_000;
 const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 
-/** The versions of idle queues, by id. */
-export type IdleVersions = ReadonlyMap<number, number>;
+export interface Survey {
+  /** The versions of idle queues, by id. */
+  readonly idle: ReadonlyMap<number, number>;
+  /** What a look into a queue that is not idle would find, as far as the survey has just seen that. */
+  readonly waits: ReadonlyMap<number, QueueWait>;
+}
+
+interface Due {
+  readonly digest: string;
+  /** By the id of each queue that is not idle; null where the time is not known. */
+  readonly waitsMs: ReadonlyMap<number, number | null>;
+}
+
+export const noSurvey: Survey = { idle: new Map(), waits: new Map() };
 
 /**
  * Finds the queues that the search for due tasks can leave out: those that are paused, or have no task due within a
  * second. A survey reads all small queues in one scan, and its result holds until any replica commits something.
  */
 export class IdleQueues {
-  private last = { signature: '', untilMs: 0, idle: new Map<number, number>() };
+  private last = { signature: '', untilMs: 0, idle: noSurvey.idle };
+  private changesInRow = 0;
+  private busyUntilMs = 0;
   private states: QueueStates = { digest: '', byId: new Map() };
   /** The sizes only choose between two reads, so wrong ones hide no task. */
   private sizes = { largeIds: new Set<number>(), maxEntries: spareEntries, countedAtMs: -Infinity };
@@ -40,49 +57,59 @@ export class IdleQueues {
   ) {}
 
   /** `watchedIds` is called only for a new survey. A queue that the last survey did not cover is not idle. */
-  async find(watchedIds: () => readonly number[]): Promise<IdleVersions> {
+  async find(watchedIds: () => readonly number[]): Promise<Survey> {
     const nowMs = performance.now();
+    if (nowMs < this.busyUntilMs) return await this.survey(watchedIds());
     // A bookmark that goes back uncovers tasks without a commit.
     const places = [...this.bookmarks.byQueue.values()].map((bookmark) => bookmark.at(nowMs));
     const signature = `${await this.database.read(readCommitsDigest)} ${places.join()}`;
-    if (signature !== this.last.signature || nowMs >= this.last.untilMs)
-      this.last = { signature, untilMs: nowMs + trustedForMs, idle: await this.survey(watchedIds()) };
-    return this.last.idle;
+    const hasChanged = signature !== this.last.signature;
+    this.changesInRow = hasChanged ? this.changesInRow + 1 : 0;
+    if (this.changesInRow >= busyFrom) this.busyUntilMs = nowMs + trustedForMs;
+    if (!hasChanged && nowMs < this.last.untilMs) return { ...noSurvey, idle: this.last.idle };
+    const survey = await this.survey(watchedIds());
+    this.last = { signature, untilMs: nowMs + trustedForMs, idle: survey.idle };
+    return survey;
   }
 
-  private async survey(queueIds: readonly number[]): Promise<Map<number, number>> {
-    if ((await this.database.read(readQueuesDigest)) !== this.states.digest)
+  private async survey(queueIds: readonly number[]): Promise<Survey> {
+    let due = await this.findDue(queueIds);
+    if (due.digest !== this.states.digest) {
       this.states = await this.database.readSnapshot(readQueueStates);
-    const { byId } = this.states;
-    const dueIds = await this.findDue(queueIds.filter((id) => byId.get(id)?.isPaused === false));
-    const idle = new Map<number, number>();
-    for (const id of queueIds) {
-      const state = byId.get(id);
-      if (state !== undefined && !dueIds.has(id)) idle.set(id, state.version);
+      due = await this.findDue(queueIds);
     }
-    return idle;
+    if (due.digest !== this.states.digest) return noSurvey;
+    const survey = { idle: new Map<number, number>(), waits: new Map<number, QueueWait>() };
+    for (const id of queueIds) {
+      const [state, waitMs] = [this.states.byId.get(id), due.waitsMs.get(id)];
+      if (state === undefined) continue;
+      if (waitMs === undefined) survey.idle.set(id, state.version);
+      else if (waitMs !== null) survey.waits.set(id, { ...state, waitMs });
+    }
+    return survey;
   }
 
-  private async findDue(queueIds: readonly number[]): Promise<Set<number>> {
+  /** Looks into the queues that were not paused at the last read of the states. */
+  private async findDue(watchedIds: readonly number[]): Promise<Due> {
+    const queueIds = watchedIds.filter((id) => this.states.byId.get(id)?.isPaused === false);
     if (this.sizes.largeIds.size > 0) await this.recount(queueIds, recountAfterMs.usual);
     const isApart = (id: number): boolean => this.sizes.largeIds.has(id) || this.bookmarks.byQueue.has(id);
-    const apartIds = queueIds.filter(isApart);
-    const scanned = await this.scan(queueIds.filter((id) => !isApart(id)));
-    if (scanned !== null) return new Set([...scanned, ...(await this.findDueInEach(apartIds))]);
-    await this.recount(queueIds, recountAfterMs.overflow);
-    return new Set(await this.findDueInEach(queueIds));
+    const { digest, waitsMs: scanned } = await this.scan(queueIds.filter((id) => !isApart(id)));
+    if (scanned === null) await this.recount(queueIds, recountAfterMs.overflow);
+    const looked = await this.findDueInEach(scanned === null ? queueIds : queueIds.filter(isApart));
+    // A look ends at the most urgent task that is due soon, although a less urgent one may be due now.
+    return { digest, waitsMs: new Map([...(scanned ?? []), ...looked.map((id) => [id, null] as const)]) };
   }
 
-  private async scan(queueIds: readonly number[]): Promise<Set<number> | null> {
-    if (queueIds.length === 0) return new Set();
-    const hasStoppers = this.bookmarks.isPurgeBehind;
+  private async scan(queueIds: readonly number[]): Promise<Scanned> {
+    const hasStoppers = this.bookmarks.isPurgeBehind && queueIds.length > 0;
     const { maxEntries } = this.sizes;
     const read = (sql: Sql) => scanForDue(sql, { queueIds, aheadMs, maxEntries, hasStoppers });
     const startedAtMs = performance.now();
-    const dueIds = await (hasStoppers ? this.database.readInTransaction(read) : this.database.read(read));
+    const scanned = await (hasStoppers ? this.database.readInTransaction(read) : this.database.read(read));
     const shareMs = (performance.now() - startedAtMs) / queueIds.length;
     for (const id of queueIds) this.bookmarks.noteUse(id, shareMs);
-    return dueIds;
+    return scanned;
   }
 
   private async findDueInEach(queueIds: readonly number[]): Promise<number[]> {

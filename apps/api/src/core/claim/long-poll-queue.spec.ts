@@ -1,8 +1,11 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
 import { noAttributes } from '../../store/task-attributes.js';
-import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
-import { LongPollQueue, type Share, Waiter } from './long-poll-queue.js';
+import type { ClaimedTask } from './lease-tasks.js';
+import type { ClaimRequest } from './claim-request.js';
+import type { ClaimResult } from './claim.js';
+import { LongPollQueue } from './long-poll-queue.js';
+import { type Share, Waiter } from './waiter.js';
 
 const record = {
   id: 7,
@@ -38,6 +41,8 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 interface Claim {
   readonly requests: readonly ClaimRequest[];
   give(...shares: string[][]): Promise<void>;
+  /** The same, and leaves no ready task. */
+  drain(...shares: string[][]): Promise<void>;
   fail(error: Error): Promise<void>;
   findNoQueue(): Promise<void>;
   /** Finds nothing so far, behind many tasks of other types. */
@@ -62,6 +67,13 @@ const setUp = () => {
               shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
               isUnfinished: false,
             }),
+          drain: (...shares) =>
+            resolveWith({
+              queue: record,
+              shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
+              isUnfinished: false,
+              isDrained: true,
+            }),
           findNoQueue: () =>
             resolveWith({ queue: null, shares: requests.map(() => []), isUnfinished: false }),
           endUnfinished: () =>
@@ -81,9 +93,9 @@ const setUp = () => {
   };
   const add = (
     workerId: string,
-    { max = 1, waitMs = 0, disconnected = new AbortController().signal } = {},
+    { max = 1, waitMs = 0, disconnected = new AbortController().signal, ...more } = {},
   ) => {
-    const waiter = new Waiter({ max, workerId, keepaliveTimeoutMs: null }, waitMs, disconnected);
+    const waiter = new Waiter({ max, workerId, keepaliveTimeoutMs: null, ...more }, waitMs, disconnected);
     const caller: { response: string[] | 'no queue' | Error | undefined } = { response: undefined };
     const read = (share: Share) =>
       (caller.response = share === null ? 'no queue' : share.map(({ id }) => id));
@@ -200,6 +212,62 @@ describe('A long-poll queue', () => {
     expect(workersOf(claimAt(2))).toEqual(['behind']);
     await claimAt(2).give(['1']);
     expect(behind.response).toEqual(['1']);
+  });
+});
+
+describe('After a claim has drained the queue', () => {
+  const ofLibrary = { ...patient, dequeueDigest: '00' };
+
+  it('its other callers wait without a further claim, or get their empty response', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    const callers = [add('first'), add('served'), add('waiting', patient), add('hasty')];
+    await claimAt(0).give(['1']);
+    await claimAt(1).drain(['2']);
+    expect(callers.map(({ response }) => response)).toEqual([['1'], ['2'], undefined, []]);
+    expect([claims.length, queue.waitingCount]).toEqual([2, 1]);
+    queue.close();
+  });
+
+  it('the next claim asks for few tasks, and for all once those are not enough', async () => {
+    const { queue, claimAt, add } = setUp();
+    for (let index = 0; index < 30; index += 1) add(`worker-${index}`, patient);
+    await claimAt(0).give([]);
+    await claimAt(1).drain();
+    queue.poll();
+    await claimAt(2).give(...claimAt(2).requests.map((_, index) => [`${index}`]));
+    expect([claimAt(2).requests.length, claimAt(3).requests.length]).toEqual([8, 22]);
+    await claimAt(3).drain();
+    queue.close();
+  });
+
+  it.each([
+    { who: 'a library continues its wait', request: ofLibrary, newClaims: 0 },
+    { who: 'a library claims after a notice', request: ofLibrary, isNotified: true, newClaims: 1 },
+    { who: 'a library claims if it does not wait', request: ofLibrary, next: { waitMs: 0 }, newClaims: 1 },
+    { who: 'a plain caller claims', request: patient, newClaims: 1 },
+  ])('$who', async ({ request, next, isNotified, newClaims }) => {
+    const clock = jest.spyOn(performance, 'now').mockReturnValue(0);
+    const { queue, claims, claimAt, add } = setUp();
+    add('worker', { max: 8, ...request });
+    await claimAt(0).drain();
+    queue.poll();
+    await claimAt(1).drain(['1']);
+    if (isNotified) queue.poll();
+    add('worker', { max: 7, ...request, ...next });
+    clock.mockRestore();
+    expect(claims).toHaveLength(2 + newClaims);
+    queue.close();
+  });
+
+  it('a library joins waiting callers without a claim, and a plain caller with one', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    add('first', patient);
+    await claimAt(0).drain();
+    add('library', ofLibrary);
+    expect([claims.length, queue.waitingCount]).toEqual([1, 2]);
+    add('plain', patient);
+    expect(claims).toHaveLength(2);
+    queue.close();
   });
 });
 

@@ -1,85 +1,24 @@
 import { limits } from '@spool/contracts';
-import { countWithin } from '../../shared/collections.js';
+import { batchesWithin } from '../../shared/collections.js';
 import type { QueueRecord } from '../../store/queues.js';
-import { currentTraces, inTraces } from '../../telemetry/tracing.js';
+import { inTraces } from '../../telemetry/tracing.js';
 import type { TypeFilter } from '../transaction/type-walks.js';
-import type { ClaimedTask, ClaimRequest, ClaimResult } from './claim.js';
 
-/** The response to a caller of dequeue: tasks, none when its wait ended, null when the queue does not exist. */
-export type Share = readonly ClaimedTask[] | null;
+import type { ClaimRequest } from './claim-request.js';
+import type { ClaimResult } from './claim.js';
+import type { Waiter } from './waiter.js';
 
 /** Claims tasks for several callers in one transaction. */
 type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;
 
-/** A caller of dequeue that waits for its response. */
-export class Waiter {
-  readonly traces = currentTraces();
-  readonly response: Promise<Share>;
-  /** Whether a transaction has found nothing for this caller. */
-  hasFoundNothing = false;
-  private mayWait: boolean;
-  private timer: NodeJS.Timeout | undefined;
-  private resolve: (share: Share) => void = () => undefined;
-  private reject: (error: unknown) => void = () => undefined;
-
-  /** The caller waits up to `waitMs` for a task, unless it disconnects. */
-  constructor(
-    readonly request: ClaimRequest,
-    readonly waitMs: number,
-    private readonly disconnected: AbortSignal,
-  ) {
-    this.mayWait = waitMs > 0;
-    this.response = new Promise((resolve, reject) => {
-      this.resolve = resolve;
-      this.reject = reject;
-    });
-  }
-
-  /** Whether the caller has left. Nothing may be claimed for it. */
-  get hasLeft(): boolean {
-    return this.disconnected.aborted;
-  }
-
-  /** Whether the caller still waits when there is no task for it. */
-  get isWaiting(): boolean {
-    return this.mayWait && !this.hasLeft;
-  }
-
-  /** Calls back once, when the wait ends or the caller disconnects. */
-  onWaitEnd(callback: () => void): void {
-    const end = (): void => {
-      this.endWait();
-      callback();
-    };
-    if (this.hasLeft) {
-      end();
-      return;
-    }
-    if (this.mayWait) this.timer = setTimeout(end, this.waitMs);
-    this.disconnected.addEventListener('abort', end, { once: true });
-  }
-
-  /** Ends the wait: from now on an empty result is sent as the response. */
-  endWait(): void {
-    this.mayWait = false;
-    clearTimeout(this.timer);
-  }
-
-  respond(share: Share): void {
-    this.endWait();
-    this.resolve(share);
-  }
-
-  fail(error: unknown): void {
-    this.endWait();
-    this.reject(error);
-  }
-}
-
 /** A call that follows an ended wait within this time renews that wait. */
 const renewalMs = 250;
+/** A worker that got all ready tasks, and calls again within this time, continues its wait for its other slots. */
+const continuationMs = 50;
 /** A shorter wait could end before a search has looked at its queue. */
 const shortestRenewedWaitMs = 1_000;
+/** After a claim has drained the queue, the next one asks for twice as many tasks as that got, and at least for these. */
+const fewTasks = 8;
 const restFactor = 5;
 const longestRestMs = 5_000;
 /** A search sees waiting suspects as ready tasks, and would otherwise start a claim each time. */
@@ -102,7 +41,12 @@ export class LongPollQueue {
   isIdle = false;
   private hasLeftSuspects = false;
   private renewableUntilMs = 0;
+  /** The number of tasks that the last claim got, if it left none. */
+  private drainedBy: number | null = null;
+  private continuable = { workerIds: new Set<string>(), untilMs: 0 };
   private readonly waiters = new Set<Waiter>();
+  /** Those of the waiters that no claim has covered yet. */
+  private readonly unserved = new Set<Waiter>();
   private batch: ReadonlySet<Waiter> = new Set();
   private isServing = false;
   private mustPoll = false;
@@ -128,9 +72,7 @@ export class LongPollQueue {
 
   /** The number of callers for which a transaction has found nothing. */
   get waitingCount(): number {
-    let count = 0;
-    for (const { hasFoundNothing } of this.waiters) if (hasFoundNothing) count += 1;
-    return count;
+    return this.waiters.size - this.unserved.size;
   }
 
   /** Whether the search has to cover this queue. It asks every queue each time, so an idle one counts nothing. */
@@ -141,6 +83,11 @@ export class LongPollQueue {
   /** Whether a wait has just ended while the queue was idle. Its caller will probably call again. */
   get awaitsRenewal(): boolean {
     return this.isIdle && performance.now() < this.renewableUntilMs;
+  }
+
+  /** Whether a caller that has just been served or has ended its wait will probably call again. */
+  get awaitsCaller(): boolean {
+    return this.awaitsRenewal || performance.now() < this.continuable.untilMs;
   }
 
   /** Whether the polling of a limited queue is paused. The pause bounds the load of reads that pass many keys. */
@@ -163,12 +110,17 @@ export class LongPollQueue {
     this.restsUntilMs = nowMs + Math.min(longestRestMs, restMs);
   }
 
-  /** Adds a caller. One that renews a wait needs no claim, because the search has watched the queue all along. */
+  /** Adds a caller. One that renews or continues a wait needs no claim, because the search watches the queue for it. */
   add(waiter: Waiter): 'renewed' | 'claiming' {
     this.waiters.add(waiter);
+    this.unserved.add(waiter);
     if (this.isClosing) waiter.endWait();
     waiter.onWaitEnd(() => this.respondWithNothing(waiter));
-    if (this.awaitsRenewal && waiter.isWaiting && waiter.waitMs >= shortestRenewedWaitMs) {
+    if (
+      (this.awaitsRenewal || this.isCovered(waiter)) &&
+      waiter.isWaiting &&
+      waiter.waitMs >= shortestRenewedWaitMs
+    ) {
       this.foundNothing(waiter);
       return 'renewed';
     }
@@ -178,10 +130,15 @@ export class LongPollQueue {
 
   /** Looks for tasks for every caller. */
   poll(): void {
-    this.isIdle = false;
-    this.renewableUntilMs = 0;
-    this.mustPoll = true;
+    this.mustLook();
     if (!this.isServing) void this.serve();
+  }
+
+  /** Hands the waiting callers to another claim than the usual one, unless they are being served. */
+  pollBy(claim: ClaimForAll): void {
+    if (this.isServing || this.waiters.size === 0) return;
+    this.mustLook();
+    void this.serve(claim);
   }
 
   /** Responds to every waiting caller at once, because the service stops. */
@@ -193,6 +150,23 @@ export class LongPollQueue {
     }
   }
 
+  /** Whether the search covers a new caller, because the queue was drained, and the caller or another has waited since. */
+  private isCovered({ request, getsSuccessors }: Waiter): boolean {
+    if (!getsSuccessors || this.drainedBy === null) return false;
+    const [first] = this.waiters;
+    const { workerIds, untilMs } = this.continuable;
+    return (
+      first?.hasFoundNothing === true || (workerIds.delete(request.workerId) && performance.now() < untilMs)
+    );
+  }
+
+  private mustLook(): void {
+    this.isIdle = false;
+    this.renewableUntilMs = 0;
+    this.continuable.untilMs = 0;
+    this.mustPoll = true;
+  }
+
   /** Responds to a caller that has left, or whose wait has ended after it was served, unless it is being served. */
   private respondWithNothing(waiter: Waiter): void {
     const isDone = waiter.hasFoundNothing || waiter.hasLeft;
@@ -201,20 +175,20 @@ export class LongPollQueue {
     this.remove(waiter).respond([]);
   }
 
-  private async serve(): Promise<void> {
+  private async serve(firstClaim = this.claim): Promise<void> {
     this.isServing = true;
-    while (this.mustPoll && this.waiters.size > 0) {
+    for (let claim = firstClaim; this.mustPoll && this.waiters.size > 0; claim = this.claim) {
       this.mustPoll = false;
-      const present = [...this.waiters];
-      const batch = present.slice(
-        0,
-        countWithin(present, limits.dequeueTasks, ({ request }) => request.max),
-      );
+
+      const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * (this.drainedBy ?? Infinity)));
+      const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
+      const present = new Set([...batch, ...this.unserved]);
       this.batch = new Set(batch);
       const startedAtMs = performance.now();
       try {
-        this.distribute(present, batch, await this.claimFor(batch));
+        this.distribute(present, batch, await claimFor(claim, batch));
       } catch (error) {
+        this.drainedBy = null;
         for (const waiter of batch) this.remove(waiter).fail(error);
         // The callers behind them have not been served yet.
         this.mustPoll = true;
@@ -226,19 +200,13 @@ export class LongPollQueue {
     this.isServing = false;
   }
 
-  private claimFor(batch: readonly Waiter[]): Promise<ClaimResult> {
-    return inTraces(
-      batch.flatMap(({ traces }) => traces),
-      () => this.claim(batch.map(({ request }) => request)),
-    );
-  }
-
   private distribute(
-    present: readonly Waiter[],
+    present: ReadonlySet<Waiter>,
     batch: readonly Waiter[],
-    { queue, shares, isUnfinished, retryInMs, hasLeftSuspects = false }: ClaimResult,
+    { queue, shares, isUnfinished, isDrained = false, retryInMs, hasLeftSuspects = false }: ClaimResult,
   ): void {
     this.hasLeftSuspects = hasLeftSuspects;
+    this.drainedBy = isDrained ? shares.reduce((sum, { length }) => sum + length, 0) : null;
     this.queueId = queue?.id ?? null;
     this.queueVersion = queue?.version ?? null;
     this.slotsOf = queue !== null && hasSlots(queue) ? queue.name : null;
@@ -248,12 +216,20 @@ export class LongPollQueue {
       this.remove(waiter).respond(share);
       return true;
     });
-    if (served.length > 0 || isUnfinished) this.mustPoll = true;
+    if (isDrained && !this.mustPoll) this.expectAgain(served);
+    if ((served.length > 0 && !isDrained) || isUnfinished) this.mustPoll = true;
     else if (hasLeftSuspects) this.sendToBack(batch);
-    else for (const waiter of present) this.foundNothing(waiter);
+    else for (const waiter of present) if (this.waiters.has(waiter)) this.foundNothing(waiter);
     clearTimeout(this.retryTimer);
     if (retryInMs !== undefined && retryInMs <= limits.waitMs && this.waiters.size > 0)
       this.retryTimer = setTimeout(() => this.poll(), retryInMs).unref();
+  }
+
+  private expectAgain(served: readonly Waiter[]): void {
+    const workers = served.filter(({ hasFoundNothing, getsSuccessors }) => hasFoundNothing && getsSuccessors);
+    if (workers.length === 0) return;
+    const workerIds = new Set(workers.map(({ request }) => request.workerId));
+    this.continuable = { workerIds, untilMs: performance.now() + continuationMs };
   }
 
   /** These callers hold suspects. The callers behind them may be free, and get their turn. */
@@ -262,20 +238,28 @@ export class LongPollQueue {
       this.waiters.add(this.remove(waiter));
       this.foundNothing(waiter);
     }
-    if (this.waitingCount < this.waiters.size) this.mustPoll = true;
+    if (this.unserved.size > 0) this.mustPoll = true;
   }
 
   private foundNothing(waiter: Waiter): void {
     waiter.hasFoundNothing = true;
+    this.unserved.delete(waiter);
     if (waiter.isWaiting) this.onWaiting();
     else this.remove(waiter).respond([]);
   }
 
   private remove(waiter: Waiter): Waiter {
     this.waiters.delete(waiter);
+    this.unserved.delete(waiter);
     return waiter;
   }
 }
+
+const claimFor = (claim: ClaimForAll, batch: readonly Waiter[]): Promise<ClaimResult> =>
+  inTraces(
+    batch.flatMap(({ traces }) => traces),
+    () => claim(batch.map(({ request }) => request)),
+  );
 
 const hasSlots = ({ configuration }: QueueRecord): boolean =>
   (configuration.limits.maxInProgress ?? configuration.limits.perKey?.maxInProgress) !== undefined;

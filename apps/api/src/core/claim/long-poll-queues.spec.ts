@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
-import { Waiter } from './long-poll-queue.js';
+import { RowCache } from '../transaction/row-cache.js';
+import { Waiter } from './waiter.js';
 import { LongPollQueues } from './long-poll-queues.js';
 
 const queue = { id: 7, name: 'orders', version: 1, configuration: queueConfiguration.parse({}) };
@@ -20,7 +21,7 @@ const waitForTask = async (dueInMs: number) => {
   const parts = [
     { read },
     { onReady: jest.fn() },
-    { claim, bookmarks: { of: jest.fn(), noteUse: jest.fn() } },
+    { claim, bookmarks: { of: jest.fn(), noteUse: jest.fn() }, cache: new RowCache() },
     { gauge: jest.fn() },
   ] as unknown as ConstructorParameters<typeof LongPollQueues>;
   const request = { max: 1, workerId: 'worker-1', keepaliveTimeoutMs: null };

@@ -6,13 +6,17 @@ import { type QueueWait, readReadyTypes, type ReadyStep, type SeenTypes } from '
 import { Metrics } from '../../telemetry/metrics.js';
 import { Notifier } from '../transaction/notifier.js';
 import { includesFor, type TypeFilter } from '../transaction/type-walks.js';
-import type { ClaimRequest } from './claim.js';
+import type { ClaimRequest } from './claim-request.js';
+import type { ClaimResult } from './claim.js';
 import { Claims } from './claims.js';
-import { IdleQueues } from './idle-queues.js';
+import { DirectClaims } from './direct-claims.js';
+import { DrainedQueues } from './drained-queues.js';
+import { IdleQueues, noSurvey, type Survey } from './idle-queues.js';
 import { findOpening } from './limited-claim.js';
-import { LongPollQueue, type Share, type Waiter } from './long-poll-queue.js';
+import { LongPollQueue } from './long-poll-queue.js';
 import { lookIntoEach } from './queue-waits.js';
 import { TypeSearch } from './type-search.js';
+import type { Share, Waiter } from './waiter.js';
 
 const pollEveryMs = 50;
 /** With fewer long polls, a look into each queue costs no more than finding the idle ones. */
@@ -31,6 +35,7 @@ export class LongPollQueues implements OnApplicationShutdown {
   private readonly byKey = new Map<string, LongPollQueue>();
   private readonly typeSearch = new TypeSearch();
   private readonly idleQueues: IdleQueues;
+  private readonly drainedQueues: DrainedQueues;
   private typeSearches = 0;
   private timer: NodeJS.Timeout | undefined;
   private isSearching = false;
@@ -44,6 +49,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     metrics: Metrics,
   ) {
     this.idleQueues = new IdleQueues(database, claims.bookmarks);
+    this.drainedQueues = new DrainedQueues(database, claims.cache);
     metrics.gauge(
       { name: 'spool_dequeue_callers', help: 'Callers of dequeue that are waiting or being served.' },
       () => [{ labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) }],
@@ -64,6 +70,11 @@ export class LongPollQueues implements OnApplicationShutdown {
     return this.byKey.get(keyOf(queueName, types));
   }
 
+  /** The callers that a transaction can serve as it enqueues their tasks. One instance serves one transaction. */
+  directClaims(): DirectClaims {
+    return new DirectClaims(this.byKey, this.claims);
+  }
+
   /** Whether callers that take other types than these may be waiting for a slot of a queue. */
   hasRivals(queueName: string, types: TypeFilter): boolean {
     return this.queues().some(
@@ -77,7 +88,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     const key = keyOf(queueName, types);
     let queue = this.byKey.get(key);
     if (queue === undefined) {
-      const claim = (requests: readonly ClaimRequest[]) => this.claims.claim(queueName, requests);
+      const claim = (requests: readonly ClaimRequest[]) => this.claim(queueName, requests);
       queue = new LongPollQueue(claim, () => this.startSearch(), types);
       this.byKey.set(key, queue);
       if (this.isClosed) queue.close();
@@ -87,7 +98,11 @@ export class LongPollQueues implements OnApplicationShutdown {
     try {
       return await waiter.response;
     } finally {
-      if (queue.isEmpty && !queue.awaitsRenewal && this.byKey.get(key) === queue) this.byKey.delete(key);
+      if (queue.isEmpty && this.byKey.get(key) === queue) {
+        // The search drops the queue if no caller comes.
+        if (queue.awaitsCaller) this.startSearch();
+        else this.byKey.delete(key);
+      }
     }
   }
 
@@ -100,6 +115,13 @@ export class LongPollQueues implements OnApplicationShutdown {
   onApplicationShutdown(): void {
     this.isStopped = true;
     clearTimeout(this.timer);
+  }
+
+  private async claim(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
+    const queue = await this.drainedQueues.findIfEmpty(queueName);
+    if (queue === null) return await this.claims.claim(queueName, requests);
+    for (const request of requests) this.claims.noteCall(queue.id, request);
+    return { queue, shares: requests.map(() => []), isUnfinished: false, isDrained: true };
   }
 
   private queues(): LongPollQueue[] {
@@ -120,13 +142,17 @@ export class LongPollQueues implements OnApplicationShutdown {
     const watched: LongPollQueue[] = [];
     for (const [key, queue] of this.byKey)
       if (queue.isWatched) watched.push(queue);
-      else if (queue.isEmpty) this.byKey.delete(key);
-    if (watched.length === 0) return;
+      else if (queue.isEmpty && !queue.awaitsCaller) this.byKey.delete(key);
+    if (watched.length === 0) {
+      if (this.queues().some(({ awaitsCaller }) => awaitsCaller)) this.searchIn(pollEveryMs);
+      return;
+    }
     this.isSearching = true;
     let nextMs = afterFailureMs;
     try {
-      const waiting = await this.withoutIdle(watched);
-      nextMs = await this.pollReady(waiting.filter(({ restsBesideSuspects }) => !restsBesideSuspects));
+      const waits = await this.survey(watched);
+      const waiting = watched.filter(({ isIdle, restsBesideSuspects }) => !isIdle && !restsBesideSuspects);
+      nextMs = await this.pollReady(waiting, waits);
     } catch {
       // The next caller runs a claim, and so learns of the failure.
       for (const queue of watched) queue.isIdle = false;
@@ -135,25 +161,33 @@ export class LongPollQueues implements OnApplicationShutdown {
     this.searchIn(nextMs);
   }
 
-  private async withoutIdle(watched: readonly LongPollQueue[]): Promise<LongPollQueue[]> {
-    const idle = watched.length < surveyFrom ? null : await this.idleQueues.find(() => queueIdsOf(watched));
+  /** Marks the idle queues. */
+  private async survey(watched: readonly LongPollQueue[]): Promise<Survey['waits']> {
+    const { idle, waits } =
+      watched.length < surveyFrom ? noSurvey : await this.idleQueues.find(() => queueIdsOf(watched));
     for (const queue of watched)
-      queue.isIdle = queue.queueId !== null && idle?.get(queue.queueId) === queue.queueVersion;
-    return watched.filter(({ isIdle }) => !isIdle);
+      queue.isIdle = queue.queueId !== null && idle.get(queue.queueId) === queue.queueVersion;
+    return waits;
   }
 
   /**
    * Polls the queues that have a ready task, or were changed or deleted since their last claim. Returns the time until
    * the next search.
    */
-  private async pollReady(waiting: readonly LongPollQueue[]): Promise<number> {
-    const found = await lookIntoEach(this.database, this.claims.bookmarks, queueIdsOf(waiting), pollEveryMs);
+  private async pollReady(waiting: readonly LongPollQueue[], surveyed: Survey['waits']): Promise<number> {
+    const queueIds = queueIdsOf(waiting);
+    const unseenIds = queueIds.filter((id) => !surveyed.has(id));
+    const found = new Map([
+      ...[...surveyed].filter(([id]) => queueIds.includes(id)),
+      ...(await lookIntoEach(this.database, this.claims.bookmarks, unseenIds, pollEveryMs)),
+    ]);
     for (const queue of waiting)
       if (queue.queueId !== null && found.get(queue.queueId)?.version !== queue.queueVersion) queue.poll();
     const waits = await this.withinLimits(waiting, found);
     let nextMs = pollEveryMs;
     for (const waitMs of waits.values()) if (waitMs > 0) nextMs = Math.min(nextMs, Math.ceil(waitMs));
     const ready = waiting.filter(({ queueId }) => queueId !== null && waits.get(queueId) === 0);
+    for (const id of queueIdsOf(ready)) this.claims.cache.noteReady(id);
     for (const queue of ready) if (queue.types === undefined && !queue.isEmpty) queue.poll();
     await this.searchTypes(ready.filter(({ types }) => types !== undefined));
     return nextMs;

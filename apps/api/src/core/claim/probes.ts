@@ -11,13 +11,8 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { findLanes } from '../../store/lanes.js';
-import {
-  findReady,
-  findReadyOfTypes,
-  firstPosition,
-  lockReady,
-  type ReadyTask,
-} from '../../store/ready-index.js';
+import { findReady, firstPosition, type ReadyTask } from '../../store/ready-index.js';
+import { lockReady, searchSteps } from '../../store/ready-steps.js';
 import type { Allowances } from './allowances.js';
 import type { ReadySelection } from './ready-tasks.js';
 
@@ -66,7 +61,11 @@ const lockLessUrgent = async (
   const ready =
     types === undefined
       ? await findReady(sql, { ...from, entries })
-      : (await findReadyOfTypes(sql, { ...from, entries: entriesSearchedForTypes }, types, entries)).found;
+      : (
+          await searchSteps(sql, [
+            { ...from, entries: entriesSearchedForTypes, filter: types, limit: entries },
+          ])
+        ).flatMap(({ found }) => found);
   // Of the parked tasks, only the first of each lane is looked at.
   const lanes = await findLanes(sql, { ...from, entries });
   const [first] = [...ready, ...lanes].filter(({ id }) => !wasProbed(breaker, id)).sort(comparePositions);

@@ -11,7 +11,11 @@ export class Suspects {
   /** Whether a ready suspect stays in the queue, because no worker of the claim may get it. */
   areLeft = false;
 
-  constructor(private readonly requests: readonly { readonly workerId: string }[]) {}
+  /** `holders` are the workers to whom the transaction has given suspects. Their leases are not inserted yet. */
+  constructor(
+    private readonly requests: readonly { readonly workerId: string }[],
+    private readonly holders: ReadonlySet<string>,
+  ) {}
 
   /**
    * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects, and
@@ -21,7 +25,7 @@ export class Suspects {
     if (!tasks.some(isSuspect)) return null;
     this.freeWorkers = await lockFreeWorkers(
       sql,
-      this.requests.map(({ workerId }) => workerId),
+      this.requests.map(({ workerId }) => workerId).filter((workerId) => !this.holders.has(workerId)),
     );
     const admitted = admitSuspects(tasks, this.freeWorkers.length);
     this.areLeft = admitted.length < tasks.length;

@@ -5,7 +5,7 @@ import { recordAuditOfTasks } from '../../store/audit-log.js';
 import { changeTasks } from '../change/change-tasks.js';
 import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
-import type { ClaimedTask } from './claim.js';
+import type { ClaimedTask } from './lease-tasks.js';
 
 /**
  * Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). Returns

@@ -8,10 +8,15 @@ export type ReadyTypes = ReadonlyMap<string | null | undefined, number>;
 /** Stands for tasks of every type that are in the index already, as of a queue that was resumed. */
 export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
 
+interface TypeTest {
+  has(type: string | null): boolean;
+}
+
 /** The tasks that a transaction made eligible, now or at a later time, by queue and type. */
 export class ReadyNotices {
   private readonly byQueue = new Map<number, Map<string | null | undefined, number>>();
   private readonly earliestMs = new Map<number, number[]>();
+  private readonly drained = new Map<number, (TypeTest | undefined)[]>();
 
   /** Adds a task; `type` is undefined where the transaction has not read it. */
   add(queueId: number, type: string | null | undefined, rank: number): void {
@@ -39,8 +44,25 @@ export class ReadyNotices {
     this.add(queueId, undefined, Infinity);
   }
 
+  /** Notes that the transaction's claim has left no ready task of these types, or none at all. */
+  addDrained(queueId: number, types: TypeTest | undefined): void {
+    this.drained.set(queueId, [...(this.drained.get(queueId) ?? []), types]);
+  }
+
   entries(): Iterable<readonly [queueId: number, ready: ReadyTypes]> {
     return this.byQueue;
+  }
+
+  /** The same without the types that the transaction has drained, for which no caller need be woken. */
+  unclaimed(): (readonly [queueId: number, ready: ReadyTypes])[] {
+    return [...this.byQueue].flatMap(([queueId, ready]) => {
+      const drained = this.drained.get(queueId);
+      if (drained === undefined) return [[queueId, ready] as const];
+      const left = [...ready].filter(
+        ([type]) => !drained.some((types) => types === undefined || (type !== undefined && types.has(type))),
+      );
+      return left.length === 0 ? [] : [[queueId, new Map(left)] as const];
+    });
   }
 }
 

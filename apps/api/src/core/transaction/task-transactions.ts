@@ -15,6 +15,7 @@ import { CounterShards } from './counter-shards.js';
 import { Notifier, ReadyNotices } from './notifier.js';
 import { RowCache } from './row-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
+import { TroubledQueues } from './troubled-queues.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 
 /**
@@ -63,6 +64,7 @@ export class TaskTransaction {
 export class TaskTransactions {
   readonly cache = new RowCache();
   readonly bookmarks = this.cache.bookmarks;
+  readonly troubled: TroubledQueues;
   private joinListener: ((ids: Iterable<string>) => void) | undefined;
 
   constructor(
@@ -71,7 +73,19 @@ export class TaskTransactions {
     private readonly recorder: QueueStatsRecorder,
     private readonly shards = new CounterShards(Math.random()),
   ) {
-    notifier.onReady((queueId, ready) => this.cache.typeWalks.notice(queueId, ready));
+    notifier.onReady((queueId, ready) => {
+      this.cache.typeWalks.notice(queueId, ready);
+      this.cache.noteReady(queueId);
+    });
+    this.troubled = new TroubledQueues(database.pool.size);
+  }
+
+  /**
+   * Whether the calls of different queues share transactions. On OceanBase such a transaction would span partitions, and
+   * in a Galera cluster it would collide with those of other nodes more often.
+   */
+  get spansQueues(): boolean {
+    return this.database.isPipelined;
   }
 
   /**
@@ -96,7 +110,8 @@ export class TaskTransactions {
       }, purpose),
     );
     this.noteForBookmarks(transaction);
-    for (const [queueId, ready] of transaction.ready.entries()) this.notifier.notifyReady(queueId, ready);
+    for (const [queueId, ready] of transaction.ready.entries()) this.cache.typeWalks.notice(queueId, ready);
+    for (const [queueId, ready] of transaction.ready.unclaimed()) this.notifier.notifyReady(queueId, ready);
     if (transaction.joins.byJoin.size > 0) this.joinListener?.(transaction.joins.byJoin.keys());
     for (const feature of transaction.newFeatures) this.cache.features.add(feature);
     this.recorder.followUps += transaction.followUps;
@@ -112,7 +127,8 @@ export class TaskTransactions {
 
   private noteForBookmarks({ ready, counters, startedAtMs }: TaskTransaction): void {
     this.bookmarks.notice(ready);
-    const spentMs = performance.now() - startedAtMs;
-    for (const [queueId] of counters.entries()) this.bookmarks.noteUse(queueId, spentMs);
+    const queues = counters.entries();
+    const spentMs = (performance.now() - startedAtMs) / queues.length;
+    for (const [queueId] of queues) this.bookmarks.noteUse(queueId, spentMs);
   }
 }

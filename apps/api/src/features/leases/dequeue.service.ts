@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
 import { undoClaim } from '../../core/claim/undo-claim.js';
-import type { ClaimedTask, ClaimRequest } from '../../core/claim/claim.js';
-import { Waiter } from '../../core/claim/long-poll-queue.js';
+import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
+import type { ClaimRequest } from '../../core/claim/claim-request.js';
+import { Waiter } from '../../core/claim/waiter.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
 import { TypeFilter } from '../../core/transaction/type-walks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';

@@ -1,5 +1,5 @@
 import type { LeaseTerms } from '@spool/contracts';
-import type { ClaimedTask } from '../../core/claim/claim.js';
+import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { isoTime } from '../../shared/time.js';
 
 /**

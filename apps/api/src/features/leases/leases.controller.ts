@@ -1,6 +1,6 @@
 import { Controller, type OnApplicationShutdown } from '@nestjs/common';
 import { dequeueId, dequeueIdHeader, routes } from '@spool/contracts';
-import type { ClaimedTask } from '../../core/claim/claim.js';
+import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { AccessControl } from '../../http/access-control.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';

@@ -8,9 +8,11 @@ import type {
   ReleaseItem,
   ReleaseResult,
 } from '@spool/contracts';
-import { applyReports, sizeOfItems } from '../../core/change/report.js';
+import { applyReports, bytesOfItems, sizeOfItems } from '../../core/change/report.js';
 import type { SettleItem, SettleResult } from '../../core/change/settle.js';
-import { CallBatcher, divideByCall, taskBatches } from '../../core/transaction/call-batcher.js';
+import { divideByCall } from '../../core/transaction/call-batcher.js';
+import { QueueBatcher } from '../../core/transaction/queue-batcher.js';
+import type { RowCache } from '../../core/transaction/row-cache.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
@@ -51,21 +53,33 @@ const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => 
   return { id: outcome.id, status: 'ok', scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted };
 };
 
+/** A call names no queue. A task that another replica handed out stands for its queue, so it can be kept apart too. */
+const queueOfItems = (cache: RowCache, [first]: readonly SettleItem[]): string => {
+  const location = cache.locationOf(first?.id ?? '');
+  return (location && cache.queueOf(location.queueId))?.name ?? `task ${first?.id}`;
+};
+
 /** Completes, fails and releases tasks. Calls that arrive together share a transaction, whatever their kind. */
 @Injectable()
 export class SettleService {
-  private readonly batcher: CallBatcher<readonly SettleItem[], SettleResult[]>;
+  private readonly batcher: QueueBatcher<readonly SettleItem[], SettleResult[]>;
 
   constructor(transactions: TaskTransactions) {
-    this.batcher = new CallBatcher(
-      async (calls) => {
-        const purpose = { kind: 'settle', callers: calls.length, isTriedApart: true } as const;
+    this.batcher = new QueueBatcher(
+      transactions,
+      async (calls, patience) => {
+        const purpose = { kind: 'settle', callers: calls.length, isTriedApart: true, ...patience } as const;
         const { settled } = await transactions.run(purpose, (transaction) =>
           applyReports(transaction, { items: calls.flat(), running: [] }),
         );
         return divideByCall(calls, settled);
       },
-      { ...taskBatches, sizeOf: sizeOfItems },
+      {
+        queueOf: (items) => queueOfItems(transactions.cache, items),
+        sizeOf: sizeOfItems,
+        bytesOf: bytesOfItems,
+        companyOf: () => 'all',
+      },
     );
   }
 

@@ -6,7 +6,7 @@ import {
   type QueueConfiguration,
   type QueuePush,
 } from '@spool/contracts';
-import type { ClaimedTask } from '../../core/claim/claim.js';
+import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import type { DeliveryFailure, DeliveryOutcome } from './delivery-outcome.js';
 import type { Receiver } from './receiver.js';

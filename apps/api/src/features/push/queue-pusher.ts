@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CompleteItem, ExchangeRequest } from '@spool/contracts';
 import type { Logger } from 'pino';
-import type { ClaimedTask } from '../../core/claim/claim.js';
+import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { toLeasedTaskResponse } from '../../http/task-presenter.js';
 import { listedMessage, type PushAnswer } from '../../shared/attempt-summary.js';
 import { systemCaller } from '../../shared/caller.js';

@@ -1,11 +1,12 @@
 import type { EnqueuedTask } from '@spool/contracts';
-import { divideByCall } from '../../core/transaction/call-batcher.js';
+import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { LockedKeys } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
 import { withLastReplacements } from '../../core/change/deduplication.js';
-import { at, type EnqueueCall, enqueueIn, readRepeated, responsesOf } from './enqueue.js';
+import type { EnqueueCall } from './enqueue-call.js';
+import { at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './enqueue.js';
 import { spellingsOf, withSpellings } from './number-spellings.js';
 
 /** A reused key is no error of the transaction, so the calls that share it need not run again. */
@@ -14,14 +15,19 @@ export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
 /** Enqueues calls of which some have an `Idempotency-Key`. A repetition gets the response of its first call. */
 export const enqueueOnce = async (
   transaction: TaskTransaction,
-  queueName: string,
   calls: readonly EnqueueCall[],
+  direct?: DirectClaims,
 ): Promise<EnqueueOutcome[]> => {
   const keys = await LockedKeys.lock(
     transaction.sql,
     calls.flatMap(({ idempotency }) => idempotency ?? []),
   );
-  const firsts = await enqueueFirsts(transaction, queueName, keys.firstOf(calls));
+  const firstCalls = keys.firstOf(calls);
+  // Repetitions alone lock no queue, so they get their responses also after its deletion.
+  const firsts =
+    firstCalls.length === 0
+      ? new Map<EnqueueCall, EnqueuedTask[]>()
+      : await responsesOf(await enqueueIn(transaction, firstCalls, direct));
   keys.store(
     [...firsts].flatMap(([{ idempotency }, tasks]) =>
       idempotency === null ? [] : [[idempotency, tasks.map(withoutTexts)] as const],
@@ -33,25 +39,11 @@ export const enqueueOnce = async (
     if (text !== null) stored.set(call, JSON.parse(text) as EnqueuedTask[]);
   }
   const duplicates = [...stored.values()].flat().filter((task) => task.deduplicated === true);
-  const repeated = await readRepeated(transaction.sql, queueName, idsOf(duplicates));
+  const repeated = await readRepeated(transaction.sql, idsOf(duplicates));
   return calls.map((call) => {
     const tasks = stored.get(call);
     return tasks === undefined ? (firsts.get(call) ?? 'key-reused') : withTexts(tasks, call, repeated);
   });
-};
-
-/** Repetitions alone lock no queue, so they get their responses also after its deletion. */
-const enqueueFirsts = async (
-  transaction: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<Map<EnqueueCall, EnqueuedTask[]>> => {
-  if (calls.length === 0) return new Map();
-  const responses = divideByCall(
-    calls.map(({ tasks }) => tasks),
-    await responsesOf(await enqueueIn(transaction, queueName, calls)),
-  );
-  return new Map(calls.map((call, index) => [call, at(responses, index)]));
 };
 
 /** Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. */
@@ -63,12 +55,12 @@ const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
 const withTexts = (
   stored: readonly EnqueuedTask[],
   call: EnqueueCall,
-  repeated: ReadonlyMap<string, EnqueuedTask>,
+  repeated: RepeatedTasks,
 ): EnqueuedTask[] => {
   const tasks = withLastReplacements(call.tasks);
   return stored.map((task, index) =>
     task.deduplicated === true
-      ? (repeated.get(task.id) ?? task)
+      ? repeated(call.queueName, task.id)
       : { ...task, payload: new RawJson(withSpellings(at(tasks, index).payload, task.payload)) },
   );
 };

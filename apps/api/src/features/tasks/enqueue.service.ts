@@ -1,29 +1,36 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
-import { divideByCall, KeyedCallBatchers, taskBatches } from '../../core/transaction/call-batcher.js';
+import type { DirectClaims } from '../../core/claim/direct-claims.js';
+import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
+import { taskBatches } from '../../core/transaction/call-batcher.js';
+import { type Company, type Patience, QueueBatcher } from '../../core/transaction/queue-batcher.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
-import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isReplacing } from '../../core/change/deduplication.js';
 import { enqueueOnce, type EnqueueOutcome } from './enqueue-once.js';
-import { at, type EnqueueCall, enqueueIn, responsesOf } from './enqueue.js';
+import type { EnqueueCall } from './enqueue-call.js';
+import { enqueueIn, responsesOf } from './enqueue.js';
 import { QueueFull } from './queue-full.js';
 
 /** Whether a call needs a transaction of its own: its effect depends on the call before it, or all tasks join. */
 const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined || tasks.some(isReplacing);
 
-/** Enqueues tasks, all of a request or none. Concurrent requests for one queue share a transaction. */
+/** Enqueues tasks, all of a request or none. Concurrent requests share a transaction, whatever their queues. */
 @Injectable()
 export class EnqueueService {
-  private readonly batchers: KeyedCallBatchers<EnqueueCall, EnqueueOutcome | QueueFull>;
+  private readonly batcher: QueueBatcher<EnqueueCall, EnqueueOutcome>;
 
   constructor(
     private readonly transactions: TaskTransactions,
     private readonly recorder: QueueStatsRecorder,
+    private readonly longPolls: LongPollQueues,
   ) {
-    this.batchers = new KeyedCallBatchers((queueName, calls) => this.runAdmitted(queueName, calls), {
-      ...taskBatches,
+    this.batcher = new QueueBatcher(transactions, (calls, patience) => this.runTogether(calls, patience), {
+      queueOf: ({ queueName }) => queueName,
+      companyOf: (call) => this.companyOf(call),
+      bytesOf: ({ tasks }) => tasks.reduce((bytes, { payload }) => bytes + payload.length, 0),
       sizeOf: (call) => (runsAlone(call) ? taskBatches.batchSize : call.tasks.length),
     });
   }
@@ -39,55 +46,71 @@ export class EnqueueService {
     audit: AuditContext,
     idempotency: Idempotency | null,
   ): Promise<EnqueuedTask[]> {
-    return await this.submit(queueName, { tasks, audit, idempotency });
+    return await this.submit({ queueName, tasks, audit, idempotency });
   }
 
   /** The same for a batch, which may have a join. */
   async enqueueBatch(
     queueName: string,
-    call: EnqueueCall,
+    call: Omit<EnqueueCall, 'queueName'>,
   ): Promise<{ tasks: EnqueuedTask[]; join?: { id: string } }> {
-    const tasks = await this.submit(queueName, call);
+    const tasks = await this.submit({ queueName, ...call });
     const [first] = tasks;
     const id = call.join !== undefined && first !== undefined && 'joinId' in first ? first.joinId : undefined;
     return id === undefined ? { tasks } : { tasks, join: { id } };
   }
 
-  private async submit(queueName: string, call: EnqueueCall): Promise<EnqueuedTask[]> {
-    const outcome = await this.batchers.submit(queueName, call);
-    if (outcome === 'key-reused') throw keyReused();
-    if (!(outcome instanceof QueueFull)) return outcome;
-    this.recorder.recordRefusal(outcome.queueId);
-    throw outcome;
-  }
-
-  /** The batcher would repeat each call alone, so that a flood of a full queue would occupy every connection. */
-  private async runAdmitted(
-    queueName: string,
-    calls: readonly EnqueueCall[],
-  ): Promise<(EnqueueOutcome | QueueFull)[]> {
+  private async submit(call: EnqueueCall): Promise<EnqueuedTask[]> {
     try {
-      return await this.runTogether(queueName, calls);
+      const outcome = await this.batcher.submit(call);
+      if (outcome === 'key-reused') throw keyReused();
+      return outcome;
     } catch (error) {
-      if (!(error instanceof QueueFull)) throw error;
-      const others = calls.filter((call) => !error.refuses(call));
-      const outcomes = others.length === 0 ? [] : await this.runAdmitted(queueName, others);
-      return calls.map((call) => (error.refuses(call) ? error : at(outcomes, others.indexOf(call))));
+      if (error instanceof QueueFull) this.recorder.recordRefusal(error.queueId);
+      throw error;
     }
   }
 
-  private async runTogether(queueName: string, calls: readonly EnqueueCall[]): Promise<EnqueueOutcome[]> {
-    const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true } as const;
+  private companyOf({ queueName }: EnqueueCall): Company {
+    if (!this.transactions.spansQueues) return 'own';
+    return this.transactions.cache.queueNamed(queueName) === undefined ? 'unread' : 'all';
+  }
+
+  /** Only the small batches of queues without trouble claim for waiting callers. */
+  private async runTogether(calls: readonly EnqueueCall[], patience: Patience): Promise<EnqueueOutcome[]> {
+    if (!patience.isWatched) return await this.runOnce(calls, patience);
+    const direct = this.longPolls.directClaims();
+    try {
+      return await this.runOnce(calls, patience, direct);
+    } catch (error) {
+      if (!direct.mayHaveCaused(error)) throw error;
+    } finally {
+      direct.giveBack();
+    }
+    return await this.runOnce(calls, patience);
+  }
+
+  private async runOnce(
+    calls: readonly EnqueueCall[],
+    patience: Patience,
+    direct?: DirectClaims,
+  ): Promise<EnqueueOutcome[]> {
+    const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...patience } as const;
+    const run = async <Result>(
+      enqueue: (transaction: TaskTransaction) => Promise<Result>,
+    ): Promise<Result> => {
+      const committed = await this.transactions.run(purpose, async (transaction) => {
+        direct?.giveBack();
+        const result = await enqueue(transaction);
+        await direct?.claim(transaction);
+        return result;
+      });
+      direct?.deliver();
+      return committed;
+    };
     if (calls.some(({ idempotency }) => idempotency !== null))
-      return await this.transactions.run(purpose, (transaction) =>
-        enqueueOnce(transaction, queueName, calls),
-      );
-    const enqueued = await this.transactions.run(purpose, (transaction) =>
-      enqueueIn(transaction, queueName, calls),
-    );
-    return divideByCall(
-      calls.map(({ tasks }) => tasks),
-      await responsesOf(enqueued),
-    );
+      return await run((transaction) => enqueueOnce(transaction, calls, direct));
+    const responses = await responsesOf(await run((transaction) => enqueueIn(transaction, calls, direct)));
+    return calls.map((call) => responses.get(call) ?? []);
   }
 }

@@ -1,4 +1,4 @@
-import type { EnqueuedTask, NewJoin, NewTask } from '@spool/contracts';
+import type { EnqueuedTask } from '@spool/contracts';
 import { phaseOf, isExpiredAt } from '@spool/thread-engine';
 import {
   type Arrival,
@@ -8,53 +8,48 @@ import {
   type PlacedTask,
   placeTasks,
 } from '../../core/change/insert.js';
+import type { DirectClaims } from '../../core/claim/direct-claims.js';
+import { CallsRefused } from '../../core/transaction/batch-errors.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { Idempotency } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
-import { type AuditContext, requireSharedThreads } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
 import { markAwaited } from '../../store/awaited-outcomes.js';
 import { markChanged } from '../../store/changes.js';
-import { readLiveCount } from '../../store/counters.js';
-import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import type { QueueRecord } from '../../store/queues.js';
 import type { InsertedIds } from '../../store/task-inserts.js';
 import { readWholeTasks } from '../../store/whole-tasks.js';
+import { type AcceptedTask, hasDedupKey, isReplacing, openWindows } from '../../core/change/deduplication.js';
 import {
-  type AcceptedTask,
-  allNew,
-  applyDedupKeys,
-  type Deduplicated,
-  hasDedupKey,
-  isReplacing,
-  openWindows,
-} from '../../core/change/deduplication.js';
+  allNewByQueue,
+  deduplicateByQueue,
+  findRefusalsOfFull,
+  hasDedupKeys,
+  lockQueuesOf,
+  type QueueEnqueues,
+  seenQueuesOf,
+} from './enqueue-admission.js';
+import type { EnqueueCall } from './enqueue-call.js';
 import { openJoin, requireAllNew } from './open-join.js';
-import { requireRoom } from './queue-full.js';
 
-/** One request to enqueue tasks. */
-export interface EnqueueCall {
-  readonly tasks: readonly NewTask[];
-  readonly audit: AuditContext;
-  readonly idempotency: Idempotency | null;
-  /** A call with a join has a transaction of its own. */
-  readonly join?: NewJoin | undefined;
-}
-
-/** The tasks of an enqueue after their insert. */
-interface Enqueued extends Deduplicated {
-  readonly queue: QueueRecord;
-  /** The fresh tasks, by position. */
+/** The tasks of enqueues after their insert. */
+interface Enqueued {
+  readonly parts: readonly QueueEnqueues[];
+  /** The fresh tasks of all queues, in the order of the parts. */
   readonly placed: readonly PlacedTask<Arrival>[];
   readonly ids: InsertedIds;
-  /** The first tasks of repeated keys, by id. */
-  readonly repeated: ReadonlyMap<string, EnqueuedTask>;
+  readonly repeated: RepeatedTasks;
+}
+
+/** The same for one queue, once the ids are known. */
+interface EnqueuedInQueue extends QueueEnqueues {
+  readonly placed: readonly PlacedTask<Arrival>[];
+  readonly ids: readonly string[];
 }
 
 /** Whether rows besides those of the tasks name their ids. */
@@ -62,116 +57,123 @@ const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
   audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
- * A plain enqueue takes two packets: one locks, one writes and commits. Tasks without dedup keys are placed for the queue
- * as it was seen last, and the transaction starts over when the lock shows that the queue has changed.
+ * Plain enqueues take two packets: one locks, one writes and commits. Tasks without dedup keys are placed for their queues
+ * as they were seen last, and the transaction starts over when the locks show that a queue has changed.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
-  queueName: string,
   calls: readonly EnqueueCall[],
+  direct?: DirectClaims,
 ): Promise<Enqueued> => {
-  const tasks = calls.flatMap((call) => call.tasks);
   const isPlain = !calls.some(needsIds);
-  const hasKeys = tasks.some(hasDedupKey);
-  const locking = lockQueue(transaction, queueName, calls);
-  const seen = (hasKeys ? undefined : transaction.cache.queueNamed(queueName)) ?? (await locking);
-  const { join, audit } = at(calls, 0);
-  const joinId = join === undefined ? null : await openJoin(transaction, await locking, join, audit.caller);
-  if (tasks.some(hasOwnExpiry)) transaction.use('expiry');
-  const deduplicated = hasKeys ? await applyDedupKeys(transaction, seen, tasks) : allNew(tasks);
-  if (joinId !== null) requireAllNew(deduplicated);
-  const arrivals = deduplicated.fresh.map((task) => inJoin(arrivalOf(seen, task), joinId));
-  const mayOverflow = seen.configuration.limits.maxLive !== undefined && arrivals.length > 0;
-  const [queue, placement, live] = await Promise.all([
+  const hasKeys = calls.some(hasDedupKeys);
+  const { join, audit, queueName } = at(calls, 0);
+  const cached = seenQueuesOf(transaction, calls);
+  const locking = lockQueuesOf(transaction, calls, cached);
+  const seen = (hasKeys || join !== undefined ? null : cached) ?? (await locking);
+  const joined = seen.get(queueName);
+  const joinId =
+    join === undefined || joined === undefined
+      ? null
+      : await openJoin(transaction, joined, join, audit.caller);
+  if (calls.some(({ tasks }) => tasks.some(hasOwnExpiry))) transaction.use('expiry');
+  const assumed = hasKeys ? await deduplicateByQueue(transaction, seen, calls) : allNewByQueue(seen, calls);
+  if (joinId !== null) requireAllNew(at(assumed, 0));
+  const arrivals = assumed.flatMap(({ queue, fresh }) =>
+    fresh.map((task) => inJoin(arrivalOf(queue, task), joinId)),
+  );
+  const [queues, placement, refusals] = await Promise.all([
     locking,
     placeTasks(transaction, arrivals),
-    mayOverflow ? readLiveCount(transaction.sql, seen.id) : null,
+    findRefusalsOfFull(transaction, assumed),
   ]);
-  if (queue.id !== seen.id || queue.version !== seen.version)
-    throw new TransactionConflict(`Queue ${queueName} has changed.`);
-  if (live !== null) requireRoom(queue, live, calls, deduplicated);
-  const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain });
-  const inserted = { queue, placed: placement.tasks, ids, ...deduplicated };
-  return { repeated: isPlain ? new Map() : await recordIds(transaction.sql, calls, inserted), ...inserted };
+  const parts = assumed.map((part) => ({
+    ...part,
+    queue: requireUnchanged(part.queue, queues.get(part.queue.name)),
+  }));
+  CallsRefused.throwIfAny(refusals);
+  // Only one insert can leave its ids to the commit, and a claim needs that for its leases.
+  const isClaiming = direct?.takeCallersFor(placement.tasks) === true;
+  const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain || isClaiming });
+  const inserted = { parts, placed: placement.tasks, ids };
+  return {
+    repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),
+    ...inserted,
+  };
+};
+
+/** Returns the locked queue, which may have been paused or resumed. */
+const requireUnchanged = (seen: QueueRecord, locked: QueueRecord | undefined): QueueRecord => {
+  if (locked?.id === seen.id && locked.version === seen.version) return locked;
+  throw new TransactionConflict(`Queue ${seen.name} has changed.`);
 };
 
 const inJoin = <Given extends Arrival>(arrival: Given, joinId: string | null): Given =>
   joinId === null ? arrival : { ...arrival, attributes: { ...arrival.attributes, joinId } };
 
+const byQueue = async ({ parts, placed, ids }: Omit<Enqueued, 'repeated'>): Promise<EnqueuedInQueue[]> => {
+  const fresh = parts.map((part) => part.fresh);
+  const [placedByQueue, idsByQueue] = [divideByCall(fresh, placed), divideByCall(fresh, await ids.all())];
+  return parts.map((part, index) => ({
+    placed: at(placedByQueue, index),
+    ids: at(idsByQueue, index),
+    ...part,
+  }));
+};
+
+/** The calls of a queue, each with its items of a list that has one for every task. */
+const byCall = <Item>(calls: readonly EnqueueCall[], items: readonly Item[]): [EnqueueCall, Item[]][] =>
+  divideByCall(
+    calls.map(({ tasks }) => tasks),
+    items,
+  ).map((ofCall, index) => [at(calls, index), ofCall]);
+
 const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
   source.kind === 'known' ? source.taskId : at(ids, source.index);
 
 /** Writes the rows that name the ids: dedup windows, awaited marks, audit entries. Returns the repeated tasks. */
-const recordIds = async (
-  sql: Sql,
-  calls: readonly EnqueueCall[],
-  { queue, sources, fresh, replaced, placed, ids: inserted }: Omit<Enqueued, 'repeated'>,
-): Promise<Enqueued['repeated']> => {
-  const ids = await inserted.all();
-  const stored = [
+const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<RepeatedTasks> => {
+  const stored = parts.flatMap(({ queue, fresh, replaced, placed, ids }) => [
     ...replaced,
-    ...fresh.map((task, index) => ({ id: at(ids, index), task, ...at(placed, index).row })),
-  ];
-  openWindows(sql, queue, stored);
+    ...fresh.map((task, index) => ({ id: at(ids, index), task, queue, ...at(placed, index).row })),
+  ]);
+  openWindows(sql, stored);
   markAwaited(sql, idsOf(stored.filter(({ task }) => task.awaited === true)));
-  if (replaced.length > 0) await markChanged(sql, 'tasks', [queue.id]);
-  const repeatedIds = sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids));
-  const repeated = await readRepeated(sql, queue.name, repeatedIds);
-  const sourcesOfCalls = divideByCall(
-    calls.map(({ tasks }) => tasks),
-    sources,
+  const replacing = parts.filter(({ replaced }) => replaced.length > 0).map(({ queue }) => queue.id);
+  if (replacing.length > 0) await markChanged(sql, 'tasks', replacing);
+  const repeated = await readRepeated(
+    sql,
+    parts.flatMap(({ sources, ids }) =>
+      sources.filter(({ kind }) => kind !== 'new').map((source) => idOf(source, ids)),
+    ),
   );
-  for (const [number, { tasks, audit }] of calls.entries()) {
+  for (const part of parts) recordAudit(sql, part);
+  return repeated;
+};
+
+const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue): void => {
+  for (const [{ tasks, audit }, ofCall] of byCall(calls, sources)) {
     if (!audit.isAudited) continue;
-    const changed = at(sourcesOfCalls, number).filter(
-      ({ kind }, index) => kind === 'new' || isReplacing(at(tasks, index)),
-    );
+    const changed = ofCall.filter(({ kind }, index) => kind === 'new' || isReplacing(at(tasks, index)));
     recordAuditOfTasks(sql, audit, {
       ids: [...new Set(changed.map((source) => idOf(source, ids)))],
       queues: [queue.name],
     });
   }
-  return repeated;
 };
 
 /** The ids of a plain enqueue come with its commit, so this must not be awaited within its transaction. */
-export const responsesOf = async ({
-  queue,
-  sources,
-  fresh,
-  placed,
-  ids,
-  repeated,
-}: Enqueued): Promise<EnqueuedTask[]> => {
-  const all = await ids.all();
-  return sources.map((source) => {
-    const id = idOf(source, all);
-    if (source.kind !== 'new') return repeated.get(id) ?? { id, deduplicated: true };
-    return toEnqueuedResponse(id, at(fresh, source.index).payload, at(placed, source.index).row, queue);
-  });
-};
-
-/** Locks a queue against deletion, and checks that callers may use its threads. Throws `queue_not_found`, `forbidden`. */
-const lockQueue = async (
-  { sql, cache }: TaskTransaction,
-  queueName: string,
-  calls: readonly EnqueueCall[],
-): Promise<QueueRecord> => {
-  const queue = await lockQueueShared(sql, queueName);
-  if (queue === null) {
-    cache.forgetQueue(queueName);
-    throw queueNotFound(queueName);
-  }
-  cache.noteQueue(queue);
-  for (const call of calls) requireThreads(call, queue);
-  return queue;
-};
-
-/** Checks that the caller may use the threads of its tasks. Throws `forbidden`. */
-const requireThreads = ({ tasks, audit }: EnqueueCall, queue: QueueRecord): void => {
-  if (threadScopeOf(queue) !== 0) return;
-  if (tasks.some(({ threadId }) => (threadId ?? null) !== null)) requireSharedThreads(audit.caller);
-};
+export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, EnqueuedTask[]>> =>
+  new Map(
+    (await byQueue(enqueued)).flatMap(({ queue, calls, sources, fresh, placed, ids }) => {
+      const responses = sources.map((source): EnqueuedTask => {
+        const id = idOf(source, ids);
+        if (source.kind !== 'new') return enqueued.repeated(queue.name, id);
+        return toEnqueuedResponse(id, at(fresh, source.index).payload, at(placed, source.index).row, queue);
+      });
+      return byCall(calls, responses);
+    }),
+  );
 
 /** An item of a list that has one for every task. */
 export const at = <Item>(items: readonly Item[], index: number): Item => {
@@ -210,15 +212,16 @@ const toEnqueuedResponse = (
   ...toAttributesResponse(attributes),
 });
 
-/** The first tasks of repeated keys in their present state; those that were deleted or moved away are missing. */
-export const readRepeated = async (
-  sql: Sql,
-  queueName: string,
-  ids: readonly string[],
-): Promise<Map<string, EnqueuedTask>> => {
-  const responses = new Map<string, EnqueuedTask>();
-  for (const { task, texts } of await readWholeTasks(sql, ids))
-    if (task.queue === queueName)
-      responses.set(task.id, { ...toTaskResponse(task, texts), deduplicated: true });
-  return responses;
+/** The first task of a repeated key in its present state; only its id if it was deleted, or has left the queue. */
+export type RepeatedTasks = (queueName: string, id: string) => EnqueuedTask;
+
+const noRepeated: RepeatedTasks = (_queueName, id) => ({ id, deduplicated: true });
+
+export const readRepeated = async (sql: Sql, ids: readonly string[]): Promise<RepeatedTasks> => {
+  const found = new Map((await readWholeTasks(sql, ids)).map((whole) => [whole.task.id, whole]));
+  return (queueName, id) => {
+    const whole = found.get(id);
+    if (whole?.task.queue !== queueName) return noRepeated(queueName, id);
+    return { ...toTaskResponse(whole.task, whole.texts), deduplicated: true };
+  };
 };

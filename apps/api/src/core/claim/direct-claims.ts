@@ -1,0 +1,72 @@
+import { errorKindOf } from '../../database/database-error.js';
+import { groupBy } from '../../shared/collections.js';
+import type { Arrival, PlacedTask } from '../change/insert.js';
+import { QueueSeparated } from '../transaction/batch-errors.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { ClaimGroup } from './claim-request.js';
+import { type Claim, type ClaimResult, claimTasks, mayShareClaims } from './claim.js';
+import type { Claims } from './claims.js';
+import type { LongPollQueue } from './long-poll-queue.js';
+
+interface WaitingGroup extends ClaimGroup {
+  readonly respond: (result: Promise<ClaimResult>) => void;
+}
+
+/**
+ * Claims for waiting callers in the transaction that enqueues their tasks, which saves a commit. It is an ordinary claim
+ * behind the insert, so it takes the first ready tasks, whether they are new or not (R2, R20).
+ */
+export class DirectClaims {
+  private groups: WaitingGroup[] = [];
+  private found: readonly Claim[] = [];
+
+  constructor(
+    private readonly longPolls: ReadonlyMap<string, LongPollQueue>,
+    private readonly claims: Claims,
+  ) {}
+
+  /** Takes over the callers that wait for these tasks, and returns whether there are any.  */
+  takeCallersFor(tasks: readonly PlacedTask<Arrival>[]): boolean {
+    if (this.longPolls.size === 0) return false;
+    const due = tasks.filter(
+      ({ arrival: { queue }, row }) =>
+        (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs && !queue.isPaused && mayShareClaims(queue),
+    );
+    const byQueue = groupBy(due, ({ row }) => row.queueId);
+    for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
+      const wanted = byQueue
+        .get(longPoll.queueId ?? 0)
+        ?.find(({ row }) => longPoll.types?.has(row.type) ?? true);
+      if (wanted === undefined) continue;
+      const queueName = wanted.arrival.queue.name;
+      longPoll.pollBy(
+        (requests) => new Promise((respond) => this.groups.push({ queueName, requests, respond })),
+      );
+    }
+    return this.groups.length > 0;
+  }
+
+  /** Must be the last work of the transaction. */
+  async claim(transaction: TaskTransaction): Promise<void> {
+    if (this.groups.length > 0) this.found = await claimTasks(transaction, this.groups);
+  }
+
+  /** Whether a transaction may have failed for its claims alone, so that it has to run again without them. */
+  mayHaveCaused(error: unknown): boolean {
+    return (
+      this.groups.length > 0 && (error instanceof QueueSeparated || errorKindOf(error) === 'duplicate-key')
+    );
+  }
+
+  /** Gives the callers their tasks after the commit. */
+  deliver(): void {
+    for (const [index, group] of this.groups.splice(0).entries())
+      group.respond(this.claims.resultOf(group, this.found[index]));
+  }
+
+  /** Gives the callers of a transaction that was rolled back a claim of their own. */
+  giveBack(): void {
+    for (const { queueName, requests, respond } of this.groups.splice(0))
+      respond(this.claims.claim(queueName, requests));
+  }
+}

@@ -1,0 +1,188 @@
+/** Gives each task that a claim has chosen a lease. */
+import { isSuspect, leaseExpiryMs, reservationMs } from '@spool/thread-engine';
+import { idsOf } from '../../shared/collections.js';
+import { waitStartMsOf } from '../../shared/wait-start.js';
+import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases.js';
+import type { QueueNow, QueueRecord } from '../../store/queues.js';
+import type { ReadyTask } from '../../store/ready-index.js';
+import type { ReservedMember } from '../../store/reservations.js';
+import { storeHolders } from '../../store/suspects.js';
+import type { TaskAttributes } from '../../store/task-attributes.js';
+import type { TaskStep } from '../../telemetry/tracing.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import type { ClaimRequest } from './claim-request.js';
+import { noReservations, type Reservations } from './reserve.js';
+
+type ShownToWorker =
+  | 'id'
+  | 'threadId'
+  | 'type'
+  | 'payload'
+  | 'attempt'
+  | 'maxAttempts'
+  | 'isPossiblyRun'
+  | 'scheduledAtMs'
+  | 'enqueuedAtMs';
+
+/** A task with the lease that its worker got. */
+export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
+  readonly attributes: TaskAttributes;
+  readonly leaseToken: string;
+  readonly leaseExpiresAtMs: number;
+  /** Undefined where it has no reserved members. */
+  readonly reservation: readonly ClaimedTask[] | undefined;
+  /** When its reservation was confirmed, by `performance.now()`. */
+  readonly confirmedAtMs: number;
+  /** The lease lasts at least until then, by the same clock. */
+  readonly leaseEndsAtMs: number;
+  readonly queueVersion: number;
+  readonly queueId: number;
+  /** The keepalive timeout of its lease. */
+  readonly timeoutMs: number;
+  /** Of its queue at the claim; 0 for no limit. */
+  readonly maxRunMs: number;
+}
+
+/** The tasks of each request of a claim, by position. */
+export type ClaimShares = readonly (readonly ClaimedTask[])[];
+
+/** Locked tasks of a queue: those of each request by position, and the members behind them. */
+export interface Chosen {
+  readonly queueNow: QueueNow;
+  readonly requests: readonly ClaimRequest[];
+  readonly shares: readonly (readonly ReadyTask[])[];
+  readonly reservations: Reservations;
+}
+
+/** The leases of a transaction. Their tokens come with its commit. */
+export interface Leased {
+  /** Must not be awaited within the transaction. */
+  sharesOf(chosen: Chosen): Promise<ClaimShares>;
+}
+
+/** One statement inserts the leases of all queues, which a transaction can do only once. */
+export const leaseTasks = async (transaction: TaskTransaction, all: readonly Chosen[]): Promise<Leased> => {
+  const { sql, startedAtMs } = transaction;
+  const leases = all.flatMap(({ requests, shares, queueNow, reservations }) =>
+    requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow, reservations)),
+  );
+  const suspectIds = new Set(idsOf(all.flatMap(({ shares }) => shares.flat().filter(isSuspect))));
+  if (suspectIds.size > 0)
+    storeHolders(
+      sql,
+      leases.filter(({ taskId }) => suspectIds.has(taskId)),
+    );
+  const inserted = await insertLeases(sql, leases);
+  for (const chosen of all) recordClaims(transaction, chosen);
+  let reading: Promise<Map<string, Lease>> | undefined;
+  const sharesOf = async ({ shares, reservations, queueNow: { queue } }: Chosen): Promise<ClaimShares> => {
+    const byTask = await (reading ??= inserted.byTask());
+    const origin = { queue, startedAtMs };
+    return shares.map((share) =>
+      share.map((task) => claimedOf(task, byTask.get(task.id), reservations, origin)),
+    );
+  };
+  return { sharesOf };
+};
+
+const recordClaims = (
+  { sql, cache, counters, stats, steps }: TaskTransaction,
+  { queueNow: { queue, nowMs }, requests, shares, reservations }: Chosen,
+): void => {
+  const tasks = shares.flat();
+  cache.noteLocations(tasks);
+  for (const members of reservations.members.values()) cache.noteLocations(members);
+  for (const [index, { audit, workerId }] of requests.entries()) {
+    if (audit === undefined) continue;
+    const ids = idsOf(shares[index] ?? []);
+    recordAuditOfTasks(sql, audit, { ids, queues: [queue.name], after: { workerId } });
+  }
+  counters.add(queue.id, 'inProgress', tasks.length);
+  for (const task of tasks) {
+    stats.addDuration(queue.id, 'wait', nowMs - waitStartMsOf(task));
+    if (task.traceparent !== null) steps.push(waitStepOf(queue, task, task.traceparent, nowMs));
+  }
+};
+
+/** The database rounds its time down, so a lease can start this much before its transaction. */
+const clockPrecisionMs = 1;
+
+const claimedOf = (
+  task: ReservedMember,
+  lease: Lease | undefined,
+  { members, confirmedAtMs }: Reservations,
+  origin: { readonly queue: QueueRecord; readonly startedAtMs: number },
+): ClaimedTask => {
+  if (lease === undefined) throw new Error(`Task ${task.id} was claimed without a lease.`);
+  return {
+    id: task.id,
+    threadId: task.threadId,
+    type: task.type,
+    payload: task.payload,
+    attempt: task.attempt + 1,
+    maxAttempts: task.maxAttempts,
+    isPossiblyRun: task.isPossiblyRun,
+    scheduledAtMs: task.scheduledAtMs,
+    enqueuedAtMs: task.enqueuedAtMs,
+    attributes: task,
+    leaseToken: lease.token,
+    leaseExpiresAtMs: lease.expiresAtMs,
+    reservation: members
+      .get(task.threadKey)
+      ?.map((member) => claimedOf(member, lease, noReservations, origin)),
+    confirmedAtMs,
+    leaseEndsAtMs: origin.startedAtMs + lease.expiresAtMs - lease.startedAtMs - clockPrecisionMs,
+    queueVersion: origin.queue.version,
+    queueId: origin.queue.id,
+    timeoutMs: lease.timeoutMs ?? origin.queue.configuration.keepaliveTimeoutMs,
+    maxRunMs: origin.queue.configuration.maxRunMs,
+  };
+};
+
+const leasesOf = (
+  { keepaliveTimeoutMs, leaseMsOf, workerId, dequeueDigest }: ClaimRequest,
+  tasks: readonly ReadyTask[],
+  { queue: { id: queueId, configuration }, nowMs }: QueueNow,
+  reservations: Reservations,
+): NewLease[] => {
+  const timeoutMs = leaseMsOf?.(configuration) ?? keepaliveTimeoutMs ?? configuration.keepaliveTimeoutMs;
+  const expiresAtMs = leaseExpiryMs({
+    startedAtMs: nowMs,
+    nowMs,
+    extendMs: timeoutMs,
+    maxRunMs: leaseMsOf === undefined ? configuration.maxRunMs : 0,
+  });
+  const reservationOf = (members: readonly ReservedMember[] | undefined): NewLease['reservation'] =>
+    members === undefined ? null : { ids: idsOf(members), untilMs: nowMs + reservationMs };
+  return tasks.map(({ id, threadKey, limitKey }) => ({
+    key: leaseKeyOf(id, threadKey),
+    taskId: id,
+    queueId,
+    workerId,
+    startedAtMs: nowMs,
+    expiresAtMs,
+    timeoutMs,
+    limitKey,
+    dequeueDigest,
+    dequeuedAtMs: nowMs,
+    reservation: reservationOf(reservations.members.get(threadKey)),
+  }));
+};
+
+/** The time that a claimed task spent in its queue since it was due. */
+const waitStepOf = (
+  { name }: QueueRecord,
+  { id, threadId, attempt, enqueuedAtMs, scheduledAtMs }: ReadyTask,
+  traceparent: string,
+  claimedAtMs: number,
+): TaskStep => ({
+  kind: 'wait',
+  traceparent,
+  queue: name,
+  taskId: id,
+  threadId,
+  attempt: attempt + 1,
+  fromMs: Math.min(claimedAtMs, waitStartMsOf({ enqueuedAtMs, scheduledAtMs })),
+  toMs: claimedAtMs,
+});

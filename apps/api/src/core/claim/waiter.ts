@@ -1,0 +1,79 @@
+import { currentTraces } from '../../telemetry/tracing.js';
+import type { ClaimRequest } from './claim-request.js';
+import type { ClaimedTask } from './lease-tasks.js';
+
+/** The response to a caller of dequeue: tasks, none when its wait ended, null when the queue does not exist. */
+export type Share = readonly ClaimedTask[] | null;
+
+/** A caller of dequeue that waits for its response. */
+export class Waiter {
+  readonly traces = currentTraces();
+  readonly response: Promise<Share>;
+  /** Whether a transaction has found nothing for this caller. */
+  hasFoundNothing = false;
+  private mayWait: boolean;
+  private timer: NodeJS.Timeout | undefined;
+  private resolve: (share: Share) => void = () => undefined;
+  private reject: (error: unknown) => void = () => undefined;
+
+  /** The caller waits up to `waitMs` for a task, unless it disconnects. */
+  constructor(
+    readonly request: ClaimRequest,
+    readonly waitMs: number,
+    private readonly disconnected: AbortSignal,
+  ) {
+    this.mayWait = waitMs > 0;
+    this.response = new Promise((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
+  }
+
+  /**
+   * Whether the caller gets the successors of its tasks by exchanges, as push slots do, and the libraries, whose calls have
+   * ids. Another caller may have completed a task at another replica, and has to get its successor at once.
+   */
+  get getsSuccessors(): boolean {
+    return this.request.dequeueDigest !== undefined || this.request.leaseMsOf !== undefined;
+  }
+
+  /** Whether the caller has left. Nothing may be claimed for it. */
+  get hasLeft(): boolean {
+    return this.disconnected.aborted;
+  }
+
+  /** Whether the caller still waits when there is no task for it. */
+  get isWaiting(): boolean {
+    return this.mayWait && !this.hasLeft;
+  }
+
+  /** Calls back once, when the wait ends or the caller disconnects. */
+  onWaitEnd(callback: () => void): void {
+    const end = (): void => {
+      this.endWait();
+      callback();
+    };
+    if (this.hasLeft) {
+      end();
+      return;
+    }
+    if (this.mayWait) this.timer = setTimeout(end, this.waitMs);
+    this.disconnected.addEventListener('abort', end, { once: true });
+  }
+
+  /** Ends the wait: from now on an empty result is sent as the response. */
+  endWait(): void {
+    this.mayWait = false;
+    clearTimeout(this.timer);
+  }
+
+  respond(share: Share): void {
+    this.endWait();
+    this.resolve(share);
+  }
+
+  fail(error: unknown): void {
+    this.endWait();
+    this.reject(error);
+  }
+}

@@ -1,0 +1,32 @@
+/** Errors that roll back a shared transaction, and name those in it whom they concern. The others run again together. */
+import type { SpoolError } from '../../shared/spool-error.js';
+
+/** Each of these calls fails with an error of its own. */
+export class CallsRefused extends Error {
+  override readonly name = 'CallsRefused';
+  /** Private, because errors are logged and calls have payloads. */
+  readonly #errors: ReadonlyMap<unknown, SpoolError>;
+
+  private constructor(errors: ReadonlyMap<unknown, SpoolError>) {
+    super('Some calls of the transaction were refused.');
+    this.#errors = errors;
+  }
+
+  /** Throws, unless the list is empty. */
+  static throwIfAny(refusals: readonly (readonly [call: object, error: SpoolError])[]): void {
+    if (refusals.length > 0) throw new CallsRefused(new Map(refusals));
+  }
+
+  errorOf(call: unknown): SpoolError | undefined {
+    return this.#errors.get(call);
+  }
+}
+
+/** The calls of this queue need a transaction of their own. */
+export class QueueSeparated extends Error {
+  override readonly name = 'QueueSeparated';
+
+  constructor(readonly queueName: string) {
+    super(`Queue ${queueName} cannot share a transaction.`);
+  }
+}

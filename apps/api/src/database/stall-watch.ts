@@ -1,0 +1,42 @@
+import type { Sql } from './pipelined-session.js';
+import { interruptStatement, readRunningStatement } from './server/running-statements.js';
+
+/** The time before the first look at a packet, and between two looks. */
+export const stallMs = 150;
+
+/** Runs statements over another connection than the watched one. */
+export type SideRead = <Result>(work: (sql: Sql) => Promise<Result>) => Promise<Result>;
+
+/**
+ * Interrupts a transaction that waits for a row. MySQL's shortest lock timeout takes up to three seconds, and NOWAIT would
+ * also refuse the usual short waits. Only the server can tell such a wait from a busy replica or a slow disk, so the watch
+ * asks the server twice, and acts if the same statement is still running.
+ */
+export class StallWatch {
+  /** Once it is set, the interruption may hit any later statement of the connection. */
+  hasInterrupted = false;
+
+  constructor(private readonly read: SideRead) {}
+
+  /** Waits for the response to a packet. If a look fails, the server's lock timeout ends the wait. */
+  async waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response> {
+    let isWaiting = true;
+    let lastSeen: string | null = null;
+    const look = async (sql: Sql): Promise<void> => {
+      const running = isWaiting ? await readRunningStatement(sql, connectionId) : null;
+      if (isWaiting && running !== null && running === lastSeen) {
+        this.hasInterrupted = true;
+        await interruptStatement(sql, connectionId);
+      }
+      lastSeen = running;
+      if (isWaiting) timer.refresh();
+    };
+    const timer = setTimeout(() => void this.read(look).catch(() => undefined), stallMs);
+    try {
+      return await response;
+    } finally {
+      isWaiting = false;
+      clearTimeout(timer);
+    }
+  }
+}

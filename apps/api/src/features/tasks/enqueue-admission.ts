@@ -1,0 +1,164 @@
+/** The checks of the enqueues that share a transaction. A refusal rolls it back, so that no key of a refused call stays. */
+import type { KnownTask } from '@spool/thread-engine';
+import {
+  allNew,
+  applyDedupKeys,
+  type Deduplicated,
+  hasDedupKey,
+  keysOf,
+} from '../../core/change/deduplication.js';
+import { CallsRefused } from '../../core/transaction/batch-errors.js';
+import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
+import { TransactionConflict } from '../../database/database-error.js';
+import { requireSharedThreads } from '../../shared/caller.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
+import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
+import { readLiveCounts } from '../../store/counters.js';
+import { lockDedupKeys } from '../../store/dedup-keys.js';
+import { lockQueueShared, lockQueuesShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import type { EnqueueCall } from './enqueue-call.js';
+import { refusalsOfFull } from './queue-full.js';
+
+/** Queues by name. */
+export type Queues = ReadonlyMap<string, QueueRecord>;
+
+/** The calls of one queue, and what their dedup keys make of their tasks. */
+export interface QueueEnqueues extends Deduplicated {
+  readonly queue: QueueRecord;
+  readonly calls: readonly EnqueueCall[];
+}
+
+type Refusal = readonly [EnqueueCall, SpoolError];
+
+const namesOf = (calls: readonly EnqueueCall[]): string[] => [
+  ...new Set(calls.map(({ queueName }) => queueName)),
+];
+
+/** The queues of calls as this replica read them last; null unless it has read them all. */
+export const seenQueuesOf = ({ cache }: TaskTransaction, calls: readonly EnqueueCall[]): Queues | null => {
+  const names = namesOf(calls);
+  const seen = names.flatMap((name) => cache.queueNamed(name) ?? []);
+  return seen.length < names.length ? null : indexBy(seen, ({ name }) => name);
+};
+
+/** Locks the queues of calls against deletion. Refuses calls with `queue_not_found` and `forbidden`. */
+export const lockQueuesOf = async (
+  { sql, cache }: TaskTransaction,
+  calls: readonly EnqueueCall[],
+  seen: Queues | null,
+): Promise<Queues> => {
+  const names = namesOf(calls).sort();
+  const found =
+    seen === null
+      ? await Promise.all(names.map((name) => lockQueueShared(sql, name)))
+      : [
+          ...(
+            await lockQueuesShared(
+              sql,
+              Array.from(seen.values(), ({ id }) => id),
+            )
+          ).values(),
+        ];
+  const queues = indexBy(
+    found.filter((queue) => queue !== null),
+    ({ name }) => name,
+  );
+  cache.noteQueues(queues.values());
+  const missing = names.filter((name) => !queues.has(name));
+  for (const name of missing) cache.forgetQueue(name);
+  // Another queue may have its name by now.
+  if (seen !== null && missing.length > 0) throw new TransactionConflict(`Queue ${missing[0]} was deleted.`);
+  CallsRefused.throwIfAny(calls.flatMap((call) => refusalsOfAccess(call, queues.get(call.queueName))));
+  return queues;
+};
+
+const refusalsOfAccess = (call: EnqueueCall, queue: QueueRecord | undefined): Refusal[] => {
+  if (queue === undefined) return [[call, queueNotFound(call.queueName)]];
+  if (threadScopeOf(queue) !== 0 || call.tasks.every(({ threadId }) => (threadId ?? null) === null))
+    return [];
+  try {
+    requireSharedThreads(call.audit.caller);
+    return [];
+  } catch (error) {
+    return [refusalOf(call, error)];
+  }
+};
+
+/** Throws every error that is no refusal. */
+const refusalOf = (call: EnqueueCall, error: unknown): Refusal => {
+  if (error instanceof SpoolError) return [call, error];
+  throw error;
+};
+
+const byQueue = (queues: Queues, calls: readonly EnqueueCall[]) =>
+  [...groupBy(calls, ({ queueName }) => queueName)].map(([name, ofQueue]) => {
+    const queue = queues.get(name);
+    if (queue === undefined) throw new Error(`Queue ${name} was not read.`);
+    return { queue, calls: ofQueue, tasks: ofQueue.flatMap(({ tasks }) => tasks) };
+  });
+
+export const hasDedupKeys = ({ tasks }: EnqueueCall): boolean => tasks.some(hasDedupKey);
+
+/** Divides calls without dedup keys by their queues. */
+export const allNewByQueue = (queues: Queues, calls: readonly EnqueueCall[]): QueueEnqueues[] =>
+  byQueue(queues, calls).map((part) => ({ queue: part.queue, calls: part.calls, ...allNew(part.tasks) }));
+
+/** Locks and applies the dedup keys of calls. Refuses calls with `dedup_conflict`. */
+export const deduplicateByQueue = async (
+  transaction: TaskTransaction,
+  queues: Queues,
+  calls: readonly EnqueueCall[],
+): Promise<QueueEnqueues[]> => {
+  const parts = byQueue(queues, calls);
+  const known = await lockDedupKeys(
+    transaction.sql,
+    parts.flatMap(({ queue, tasks }) => keysOf(queue, tasks)),
+  );
+  const deduplicated: QueueEnqueues[] = [];
+  try {
+    for (const { queue, tasks, calls: ofQueue } of parts)
+      deduplicated.push({
+        queue,
+        calls: ofQueue,
+        ...(await applyDedupKeys(transaction, queue, tasks, known.get(queue.id))),
+      });
+    return deduplicated;
+  } catch (error) {
+    // A replacing call has no company, so a second try of these calls changes nothing.
+    if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
+    throw error;
+  }
+};
+
+/** The calls that would be refused even alone. Two calls that conflict with each other have to run one after the other. */
+const findConflicts = async (
+  transaction: TaskTransaction,
+  parts: readonly Pick<QueueEnqueues, 'queue' | 'calls'>[],
+  known: ReadonlyMap<number, ReadonlyMap<string, KnownTask>>,
+): Promise<Refusal[]> => {
+  const refusals: Refusal[] = [];
+  for (const { queue, calls } of parts)
+    for (const call of calls)
+      await applyDedupKeys(transaction, queue, call.tasks, known.get(queue.id)).catch((error: unknown) =>
+        refusals.push(refusalOf(call, error)),
+      );
+  return refusals;
+};
+
+/** The calls for which their queues have no room (L8). Only queues with `maxLive` cost a statement. */
+export const findRefusalsOfFull = async (
+  { sql }: TaskTransaction,
+  parts: readonly QueueEnqueues[],
+): Promise<Refusal[]> => {
+  const limited = parts.filter(
+    ({ queue, fresh }) => queue.configuration.limits.maxLive !== undefined && fresh.length > 0,
+  );
+  if (limited.length === 0) return [];
+  const live = await readLiveCounts(
+    sql,
+    limited.map(({ queue }) => queue.id),
+  );
+  return limited.flatMap((part) =>
+    refusalsOfFull(part.queue, live.get(part.queue.id) ?? 0, part.calls, part),
+  );
+};

@@ -1,0 +1,439 @@
+// @slow It has many cases on a real database.
+import { createHash } from 'node:crypto';
+import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { exchangeRequest, newTask } from '@spool/contracts';
+import { byHand, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
+import { expireLeases } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import {
+  idsOf,
+  leasesOf,
+  noBackoff,
+  repeat,
+  setUpReplicas,
+  untilWaiting,
+} from '@spool/test-bed/support/task-calls.js';
+import { maxSharedPayloadBytes } from '../../src/core/claim/ready-tasks.js';
+import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
+import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { UrgentDatabase } from '../../src/database/database.js';
+import { ExchangeService } from '../../src/features/leases/exchange.service.js';
+import { SettleService } from '../../src/features/leases/settle.service.js';
+import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+import { threadKeyOf } from '../../src/store/threads.js';
+import { testAuditContext, testCaller } from '../support/test-caller.js';
+
+const { spool, here, elsewhere } = setUpReplicas();
+beforeAll(() => Promise.all(spool.applications().map((application) => stopJobs(application))));
+afterEach(() => void jest.restoreAllMocks());
+
+const audit = testAuditContext();
+const claimant = { audit, disconnected: new AbortController().signal, isStillKnown: async () => true };
+const transactions = () => spool.application.app.get(TaskTransactions);
+const codeOf = ({ code }) => code;
+
+/** The services are called in one turn, since requests over HTTP need not arrive together. */
+const enqueue = (queue, given = {}, { key = null, context = audit } = {}) => {
+  const secret = createHash('sha256').update(`${queue} ${key}`).digest();
+  const idempotency = key === null ? null : { digest: secret.toString('hex', 0, 16), secret };
+  return spool.application.app
+    .get(EnqueueService)
+    .enqueue(queue, [newTask.parse({ payload: queue, ...given })], context, idempotency)
+    .then(([task]) => task, codeOf);
+};
+
+const exchange = (queue, { dequeue = {}, ...reports } = {}) =>
+  spool.application.app
+    .get(ExchangeService)
+    .exchange(
+      queue,
+      exchangeRequest.parse({ dequeue: { workerId: 'worker', max: 10, ...dequeue }, ...reports }),
+      claimant,
+    )
+    .then(({ tasks }) => idsOf(tasks), codeOf);
+
+/** Runs calls at once. Returns their results, and the number of callers of each transaction. */
+const together = async (makeCalls) => {
+  const run = jest.spyOn(transactions(), 'run');
+  const results = await Promise.all(makeCalls());
+  const callers = run.mock.calls.map(([purpose]) => purpose.callers);
+  run.mockRestore();
+  return { results, callers };
+};
+
+/** Queues that this replica has read, and does not take for drained. */
+const makeQueues = async (...settings) => {
+  const queues = await Promise.all(settings.map((one) => here.makeQueue({ backoff: noBackoff, ...one })));
+  for (const queue of queues) await here.delete([(await here.enqueue(queue)).id]);
+  return queues;
+};
+
+describe('Enqueues into several queues', () => {
+  it.each([
+    ['nothing more', () => [{}]],
+    ['tags', () => [{ tags: ['tag'] }]],
+    ['the same dedup key', () => [{ dedupKey: 'key' }]],
+    ['idempotency keys', () => [{}, { key: 'key' }]],
+  ])('share a transaction with %s, and follow the settings of their own queues', async (_, more) => {
+    const queues = await makeQueues(
+      { maxAttempts: 2 },
+      { maxAttempts: 3, limits: { maxLive: 9 } },
+      { maxAttempts: 4 },
+    );
+    await here.pause(queues[2]);
+    const order = [2, 0, 1];
+    const { results, callers } = await together(() =>
+      order.map((index) => enqueue(queues[index], ...more())),
+    );
+    expect(callers).toEqual([3]);
+    const expected = order.map((index) => ({ queue: queues[index], maxAttempts: index + 2 }));
+    expect(results).toMatchObject(expected);
+    expect(results.map(({ phase }) => phase)).toEqual(['paused', 'ready', 'ready']);
+    const stored = await Promise.all(results.map(({ id }) => here.task(id)));
+    expect(stored).toMatchObject(expected.map((task) => ({ ...task, payload: task.queue })));
+  });
+
+  it('return to each repetition the first task of its own queue', async () => {
+    const queues = await makeQueues({}, {});
+    const send = () =>
+      queues.flatMap((queue) => [enqueue(queue, { dedupKey: 'key' }), enqueue(queue, {}, { key: 'key' })]);
+    const firsts = (await together(send)).results;
+    const { results, callers } = await together(send);
+    expect([idsOf(results), callers]).toEqual([idsOf(firsts), [4]]);
+    expect(results.map(({ queue }) => queue)).toEqual([queues[0], queues[0], queues[1], queues[1]]);
+  });
+
+  it('R1: promote one head of a thread that they share', async () => {
+    const queues = await makeQueues({}, {}, {});
+    const threadId = freshName('thread');
+    await together(() => queues.map((queue) => enqueue(queue, { threadId })));
+    expect((await together(() => queues.map((queue) => exchange(queue)))).results.flat()).toHaveLength(1);
+  });
+
+  it.each([
+    ['queue_full', { limits: { maxLive: 1 } }, {}, audit],
+    ['dedup_conflict', {}, { dedupKey: 'key', payload: 'another' }, audit],
+    [
+      'forbidden',
+      {},
+      { threadId: 'shared' },
+      testAuditContext({ ...testCaller(['enqueue']), sharesThreads: false }),
+    ],
+  ])('run again together, once, beside a flood of %s', async (code, settings, given, context) => {
+    const [flooded, ...others] = await makeQueues(settings, {}, {}, {});
+    await enqueue(flooded, { dedupKey: 'key' });
+    const send = () => [
+      ...others.map((queue) => enqueue(queue)),
+      ...repeat(5).map((_, index) => enqueue(flooded, given, { context, key: `${index}` })),
+    ];
+    const { results, callers } = await together(send);
+    expect(results).toMatchObject([...others.map((queue) => ({ queue })), ...Array(5).fill(code)]);
+    expect(callers).toEqual([8, 3]);
+    expect((await together(send)).callers).toEqual([3, 5]);
+    expect(await here.tasks({ queue: flooded })).toHaveLength(1);
+  });
+
+  it('do not run again for a flood of missing queues', async () => {
+    const queues = await makeQueues({}, {});
+    const { results, callers } = await together(() =>
+      [...queues, 'missing-1', 'missing-2', 'missing-3'].map((queue) => enqueue(queue)),
+    );
+    expect(results).toMatchObject([{}, {}, 'queue_not_found', 'queue_not_found', 'queue_not_found']);
+    expect(callers).toEqual([2, 3]);
+  });
+
+  it('follow what another replica has made of each queue', async () => {
+    const queues = await makeQueues({}, {}, {}, {});
+    const [, changed, deleted, renewed] = queues;
+    await elsewhere.putQueue(changed, { maxAttempts: 7 });
+    for (const queue of [deleted, renewed]) await elsewhere.call('DELETE', `/v1/queues/${queue}`);
+    await elsewhere.putQueue(renewed, { maxAttempts: 8 });
+    const { results } = await together(() => queues.map((queue) => enqueue(queue)));
+    expect(results).toMatchObject([
+      { queue: queues[0] },
+      { maxAttempts: 7 },
+      'queue_not_found',
+      { maxAttempts: 8 },
+    ]);
+    expect(idsOf(await elsewhere.dequeue(renewed))).toEqual([results[3].id]);
+  });
+});
+
+describe('Claims of several queues', () => {
+  const fill = (queues, tasks) =>
+    Promise.all(queues.map(async (queue) => idsOf(await here.enqueueBatch(queue, tasks))));
+
+  it.each([
+    ['every type', {}, [1, 0]],
+    ['all of their types', { types: ['a', 'b'] }, [1, 0]],
+    ['some of their types', { types: ['b'] }, [1, 3]],
+    ['a rare type', { types: ['c'] }, [44]],
+  ])('share a transaction for %s, and each gets the first tasks of its queue', async (_, request, places) => {
+    const queues = await makeQueues({}, {}, {});
+    const tasks = [
+      { type: 'a' },
+      { type: 'b', priority: 1 },
+      { type: 'a' },
+      ...repeat(41, { type: 'b' }),
+      { type: 'c' },
+    ];
+    const ids = await fill(queues, tasks);
+    const { results, callers } = await together(() =>
+      queues.map((queue) => exchange(queue, { dequeue: { max: 2, ...request } })),
+    );
+    expect(results).toEqual(ids.map((ofQueue) => places.map((place) => ofQueue[place])));
+    expect(callers).toEqual([3]);
+  });
+
+  it.each([
+    ['free tasks', null],
+    ['threads', 'thread'],
+  ])('share the transaction that completes %s', async (_, threadId) => {
+    const queues = await makeQueues({ threadScope: 'queue' }, { threadScope: 'queue' });
+    const ids = await fill(queues, repeat(2, { threadId }));
+    const held = await Promise.all(queues.map((queue) => here.dequeue(queue, { max: 1 })));
+    const { results, callers } = await together(() =>
+      queues.map((queue, index) => exchange(queue, { complete: leasesOf(held[index]) })),
+    );
+    expect([results, callers]).toEqual([ids.map(([, next]) => [next]), [2]]);
+  });
+
+  it('give the successor of a task that dies in one queue to a caller of another', async () => {
+    const [first, second] = await makeQueues({ maxAttempts: 1 }, {});
+    const threadId = freshName('thread');
+    await enqueue(first, { threadId });
+    const next = await enqueue(second, { threadId });
+    const fail = leasesOf(await here.dequeue(first)).map((lease) => ({
+      ...lease,
+      error: { message: 'broken' },
+    }));
+    const { results } = await together(() => [exchange(first, { fail }), exchange(second)]);
+    expect(results).toEqual([[], [next.id]]);
+  });
+
+  it('give a task to one caller only, where the types of the callers overlap', async () => {
+    const [queue] = await makeQueues({});
+    const [ids] = await fill([queue], repeat(4, { type: 'a' }));
+    const { results, callers } = await together(() =>
+      [['a'], undefined, ['a', 'b'], ['b']].map((types) => exchange(queue, { dequeue: { max: 1, types } })),
+    );
+    expect([results, callers]).toEqual([[[ids[0]], [ids[1]], [ids[2]], []], [4]]);
+  });
+
+  it('skip the tasks that another transaction has locked, and those that have expired', async () => {
+    const queues = await makeQueues({}, {});
+    const ids = await fill(queues, repeat(3, { ttlMs: 60_000 }));
+    await byHand(spool, 'UPDATE tasks SET expiry = enqueued_at WHERE id = ?', [ids[1][0]]);
+    const other = await holdOpen(spool, 'SELECT id FROM tasks WHERE id = ? FOR UPDATE', [ids[0][0]]);
+    const { results } = await together(() => queues.map((queue) => exchange(queue, { dequeue: { max: 2 } })));
+    await other.end();
+    expect(results).toEqual(ids.map((ofQueue) => ofQueue.slice(1)));
+    await here.delete([ids[1][0]]);
+  });
+
+  it('follow what another replica has made of each queue', async () => {
+    const queues = await makeQueues({}, {}, {}, {}, {});
+    const [, paused, limited, reserving, deleted] = queues;
+    const ids = await fill(queues.slice(0, -1), repeat(2));
+    await elsewhere.pause(paused);
+    await elsewhere.putQueue(limited, { limits: { maxInProgress: 1 } });
+    await elsewhere.putQueue(reserving, { lookahead: 5 });
+    await elsewhere.call('DELETE', `/v1/queues/${deleted}`);
+    const { results } = await together(() => [
+      ...queues.map((queue) => exchange(queue)),
+      exchange(limited, { dequeue: { types: [null] } }),
+    ]);
+    expect([results[0], results[1], results[3], results[4]]).toEqual([ids[0], [], ids[3], 'queue_not_found']);
+    expect([...results[2], ...results[5]]).toEqual([ids[2][0]]);
+  });
+
+  it('leave large payloads to a transaction of their own', async () => {
+    const [large, ...others] = await makeQueues({}, {}, {});
+    const payload = 'x'.repeat(maxSharedPayloadBytes);
+    const ids = [...(await fill([large], repeat(2, { payload }))), ...(await fill(others, [{}]))];
+    const { results, callers } = await together(() => [large, ...others].map((queue) => exchange(queue)));
+    expect([results, callers]).toEqual([ids, [3, 2, 1]]);
+  });
+
+  it.each([{}, { types: [null] }])('share a transaction where some have a bookmark: %j', async (dequeue) => {
+    const queues = await makeQueues({}, {}, {});
+    const ids = await fill(queues, repeat(2));
+    const { bookmarks, cache } = transactions();
+    for (const queue of [queues[0], queues[2]])
+      bookmarks.byQueue.set(cache.queueNamed(queue).id, new QueueBookmark());
+    const shared = await together(() => queues.map((queue) => exchange(queue, { dequeue })));
+    bookmarks.byQueue.clear();
+    expect(shared).toEqual({ results: ids, callers: [3] });
+  });
+
+  it('repair only the queue in which the database refuses a lease', async () => {
+    const queues = await makeQueues({}, {});
+    const ids = await fill(queues, repeat(2));
+    const [held] = await here.dequeue(queues[0], { max: 1 });
+    await byHand(spool, 'UPDATE tasks SET ready_at = scheduled_at WHERE id = ?', [held.id]);
+    // Without its own replica, the repair would count as a fault of this file's replicas.
+    const sibling = await spool.startSibling();
+    const service = sibling.application.app.get(ExchangeService);
+    const request = exchangeRequest.parse({ dequeue: { workerId: 'worker', max: 10 } });
+    const results = await Promise.all(
+      queues.map((queue) => service.exchange(queue, request, claimant)),
+    ).finally(sibling.close);
+    expect(results.map(({ tasks }) => idsOf(tasks))).toEqual([[ids[0][1]], ids[1]]);
+  });
+
+  it('R33: give a worker one suspect in all', async () => {
+    const queues = await makeQueues({}, {});
+    const suspects = (await fill(queues, [{}])).flat();
+    for (const _ of ['first', 'second'])
+      for (const queue of queues) await expireLeases(spool, idsOf(await elsewhere.dequeue(queue)));
+    const others = await fill(queues, [{}]);
+    const { results, callers } = await together(() => queues.map((queue) => exchange(queue)));
+    expect([results, callers]).toEqual([[[suspects[0], ...others[0]], others[1]], [2]]);
+  });
+});
+
+describe('An enqueue for which a caller waits', () => {
+  const waitIn = async (queue, request = {}) => {
+    const poll = here.dequeue(queue, { waitMs: 20_000, ...request });
+    await untilWaiting(spool, queue, 1, request.types);
+    return { poll };
+  };
+
+  it.each([
+    ['nothing more', [{}]],
+    ['a dedup key', [{ dedupKey: 'key' }]],
+    ['an idempotency key', [{}, { key: 'key' }]],
+  ])('claims in its own transaction, with %s', async (_, more) => {
+    const queues = await makeQueues({}, {});
+    const polls = [await waitIn(queues[0]), await waitIn(queues[1], { types: [null] })];
+    const run = jest.spyOn(transactions(), 'run');
+    const tasks = await Promise.all(
+      queues.map((queue) => enqueue(queue, { threadId: freshName('thread'), ...more[0] }, more[1])),
+    );
+    const taken = await Promise.all(polls.map(({ poll }) => poll));
+    expect(taken).toMatchObject(tasks.map(({ id, queue }) => [{ id, payload: queue, attempt: 1 }]));
+    expect(run.mock.calls.map(([{ kind }]) => kind)).toEqual(['enqueue']);
+    expect(await here.complete(taken.flat())).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
+  });
+
+  /** Makes a task ready that no search of this replica has found yet. */
+  const beforeClaim = (change) => {
+    const run = transactions().run.bind(transactions());
+    jest.spyOn(transactions(), 'run').mockImplementationOnce((purpose, work) =>
+      run(purpose, async (transaction) => {
+        const { change: send } = transaction.sql;
+        jest.spyOn(transaction.sql, 'change').mockImplementationOnce(async (...statement) => {
+          await change();
+          return await send.apply(transaction.sql, statement);
+        });
+        return await work(transaction);
+      }),
+    );
+  };
+
+  it('R2: gives the caller an earlier task of another replica first', async () => {
+    const [queue] = await makeQueues({});
+    const { poll } = await waitIn(queue, { max: 1 });
+    let earlier;
+    beforeClaim(async () => (earlier = await elsewhere.enqueue(queue, { priority: 0 })));
+    const own = await enqueue(queue);
+    expect([idsOf(await poll), idsOf(await here.dequeue(queue))]).toEqual([[earlier.id], [own.id]]);
+  });
+
+  it('succeeds although its claim cannot share the transaction', async () => {
+    const queues = await makeQueues({}, {});
+    const polls = [await waitIn(queues[0]), await waitIn(queues[1])];
+    const payloads = ['x'.repeat(maxSharedPayloadBytes), 'x'];
+    const tasks = await Promise.all(
+      queues.map((queue, index) => enqueue(queue, { payload: payloads[index] })),
+    );
+    expect((await Promise.all(polls.map(({ poll }) => poll))).flatMap(idsOf)).toEqual(idsOf(tasks));
+  });
+
+  it('leaves the caller waiting when it is refused, or its task is not ready', async () => {
+    const [queue] = await makeQueues({ limits: { maxLive: 1 } });
+    const { poll } = await waitIn(queue);
+    const delayed = await enqueue(queue, { delayMs: 60_000 });
+    expect(await enqueue(queue)).toBe('queue_full');
+    await here.delete([delayed.id]);
+    const { id } = await enqueue(queue);
+    expect(idsOf(await poll)).toEqual([id]);
+  });
+});
+
+describe('After a claim has drained a queue, the next dequeue', () => {
+  const drain = async () => {
+    const [queue] = await makeQueues({});
+    await enqueue(queue);
+    expect((await together(() => [exchange(queue)])).callers).toEqual([1]);
+    return queue;
+  };
+
+  it('runs no transaction while the queue is empty', async () => {
+    const queue = await drain();
+    expect(await together(() => [exchange(queue)])).toEqual({ results: [[]], callers: [] });
+  });
+
+  it('gets the task of another replica at once', async () => {
+    const queue = await drain();
+    const { id } = await elsewhere.enqueue(queue);
+    expect(await exchange(queue)).toEqual([id]);
+  });
+});
+
+it('A claim that finds nothing writes no commit marker', async () => {
+  const [queue] = await makeQueues({});
+  const markers = () => readRows(spool, 'SELECT COUNT(*) AS count FROM transaction_marks');
+  const before = await markers();
+  expect(await together(() => [exchange(queue)])).toEqual({ results: [[]], callers: [1] });
+  expect(await markers()).toEqual(before);
+});
+
+describe('While another connection locks a row, the calls of other queues get their responses', () => {
+  const lockThread = ({ threadId }) =>
+    holdOpen(spool, 'SELECT 1 FROM threads WHERE thread_key = UNHEX(?) FOR UPDATE', [
+      threadKeyOf(0, threadId),
+    ]);
+  const lockQueue = ({ queue }) => holdOpen(spool, 'SELECT * FROM queues WHERE name = ? FOR UPDATE', [queue]);
+  const enqueueBehind = ({ queue, threadId }) => enqueue(queue, { threadId });
+  const exchangeTask = (task) => exchange(task.queue, { complete: leasesOf([task]) });
+  const complete = (task) =>
+    spool.application.app
+      .get(SettleService)
+      .complete(leasesOf([task]), audit)
+      .then(([result]) => result);
+
+  it.each([
+    ['an enqueue waits for a thread', lockThread, enqueueBehind, { phase: 'waiting' }],
+    ['an enqueue waits for a queue', lockQueue, enqueueBehind, { phase: 'waiting' }],
+    ['an exchange waits for a thread', lockThread, exchangeTask, []],
+    ['a completion waits for a thread', lockThread, complete, { status: 'ok' }],
+  ])('as %s', async (_, lock, call, result) => {
+    const tasks = [];
+    for (const queue of await makeQueues({}, {}, {})) {
+      await enqueue(queue, { threadId: freshName('thread') });
+      tasks.push(await here.takeOne(queue));
+    }
+    const other = await lock(tasks[1]);
+    const run = jest.spyOn(transactions(), 'run');
+    const [before, blocked, behind] = tasks.map(call);
+    expect(await Promise.all([before, behind]).finally(other.end)).toMatchObject([result, result]);
+    expect(await blocked).toMatchObject(result);
+    // A lock timeout of the server would have taken seconds.
+    await expect(run.mock.results[0].value).rejects.toMatchObject({ name: 'TransactionStalled' });
+  });
+
+  it('after one lock timeout, where the waiting statement cannot be interrupted', async () => {
+    const queues = await makeQueues({}, {});
+    const threadId = freshName('thread');
+    await enqueue(queues[0], { threadId });
+    const other = await lockThread({ threadId });
+    jest
+      .spyOn(spool.application.app.get(UrgentDatabase), 'read')
+      .mockRejectedValue(new Error('Unknown thread id'));
+    const [blocked, beside] = [enqueue(queues[0], { threadId }), enqueue(queues[1])];
+    expect(await beside.finally(other.end)).toMatchObject({ queue: queues[1] });
+    expect(await blocked).toMatchObject({ phase: 'waiting' });
+  });
+});

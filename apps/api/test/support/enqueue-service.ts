@@ -1,0 +1,6 @@
+import { DirectClaims } from '../../src/core/claim/direct-claims.js';
+import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
+
+/** The service of a replica at which no caller waits. */
+export const enqueueServiceOver = (transactions) =>
+  new EnqueueService(transactions, null, { directClaims: () => new DirectClaims(new Map(), null) });
