@@ -17,7 +17,7 @@ const renewalMs = 250;
 const continuationMs = 50;
 /** A shorter wait could end before a search has looked at its queue. */
 const shortestRenewedWaitMs = 1_000;
-/** After a claim has drained the queue, the next one asks for twice as many tasks as that got, and at least for these. */
+/** After a claim has drained the queue, waiting callers ask for twice as many tasks as it got, and at least for these. */
 const fewTasks = 8;
 const restFactor = 5;
 const longestRestMs = 5_000;
@@ -180,7 +180,8 @@ export class LongPollQueue {
     for (let claim = firstClaim; this.mustPoll && this.waiters.size > 0; claim = this.claim) {
       this.mustPoll = false;
 
-      const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * (this.drainedBy ?? Infinity)));
+      const expected = this.unserved.size > 0 ? Infinity : (this.drainedBy ?? Infinity);
+      const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * expected));
       const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
       const present = new Set([...batch, ...this.unserved]);
       this.batch = new Set(batch);

@@ -11,7 +11,7 @@ import type {
 import { applyReports, bytesOfItems, sizeOfItems } from '../../core/change/report.js';
 import type { SettleItem, SettleResult } from '../../core/change/settle.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
-import { QueueBatcher } from '../../core/transaction/queue-batcher.js';
+import { maxSharedWeight, QueueBatcher } from '../../core/transaction/queue-batcher.js';
 import type { RowCache } from '../../core/transaction/row-cache.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
@@ -53,10 +53,17 @@ const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => 
   return { id: outcome.id, status: 'ok', scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted };
 };
 
-/** A call names no queue. A task that another replica handed out stands for its queue, so it can be kept apart too. */
-const queueOfItems = (cache: RowCache, [first]: readonly SettleItem[]): string => {
-  const location = cache.locationOf(first?.id ?? '');
-  return (location && cache.queueOf(location.queueId))?.name ?? `task ${first?.id}`;
+/**
+ * A call names no queue, and this replica knows only those of the tasks that it handed out. Otherwise the first task stands
+ * for the queue of a small call, so that it can be kept apart too. Large calls take turns like those of one queue.
+ */
+const queueOfItems = (cache: RowCache, items: readonly SettleItem[]): string => {
+  const id = items[0]?.id ?? '';
+  const location = cache.locationOf(id);
+  return (
+    (location && cache.queueOf(location.queueId))?.name ??
+    (sizeOfItems(items) > maxSharedWeight ? 'many tasks' : `task ${id}`)
+  );
 };
 
 /** Completes, fails and releases tasks. Calls that arrive together share a transaction, whatever their kind. */
