@@ -278,7 +278,7 @@ describe('Claims of several queues', () => {
     const request = exchangeRequest.parse({ dequeue: { workerId: 'worker', max: 10 } });
     const results = await Promise.all(
       queues.map((queue) => service.exchange(queue, request, claimant)),
-    ).finally(sibling.close);
+    ).finally(() => sibling.close());
     expect(results.map(({ tasks }) => idsOf(tasks))).toEqual([[ids[0][1]], ids[1]]);
   });
 
@@ -322,10 +322,10 @@ describe('An enqueue for which a caller waits', () => {
     const run = transactions().run.bind(transactions());
     jest.spyOn(transactions(), 'run').mockImplementationOnce((purpose, work) =>
       run(purpose, async (transaction) => {
-        const { change: send } = transaction.sql;
+        const send = transaction.sql.change.bind(transaction.sql);
         jest.spyOn(transaction.sql, 'change').mockImplementationOnce(async (...statement) => {
           await change();
-          return await send.apply(transaction.sql, statement);
+          return await send(...statement);
         });
         return await work(transaction);
       }),
@@ -418,7 +418,7 @@ describe('While another connection locks a row, the calls of other queues get th
     const other = await lock(tasks[1]);
     const run = jest.spyOn(transactions(), 'run');
     const [before, blocked, behind] = tasks.map(call);
-    expect(await Promise.all([before, behind]).finally(other.end)).toMatchObject([result, result]);
+    expect(await Promise.all([before, behind]).finally(() => other.end())).toMatchObject([result, result]);
     expect(await blocked).toMatchObject(result);
     // A lock timeout of the server would have taken seconds.
     await expect(run.mock.results[0].value).rejects.toMatchObject({ name: 'TransactionStalled' });
@@ -433,7 +433,7 @@ describe('While another connection locks a row, the calls of other queues get th
       .spyOn(spool.application.app.get(UrgentDatabase), 'read')
       .mockRejectedValue(new Error('Unknown thread id'));
     const [blocked, beside] = [enqueue(queues[0], { threadId }), enqueue(queues[1])];
-    expect(await beside.finally(other.end)).toMatchObject({ queue: queues[1] });
+    expect(await beside.finally(() => other.end())).toMatchObject({ queue: queues[1] });
     expect(await blocked).toMatchObject({ phase: 'waiting' });
   });
 });

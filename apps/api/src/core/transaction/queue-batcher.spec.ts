@@ -54,7 +54,7 @@ const setUp = ({ poolSize = 10, spansQueues = true } = {}) => {
     }
     return turn();
   };
-  const transactions = () => running.map(namesOf).sort();
+  const transactions = () => running.map(namesOf).sort((left, right) => left.localeCompare(right));
   return { running, responses, submit, commit, fail, refuse, transactions };
 };
 
