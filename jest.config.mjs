@@ -26,6 +26,7 @@ const shared = { ...common, runtime: '<rootDir>/tools/testing/jest/shared-runtim
 const sandboxed = [
   '<rootDir>/apps/api/src/core/claim/long-poll-queue.spec.ts',
   '<rootDir>/apps/api/src/core/claim/long-poll-queues.spec.ts',
+  '<rootDir>/apps/api/src/core/transaction/blocked-connections.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',
   '<rootDir>/libs/client/src/worker/settlement.spec.ts',

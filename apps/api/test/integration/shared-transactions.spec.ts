@@ -17,6 +17,7 @@ import {
 import { maxSharedPayloadBytes } from '../../src/core/claim/ready-tasks.js';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
+import { exactTasks } from '../../src/core/transaction/type-walks.js';
 import { UrgentDatabase } from '../../src/database/database.js';
 import { ExchangeService } from '../../src/features/leases/exchange.service.js';
 import { SettleService } from '../../src/features/leases/settle.service.js';
@@ -134,6 +135,16 @@ describe('Enqueues into several queues', () => {
     expect(await here.tasks({ queue: flooded })).toHaveLength(1);
   });
 
+  it('run again together beside two calls that conflict with each other', async () => {
+    const [conflicting, ...others] = await makeQueues({}, {}, {});
+    const { results, callers } = await together(() => [
+      ...others.map((queue) => enqueue(queue)),
+      ...[1, 2].map((payload) => enqueue(conflicting, { dedupKey: 'key', payload })),
+    ]);
+    expect(results.filter((result) => result === 'dedup_conflict')).toHaveLength(1);
+    expect(callers).toEqual([4, 2, 2, 1, 1]);
+  });
+
   it('do not run again for a flood of missing queues', async () => {
     const queues = await makeQueues({}, {});
     const { results, callers } = await together(() =>
@@ -248,6 +259,16 @@ describe('Claims of several queues', () => {
     expect([...results[2], ...results[5]]).toEqual([ids[2][0]]);
   });
 
+  it('leave a long walk past other types to a transaction of its own', async () => {
+    const [long, ...others] = await makeQueues({}, {}, {});
+    await fill([long], repeat(exactTasks));
+    const ids = await fill([long, ...others], [{ type: 'rare' }]);
+    const { results, callers } = await together(() =>
+      [long, ...others].map((queue) => exchange(queue, { dequeue: { types: ['rare'] } })),
+    );
+    expect([results, callers]).toEqual([ids, [3, 2, 1]]);
+  });
+
   it('leave large payloads to a transaction of their own', async () => {
     const [large, ...others] = await makeQueues({}, {}, {});
     const payload = 'x'.repeat(maxSharedPayloadBytes);
@@ -344,11 +365,18 @@ describe('An enqueue for which a caller waits', () => {
   it('succeeds although its claim cannot share the transaction', async () => {
     const queues = await makeQueues({}, {});
     const polls = [await waitIn(queues[0]), await waitIn(queues[1])];
-    const payloads = ['x'.repeat(maxSharedPayloadBytes), 'x'];
-    const tasks = await Promise.all(
-      queues.map((queue, index) => enqueue(queue, { payload: payloads[index] })),
+    let large;
+    beforeClaim(
+      async () =>
+        (large = await elsewhere.enqueue(queues[0], {
+          payload: 'x'.repeat(maxSharedPayloadBytes),
+          priority: 0,
+        })),
     );
-    expect((await Promise.all(polls.map(({ poll }) => poll))).flatMap(idsOf)).toEqual(idsOf(tasks));
+    const tasks = await Promise.all(queues.map((queue) => enqueue(queue)));
+    const taken = await Promise.all(polls.map(({ poll }) => poll));
+    expect(taken.map(([{ id }]) => id)).toEqual([large.id, tasks[1].id]);
+    expect(idsOf(await here.tasks({ queue: queues[0] }))).toEqual(expect.arrayContaining([tasks[0].id]));
   });
 
   it('leaves the caller waiting when it is refused, or its task is not ready', async () => {
@@ -418,7 +446,12 @@ describe('While another connection locks a row, the calls of other queues get th
     const other = await lock(tasks[1]);
     const run = jest.spyOn(transactions(), 'run');
     const [before, blocked, behind] = tasks.map(call);
-    expect(await Promise.all([before, behind]).finally(() => other.end())).toMatchObject([result, result]);
+    // A dequeue skips locked rows, so it goes on even in the blocked queue.
+    const beside = Promise.all([before, behind]).then(async (results) => [
+      ...results,
+      await exchange(tasks[1].queue),
+    ]);
+    expect(await beside.finally(() => other.end())).toMatchObject([result, result, []]);
     expect(await blocked).toMatchObject(result);
     // A lock timeout of the server would have taken seconds.
     await expect(run.mock.results[0].value).rejects.toMatchObject({ name: 'TransactionStalled' });

@@ -34,13 +34,15 @@ export const mayShareClaims = ({ hasHadLimits, configuration }: QueueRecord): bo
 /**
  * Claims ready tasks in order for the requests of each group (R2, R20). It locks no thread: only eligible tasks are in the
  * ready index, each thread has at most one, and the lease's primary key refuses a second holder (R1). It reads the
- * pause after the rows are locked, so that a pause holds from its response on (R14). Throws {@link QueueSeparated}.
+ * pause after the rows are locked, so that a pause holds from its response on (R14). `hasCompany`: the transaction
+ * also serves queues without a group. Throws {@link QueueSeparated}.
  */
 export const claimTasks = async (
   transaction: TaskTransaction,
   groups: readonly ClaimGroup[],
+  { hasCompany = false } = {},
 ): Promise<Claim[]> => {
-  const claiming = new Claiming(transaction, groups, await seeQueues(transaction, groups));
+  const claiming = new Claiming(transaction, groups, await seeQueues(transaction, groups), hasCompany);
   for (const selections of claiming.turns) {
     const [first] = selections;
     if (first?.queue.hasHadLimits === true)
@@ -49,6 +51,9 @@ export const claimTasks = async (
   }
   return await claiming.lease();
 };
+
+/** Each turn takes a packet, for which the other queues of the transaction wait. */
+const maxTurns = 3;
 
 interface GroupSelection extends ReadySelection {
   readonly group: ClaimGroup;
@@ -70,8 +75,9 @@ export class Claiming {
     private readonly transaction: TaskTransaction,
     private readonly groups: readonly ClaimGroup[],
     private readonly queues: ReadonlyMap<string, QueueRecord>,
+    hasCompany = false,
   ) {
-    const isShared = groups.length > 1;
+    const isShared = hasCompany || groups.length > 1;
     for (const group of groups) {
       const { queueName, requests } = group;
       const queue = queues.get(queueName);
@@ -83,6 +89,7 @@ export class Claiming {
       const turn = this.turns.find((others) => !others.some((other) => compete(selection, other)));
       if (turn === undefined) this.turns.push([selection]);
       else turn.push(selection);
+      if (this.turns.length > maxTurns) throw new QueueSeparated(queueName);
     }
   }
 

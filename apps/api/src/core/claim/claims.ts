@@ -50,7 +50,8 @@ export class Claims {
   ) {
     this.batcher = new QueueBatcher(transactions, (calls, patience) => this.run(calls, patience), {
       queueOf: ({ queueName }) => queueName,
-      keyOf,
+      keyOf: (call) => `${hasReports(call) ? 'exchange' : 'dequeue'} ${keyOf(call)}`,
+      skipsLocks: (call) => !hasReports(call),
       companyOf: (call) => this.companyOf(call),
       sizeOf: ({ items, running, requests }) =>
         requests.reduce((size, { max }) => size + max, sizeOfItems(items) + running.length),

@@ -7,6 +7,7 @@ import type { ClaimGroup } from './claim-request.js';
 import { type Claim, type ClaimResult, claimTasks, mayShareClaims } from './claim.js';
 import type { Claims } from './claims.js';
 import type { LongPollQueue } from './long-poll-queue.js';
+import { maxSharedPayloadBytes } from './ready-tasks.js';
 
 interface WaitingGroup extends ClaimGroup {
   readonly respond: (result: Promise<ClaimResult>) => void;
@@ -18,6 +19,7 @@ interface WaitingGroup extends ClaimGroup {
  */
 export class DirectClaims {
   private groups: WaitingGroup[] = [];
+  private hasCompany = false;
   private found: readonly Claim[] = [];
 
   constructor(
@@ -28,16 +30,22 @@ export class DirectClaims {
   /** Takes over the callers that wait for these tasks, and returns whether there are any.  */
   takeCallersFor(tasks: readonly PlacedTask<Arrival>[]): boolean {
     if (this.longPolls.size === 0) return false;
+    this.hasCompany = new Set(tasks.map(({ row }) => row.queueId)).size > 1;
     const due = tasks.filter(
       ({ arrival: { queue }, row }) =>
-        (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs && !queue.isPaused && mayShareClaims(queue),
+        (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
+        row.payloadBytes <= maxSharedPayloadBytes &&
+        !queue.isPaused &&
+        mayShareClaims(queue),
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
       const wanted = byQueue
         .get(longPoll.queueId ?? 0)
         ?.find(({ row }) => longPoll.types?.has(row.type) ?? true);
-      if (wanted === undefined) continue;
+      if (wanted === undefined || longPoll.length === 0) continue;
+      // One group per queue is enough: the commit wakes the others if tasks are left.
+      byQueue.delete(wanted.row.queueId);
       const queueName = wanted.arrival.queue.name;
       longPoll.pollBy(
         (requests) => new Promise((respond) => this.groups.push({ queueName, requests, respond })),
@@ -48,7 +56,8 @@ export class DirectClaims {
 
   /** Must be the last work of the transaction. */
   async claim(transaction: TaskTransaction): Promise<void> {
-    if (this.groups.length > 0) this.found = await claimTasks(transaction, this.groups);
+    if (this.groups.length > 0)
+      this.found = await claimTasks(transaction, this.groups, { hasCompany: this.hasCompany });
   }
 
   /** Whether a transaction may have failed for its claims alone, so that it has to run again without them. */

@@ -121,6 +121,8 @@ class ReadyLocks {
   private queueNow: QueueNow | null = null;
   private readonly wanted: number;
   private readonly maxPayloadBytes: number;
+  /** How many more entries the walk may read before it needs a transaction of its own. */
+  private entriesLeft: number;
   readonly queue: QueueRecord;
   hasReachedEnd = false;
 
@@ -130,6 +132,7 @@ class ReadyLocks {
     private readonly bookmark: Bookmark | undefined,
   ) {
     this.maxPayloadBytes = isShared ? maxSharedPayloadBytes : limits.responseBytes;
+    this.entriesLeft = isShared ? wanted + exactTasks : Infinity;
     this.queue = queue;
     this.wanted = wanted;
     this.add(taken);
@@ -151,6 +154,7 @@ class ReadyLocks {
   /** Reads so many entries behind a position without a lock, and finds the first missing tasks that a filter takes. */
   async search(after: ReadyPosition, entries: number, filter: WalkFilter): Promise<Searched> {
     const { queue, bookmark, missing: limit } = this;
+    this.spend(entries);
     const [searched, now] = await this.rounds.search({
       queueId: queue.id,
       after,
@@ -182,6 +186,7 @@ class ReadyLocks {
    */
   async lockAfter(after: ReadyPosition, pageSize: number, filter?: WalkFilter): Promise<ReadyEntry | null> {
     const { queue, missing, bytesLeft, bookmark, maxPayloadBytes } = this;
+    this.spend(pageSize);
     const step = {
       queueId: queue.id,
       after,
@@ -200,6 +205,11 @@ class ReadyLocks {
     const tried = countWithin(entries, bytesLeft, sizeOf);
     this.hasReachedEnd = tried === entries.length && tried < pageSize;
     return this.hasReachedEnd ? null : (entries[tried - 1] ?? null);
+  }
+
+  private spend(entries: number): void {
+    this.entriesLeft -= entries;
+    if (this.entriesLeft < 0) throw new QueueSeparated(this.queue.name);
   }
 
   private requireSmall(entries: readonly ReadyEntry[]): void {

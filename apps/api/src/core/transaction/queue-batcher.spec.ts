@@ -1,5 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { DatabaseUnavailable, TransactionStalled } from '../../database/database-error.js';
+import { stallMs } from '../../database/stall-watch.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { bytesPerWeight, maxSharedWeight, QueueBatcher } from './queue-batcher.js';
@@ -22,6 +24,8 @@ const setUp = ({ poolSize = 10, spansQueues = true } = {}) => {
     sizeOf: ({ size = 1 }) => size,
     bytesOf: ({ bytes = 0 }) => bytes,
     companyOf: ({ company = 'all' }) => company,
+    keyOf: ({ name, skipsLocks }) => `${name[0]} ${skipsLocks}`,
+    skipsLocks: ({ skipsLocks }) => skipsLocks,
   });
   const namesOf = ({ calls }) => calls.map(({ name }) => name).join(' ');
   const take = (names) => {
@@ -162,11 +166,18 @@ describe('After a shared transaction has failed', () => {
     await fail('a1 b1 c1', stalled);
     await Promise.all([commit('a1'), commit('c1'), fail('b1', stalled)]);
     expect(running).toMatchObject([{ calls: [{ name: 'b1' }], isWatched: false }]);
-    nowMs += troubleMs - 1;
-    await commit('b1');
-    nowMs += troubleMs - 1;
-    await submit('a2', 'b2', 'c2');
-    expect(transactions()).toEqual(['a2 c2', 'b2']);
+    nowMs += 2 * troubleMs;
+    // The wait renews the mark by a timer.
+    await pause(2 * stallMs + 10);
+    await submit('a2', 'b2', 'c2', { name: 'b3', skipsLocks: true });
+    expect(running.map(({ calls, isWatched }) => [calls[0].name, isWatched])).toEqual(
+      expect.arrayContaining([
+        ['a2', true],
+        ['b2', false],
+        ['b3', true],
+      ]),
+    );
+    await Promise.all(['b1', 'b2'].map(commit));
   });
 });
 
@@ -180,6 +191,7 @@ it('Blocked queues take at most half of the connections', async () => {
   expect(transactions()).toEqual(['a1', 'b1', 'd1']);
   await commit('a1');
   expect(transactions()).toEqual(['b1', 'c1', 'd1']);
+  await Promise.all(['b1', 'c1'].map(commit));
 });
 
 it('No transaction is watched where queues share none', async () => {

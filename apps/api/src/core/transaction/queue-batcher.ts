@@ -20,6 +20,8 @@ export interface QueueBatcherOptions<Call> {
   readonly sizeOf: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly companyOf: (call: Call) => Company;
+  /** Such a call goes on while its queue is blocked. Its key must differ from those of the other calls. */
+  readonly skipsLocks?: (call: Call) => boolean;
 }
 
 /** How the transaction of a batch waits for locks. */
@@ -146,8 +148,10 @@ export class QueueBatcher<Call extends object, Result> {
   private wayOf(key: string, entries: readonly Entry<Call>[]): Way {
     const watched = this.transactions.spansQueues ? 'watched' : 'unwatched';
     if (isShared(key)) return watched;
-    if (entries.some(({ stage, queueName }) => stage === 'blocked' || this.troubled.isBlocked(queueName)))
-      return 'blocked';
+    const { skipsLocks } = this.options;
+    const isBlockedCall = ({ stage, queueName, call }: Entry<Call>): boolean =>
+      stage === 'blocked' || (this.troubled.isBlocked(queueName) && skipsLocks?.(call) !== true);
+    if (entries.some(isBlockedCall)) return 'blocked';
     // A statement of a large batch may well run for long.
     return entries.reduce((sum, { weight }) => sum + weight, 0) > maxSharedWeight ? 'unwatched' : watched;
   }
@@ -162,12 +166,12 @@ export class QueueBatcher<Call extends object, Result> {
     const open = required(this.openByQueue.get(queueName));
     if (!isShared(key) && open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
     if (way !== 'blocked') return await this.work(calls, { isWatched: way === 'watched' });
-    return await this.troubled.runBlocked(async () => {
-      const startedAtMs = performance.now();
+    return await this.troubled.connections.use(queueName, async () => {
+      const stillBlocked = setInterval(() => this.troubled.noteBlocked(queueName), 2 * stallMs);
       try {
         return await this.work(calls, { isWatched: false });
       } finally {
-        if (performance.now() - startedAtMs > 2 * stallMs) this.troubled.noteBlocked(queueName);
+        clearInterval(stillBlocked);
       }
     });
   }

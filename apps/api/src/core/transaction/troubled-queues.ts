@@ -1,3 +1,5 @@
+import { BlockedConnections } from './blocked-connections.js';
+
 /** How long a queue stays apart after the last sign of its trouble. */
 export const troubleMs = 5_000;
 const sweepFrom = 1_000;
@@ -26,13 +28,12 @@ class Marks {
 
 /** The queues whose calls would hold up those of other queues on this replica, and so get transactions of their own. */
 export class TroubledQueues {
+  readonly connections: BlockedConnections;
   private readonly apart = new Marks();
   private readonly blocked = new Marks();
-  private readonly waiting: (() => void)[] = [];
-  private freeConnections: number;
 
   constructor(poolSize: number) {
-    this.freeConnections = Math.max(1, Math.floor(poolSize / 2));
+    this.connections = new BlockedConnections(poolSize);
   }
 
   setApart(queueName: string, forMs = troubleMs): void {
@@ -40,29 +41,15 @@ export class TroubledQueues {
   }
 
   isApart(queueName: string): boolean {
-    return this.apart.has(queueName);
+    return this.apart.has(queueName) || this.isBlocked(queueName);
   }
 
   /** Notes that a transaction of a queue has waited for a lock for long. */
   noteBlocked(queueName: string): void {
-    this.setApart(queueName);
     this.blocked.add(queueName, troubleMs);
   }
 
   isBlocked(queueName: string): boolean {
     return this.blocked.has(queueName);
-  }
-
-  /** Runs a transaction of a blocked queue. All such transactions together take at most half of the pool. */
-  async runBlocked<Result>(work: () => Promise<Result>): Promise<Result> {
-    if (this.freeConnections > 0) this.freeConnections -= 1;
-    else await new Promise<void>((resolve) => this.waiting.push(resolve));
-    try {
-      return await work();
-    } finally {
-      const next = this.waiting.shift();
-      if (next === undefined) this.freeConnections += 1;
-      else next();
-    }
   }
 }

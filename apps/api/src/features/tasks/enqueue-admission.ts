@@ -7,7 +7,7 @@ import {
   hasDedupKey,
   keysOf,
 } from '../../core/change/deduplication.js';
-import { CallsRefused } from '../../core/transaction/batch-errors.js';
+import { CallsRefused, QueueSeparated } from '../../core/transaction/batch-errors.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { requireSharedThreads } from '../../shared/caller.js';
@@ -126,7 +126,10 @@ export const deduplicateByQueue = async (
   } catch (error) {
     // A replacing call has no company, so a second try of these calls changes nothing.
     if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
-    throw error;
+    const failed = parts[deduplicated.length];
+    throw error instanceof SpoolError && failed !== undefined && parts.length > 1
+      ? new QueueSeparated(failed.queue.name)
+      : error;
   }
 };
 

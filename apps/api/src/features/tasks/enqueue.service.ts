@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
 import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
+import { QueueSeparated } from '../../core/transaction/batch-errors.js';
 import { taskBatches } from '../../core/transaction/call-batcher.js';
 import { type Company, type Patience, QueueBatcher } from '../../core/transaction/queue-batcher.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
@@ -84,6 +85,7 @@ export class EnqueueService {
       return await this.runOnce(calls, patience, direct);
     } catch (error) {
       if (!direct.mayHaveCaused(error)) throw error;
+      if (error instanceof QueueSeparated) this.transactions.troubled.setApart(error.queueName);
     } finally {
       direct.giveBack();
     }

@@ -1,0 +1,62 @@
+import { DatabaseUnavailable } from '../../database/database-error.js';
+
+/** As long as a call waits for a connection of the pool. */
+export const maxWaitMs = 10_000;
+
+interface Waiting {
+  readonly queueName: string;
+  readonly start: () => void;
+}
+
+/**
+ * Limits the transactions that may wait for a lock to half of the pool. One queue cannot take all of those, so that a
+ * short wait of another queue does not end behind its long one.
+ */
+export class BlockedConnections {
+  private readonly waiting = new Set<Waiting>();
+  /** The queue of each running transaction. */
+  private readonly running: string[] = [];
+  private readonly max: number;
+
+  constructor(poolSize: number) {
+    this.max = Math.max(1, Math.floor(poolSize / 2));
+  }
+
+  /** Throws `unavailable` if no connection becomes free in time. */
+  async use<Result>(queueName: string, work: () => Promise<Result>): Promise<Result> {
+    await new Promise<void>((resolve, reject) => {
+      const timer = setTimeout(() => {
+        this.waiting.delete(waiting);
+        reject(
+          new DatabaseUnavailable(
+            'Another transaction holds a lock that this queue needs: try again shortly.',
+          ),
+        );
+      }, maxWaitMs);
+      const start = (): void => {
+        clearTimeout(timer);
+        resolve();
+      };
+      const waiting = { queueName, start };
+      this.waiting.add(waiting);
+      this.startWaiting();
+    });
+    try {
+      return await work();
+    } finally {
+      this.running.splice(this.running.indexOf(queueName), 1);
+      this.startWaiting();
+    }
+  }
+
+  private startWaiting(): void {
+    for (const waiting of this.waiting) {
+      if (this.running.length === this.max) return;
+      if (this.running.filter((name) => name === waiting.queueName).length >= Math.max(1, this.max - 1))
+        continue;
+      this.waiting.delete(waiting);
+      this.running.push(waiting.queueName);
+      waiting.start();
+    }
+  }
+}
