@@ -19,6 +19,7 @@ import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { exactTasks } from '../../src/core/transaction/type-walks.js';
 import { UrgentDatabase } from '../../src/database/database.js';
+import { PipelinedSession } from '../../src/database/pipelined-session.js';
 import { ExchangeService } from '../../src/features/leases/exchange.service.js';
 import { SettleService } from '../../src/features/leases/settle.service.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
@@ -44,13 +45,13 @@ const enqueue = (queue, given = {}, { key = null, context = audit } = {}) => {
     .then(([task]) => task, codeOf);
 };
 
-const exchange = (queue, { dequeue = {}, ...reports } = {}) =>
+const exchange = (queue, { dequeue = {}, ...reports } = {}, caller = {}) =>
   spool.application.app
     .get(ExchangeService)
     .exchange(
       queue,
       exchangeRequest.parse({ dequeue: { workerId: 'worker', max: 10, ...dequeue }, ...reports }),
-      claimant,
+      { ...claimant, ...caller },
     )
     .then(({ tasks }) => idsOf(tasks), codeOf);
 
@@ -208,6 +209,28 @@ describe('Claims of several queues', () => {
       queues.map((queue, index) => exchange(queue, { complete: leasesOf(held[index]) })),
     );
     expect([results, callers]).toEqual([ids.map(([, next]) => [next]), [2]]);
+  });
+
+  it('give a worker beside waiting callers the successors of its tasks, and read no other queue', async () => {
+    const queues = await makeQueues({ threadScope: 'queue' }, { threadScope: 'queue' });
+    const [[, successor]] = [
+      ...(await fill([queues[0]], repeat(2, { threadId: 'a' }))),
+      await fill([queues[1]], [{ threadId: 'a' }]),
+    ];
+    const held = await Promise.all(queues.map((queue) => here.dequeue(queue)));
+    const polls = queues.map((queue) => here.dequeue(queue, { waitMs: 20_000 }));
+    for (const queue of queues) await untilWaiting(spool, queue);
+    const rows = jest.spyOn(PipelinedSession.prototype, 'rows');
+    const { results } = await together(() =>
+      queues.map((queue, index) =>
+        exchange(queue, { complete: leasesOf(held[index]) }, { dequeueDigest: '00'.repeat(8) }),
+      ),
+    );
+    expect(results).toEqual([[successor], []]);
+    const claims = rows.mock.calls.map(([text]) => text).filter((text) => text.includes('SKIP LOCKED'));
+    expect(claims).toEqual([expect.not.stringContaining('UNION')]);
+    const later = await fill(queues, [{}]);
+    expect((await Promise.all(polls)).map(idsOf)).toEqual(later);
   });
 
   it('give the successor of a task that dies in one queue to a caller of another', async () => {

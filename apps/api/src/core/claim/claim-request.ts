@@ -16,6 +16,8 @@ export interface ClaimRequest {
   readonly lookahead?: number;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
+  /** Set for an exchange while other callers wait here for the same tasks. They will get what becomes ready elsewhere. */
+  readonly isBehindWaiting?: true;
   /** Set where the audit log records the claim: it records operators, but no workers with keys. */
   readonly audit?: AuditContext;
 }
@@ -25,3 +27,11 @@ export interface ClaimGroup {
   readonly queueName: string;
   readonly requests: readonly ClaimRequest[];
 }
+
+/**
+ * Whether a caller gets the successors of its tasks by exchanges, and waits in a long poll for other tasks. Push slots do,
+ * and the libraries, whose calls have ids. Another caller may complete a task at one replica and dequeue at the next, and
+ * has to get the successor at once.
+ */
+export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
+  dequeueDigest !== undefined || leaseMsOf !== undefined;

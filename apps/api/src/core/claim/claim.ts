@@ -83,6 +83,12 @@ export class Claiming {
       const queue = queues.get(queueName);
       if (queue === undefined || queue.isPaused || requests.length === 0) continue;
       if (isShared && !mayShareClaims(queue)) throw new QueueSeparated(queueName);
+      if (
+        isShared &&
+        requests.every(({ isBehindWaiting }) => isBehindWaiting) &&
+        !transaction.ready.has(queue.id)
+      )
+        continue;
       const wanted = requests.reduce((sum, { max }) => sum + max, 0);
       const suspects = new Suspects(requests, this.suspectHolders);
       const selection = { group, queue, wanted, types: requests[0]?.types, suspects, isShared };

@@ -36,36 +36,43 @@ export const exchangeTasks = async (
   const ids = idsOfReports(reports);
   if (ids.length === 0)
     return { results: { settled: [], running: [] }, claims: await claimTasks(transaction, groups) };
-  const claiming = claimingAhead(transaction, reports, groups);
-  const [selections] = claiming?.turns ?? [];
-  if (claiming === null || selections === undefined || claiming.turns.length > 1) {
+  const seen = queuesOfShortWay(transaction, reports, groups);
+  if (seen === null) {
     const results = await applyReports(transaction, reports);
     return { results, claims: await claimTasks(transaction, groups) };
   }
   const located = await locateLeased(transaction, ids);
-  const complete = located.locations.some(({ threadKey }) => threadKey !== null)
-    ? completeMembers
-    : completeFree;
-  const { results, ready } = await complete(transaction, located, reports, selections);
+  const hasMembers = located.locations.some(({ threadKey }) => threadKey !== null);
+  // For several queues, the read that finds the rivals of successors would cost more than the packet that it may save.
+  const claiming = hasMembers && groups.length > 1 ? null : new Claiming(transaction, groups, seen);
+  const [selections, ...later] = claiming?.turns ?? [];
+  if (claiming === null || selections === undefined || later.length > 0) {
+    const locked = await lockLocated(transaction, located, lockEarliestOthers);
+    const results = await applyLockedReports(transaction, locked, reports);
+    return { results, claims: await claimTasks(transaction, groups) };
+  }
+  const { results, ready } = await (hasMembers ? completeMembers : completeFree)(
+    transaction,
+    located,
+    reports,
+    selections,
+  );
   // Only now has a worker that completes a suspect given it up.
   await claiming.chooseInMainLanes(selections, ready);
   return { results, claims: await claiming.lease() };
 };
 
-/** Null where the claims have to wait until the items are settled. */
-const claimingAhead = (
-  transaction: TaskTransaction,
+/** The queues of the groups by name; null where the claims have to wait until the items are settled. */
+const queuesOfShortWay = (
+  { cache }: TaskTransaction,
   reports: Reports,
   groups: readonly ClaimGroup[],
-): Claiming | null => {
+): Map<string, QueueRecord> | null => {
   if (reports.items.some(({ kind }) => kind !== 'complete') || hasFollowUps(reports)) return null;
-  const seen = groups.flatMap(({ queueName }) => transaction.cache.queueNamed(queueName) ?? []);
-  if (seen.length < groups.length || !seen.every(claimsByPosition)) return null;
-  return new Claiming(
-    transaction,
-    groups,
-    indexBy(seen, ({ name }) => name),
-  );
+  const seen = groups.flatMap(({ queueName }) => cache.queueNamed(queueName) ?? []);
+  return seen.length < groups.length || !seen.every(claimsByPosition)
+    ? null
+    : indexBy(seen, ({ name }) => name);
 };
 
 /** Whether a claim takes the first ready tasks, and each has the position that its promotion gives it. */
@@ -92,18 +99,10 @@ const completeFree: Completion = async (transaction, located, reports, selection
   return { results: await applyLockedReports(transaction, locked, reports), ready };
 };
 
-/**
- * It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. For several
- * queues that read would cost more than the packet that it may save.
- */
+/** It reads the first ready tasks without a lock: those that successors go ahead of stay free for other workers. */
 const completeMembers: Completion = async (transaction, located, reports, selections) => {
-  const settleThenLock = async (locked: LockedTasks): ReturnType<Completion> => {
-    const results = await applyLockedReports(transaction, locked, reports);
-    return { results, ready: await lockInMainLanes(transaction, selections) };
-  };
   const [selection] = selections;
-  if (selection === undefined || selection.isShared)
-    return await settleThenLock(await lockLocated(transaction, located, lockEarliestOthers));
+  if (selection === undefined || selection.isShared) throw new Error('The short way takes one selection.');
   const queueId = selection.queue.id;
   const bookmark = transaction.cache.bookmarks.of(queueId);
   const step = { queueId, after: firstPosition, entries: selection.wanted, bookmark };
@@ -112,7 +111,10 @@ const completeMembers: Completion = async (transaction, located, reports, select
     findReady(transaction.sql, step),
   ]);
   const queue = locked.queues.get(selection.queue.id);
-  if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) return await settleThenLock(locked);
+  if (queue?.name !== selection.queue.name || !claimsByPosition(queue)) {
+    const results = await applyLockedReports(transaction, locked, reports);
+    return { results, ready: await lockInMainLanes(transaction, selections) };
+  }
   let claimables: readonly Claimable[] = firstReady;
   let successors: readonly ReadyTask[] = [];
   const results = await applyLockedReports(transaction, locked, reports, {

@@ -4,7 +4,7 @@ import type { QueueRecord } from '../../store/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';
 import type { TypeFilter } from '../transaction/type-walks.js';
 
-import type { ClaimRequest } from './claim-request.js';
+import { type ClaimRequest, isExchanging } from './claim-request.js';
 import type { ClaimResult } from './claim.js';
 import type { Waiter } from './waiter.js';
 
@@ -85,6 +85,11 @@ export class LongPollQueue {
     return this.isIdle && performance.now() < this.renewableUntilMs;
   }
 
+  /** Whether callers wait here, and the last claim has left no task. */
+  get isDrained(): boolean {
+    return this.drainedBy !== null && this.waitingCount > 0;
+  }
+
   /** Whether a caller that has just been served or has ended its wait will probably call again. */
   get awaitsCaller(): boolean {
     return this.awaitsRenewal || performance.now() < this.continuable.untilMs;
@@ -151,13 +156,11 @@ export class LongPollQueue {
   }
 
   /** Whether the search covers a new caller, because the queue was drained, and the caller or another has waited since. */
-  private isCovered({ request, getsSuccessors }: Waiter): boolean {
-    if (!getsSuccessors || this.drainedBy === null) return false;
-    const [first] = this.waiters;
+  private isCovered({ request }: Waiter): boolean {
+    if (!isExchanging(request) || this.drainedBy === null) return false;
+
     const { workerIds, untilMs } = this.continuable;
-    return (
-      first?.hasFoundNothing === true || (workerIds.delete(request.workerId) && performance.now() < untilMs)
-    );
+    return this.isDrained || (workerIds.delete(request.workerId) && performance.now() < untilMs);
   }
 
   private mustLook(): void {
@@ -227,7 +230,7 @@ export class LongPollQueue {
   }
 
   private expectAgain(served: readonly Waiter[]): void {
-    const workers = served.filter(({ hasFoundNothing, getsSuccessors }) => hasFoundNothing && getsSuccessors);
+    const workers = served.filter(({ hasFoundNothing, request }) => hasFoundNothing && isExchanging(request));
     if (workers.length === 0) return;
     const workerIds = new Set(workers.map(({ request }) => request.workerId));
     this.continuable = { workerIds, untilMs: performance.now() + continuationMs };

@@ -29,14 +29,6 @@ export class Waiter {
     });
   }
 
-  /**
-   * Whether the caller gets the successors of its tasks by exchanges, as push slots do, and the libraries, whose calls have
-   * ids. Another caller may have completed a task at another replica, and has to get its successor at once.
-   */
-  get getsSuccessors(): boolean {
-    return this.request.dequeueDigest !== undefined || this.request.leaseMsOf !== undefined;
-  }
-
   /** Whether the caller has left. Nothing may be claimed for it. */
   get hasLeft(): boolean {
     return this.disconnected.aborted;

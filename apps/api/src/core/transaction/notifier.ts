@@ -39,6 +39,10 @@ export class ReadyNotices {
     return this.earliestMs.get(queueId);
   }
 
+  has(queueId: number): boolean {
+    return this.byQueue.has(queueId);
+  }
+
   /** Adds a slot that a task has freed: a task of any type may have waited for it (L6). */
   addFreedSlot(queueId: number): void {
     this.add(queueId, undefined, Infinity);

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
-import type { ClaimRequest } from '../../core/claim/claim-request.js';
+import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
 import { Waiter } from '../../core/claim/waiter.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
 import { TypeFilter } from '../../core/transaction/type-walks.js';
@@ -65,9 +65,13 @@ export class DequeueService {
     return [];
   }
 
-  /** Whether an exchange may take the slots that it frees. A worker of some types would keep them from all others. */
-  mayRetakeSlots(queueName: string, { types }: ClaimRequest): boolean {
-    return types === undefined || !this.longPolls.hasRivals(queueName, types);
+  /** The request of an exchange beside the callers that wait; null if it may not take the slots that it frees. */
+  besideWaiting(queueName: string, request: ClaimRequest): ClaimRequest | null {
+    const { types } = request;
+    // A worker of some types would keep the slots from all others.
+    if (types !== undefined && this.longPolls.hasRivals(queueName, types)) return null;
+    const isBehind = isExchanging(request) && this.longPolls.find(queueName, types)?.isDrained === true;
+    return isBehind ? { ...request, isBehindWaiting: true } : request;
   }
 }
 

@@ -32,7 +32,8 @@ export class ExchangeService {
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
     const named = request.running.map((item) => ({ kind: 'running', audit, ...item }) as const);
     const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, claimant);
-    const requests = wanted !== null && this.dequeues.mayRetakeSlots(queueName, wanted) ? [wanted] : [];
+    const allowed = wanted === null ? null : this.dequeues.besideWaiting(queueName, wanted);
+    const requests = allowed === null ? [] : [allowed];
     const { settled, running, claim } =
       items.length + named.length === 0
         ? { settled: [], running: [], claim: null }
