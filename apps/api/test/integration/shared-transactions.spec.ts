@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { exchangeRequest, newTask } from '@spool/contracts';
 import { byHand, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
-import { expireLeases } from '@spool/test-bed/support/eventually.js';
+import { expireLeases, lapseAtOnce, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
@@ -20,6 +20,9 @@ import { TaskTransactions } from '../../src/core/transaction/task-transactions.j
 import { exactTasks } from '../../src/core/transaction/type-walks.js';
 import { UrgentDatabase } from '../../src/database/database.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
+import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
+import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
+import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
 import { ExchangeService } from '../../src/features/leases/exchange.service.js';
 import { SettleService } from '../../src/features/leases/settle.service.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
@@ -491,5 +494,47 @@ describe('While another connection locks a row, the calls of other queues get th
     const [blocked, beside] = [enqueue(queues[0], { threadId }), enqueue(queues[1])];
     expect(await beside.finally(() => other.end())).toMatchObject({ queue: queues[1] });
     expect(await blocked).toMatchObject({ phase: 'waiting' });
+  });
+});
+
+describe('While another connection locks one thread, a job goes on with the others, and later with that one:', () => {
+  const stateOf = async ({ id }) => (await here.task(id)).state;
+
+  it.each([
+    {
+      job: ExpireLeases,
+      makeDue: async ({ queue }) => lapseAtOnce(spool, idsOf(await here.dequeue(queue))),
+      isDone: async (task) => (await stateOf(task)) === 'ENQUEUED',
+    },
+    {
+      job: ExpireTasks,
+      makeDue: async ({ id }) => {
+        await byHand(spool, 'UPDATE tasks SET expiry = enqueued_at WHERE id = ?', [id]);
+        await byHand(spool, 'UPDATE expiry_checks SET check_at = NOW(3) WHERE task_id = ?', [id]);
+      },
+      isDone: async (task) => (await stateOf(task)) === 'DEAD',
+    },
+    {
+      job: ExpireHolds,
+      makeDue: async ({ threadId }) => {
+        await here.command(threadId, 'hold', { reason: 'a test' });
+        await byHand(spool, 'UPDATE thread_holds SET expires_at = held_at WHERE thread_id = ?', [threadId]);
+      },
+      isDone: async ({ id }) => (await here.task(id)).phase === 'ready',
+    },
+  ])('$job.name', async ({ job, makeDue, isDone }) => {
+    const tasks = [];
+    for (const queue of await makeQueues({}, {}))
+      tasks.push(await enqueue(queue, { threadId: freshName('thread'), ttlMs: 600_000 }));
+    for (const task of tasks) await makeDue(task);
+    const other = await holdOpen(spool, 'SELECT 1 FROM threads WHERE thread_key = UNHEX(?) FOR UPDATE', [
+      threadKeyOf(0, tasks[0].threadId),
+    ]);
+    const run = jest.spyOn(transactions(), 'run');
+    await spool.application.app.get(job).run();
+    const meanwhile = await Promise.all(tasks.map(isDone)).finally(() => other.end());
+    expect(meanwhile).toEqual([false, true]);
+    await expect(run.mock.results[0].value).rejects.toMatchObject({ name: 'TransactionStalled' });
+    await until('the locked thread', () => isDone(tasks[0]));
   });
 });

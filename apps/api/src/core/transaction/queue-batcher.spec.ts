@@ -161,7 +161,7 @@ describe('After a shared transaction has failed', () => {
   });
 
   it('behind a lock, only the queue that stalls again waits for it, and stays apart', async () => {
-    const { submit, commit, fail, running, transactions } = setUp();
+    const { submit, commit, fail, running } = setUp();
     await submit('a1', 'b1', 'c1');
     await fail('a1 b1 c1', stalled);
     await Promise.all([commit('a1'), commit('c1'), fail('b1', stalled)]);

@@ -3,8 +3,8 @@ import type { EndedJoin } from '@spool/contracts';
 import { isJoinOver } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { arrivalOf, insertPlaced, placeTasks } from '../../core/change/insert.js';
+import { JobBatches } from '../../core/transaction/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
@@ -43,16 +43,31 @@ export class CloseJoins implements Job {
   private walkedToId = '0';
   private walkAtMs = 0;
   private readonly closed;
+  private readonly batches: JobBatches<DueJoin>;
 
   constructor(
     private readonly database: Database,
-    private readonly transactions: TaskTransactions,
-    @Inject(LOGGER) private readonly logger: Logger,
+    transactions: TaskTransactions,
+    @Inject(LOGGER) logger: Logger,
     metrics: Metrics,
   ) {
     this.closed = metrics.counter({
       name: 'spool_joins_closed_total',
       help: 'Joins whose final task this replica has enqueued.',
+    });
+    this.batches = new JobBatches(transactions, {
+      keyOf: ({ id }) => id,
+      run: async (joins, patience) => {
+        for (const { id, finalQueueId } of joins)
+          if (
+            await transactions.run({ kind: 'join', ...patience }, (transaction) =>
+              closeIn(transaction, id, finalQueueId),
+            )
+          )
+            this.closed.inc();
+        return joins.length;
+      },
+      onFailure: ({ id }, err) => logger.error({ err, joinId: id }, 'a join could not be closed'),
     });
     transactions.onJoinsChanged((ids) => {
       for (const id of ids) this.changedIds.add(id);
@@ -95,22 +110,9 @@ export class CloseJoins implements Job {
   private async closeAll(joins: readonly DueJoin[]): Promise<void> {
     const left = joins.values();
     const closeEach = async (): Promise<void> => {
-      for (const { id, finalQueueId } of left) await this.close(id, finalQueueId);
+      for (const join of left) await this.batches.run([join]);
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, closeEach));
-  }
-
-  /** One join that cannot be closed does not delay the others. */
-  private async close(id: string, finalQueueId: number): Promise<void> {
-    try {
-      const hasEnqueued = await this.transactions.run({ kind: 'join' }, (transaction) =>
-        closeIn(transaction, id, finalQueueId),
-      );
-      if (hasEnqueued) this.closed.inc();
-    } catch (error) {
-      if (isDatabaseDown(error)) throw error;
-      this.logger.error({ err: error, joinId: id }, 'a join could not be closed');
-    }
   }
 }
 

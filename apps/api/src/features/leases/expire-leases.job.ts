@@ -13,8 +13,9 @@ import {
   type LockedTasks,
   type Outcome,
 } from '../../core/transaction/locked-tasks.js';
+import { JobBatches } from '../../core/transaction/job-batches.js';
+import type { Patience } from '../../core/transaction/queue-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import { groupBy } from '../../shared/collections.js';
 import { markPossiblyRun } from '../../store/reservations.js';
@@ -44,6 +45,7 @@ export class ExpireLeases implements Job {
   readonly name = 'expire-leases';
   readonly intervalMs: number;
   private readonly search: LapseSearch;
+  private readonly batches: JobBatches<string>;
 
   constructor(
     private readonly database: Database,
@@ -53,6 +55,11 @@ export class ExpireLeases implements Job {
   ) {
     this.intervalMs = config.expireLeasesIntervalMs;
     this.search = new LapseSearch(database, leasesPerTransaction);
+    this.batches = new JobBatches(transactions, {
+      keyOf: (taskId) => taskId,
+      run: (taskIds, patience) => this.expireTogether(taskIds, patience),
+      onFailure: (taskId, err) => logger.error({ err, taskId }, 'a lapsed lease could not be expired'),
+    });
   }
 
   /** Expires every lease that has lapsed; returns how many. */
@@ -61,7 +68,7 @@ export class ExpireLeases implements Job {
     let expired = 0;
     const sweep = async (): Promise<void> => {
       for await (const page of pages) {
-        const count = await this.expire(page.map(({ taskId }) => taskId));
+        const count = await this.batches.run(page.map(({ taskId }) => taskId));
         expired += count;
       }
     };
@@ -71,23 +78,8 @@ export class ExpireLeases implements Job {
     return expired;
   }
 
-  /** Expires tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
-  private async expire(taskIds: readonly string[]): Promise<number> {
-    try {
-      return await this.expireTogether(taskIds);
-    } catch (error) {
-      if (isDatabaseDown(error)) throw error;
-      if (taskIds.length === 1) {
-        this.logger.error({ err: error, taskId: taskIds[0] }, 'a lapsed lease could not be expired');
-        return 0;
-      }
-      const middle = Math.ceil(taskIds.length / 2);
-      return (await this.expire(taskIds.slice(0, middle))) + (await this.expire(taskIds.slice(middle)));
-    }
-  }
-
-  private async expireTogether(taskIds: readonly string[]): Promise<number> {
-    const expired = await this.transactions.run({ kind: 'expire' }, async (transaction) => {
+  private async expireTogether(taskIds: readonly string[], patience: Patience): Promise<number> {
+    const expired = await this.transactions.run({ kind: 'expire', ...patience }, async (transaction) => {
       const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,

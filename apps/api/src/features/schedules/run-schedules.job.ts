@@ -2,8 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { inTurns } from '../../scheduler/turns.js';
+import { JobBatches } from '../../core/transaction/job-batches.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import { batchesWithin } from '../../shared/collections.js';
 import { type DueSchedule, findDueSchedules, firstDue } from '../../store/schedules.js';
@@ -23,13 +23,23 @@ const longestRunMs = 1_000;
 export class RunSchedules implements Job {
   readonly name = 'run-schedules';
   readonly intervalMs = 1_000;
+  private readonly batches: JobBatches<number>;
   private start: () => void = () => undefined;
 
   constructor(
     private readonly database: Database,
-    private readonly transactions: TaskTransactions,
-    @Inject(LOGGER) private readonly logger: Logger,
-  ) {}
+    transactions: TaskTransactions,
+    @Inject(LOGGER) logger: Logger,
+  ) {
+    this.batches = new JobBatches(transactions, {
+      keyOf: (id: number) => String(id),
+      run: (ids, patience) =>
+        transactions.run({ kind: 'schedule', callers: ids.length, ...patience }, (transaction) =>
+          runDueSchedules(transaction, ids),
+        ),
+      onFailure: (scheduleId, err) => logger.error({ err, scheduleId }, 'a schedule could not be run'),
+    });
+  }
 
   listenForWork(start: () => void): void {
     this.start = start;
@@ -54,7 +64,7 @@ export class RunSchedules implements Job {
     let passed = 0;
     for (const batch of batchesWithin(due, payloadBytesAtOnce, bytesOf, schedulesPerTransaction)) {
       if (performance.now() > deadlineMs) break;
-      passed += await this.runBatch(batch.map(({ id }) => id));
+      passed += await this.batches.run(batch.map(({ id }) => id));
     }
     return passed;
   }
@@ -70,23 +80,6 @@ export class RunSchedules implements Job {
       if (next !== undefined || last === undefined || page.length < pageSize)
         return { due, nextWaitMs: next?.waitMs ?? null };
       after = last;
-    }
-  }
-
-  /** Runs schedules together; when that fails, in halves, so that one schedule does not delay the others. */
-  private async runBatch(ids: readonly number[]): Promise<number> {
-    try {
-      return await this.transactions.run({ kind: 'schedule', callers: ids.length }, (transaction) =>
-        runDueSchedules(transaction, ids),
-      );
-    } catch (error) {
-      if (isDatabaseDown(error)) throw error;
-      if (ids.length > 1) {
-        const half = Math.ceil(ids.length / 2);
-        return (await this.runBatch(ids.slice(0, half))) + (await this.runBatch(ids.slice(half)));
-      }
-      this.logger.error({ err: error, scheduleId: ids[0] }, 'a schedule could not be run');
-      return 0;
     }
   }
 }

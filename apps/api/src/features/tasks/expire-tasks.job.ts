@@ -9,8 +9,8 @@ import {
   type LockedTasks,
   type Outcome,
 } from '../../core/transaction/locked-tasks.js';
+import { JobBatches } from '../../core/transaction/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
@@ -33,33 +33,33 @@ const retryMs = 5_000;
 export class ExpireTasks implements Job {
   readonly name = 'expire-tasks';
   readonly intervalMs = 250;
+  private readonly batches: JobBatches<{ readonly id: string }>;
 
   constructor(
     private readonly database: Database,
-    private readonly transactions: TaskTransactions,
+    transactions: TaskTransactions,
     @Inject(LOGGER) private readonly logger: Logger,
-  ) {}
+  ) {
+    this.batches = new JobBatches(transactions, {
+      keyOf: ({ id }) => id,
+      run: async (checks, patience) => {
+        await transactions.run({ kind: 'expire', ...patience }, (transaction) =>
+          checkIn(transaction, idsOf(checks)),
+        );
+        return checks.length;
+      },
+      onFailure: ({ id }, error) => this.postpone([id], error),
+    });
+  }
 
   run(): Promise<void> {
     return workOffInTurns({
       batchSize: tasksPerTransaction,
-      find: (end, limit) => this.database.read((sql) => findDueChecks(sql, end, limit)),
+      find: async (end, limit) =>
+        this.batches.withoutWaiting(await this.database.read((sql) => findDueChecks(sql, end, limit))),
       keyOf: ({ id }) => id,
-      work: (batch) => this.check(idsOf(batch)),
+      work: (batch) => this.batches.run(batch),
     });
-  }
-
-  /** Checks tasks together; when that fails, in halves, so that one corrupt task does not delay the others. */
-  private async check(ids: readonly string[]): Promise<void> {
-    try {
-      await this.transactions.run({ kind: 'expire' }, (transaction) => checkIn(transaction, ids));
-    } catch (error) {
-      if (isDatabaseDown(error)) throw error;
-      if (ids.length === 1) return await this.postpone(ids, error);
-      const middle = Math.ceil(ids.length / 2);
-      await this.check(ids.slice(0, middle));
-      await this.check(ids.slice(middle));
-    }
   }
 
   private async postpone(ids: readonly string[], error: unknown): Promise<void> {

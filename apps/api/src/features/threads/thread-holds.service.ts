@@ -11,6 +11,7 @@ import { decideRequestedHold, hasExpired } from '@spool/thread-engine';
 import { deleteDeadTasks } from '../../core/change/delete.js';
 import { lockForRestart, restartDead } from '../../core/change/restart.js';
 import { changeHolds, type HoldChange, type HoldDecision } from '../../core/change/thread-holds.js';
+import { JobBatches } from '../../core/transaction/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -51,11 +52,24 @@ const holdsPerTransaction = 200;
 /** Lists, holds and releases threads (R22), and resolves the holds of deaths (R23). */
 @Injectable()
 export class ThreadHoldsService {
+  private readonly expiries: JobBatches<ThreadIdentity>;
+
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
     private readonly cursors: Cursors,
-  ) {}
+  ) {
+    this.expiries = new JobBatches(transactions, {
+      keyOf: ({ key }) => key,
+      run: async (threads, patience) => {
+        await transactions.run({ kind: 'hold', ...patience }, (transaction) => expire(transaction, threads));
+        return threads.length;
+      },
+      onFailure: (_thread, error) => {
+        throw error;
+      },
+    });
+  }
 
   /** A page of the holds of queues that the caller covers, oldest first. Throws `queue_not_found`. */
   list(query: HeldThreadQuery, caller: Caller): Promise<HeldThreadPage> {
@@ -123,9 +137,10 @@ export class ThreadHoldsService {
   releaseExpired(): Promise<void> {
     return workOffInTurns({
       batchSize: holdsPerTransaction,
-      find: (end, limit) => this.database.read((sql) => findExpiredHolds(sql, end, limit)),
+      find: async (end, limit) =>
+        this.expiries.withoutWaiting(await this.database.read((sql) => findExpiredHolds(sql, end, limit))),
       keyOf: ({ key }) => key,
-      work: (batch) => this.transactions.run({ kind: 'hold' }, (transaction) => expire(transaction, batch)),
+      work: (batch) => this.expiries.run(batch),
     });
   }
 
