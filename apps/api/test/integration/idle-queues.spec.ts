@@ -137,7 +137,8 @@ describe('A caller that waits in an idle queue', () => {
       if (callers === undefined) throw new Error('No caller waits.');
       // The real time for a renewal is too short for a busy machine. The unit tests of the class cover it.
       const renewal = jest.spyOn(callers, 'awaitsRenewal', 'get').mockReturnValue(true);
-      const claims = countStatements(spool.database, /SKIP LOCKED/);
+      // In a drained queue, a claim begins with a look.
+      const claims = countStatements(spool.database, /AS entry_id|q\.had_limits, q\.paused/);
       const second = here.takeOne(queue, { waitMs, workerId: 'renewing' });
       await until('the second wait', () => callers.waitingCount === 2);
       renewal.mockRestore();
