@@ -284,8 +284,19 @@ CREATE TABLE finished_tasks (
   `join_id` BIGINT,
   `ended_join` TEXT,
   `expiry` DATETIME(3),
+  `finished_hour` MEDIUMINT UNSIGNED NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
-  KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key)
+  KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key),
+  KEY finished_tasks_by_queue (queue_id, id),
+  KEY finished_tasks_by_thread (finished_hour, thread_key, state, finished_at, id, queue_id)
+);
+
+CREATE TABLE id_spans (
+  `last_id` BIGINT NOT NULL,
+  `first_id` BIGINT NOT NULL,
+  `earliest_at` DATETIME(3),
+  `latest_at` DATETIME(3),
+  PRIMARY KEY (last_id)
 );
 
 CREATE TABLE idempotency_keys (

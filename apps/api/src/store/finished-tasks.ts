@@ -46,29 +46,31 @@ const finishedColumns = {
   error_type: 'VARCHAR(200) CHARACTER SET utf8mb4',
   error_message: 'TEXT CHARACTER SET utf8mb4',
 } as const;
+/** The hours since 1970. They lead the index by thread, so that completions write to few pages (ADR 53). */
+const hourOf = (time: string): string => `TIMESTAMPDIFF(HOUR, '1970-01-01', ${time})`;
 const ownColumns =
-  'state, finished_at, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
+  'state, finished_at, finished_hour, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
 /** The row of a reserved member that completes has not counted its attempt (A3). */
 const carriedWithAttempt = carriedColumns
   .map((name) => (name === 'attempt' ? 'GREATEST(t.attempt, 1)' : `t.${name}`))
   .join(', ');
 const copyLiveToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns})
-  SELECT /* any order */ t.id, ${carriedWithAttempt}, j.state, j.ended, j.result, j.worker, j.started, j.token, j.successor,
-    j.error_type, j.error_message
+  SELECT /* any order */ t.id, ${carriedWithAttempt}, j.state, j.ended, ${hourOf('j.ended')}, j.result, j.worker,
+    j.started, j.token, j.successor, j.error_type, j.error_message
   FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 /** A task that completed without a result: its lease has all that is kept. */
 const copyCompletedToFinished = `
-  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, worker_id, started_at, settled_token)
-  SELECT /* any order */ t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, l.worker_id,
+  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, worker_id, started_at, settled_token)
+  SELECT /* any order */ t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, ${hourOf('?')}, l.worker_id,
     IF(l.task_id = t.id, l.started_at, ?), l.token
   FROM tasks t FORCE INDEX (PRIMARY) STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY)
     ON l.slot = ${leaseKeyOfTask('t')}
   WHERE t.id IN (?)`;
 const copyDeadToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, ${ownColumns}, first_token)
-  SELECT d.id, ${carriedFrom('d')}, ${finishedState.RESTARTED}, j.ended, NULL, NULL, NULL, d.settled_token, j.successor,
-    d.error_type, d.error_message, j.token
+  SELECT d.id, ${carriedFrom('d')}, ${finishedState.RESTARTED}, j.ended, ${hourOf('j.ended')}, NULL, NULL, NULL,
+    d.settled_token, j.successor, d.error_type, d.error_message, j.token
   FROM ${rowTable({ id: 'BIGINT', ended: 'DATETIME(3)', successor: 'BIGINT', token: 'BIGINT' })} j
   STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
@@ -124,7 +126,7 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
 export const insertCompletedWithoutResult = (sql: Sql, ids: readonly string[], nowMs: number): void => {
   if (ids.length === 0) return;
   const now = sqlTime(nowMs);
-  sql.defer(copyCompletedToFinished, [now, now, idValues(ids)]);
+  sql.defer(copyCompletedToFinished, [now, now, now, idValues(ids)]);
 };
 
 /** Inserts tasks that completed or were forwarded; the payload never leaves the database. */
@@ -219,8 +221,8 @@ export interface CancelledTask {
 export const isPinnedTask = `(
   SELECT h.pinned AND h.front_task_id = t.id FROM threads h FORCE INDEX (PRIMARY) WHERE h.thread_key = t.thread_key) IS TRUE`;
 const copyLiveToCancelled = `
-  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, pinned)
-  SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${isPinnedTask}
+  INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, pinned)
+  SELECT t.id, ${carriedFrom('t')}, ${finishedState.CANCELLED}, ?, ${hourOf('?')}, ${isPinnedTask}
   FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinCancelled = `
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id WHERE f.state = ${finishedState.CANCELLED}`;
@@ -239,7 +241,8 @@ const copyCancelledToLive = `
 
 /** Keeps live tasks as CANCELLED; the payload never leaves the database. */
 export const insertCancelled = (sql: Sql, ids: readonly string[], nowMs: number): void => {
-  if (ids.length > 0) sql.defer(copyLiveToCancelled, [new Date(nowMs), idList(ids)]);
+  const now = new Date(nowMs);
+  if (ids.length > 0) sql.defer(copyLiveToCancelled, [now, now, idList(ids)]);
 };
 
 /** Reads cancelled tasks in the order of their ids, without a lock. */

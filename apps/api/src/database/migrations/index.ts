@@ -54,6 +54,7 @@ import { NoteDeletedTasks1764790000000 } from './1764790000000-note-deleted-task
 import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attempts-of-workers.js';
 import { SeparateSuspects1764792000000 } from './1764792000000-separate-suspects.js';
 import { CreateShardBlocks1764793000000 } from './1764793000000-create-shard-blocks.js';
+import { IndexFinishedTasks1764794000000 } from './1764794000000-index-finished-tasks.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -115,4 +116,5 @@ export const migrations: readonly Migration[] = [
   CountAttemptsOfWorkers1764791000000,
   SeparateSuspects1764792000000,
   CreateShardBlocks1764793000000,
+  IndexFinishedTasks1764794000000,
 ];

@@ -1,0 +1,52 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const createIdSpans = `
+CREATE TABLE IF NOT EXISTS id_spans (
+  last_id     BIGINT NOT NULL,
+  first_id    BIGINT NOT NULL,
+  earliest_at DATETIME(3) NULL,
+  latest_at   DATETIME(3) NULL,
+  PRIMARY KEY (last_id)
+) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
+/** A replica locks this span, which has no tasks, while it adds others. */
+const insertFirstSpan = 'INSERT IGNORE INTO id_spans (last_id, first_id) VALUES (0, 0)';
+
+const indexes = {
+  finished_tasks_by_thread: 'finished_hour, thread_key, state, finished_at, id, queue_id',
+  finished_tasks_by_queue: 'queue_id, id',
+};
+
+const hasIndex = async (runner: QueryRunner, name: string): Promise<boolean> => {
+  const keys = (await runner.query('SHOW INDEX FROM finished_tasks')) as readonly {
+    readonly Key_name: string;
+  }[];
+  return keys.some((key) => key.Key_name === name);
+};
+
+/**
+ * What finds finished tasks by thread, by queue and by time (ADR 53). Existing rows and those of older replicas have
+ * the hour 0, where every read also looks, so the floor stays.
+ */
+export class IndexFinishedTasks1764794000000 implements MigrationInterface {
+  readonly name = 'IndexFinishedTasks1764794000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(createIdSpans);
+    await runner.query(insertFirstSpan);
+    if (!(await runner.hasColumn('finished_tasks', 'finished_hour')))
+      await runner.query(
+        'ALTER TABLE finished_tasks ADD COLUMN finished_hour MEDIUMINT UNSIGNED NOT NULL DEFAULT 0',
+      );
+    for (const [name, columns] of Object.entries(indexes))
+      if (!(await hasIndex(runner, name)))
+        await runner.query(`ALTER TABLE finished_tasks ADD KEY ${name} (${columns})`);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    for (const name of Object.keys(indexes))
+      if (await hasIndex(runner, name)) await runner.query(`ALTER TABLE finished_tasks DROP KEY ${name}`);
+    if (await runner.hasColumn('finished_tasks', 'finished_hour'))
+      await runner.query('ALTER TABLE finished_tasks DROP COLUMN finished_hour');
+    await runner.query('DROP TABLE IF EXISTS id_spans');
+  }
+}
