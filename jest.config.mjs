@@ -46,6 +46,8 @@ const ofInnodb = [
   'server-settings',
   'database-tls',
   'migrations',
+  'blocked-migration',
+  'online-migrations',
   'backup-of-releases',
   'packets',
   'shared-transactions',

@@ -140,10 +140,11 @@ const runningApplication = (
   };
 };
 
-const prepare = async (config: Config, wait: DatabaseWait): Promise<FirstCredentials | null> => {
+const prepare = async (config: Config, wait: DatabaseWait, log: Logger): Promise<FirstCredentials | null> => {
   let firstCredentials: FirstCredentials | null = null;
   const preparation = {
     server: databaseServerOf(config),
+    log,
     migrates: config.migrations === 'auto',
     afterMigrations: async (database: Database) => {
       // An earlier attempt may have made them before it failed.
@@ -193,7 +194,7 @@ export const createApplication = async (config: Config): Promise<SpoolApplicatio
     waitMs: config.databaseWaitMs,
     onWait: (reason) => logger.warn(`Waiting up to ${config.databaseWaitMs} ms for the database: ${reason}`),
   };
-  const firstCredentials = await prepare(config, wait);
+  const firstCredentials = await prepare(config, wait, logger);
   const started = await whenDatabaseWorks(() => startParts(config, logger), wait);
   return runningApplication(started, firstCredentials);
 };

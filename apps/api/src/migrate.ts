@@ -1,9 +1,11 @@
 import { ConfigError, readDatabaseConfig } from './config/config.js';
 import { type DatabaseServer, databaseServerOf } from './database/data-source.js';
 import { Database, withDatabase } from './database/database.js';
+import type { MigrationLog } from './database/migration-log.js';
 import { baselineMigrations } from './database/migrations/oceanbase-baseline.js';
 import type { Sql } from './database/pipelined-session.js';
-import { migrateDown, migrateUp, underMigrationLock } from './database/prepare-database.js';
+import { underMigrationLock } from './database/prepare-database.js';
+import { migrateDown, migrateUp } from './database/run-migrations.js';
 import { namingUnfitServer } from './database/server/probes.js';
 import { readSchema, type Schema } from './database/server/schema.js';
 import { messageOf } from './shared/error-message.js';
@@ -20,6 +22,11 @@ const usage = 'Usage: spool migrate status | up | down [--dry-run]';
 const irreversibleMigrations = 2;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+const printAside = (line: string): void => void process.stderr.write(`${line}\n`);
+
+/** Scripts read the list of migrations from stdout. */
+const log: MigrationLog = { info: printAside, warn: printAside };
 
 const readSchemaAt = (server: DatabaseServer): Promise<Schema> =>
   namingUnfitServer(server, () => withDatabase(server, (database) => database.read(readSchema)));
@@ -43,7 +50,7 @@ const up = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
     for (const name of (await readSchemaAt(server)).missing) print(`would run  ${name}`);
     return;
   }
-  await underMigrationLock(server, migrateUp);
+  await underMigrationLock(server, migrateUp, log);
 };
 
 /** Returns the newest migration. Throws where it cannot be reverted. */
@@ -70,10 +77,14 @@ const down = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
     );
     return;
   }
-  await underMigrationLock(server, async (dataSource) => {
-    await new Database(dataSource).read(readRevertible);
-    await migrateDown(dataSource);
-  });
+  await underMigrationLock(
+    server,
+    async (dataSource, context) => {
+      await new Database(dataSource).read(readRevertible);
+      await migrateDown(dataSource, context);
+    },
+    log,
+  );
 };
 
 const run = async ([command, ...options]: readonly string[]): Promise<number> => {
@@ -100,6 +111,6 @@ const run = async ([command, ...options]: readonly string[]): Promise<number> =>
 try {
   process.exitCode = await run(process.argv.slice(2));
 } catch (error) {
-  process.stderr.write(`${messageOf(error)}\n`);
+  printAside(messageOf(error));
   process.exitCode = exitCodes.failed;
 }

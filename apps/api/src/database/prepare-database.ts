@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { isNativeError } from 'node:util/types';
-import { type DataSource, MigrationExecutor, type QueryRunner } from 'typeorm';
+import type { DataSource } from 'typeorm';
 import { ConfigError } from '../config/config.js';
 import { SpoolError } from '../shared/spool-error.js';
 import { transientErrorKinds } from '../telemetry/transaction-kinds.js';
-import { connectDataSource, type DatabaseServer, serverTypeOf } from './data-source.js';
+import { connectDataSource, type DatabaseServer } from './data-source.js';
 import {
   adviceOn,
   DatabaseUnavailable,
@@ -14,10 +14,11 @@ import {
   UnsuitableServer,
 } from './database-error.js';
 import { Database } from './database.js';
+import { type MigrationLog, silentLog } from './migration-log.js';
 import { migrations } from './migrations/index.js';
-import { createBaseline } from './migrations/oceanbase-baseline.js';
+import { migrateUp } from './run-migrations.js';
+import type { MigrationContext } from './server/online-statements.js';
 import { hasUnfinishedRestore, MigrationLock, readSchema, type Schema } from './server/schema.js';
-import { prepareSession } from './server/settings.js';
 
 const poolSize = 2;
 
@@ -27,14 +28,15 @@ const poolSize = 2;
  */
 export const underMigrationLock = async <Result>(
   server: DatabaseServer,
-  work: (dataSource: DataSource) => Promise<Result>,
+  work: (dataSource: DataSource, context: MigrationContext) => Promise<Result>,
+  log = silentLog,
 ): Promise<Result> => {
-  const lock = await MigrationLock.acquire(server);
+  const lock = await MigrationLock.acquire(server, log);
   try {
     const dataSource = await connectDataSource({ ...server, poolSize }, migrations);
     try {
       await new Database(dataSource).read((sql) => lock.probe(sql));
-      return await work(dataSource);
+      return await work(dataSource, { log, lockConnectionId: lock.connectionId });
     } finally {
       await dataSource.destroy();
     }
@@ -43,38 +45,12 @@ export const underMigrationLock = async <Result>(
   }
 };
 
-/** Runs work with TypeORM's migrations over one connection with our session settings, without a transaction. */
-const withMigrations = async (
-  dataSource: DataSource,
-  work: (executor: MigrationExecutor, runner: QueryRunner) => Promise<unknown>,
-): Promise<void> => {
-  const runner = dataSource.createQueryRunner();
-  try {
-    await prepareSession((statement) => runner.query(statement), serverTypeOf(dataSource));
-    const executor = new MigrationExecutor(dataSource, runner);
-    executor.transaction = 'none';
-    await work(executor, runner);
-  } finally {
-    await runner.release();
-  }
-};
-
-/** Runs the migrations that are missing; one that was interrupted continues. */
-export const migrateUp = (dataSource: DataSource): Promise<void> =>
-  withMigrations(dataSource, async (executor, runner) => {
-    if (serverTypeOf(dataSource).kind === 'oceanbase') await createBaseline(runner);
-    await executor.executePendingMigrations();
-  });
-
-/** Reverts the newest migration; the data of its tables is lost. */
-export const migrateDown = (dataSource: DataSource): Promise<void> =>
-  withMigrations(dataSource, (executor) => executor.undoLastMigration());
-
 /** Which database to prepare, and how. */
 export interface Preparation {
   readonly server: DatabaseServer;
   /** Whether to run missing migrations (the default) or to refuse a database that lacks some. */
   readonly migrates?: boolean;
+  readonly log?: MigrationLog;
   /** Runs after the migrations and under their lock, on one replica at a time. */
   readonly afterMigrations: (database: Database) => Promise<void>;
 }
@@ -99,17 +75,18 @@ const requireCurrent = ({ missing }: Schema): void => {
  * a setting does not fit, the server fails a probe or the schema is too new.
  */
 export const prepareDatabase = async (preparation: Preparation): Promise<void> => {
-  const { server, migrates = true, afterMigrations } = preparation;
-  await underMigrationLock(server, async (dataSource) => {
+  const { server, migrates = true, log, afterMigrations } = preparation;
+  const prepare = async (dataSource: DataSource, context: MigrationContext): Promise<void> => {
     const database = new Database(dataSource);
     if (await database.read(hasUnfinishedRestore))
       throw new ConfigError('A restore into this database has not finished: run spool restore again.');
     const schema = await database.read(readSchema);
     requireCompatible(schema);
-    if (migrates) await migrateUp(dataSource);
+    if (migrates) await migrateUp(dataSource, context);
     else requireCurrent(schema);
     await afterMigrations(database);
-  });
+  };
+  await underMigrationLock(server, prepare, log);
 };
 
 const waitDelayMs = 250;

@@ -13,7 +13,7 @@ import { createApplication, type SpoolApplication } from '../../src/create-appli
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
-import { migrateUp } from '../../src/database/prepare-database.js';
+import { migrateUp } from '../../src/database/run-migrations.js';
 import { type Job, JOBS } from '../../src/scheduler/job-scheduler.js';
 import { unexpected } from './exceptions.js';
 import { differences, readerOf, withoutNewProblems, withoutOrderOfExport } from './reads.js';

@@ -26,7 +26,8 @@ import { createApplication } from '../../src/create-application.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
-import { migrateDown, underMigrationLock } from '../../src/database/prepare-database.js';
+import { underMigrationLock } from '../../src/database/prepare-database.js';
+import { migrateDown } from '../../src/database/run-migrations.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 const packages = ['mariadb-client'];

@@ -6,7 +6,7 @@ import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { createBaseline } from '../../src/database/migrations/oceanbase-baseline.js';
-import { migrateDown, migrateUp } from '../../src/database/prepare-database.js';
+import { migrateDown, migrateUp } from '../../src/database/run-migrations.js';
 import { readSchema } from '../../src/database/server/schema.js';
 
 class AddLater9999999999999 {

@@ -1,6 +1,7 @@
 import { connectDataSource, type DatabaseServer, openConnection } from '../data-source.js';
 import { migrations } from '../migrations/index.js';
-import { migrateUp, underMigrationLock } from '../prepare-database.js';
+import { underMigrationLock } from '../prepare-database.js';
+import { migrateUp } from '../run-migrations.js';
 import { restoreMark } from '../server/schema.js';
 import { type WholeTables, withWholeTables } from '../server/whole-tables.js';
 import { tablesOfMigrations } from './back-up.js';

@@ -11,6 +11,10 @@ CREATE TABLE IF NOT EXISTS id_spans (
 /** A replica locks this span, which has no tasks, while it adds others. */
 const insertFirstSpan = 'INSERT IGNORE INTO id_spans (last_id, first_id) VALUES (0, 0)';
 
+/**
+ * Each has its own statement, so a discarded build loses less, and the sort needs less disk. On OceanBase they are local:
+ * a global index would add partitions to every completion, to speed up reads that are rare.
+ */
 const indexes = {
   finished_tasks_by_thread: 'finished_hour, thread_key, state, finished_at, id, queue_id',
   finished_tasks_by_queue: 'queue_id, id',

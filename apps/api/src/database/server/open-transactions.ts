@@ -9,9 +9,12 @@ export interface OpenTransaction {
 }
 
 /** The servers give `trx_started` in the time zone of their machine. */
+export const transactionAgeSeconds =
+  "TIMESTAMPDIFF(SECOND, trx_started, CONVERT_TZ(NOW(), '+00:00', 'SYSTEM'))";
+
 const selectOldest = `
   SELECT /* scan: the open transactions */ trx_mysql_thread_id AS connection_id,
-    TIMESTAMPDIFF(SECOND, trx_started, CONVERT_TZ(NOW(), '+00:00', 'SYSTEM')) AS age_s
+    ${transactionAgeSeconds} AS age_s
   FROM information_schema.innodb_trx WHERE trx_mysql_thread_id > 0 ORDER BY trx_started LIMIT 1`;
 
 interface OldestRow {

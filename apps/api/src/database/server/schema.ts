@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { type DatabaseServer, openConnection } from '../data-source.js';
 import { errorKindOf, errorNumberOf } from '../database-error.js';
+import { reportingWhile, silentLog } from '../migration-log.js';
 import { migrations } from '../migrations/index.js';
 import type { Sql } from '../pipelined-session.js';
 import { namingUnfitServer, probeServer } from './probes.js';
@@ -71,6 +72,7 @@ const selectRow = 'SELECT id FROM migration_lock WHERE id = 1';
 const insertRow = 'INSERT IGNORE INTO migration_lock (id) VALUES (1)';
 const lockRow = `${selectRow} FOR UPDATE`;
 const lockRowUnlessLocked = `${selectRow} FOR UPDATE SKIP LOCKED`;
+const selectConnectionId = 'SELECT CONNECTION_ID() AS id';
 const anyStatement = 'SELECT 1';
 /** Well below the session's wait_timeout, after which the server would end the connection and release the lock. */
 const keepAliveMs = 5_000;
@@ -124,6 +126,7 @@ export class MigrationLock {
   private constructor(
     private readonly connection: Connection,
     private readonly identity: ServerIdentity,
+    readonly connectionId: string,
   ) {
     this.keepAlive = setInterval(
       () => void connection.query(anyStatement).catch(() => undefined),
@@ -132,15 +135,18 @@ export class MigrationLock {
   }
 
   /** Waits for the lock, however long another replica migrates. Throws where the server or a setting of it is unfit. */
-  static async acquire(server: DatabaseServer): Promise<MigrationLock> {
+  static async acquire(server: DatabaseServer, log = silentLog): Promise<MigrationLock> {
     const connection = await namingUnfitServer(server, () => openConnection(server));
     try {
       const identity = await probeServer(connection);
       await requireSuitableServer(async (statement) => (await connection.query(statement))[0]);
       await connection.query(createTable);
       await insertMissingRow(connection);
-      await waitForLock(connection, identity);
-      return new MigrationLock(connection, identity);
+      const [[own]] = await connection.query<RowDataPacket[]>(selectConnectionId);
+      await reportingWhile(waitForLock(connection, identity), (seconds) =>
+        log.info(`Waiting for another process to finish its migration or restore (${seconds} s so far).`),
+      );
+      return new MigrationLock(connection, identity, String(own?.['id']));
     } catch (error) {
       connection.destroy();
       throw error;

@@ -67,8 +67,8 @@ export const isRunningStatement = async (
  */
 
 /** The server ends a stalled replica's connection, and with it its locks, after this time. */
-const waitTimeoutSeconds = 20;
-/** How long one statement waits for a table: a migration waits for every transaction on it. */
+export const waitTimeoutSeconds = 20;
+/** How long one statement waits for a table. Migrations have their own limit (`online-statements.ts`). */
 const tableWaitTimeoutSeconds = 86_400;
 
 /** `utf8mb4_bin` as the tables have it. */

@@ -1,0 +1,113 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Connection as DriverConnection } from 'mysql2';
+import { type DataSource, MigrationExecutor, type QueryRunner } from 'typeorm';
+import { resetConnection, serverOf, serverTypeOf } from './data-source.js';
+import { ConnectionSilent, errorNumberOf } from './database-error.js';
+import { LivenessProbe } from './liveness.js';
+import { type MigrationLog, reportingWhile, secondsSince, silentLog } from './migration-log.js';
+import { createBaseline } from './migrations/oceanbase-baseline.js';
+import { findRunningChange, findUnfinishedIndex, type Query } from './server/migration-obstacles.js';
+import { type MigrationContext, OnlineStatements } from './server/online-statements.js';
+import { prepareSession } from './server/settings.js';
+
+const unobserved: MigrationContext = { log: silentLog };
+
+/** More patient than for calls: a build slows the server down, and no caller waits. */
+const probeTimeouts = { silenceMs: 10_000, probeMs: 15_000 };
+const lookIntervalMs = 500;
+
+/** A column or an index exists already, or has been dropped already. */
+const alreadyDone = new Set<number | null>([1060, 1061, 1091]);
+
+interface Session {
+  readonly executor: MigrationExecutor;
+  readonly runner: QueryRunner;
+  readonly log: MigrationLog;
+}
+
+/** Sends every statement of the runner through {@link OnlineStatements}, so that no migration has to ask for that. */
+const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Promise<Session> => {
+  const { dataSource } = runner;
+  const type = serverTypeOf(dataSource);
+  const query = runner.query.bind(runner);
+  const connectionId = await prepareSession((statement) => query(statement), type);
+  const executor = new MigrationExecutor(dataSource, runner);
+  executor.transaction = 'none';
+  // The migrations of an empty database hold nobody up, and would bury the first credentials in the output.
+  const log = (await executor.getExecutedMigrations()).length === 0 ? silentLog : given.log;
+  const statements = await OnlineStatements.open(query, type, { ...given, log });
+  // A firewall may drop a connection that is silent during a long build.
+  const probe = new LivenessProbe(serverOf(dataSource), probeTimeouts);
+  runner.query = (statement: string, parameters?: unknown[], isStructured?: true) =>
+    statements.run(statement, (text) =>
+      probe.waitFor(connectionId, isStructured ? query(text, parameters, true) : query(text, parameters)),
+    );
+  return { executor, runner, log };
+};
+
+/** Runs work with TypeORM's migrations over one connection with our session settings, without a transaction. */
+const withSession = async (
+  dataSource: DataSource,
+  context: MigrationContext,
+  work: (session: Session) => Promise<void>,
+): Promise<void> => {
+  const runner = dataSource.createQueryRunner();
+  const connection = (await runner.connect()) as DriverConnection;
+  try {
+    await work(await prepareRunner(runner, context));
+    // The start goes on with this connection, and needs the usual waits for locks.
+    await prepareSession((statement) => runner.query(statement), serverTypeOf(dataSource));
+  } catch (error) {
+    if (error instanceof ConnectionSilent) resetConnection(connection);
+    throw error;
+  } finally {
+    await runner.release();
+  }
+};
+
+/** A migration looks at the schema to see what is left to do, so the statement of an interrupted run must end first. */
+const awaitEarlierChange = async ({ runner, log }: Session): Promise<void> => {
+  const query: Query = (statement) => runner.query(statement);
+  const find = serverTypeOf(runner.dataSource).kind === 'oceanbase' ? findUnfinishedIndex : findRunningChange;
+  let change = await find(query);
+  if (change === null) return;
+  const report = (): void => log.info(`Waiting for an earlier change of the schema to end: ${change}.`);
+  const untilEnded = async (): Promise<void> => {
+    while ((change = await find(query)) !== null) await pause(lookIntervalMs);
+  };
+  report();
+  await reportingWhile(untilEnded(), report);
+};
+
+const runStep = async (title: string, log: MigrationLog, step: () => Promise<unknown>): Promise<void> => {
+  const startedMs = performance.now();
+  log.info(`${title}.`);
+  try {
+    await step();
+  } catch (error) {
+    // The statement of an interrupted run is invisible if that run had another user, and may have done the work since.
+    if (!alreadyDone.has(errorNumberOf(error))) throw error;
+    await step();
+  }
+  log.info(`${title} took ${secondsSince(startedMs)} s.`);
+};
+
+/** Runs the migrations that are missing; one that was interrupted continues. */
+export const migrateUp = (dataSource: DataSource, context = unobserved): Promise<void> =>
+  withSession(dataSource, context, async (session) => {
+    const { executor, runner, log } = session;
+    if (serverTypeOf(dataSource).kind === 'oceanbase') await createBaseline(runner);
+    const pending = await executor.getPendingMigrations();
+    if (pending.length > 0) await awaitEarlierChange(session);
+    for (const migration of pending)
+      await runStep(`Running the migration ${migration.name}`, log, () =>
+        executor.executeMigration(migration),
+      );
+  });
+
+/** Reverts the newest migration; the data of its tables is lost. */
+export const migrateDown = (dataSource: DataSource, context = unobserved): Promise<void> =>
+  withSession(dataSource, context, async (session) => {
+    await awaitEarlierChange(session);
+    await runStep('Reverting the newest migration', session.log, () => session.executor.undoLastMigration());
+  });
