@@ -296,6 +296,7 @@ CREATE TABLE id_spans (
   `first_id` BIGINT NOT NULL,
   `earliest_at` DATETIME(3),
   `latest_at` DATETIME(3),
+  `earliest_join_at` DATETIME(3),
   PRIMARY KEY (last_id)
 );
 

@@ -11,6 +11,7 @@ import { RefusedLeases } from './core/claim/refused-leases.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './scheduler/job-scheduler.js';
 import { AddressGuard } from './outbound/address-guard.js';
+import { ScanPacer } from './core/scan-pacer.js';
 import { CounterShards } from './core/transaction/counter-shards.js';
 import { Notifier } from './core/transaction/notifier.js';
 import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
@@ -95,6 +96,7 @@ import { QueuesService } from './features/queues/queues.service.js';
 import { ReserveShards } from './features/queues/reserve-shards.job.js';
 import { PruneQuotes } from './features/retention/prune-quotes.job.js';
 import { PruneFinished, PruneHousekeeping } from './features/retention/prune.job.js';
+import { SpanIds } from './features/search/span-ids.job.js';
 import { RunSchedules } from './features/schedules/run-schedules.job.js';
 import { ScheduleRunsService } from './features/schedules/schedule-runs.service.js';
 import { SchedulesController } from './features/schedules/schedules.controller.js';
@@ -250,6 +252,7 @@ const services: Provider[] = [
     inject: [CONFIG],
     useFactory: ({ redactedPaths }: Config) => new Redaction(redactedPaths),
   },
+  ScanPacer,
   { provide: CounterShards, useFactory: () => new CounterShards(Math.random()) },
   {
     provide: TaskTransactions,
@@ -280,6 +283,7 @@ const jobs = [
   RecountJoins,
   ReserveShards,
   RunSchedules,
+  SpanIds,
   StepOperations,
 ];
 

@@ -5,7 +5,7 @@ import type { CommandContext } from './context.js';
 import { endedEarly, usageError } from './errors.js';
 import { everyNumber, jsonOf, type KeepsNumber } from './exact-numbers.js';
 import { parseJson } from './input/json.js';
-import { escapedJson, formatCounted, type Column } from './terminal.js';
+import { escapedJson, formatCounted, formatTime, ProgressBar, type Column } from './terminal.js';
 
 const valueOf = (parsed: ReturnType<typeof durationText.safeParse>): number => {
   if (parsed.success) return parsed.data;
@@ -95,7 +95,24 @@ export const listCommand = (parent: Command, usage: string, description: string)
   return isDefault ? command.allowExcessArguments().hook('preAction', refuseUnknownCommand) : command;
 };
 
-type ReadPage<Item> = (paging: { readonly limit: number; readonly cursor?: string }) => Promise<Page<Item>>;
+type ReadPage<Item> = (paging: {
+  readonly limit: number;
+  readonly cursor?: string;
+}) => Promise<Page<Item> & { readonly lookedBackTo?: string | null | undefined }>;
+
+/** Says in a terminal how far a long search has come, while it waits for the next page. */
+const withProgress = <Item>({ output }: CommandContext, read: ReadPage<Item>): ReadPage<Item> => {
+  const bar = new ProgressBar(output.terminal.stderr);
+  let text: string | null = null;
+  return async (paging) => {
+    if (text !== null) bar.show({ done: 0, total: null, text });
+    const page = await read(paging).finally(() => bar.clear());
+    const reached = formatTime(page.lookedBackTo);
+    const progress = reached ? `Searched back to ${reached}` : 'Still searching';
+    text = page.items.length < paging.limit ? `${progress}. Press Ctrl+C to stop.` : null;
+    return page;
+  };
+};
 
 /** Reads as many pages of a list as the options ask for. Pages of a long search may be short, or empty. */
 async function* pagesOf<Item>(read: ReadPage<Item>, options: PagingOptions): AsyncGenerator<Page<Item>> {
@@ -174,7 +191,7 @@ export const printList = async <Item>(
   read: ReadPage<Item>,
 ): Promise<void> => {
   const { output } = context;
-  const pages = whileRead(context, pagesOf(read, options));
+  const pages = whileRead(context, pagesOf(withProgress(context, read), options));
   if (output.isJson) return await printJsonList(context, pages);
   let nextCursor: string | null = null;
   let count = 0;

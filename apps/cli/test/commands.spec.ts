@@ -2,6 +2,7 @@
 // @builds @spool/api
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { PassThrough } from 'node:stream';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
@@ -107,6 +108,26 @@ describe('The command line: address and credentials', () => {
     const { code, stdout, stderr } = await cli.run(line.split(' '));
     expect([code, stdout]).toEqual([exitCode, '']);
     expect(JSON.parse(stderr).error).toEqual({ message: expect.any(String), errors: [], ...error });
+  });
+
+  it('shows in a terminal how far back a long search has come', async () => {
+    const answers = [
+      { items: [], nextCursor: 'second', lookedBackTo: '2026-11-15T12:00:00.000Z' },
+      { items: [], nextCursor: null },
+    ];
+    const port = await findFreePort();
+    const server = createServer((_, response) => {
+      response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(answers.shift()));
+    }).listen(port, '127.0.0.1');
+    const listing = commandLine({ SPOOL_URL: `http://127.0.0.1:${port}`, SPOOL_API_KEY: 'spool_1_secret' });
+    const stderr = Object.assign(new PassThrough(), { columns: 100 });
+    await listing.runWith(['tasks', '--type', 'rare'], { stderr });
+    server.close();
+    expect(String(stderr.read()).split('\r\u001b[K')).toEqual([
+      '',
+      expect.stringMatching(/^Searched back to 2026-11-1.*\. Press Ctrl\+C to stop\.$/),
+      'There are none.\n',
+    ]);
   });
 
   it('ends a list of which a page cannot be read as a document that names that page', async () => {

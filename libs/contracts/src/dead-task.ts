@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
-import { pageOf, paging } from './paging.js';
+import { pageOf, paging, searchedPageOf } from './paging.js';
 import { noMembers, route } from './route.js';
 import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deleteResult, resultsOf, taskIds } from './batch-results.js';
@@ -185,7 +185,7 @@ export const deadTaskRoutes = {
     permission: ['read'],
     summary: 'List dead tasks, starting with the task that died last',
     query: deadTaskQuery,
-    responses: { 200: pageOf(deadTask) },
+    responses: { 200: searchedPageOf(deadTask) },
   }),
   getDeadTaskHistogram: route('GET', '/v1/dead-tasks/histogram', {
     permission: ['read'],

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { limits } from './limits.js';
 import { wholeNumberText } from './scalars.js';
+import { timestampOut } from './time.js';
 
 /** The query parameters that every list has: page size and cursor. */
 export const paging = {
@@ -19,4 +20,17 @@ export const pageOf = <Item extends z.ZodType>(item: Item) =>
 export interface Page<Item> {
   readonly items: readonly Item[];
   readonly nextCursor: string | null;
+}
+
+/** A page of a list whose search can run out of time. */
+export const searchedPageOf = <Item extends z.ZodType>(item: Item) =>
+  pageOf(item).extend({
+    lookedBackTo: timestampOut
+      .optional()
+      .describe(
+        'About how far back in time Spool has searched. Present only if the search ran out of time for this page: continue it with `nextCursor`.',
+      ),
+  });
+export interface SearchedPage<Item> extends Page<Item> {
+  readonly lookedBackTo?: string | undefined;
 }

@@ -1,6 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import { assert, property, string } from 'fast-check';
-import { compileFilter, filterText, formatFilter, formatFilterPart, parseFilter } from './search.js';
+import {
+  compileFilter,
+  enqueueTimesOf,
+  filterText,
+  formatFilter,
+  formatFilterPart,
+  parseFilter,
+} from './search.js';
 
 describe('the text of a filter', () => {
   it('is split at spaces', () => {
@@ -37,6 +44,25 @@ describe('the text of a filter', () => {
 });
 
 describe('a filter of tasks', () => {
+  it('takes the narrower of a time and an age', () => {
+    const timesOf = (text: string) => enqueueTimesOf(compileFilter(text).values, 600_000);
+    const times = 'from:1970-01-01T00:02Z until:"1970-01-01 01:08 +01"';
+    expect(timesOf(`${times} age:<9m age:>1m`)).toEqual({ from: 120_000, to: 480_000 });
+    expect(timesOf(`${times} age:<7m age:>3m`)).toEqual({ from: 180_000, to: 420_000 });
+    expect(timesOf('age:<1d age:>1h')).toEqual({ from: 0, to: 0 });
+  });
+
+  it.each([
+    ['from:yesterday', 'A time is ISO 8601'],
+    ['until:2026-11-30T14:00', 'with an offset'],
+    ['until:2026-11-30T14:00Z from:2026-11-30T15:00+01:00', 'must be after'],
+    ['from:2026-11-30T14:00Z from:2026-11-30T15:00Z', 'already has "from"'],
+  ])('refuses the times of %s', (text, reason) => {
+    expect(compileFilter(text).issues.map(({ message }) => message)).toEqual([
+      expect.stringContaining(reason),
+    ]);
+  });
+
   it('has exact values, and texts that no index finds', () => {
     expect(compileFilter('state:backoff queue:orders thread:a type:e* age:>30m age:<2h "order:7"')).toEqual({
       values: {

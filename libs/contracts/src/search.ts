@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { limits } from './limits.js';
-import { pageOf, paging } from './paging.js';
+import { paging, searchedPageOf } from './paging.js';
 import { noMembers, route } from './route.js';
 import {
   decimalId,
@@ -16,6 +16,7 @@ import {
 } from './scalars.js';
 import type { TaskQuery } from './task-query.js';
 import { taskSummary, type TaskState } from './task.js';
+import { timestampIn } from './time.js';
 
 /** One part of a filter: `state:dead`, or a word. */
 export interface FilterPart {
@@ -70,7 +71,7 @@ export interface SearchedText {
   readonly text: string;
 }
 
-/** The exact values of a filter. Ages count from the enqueue. */
+/** The exact values of a filter. Ages and times are those of the enqueue. */
 interface FilterValues extends StateQuery {
   readonly queue?: string;
   readonly type?: string;
@@ -81,7 +82,18 @@ interface FilterValues extends StateQuery {
   readonly joinId?: string;
   readonly minAgeMs?: number;
   readonly maxAgeMs?: number;
+  readonly from?: number;
+  readonly to?: number;
 }
+
+/** The times of the enqueue that both the times and the ages of a filter allow. */
+export const enqueueTimesOf = (
+  { from, to, minAgeMs, maxAgeMs }: FilterValues,
+  nowMs: number,
+): { readonly from: number | undefined; readonly to: number | undefined } => ({
+  from: maxAgeMs === undefined ? from : Math.max(from ?? 0, nowMs - maxAgeMs),
+  to: minAgeMs === undefined ? to : Math.min(to ?? Infinity, Math.max(0, nowMs - minAgeMs)),
+});
 
 /** A part of a filter that is not valid, by its position. */
 export interface FilterIssue {
@@ -127,7 +139,7 @@ const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPar
 };
 
 const compileExact = (
-  name: 'priority' | 'limitKey' | 'tag' | 'joinId',
+  name: 'priority' | 'limitKey' | 'tag' | 'joinId' | 'from' | 'to',
   { data, error }: z.ZodSafeParseResult<unknown>,
 ): CompiledPart =>
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
@@ -152,6 +164,10 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return compileExact('joinId', joinId.safeParse(value));
     case 'age':
       return compileAge(value);
+    case 'from':
+      return compileExact('from', timestampIn.safeParse(value));
+    case 'until':
+      return compileExact('to', timestampIn.safeParse(value));
     case 'queue':
     case 'type':
     case 'thread':
@@ -160,7 +176,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, payload or age, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, payload, age, from or until, ` +
           `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }
@@ -180,7 +196,12 @@ export const compileFilter = (text: string): TaskFilter => {
     else if ('field' in compiled) texts.push(compiled);
     else if (Object.keys(compiled.values).some((name) => name in values))
       refuse(`The filter already has "${part.key}": remove one of the two.`);
-    else Object.assign(values, compiled.values);
+    else {
+      Object.assign(values, compiled.values);
+      const isTime = part.key === 'from' || part.key === 'until';
+      if (isTime && (values.to ?? Infinity) <= (values.from ?? -1))
+        refuse('The time of "until" must be after the time of "from".');
+    }
   }
   return { values, texts, issues };
 };
@@ -213,7 +234,10 @@ export type PayloadMatch = z.infer<typeof payloadMatch>;
 export const foundTask = z.object({ ...taskSummary.shape, payloadMatch: payloadMatch.optional() });
 export type FoundTask = z.infer<typeof foundTask>;
 
-/** A thread with members whose id begins with a text, contains it, or differs from it by one typing error. */
+/**
+ * A thread with members whose id begins with a text, contains it, or differs from it by one typing error. A thread whose
+ * tasks have all ended is suggested only for its complete id, and has the size 0.
+ */
 export const suggestedThread = z.object({
   threadId: z.string(),
   queue: queueName
@@ -244,7 +268,7 @@ export const searchRoutes = {
     permission: ['read'],
     summary: 'Search tasks by words and filters, newest first',
     query: searchQuery,
-    responses: { 200: pageOf(foundTask) },
+    responses: { 200: searchedPageOf(foundTask) },
   }),
   getSuggestions: route('GET', '/v1/search/suggestions', {
     permission: ['read'],

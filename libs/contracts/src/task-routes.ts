@@ -3,7 +3,7 @@ import { resultsOf, taskIds, deleteResult } from './batch-results.js';
 import { explanation } from './explanation.js';
 import { limits } from './limits.js';
 import { newTask, newTaskBatch, acceptedTask, enqueuedTask } from './new-task.js';
-import { pageOf } from './paging.js';
+import { searchedPageOf } from './paging.js';
 import { queueParams } from './queue.js';
 import { noMembers, route } from './route.js';
 import { joinId, priority, taskId, wholeNumberText } from './scalars.js';
@@ -55,7 +55,7 @@ export const taskRoutes = {
     permission: ['read'],
     summary: 'List tasks, newest first',
     query: taskQuery,
-    responses: { 200: pageOf(taskSummary) },
+    responses: { 200: searchedPageOf(taskSummary) },
   }),
   getTask: route('GET', '/v1/tasks/:id', {
     permission: ['read'],

@@ -119,16 +119,13 @@ export const threadRun = z.object({
 });
 export type ThreadRun = z.infer<typeof threadRun>;
 
-/**
- * A page of a thread's history. A page reads a bounded number of completed tasks, so it may be short, or empty, with
- * another page after it.
- */
+/** A page of a thread's history. */
 export const threadHistory = z.object({
   ...pageOf(threadRun).shape,
   lookedBackTo: timestampOut
     .nullable()
     .describe(
-      'How far back in time Spool searched for this page. Null if it reached `from`, or the oldest attempt that it keeps.',
+      'When the oldest attempt of this page ended. Null if the page reaches `from`, or the oldest attempt that Spool keeps.',
     ),
 });
 export type ThreadHistory = z.infer<typeof threadHistory>;

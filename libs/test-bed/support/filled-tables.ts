@@ -88,6 +88,7 @@ const copies = [
   'INSERT INTO expiry_checks SELECT t.id, NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t',
   'INSERT INTO worker_attempts SELECT t.queue_id, NOW() - INTERVAL t.id % 15 MINUTE, t.id, 1, 0 FROM tasks t',
   'INSERT INTO suspect_holders SELECT t.id, t.id, NOW(3) FROM tasks t',
+  'INSERT INTO id_spans SELECT t.id, t.id, t.enqueued_at, t.enqueued_at, NULL FROM tasks t',
   'INSERT INTO breakers (queue_id) SELECT t.id FROM tasks t',
   'INSERT INTO recent_attempts (queue_id) SELECT t.id FROM tasks t',
   // In front of the ready tasks: urgent ones that are not due, and parked ones.
@@ -130,6 +131,7 @@ const filledTables = [
   'join_tasks',
   'deleted_tasks',
   'expiry_checks',
+  'id_spans',
   'breakers',
   'recent_attempts',
   'lanes',
@@ -167,7 +169,8 @@ const idsOfQueue = 1_000_000_000;
 
 const digits =
   '(SELECT 0 AS d' + Array.from({ length: 9 }, (_, index) => ` UNION ALL SELECT ${index + 1}`).join('') + ')';
-const numbers = `
+/** Selects each `number` from 0 to 99,999. */
+export const numbers = `
   SELECT a.d + 10 * b.d + 100 * c.d + 1000 * e.d + 10000 * f.d AS number
   FROM ${digits} a, ${digits} b, ${digits} c, ${digits} e, ${digits} f`;
 const insertManyDead = `

@@ -6,7 +6,7 @@ import {
   taskId,
   type FoundTask,
   type NewView,
-  type Page,
+  type SearchedPage,
   type TaskDetail,
 } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
@@ -120,33 +120,21 @@ export const useTakeBack = (id: string) =>
 /** Deletes a task in any state. */
 export const useDeleteTask = (id: string) => useChange(() => client.tasks.delete(id));
 
-/** A response may contain few matches: so many calls are made for one page, and more until a text has a match. */
-const maxCalls = { usual: 5, withoutMatch: 15 };
 /** A search for a text reads many rows, so it is repeated less often. */
 const textRefreshMs = 15_000;
 
 const hasTexts = (q: string): boolean => compileFilter(q).texts.length > 0;
 
-/**
- * Fetches until a page is full, the list ends or enough was searched. The cursor continues the search. The task whose
- * id is the filter comes first, however old it is.
- */
+/** The task whose id is the filter comes first, however old it is. */
 const searchPage = async (
   q: string,
   cursor: string | undefined,
   signal: AbortSignal,
-): Promise<Page<FoundTask>> => {
+): Promise<SearchedPage<FoundTask>> => {
   const isFirstOfId = cursor === undefined && taskId.safeParse(q).success;
   const task = isFirstOfId ? (await client.search.suggestions(q, { signal })).task : null;
-  const items: FoundTask[] = task === null ? [] : [task];
-  for (let calls = 1, from = cursor; ; calls += 1) {
-    const request = { q, limit: pageSize - items.length, cursor: from };
-    const { items: found, nextCursor } = await client.search.tasks(request, { signal });
-    items.push(...found.filter(({ id }) => id !== q));
-    const most = items.length === 0 && hasTexts(q) ? maxCalls.withoutMatch : maxCalls.usual;
-    if (nextCursor === null || items.length >= pageSize || calls >= most) return { items, nextCursor };
-    from = nextCursor;
-  }
+  const page = await client.search.tasks({ q, limit: pageSize, cursor }, { signal });
+  return { ...page, items: [...(task === null ? [] : [task]), ...page.items.filter(({ id }) => id !== q)] };
 };
 
 /** The tasks that match a filter, newest first. */

@@ -1,4 +1,4 @@
-import type { BodyOf, CallOptions } from '@spool/client';
+import type { BodyOf } from '@spool/client';
 import {
   limits,
   type DeathHold,
@@ -35,38 +35,25 @@ const membersAndPauses: LiveScope = { changes: ['tasks', 'queues'] };
 /** A hold also says whether its dead task is gone. */
 const membersAndHolds: LiveScope = { changes: ['tasks', 'queues', 'dead-tasks'] };
 
-const maxCallsPerPage = 10;
-
-/** Fills a page: in a large queue the service searches only a part of the threads in each call. */
-const findThreads = async (
-  query: Parameters<typeof client.threads.list>[0] & { limit: number },
-  options: CallOptions,
-) => {
-  let page = await client.threads.list(query, options);
-  for (let calls = 1; calls < maxCallsPerPage; calls += 1) {
-    const limit = query.limit - page.items.length;
-    if (limit === 0 || page.nextCursor === null) break;
-    const next = await client.threads.list({ ...query, limit, cursor: page.nextCursor }, options);
-    page = { ...next, items: [...page.items, ...next.items] };
-  }
-  return page;
-};
-
 /** Threads, by age or size. */
 export const useThreads = (filter: ThreadFilter) =>
   useLiveList(
     ['threads', 'list', filter],
-    (page, options) => findThreads({ ...filter, ...page }, options),
+    (page, options) => client.threads.list({ ...filter, ...page }, options),
     keyOfThread,
     membersAndPauses,
   );
 
 /** The oldest threads. */
 export const useOldestThreads = (limit: number) =>
-  useRead(['threads', 'oldest', limit], (options) => findThreads({ sort: 'oldest', limit }, options), {
-    ...membersAndPauses,
-    minIntervalMs: 2_000,
-  });
+  useRead(
+    ['threads', 'oldest', limit],
+    (options) => client.threads.list({ sort: 'oldest', limit }, options),
+    {
+      ...membersAndPauses,
+      minIntervalMs: 2_000,
+    },
+  );
 
 /** A thread: its running member, its head and what runs next. */
 export const useThread = ({ threadId, queue }: ThreadKey) =>
@@ -160,7 +147,7 @@ export const useMembers = ({ threadId, queue }: ThreadKey) =>
     membersAndPauses,
   );
 
-/** Finished tasks have no index by thread, so their list is read again less often. */
+/** Every change of any task would read the list again, although finished tasks seldom change. */
 const keptTasksRefreshMs = 15_000;
 
 /**
@@ -170,19 +157,9 @@ const keptTasksRefreshMs = 15_000;
 export const useKeptTasks = ({ threadId, queue }: ThreadKey, isOfThread: (task: TaskSummary) => boolean) =>
   useLiveList(
     ['threads', 'kept', threadId, queue],
-    async ({ cursor }, options) => {
-      const items: TaskSummary[] = [];
-      for (let calls = 1, from = cursor; ; calls += 1) {
-        const limit = pageSize - items.length;
-        const { items: found, nextCursor } = await client.tasks.list(
-          { threadId, limit, cursor: from },
-          options,
-        );
-        items.push(...found.filter(isOfThread));
-        if (nextCursor === null || items.length >= pageSize || calls >= maxCallsPerPage)
-          return { items, nextCursor };
-        from = nextCursor;
-      }
+    async (page, options) => {
+      const found = await client.tasks.list({ threadId, ...page }, options);
+      return { ...found, items: found.items.filter(isOfThread) };
     },
     idOf,
     { changes: ['tasks', 'dead-tasks'], minIntervalMs: keptTasksRefreshMs },

@@ -86,7 +86,7 @@ const useWhenPaused = (text: string): string => {
   return paused === text ? text : '';
 };
 
-/** A thread without members is not suggested, but its tasks are found. */
+/** A thread without members is suggested only for its complete id, but a part of the id finds its tasks. */
 const threadsOf = (tasks: readonly TaskSummary[], text: string): Map<string, string> =>
   new Map(
     tasks.flatMap(({ threadId, queue }) =>
@@ -106,7 +106,7 @@ const useFoundActions = (text: string): Record<'found' | 'meant' | 'matching', A
     action(
       `Thread ${threadId}`,
       opening.thread(threadId, queue ?? undefined),
-      `${formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
+      `${size === 0 ? 'finished' : formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
     );
   const { task, tagged, queues, threads } = suggested;
   const named = [...(task === null ? [] : [task]), ...tagged.filter(({ id }) => id !== task?.id)];

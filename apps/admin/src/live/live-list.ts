@@ -1,6 +1,12 @@
-import type { Page } from '@spool/contracts';
-import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
-import { useEffect, useMemo, useRef } from 'react';
+import type { SearchedPage } from '@spool/contracts';
+import {
+  hashKey,
+  useInfiniteQuery,
+  useQuery,
+  useQueryClient,
+  type InfiniteData,
+} from '@tanstack/react-query';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { LiveScope } from './live-updates.js';
 
 /** The number of rows in a page of a list. */
@@ -11,7 +17,7 @@ const inactiveListMs = 30_000;
 type FetchPage<Row> = (
   page: { readonly limit: number; readonly cursor: string | undefined },
   options: { readonly signal: AbortSignal },
-) => Promise<Page<Row>>;
+) => Promise<SearchedPage<Row>>;
 
 /** The shown rows, compared with the current state of the list. */
 interface MergedRows<Row> {
@@ -23,6 +29,13 @@ interface MergedRows<Row> {
   readonly newCount: number;
   /** Whether the order of the list differs from the shown order. */
   readonly isReordered: boolean;
+}
+
+/** A search that has not yet found a page of rows, nor reached the end. */
+export interface UnfinishedSearch {
+  readonly lookedBackTo: string | undefined;
+  readonly isStopped: boolean;
+  readonly setStopped: (isStopped: boolean) => void;
 }
 
 /** A list whose rows keep their position while their values are kept current. */
@@ -38,6 +51,7 @@ export interface LiveList<Row> extends MergedRows<Row> {
   readonly isLoadingMore: boolean;
   readonly loadMoreError: Error | null;
   readonly loadMore: () => void;
+  readonly search: UnfinishedSearch | null;
   /** Replaces the shown rows by the current state of the list. */
   readonly showNew: () => void;
   /** Fetches the list from its beginning, with every change that was made before the call. */
@@ -101,7 +115,7 @@ export const mergeRows = <Row>(
   };
 };
 
-type LoadedPages<Row> = InfiniteData<Page<Row>, string | undefined>;
+type LoadedPages<Row> = InfiniteData<SearchedPage<Row>, string | undefined>;
 
 const pageRanges = <Row>({ pages, pageParams }: LoadedPages<Row>) => {
   let from = 0;
@@ -113,7 +127,11 @@ const pageRanges = <Row>({ pages, pageParams }: LoadedPages<Row>) => {
 };
 
 /** The last page replaces every shown row after it, too: those of pages that the list no longer has. */
-const freshPart = <Row>({ items, nextCursor }: Page<Row>, from: number, to: number): FreshPart<Row> => ({
+const freshPart = <Row>(
+  { items, nextCursor }: SearchedPage<Row>,
+  from: number,
+  to: number,
+): FreshPart<Row> => ({
   items,
   isLast: nextCursor === null,
   from,
@@ -122,11 +140,11 @@ const freshPart = <Row>({ items, nextCursor }: Page<Row>, from: number, to: numb
 
 /** The current state of a list: its head, and the parts of it that are on the screen. */
 interface FreshList<Row> {
-  readonly head: Page<Row>;
+  readonly head: SearchedPage<Row>;
   readonly parts: readonly FreshPart<Row>[];
 }
 
-const freshHead = <Row>(head: Page<Row>): FreshList<Row> => ({
+const freshHead = <Row>(head: SearchedPage<Row>): FreshList<Row> => ({
   head,
   parts: [freshPart(head, 0, head.items.length)],
 });
@@ -138,21 +156,23 @@ const keysOf = (queryKey: readonly unknown[]) => ({
 
 const useLoadedPages = <Row>(queryKey: readonly unknown[], fetchPage: FetchPage<Row>) => {
   const queryClient = useQueryClient();
-  return useInfiniteQuery<Page<Row>, Error, LoadedPages<Row>, readonly unknown[], string | undefined>({
-    queryKey: keysOf(queryKey).pages,
-    queryFn: async ({ pageParam, signal }) => {
-      const page = await fetchPage({ limit: pageSize, cursor: pageParam }, { signal });
-      if (pageParam === undefined) queryClient.setQueryData(keysOf(queryKey).fresh, freshHead(page));
-      return page;
+  return useInfiniteQuery<SearchedPage<Row>, Error, LoadedPages<Row>, readonly unknown[], string | undefined>(
+    {
+      queryKey: keysOf(queryKey).pages,
+      queryFn: async ({ pageParam, signal }) => {
+        const page = await fetchPage({ limit: pageSize, cursor: pageParam }, { signal });
+        if (pageParam === undefined) queryClient.setQueryData(keysOf(queryKey).fresh, freshHead(page));
+        return page;
+      },
+      initialPageParam: undefined,
+      getNextPageParam: (page) => page.nextCursor ?? undefined,
+      staleTime: Infinity,
+      gcTime: inactiveListMs,
+      // A deep comparison of all loaded rows with each new page would block the scrolling.
+      structuralSharing: false,
+      meta: { isLive: false },
     },
-    initialPageParam: undefined,
-    getNextPageParam: (page) => page.nextCursor ?? undefined,
-    staleTime: Infinity,
-    gcTime: inactiveListMs,
-    // A deep comparison of all loaded rows with each new page would block the scrolling.
-    structuralSharing: false,
-    meta: { isLive: false },
-  });
+  );
 };
 
 interface ShownPages<Row> {
@@ -160,6 +180,9 @@ interface ShownPages<Row> {
   readonly loaded: LoadedPages<Row> | undefined;
   readonly visible: { readonly current: readonly [number, number] };
 }
+
+/** A page of a long search costs a scan, so few of them are read again, and seldom. */
+const searchRefresh = { maxPages: 4, minIntervalMs: 15_000 };
 
 const useFreshList = <Row>(
   queryKey: readonly unknown[],
@@ -171,11 +194,16 @@ const useFreshList = <Row>(
     enabled: loaded !== undefined,
     gcTime: inactiveListMs,
     structuralSharing: false,
-    meta: { ...scope },
+    meta:
+      loaded?.pages.some(({ lookedBackTo }) => lookedBackTo !== undefined) === true
+        ? { ...scope, minIntervalMs: searchRefresh.minIntervalMs }
+        : { ...scope },
     queryFn: async ({ signal }): Promise<FreshList<Row>> => {
       const ranges = loaded === undefined ? [] : pageRanges(loaded);
       const [first, last] = visible.current;
-      const shown = ranges.filter(({ index, from, to }) => index > 0 && from <= last && to > first);
+      const shown = ranges
+        .filter(({ index, from, to }) => index > 0 && from < to && from <= last && to > first)
+        .slice(0, searchRefresh.maxPages);
       const fetch = (cursor?: string) => fetchPage({ limit: pageSize, cursor }, { signal });
       const [head, ...others] = await Promise.all([fetch(), ...shown.map(({ cursor }) => fetch(cursor))]);
       const parts = others.map((page, index) =>
@@ -198,6 +226,37 @@ const mergeLoaded = <Row>(
   return mergeRows({ rows, isComplete }, fresh?.parts ?? [], keyOf);
 };
 
+/** Whether the last page has left the list short of its next full page of rows. */
+export const isSearchUnfinished = (pages: readonly SearchedPage<unknown>[]): boolean => {
+  const last = pages.at(-1);
+  if (last === undefined || last.nextCursor === null) return false;
+  const total = pages.reduce((sum, { items }) => sum + items.length, 0);
+  return last.items.length <= total % pageSize;
+};
+
+/** The service searches for a bounded time per request. This sends the further requests, until it is stopped. */
+const useSearch = <Row>(
+  queryKey: readonly unknown[],
+  { data, isFetching, isError, fetchNextPage }: ReturnType<typeof useLoadedPages<Row>>,
+): UnfinishedSearch | null => {
+  const key = hashKey(queryKey);
+  const [stoppedKey, setStoppedKey] = useState<string | null>(null);
+  const pages = data?.pages ?? [];
+  const isUnfinished = isSearchUnfinished(pages);
+  const isStopped = stoppedKey === key;
+  const nextCursor =
+    isUnfinished && !isStopped && !isFetching && !isError ? pages.at(-1)?.nextCursor : undefined;
+  useEffect(() => {
+    if (nextCursor !== undefined) void fetchNextPage({ cancelRefetch: false });
+  }, [nextCursor, fetchNextPage]);
+  if (!isUnfinished) return null;
+  return {
+    isStopped,
+    lookedBackTo: pages.findLast(({ lookedBackTo }) => lookedBackTo !== undefined)?.lookedBackTo,
+    setStopped: (stops) => setStoppedKey(stops ? key : null),
+  };
+};
+
 /**
  * Loads a list and keeps it current. Rows do not move; new rows are counted until {@link LiveList.showNew}. `queryKey`
  * identifies the list and its filter; `keyOf` must be the same function at every call. The list is read again after the
@@ -213,6 +272,7 @@ export const useLiveList = <Row>(
   const visible = useRef<readonly [number, number]>([0, 0]);
   const pages = useLoadedPages(queryKey, fetchPage);
   const loaded = pages.data;
+  const search = useSearch(queryKey, pages);
   const fresh = useFreshList(queryKey, fetchPage, { loaded, visible, scope });
   const merged = useMemo(() => mergeLoaded(loaded, fresh.data, keyOf), [loaded, fresh.data, keyOf]);
   const showNew = () => {
@@ -240,6 +300,7 @@ export const useLiveList = <Row>(
     loadMore: () => {
       if (pages.hasNextPage && !pages.isFetchingNextPage) void pages.fetchNextPage();
     },
+    search,
     showNew,
     reload: () => void pages.refetch(),
     retry: () => void (loaded === undefined ? pages.refetch() : fresh.refetch()),

@@ -1,8 +1,9 @@
-import { Button } from '@mantine/core';
+import { Button, Loader } from '@mantine/core';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { ErrorNotice, StaleNotice } from '../components/query-result.js';
+import { AbsoluteTime } from '../components/time.js';
 import { formatCounted } from '../format.js';
-import { pageSize, type LiveList } from '../live/live-list.js';
+import { pageSize, type LiveList, type UnfinishedSearch } from '../live/live-list.js';
 import { DataTable, RowSkeletons, type DataTableProps } from './data-table.js';
 import { Scroller, useHover } from './scroller.js';
 
@@ -27,16 +28,36 @@ const EmptyNotice = ({ title, children }: { readonly title: string; readonly chi
   </div>
 );
 
+const SearchProgress = ({ lookedBackTo, isStopped, setStopped }: UnfinishedSearch) => (
+  <div className="search-progress">
+    {!isStopped && <Loader size={12} aria-hidden />}
+    <span>
+      <output>{isStopped ? 'Stopped.' : 'Searching.'}</output>
+      {lookedBackTo !== undefined && (
+        <>
+          {' '}
+          Looked back to <AbsoluteTime at={lookedBackTo} />
+        </>
+      )}
+    </span>
+    <Button size="compact-xs" variant="default" onClick={() => setStopped(!isStopped)}>
+      {isStopped ? 'Continue' : 'Stop'}
+    </Button>
+  </div>
+);
+
 /** A line of its own, so that the button covers no row and moves none. */
 const ListLine = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
   const { rows, removed, hasMore, newCount, isReordered, showNew } = list;
+  const search = list.loadMoreError === null ? list.search : null;
   const count = newCount >= pageSize ? `${pageSize}+` : newCount;
   return (
     <div className="list-line">
-      <span className="faint">
+      <span className="faint row-count">
         {hasMore && `${formatCounted(rows.length, 'row')} so far`}
         {!hasMore && rows.length > 0 && formatCounted(rows.length - removed.size, 'row')}
       </span>
+      {search !== null && <SearchProgress {...search} />}
       {(newCount > 0 || isReordered) && (
         <Button size="compact-xs" radius="xl" onClick={showNew}>
           {newCount > 0 ? `${count} new` : 'New order'}
@@ -81,6 +102,7 @@ const LoadMore = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
   if (list.loadMoreError !== null) {
     return <StaleNotice error={list.loadMoreError} onRetry={list.loadMore} since={list.updatedAtMs} />;
   }
+  if (list.search !== null) return null;
   return (
     <div className="load-more" ref={end}>
       <Button variant="default" loading={list.isLoadingMore} onClick={list.loadMore}>
@@ -108,11 +130,7 @@ const LoadedRows = <Row,>(props: LiveTableProps<Row> & { readonly isHovered: boo
       />
     );
   if (list.hasMore)
-    return (
-      <EmptyNotice title="No match so far">
-        The search has reached its limit of time or rows. “Load more” continues it.{noMatchHint}
-      </EmptyNotice>
-    );
+    return <EmptyNotice title="No match so far">The search has not finished.{noMatchHint}</EmptyNotice>;
   return isFiltered ? (
     <EmptyNotice title="Nothing matches">Remove a filter to see more.{noMatchHint}</EmptyNotice>
   ) : (

@@ -122,9 +122,8 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
 
   'Time after its end for which you can still read an [awaited task](rest.md#waiting-for-a-task), even if its queue keeps no finished tasks':
     ['awaitedEndingMs'],
-  "Number of completed tasks that Spool searches to build one page of a thread's history": [
-    'historyCompletions',
-  ],
+  "Number of completed tasks that one page of a restart's preview reads, to count those that ran past a dead task":
+    ['historyCompletions'],
   'Number of tasks that a forecast considers': ['lookAheadTasks'],
   'Size of a queue up to which the backlog of each limit key is exact': ['backlogSample'],
   'Size of a queue up to which the estimated backlog covers all tasks': ['backlogTasks'],

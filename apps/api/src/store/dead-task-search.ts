@@ -1,6 +1,7 @@
 import type { DeadTaskFilter, DeadTaskQuery } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
+import { isoTime } from '../shared/time.js';
 import { findTasksOfSmallJoin } from './join-tasks.js';
 import { threadKeysOf, visibleQueueIds } from './queues.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
@@ -9,6 +10,14 @@ import { selectView, type TaskRecord, type TaskViewRow, toRecords } from './task
 
 /** The time budget of a search that no index narrows, in milliseconds; a search that exceeds it returns a position. */
 export const searchBudgetMs = 120;
+
+const minuteMs = 60_000;
+
+/** The progress of a search that has reached a task. It has whole minutes, since the caller may not cover that task. */
+export const lookedBackTo = (
+  reachedMs: number,
+  { from = 0, to = Infinity }: Pick<DeadTaskQuery, 'from' | 'to'>,
+): string => isoTime(Math.max(from, Math.min(to, Math.floor(reachedMs / minuteMs) * minuteMs)));
 
 /** A page of dead tasks: the filters, the position that the page starts after, the number of rows. */
 export interface DeadTaskSelection extends Omit<DeadTaskQuery, 'queue' | 'threadId' | 'limit' | 'cursor'> {

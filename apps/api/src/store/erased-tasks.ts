@@ -3,16 +3,19 @@ import type { DeadLetterRecord } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../shared/collections.js';
+import { finishedOfThreads } from './finished-by-thread.js';
 import { isPinnedTask } from './finished-tasks.js';
 import { readFollowUpIdsOfAll } from './follow-up-ids.js';
+import { type IdRanges, isInRanges, isNarrow } from './id-spans.js';
 import { type Condition, hexOrNull, idValues, type Prepared, valuesOf, whereOf } from './sql.js';
-import { sharedConditions, type TaskSelection } from './task-search.js';
+import { sharedConditions, type TaskSelection } from './task-conditions.js';
 import { leaseKeyOfTask } from './leases.js';
 import type { TaskTable } from './task-views.js';
 
 /** The tasks that match the filters of a list, in any state. */
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
   readonly ids?: readonly string[] | undefined;
+  readonly idRanges?: IdRanges | undefined;
   /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
   readonly linkedIds?: readonly string[] | undefined;
 }
@@ -41,15 +44,17 @@ const sources = [
     table: 'finished_tasks',
     stageOfTask: stage.finished,
     successor: 't.successor_id',
-    byQueue: 'finished_tasks_by_end',
+    byQueue: 'finished_tasks_by_queue',
     byThread: null,
   },
 ] as const;
 type Source = (typeof sources)[number];
 
 const joinQueue = 'STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id';
-const fromIndex = ({ table }: Source, index = 'PRIMARY'): string =>
-  `${table} t FORCE INDEX (${index}) ${joinQueue}`;
+const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
+  `${table} t FORCE INDEX (${index}) ${joinQueue}`,
+  [],
+];
 
 const hasId = (ids: readonly string[]): Condition =>
   ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
@@ -77,21 +82,27 @@ const conditionsOf = (selection: ErasureSelection): Condition[] => [
 ];
 
 /** The narrowest way to the matching tasks `t` of a table, with the conditions on them. */
-const searchOf = (source: Source, selection: ErasureSelection): readonly [from: string, ...Condition[]] => {
+const searchOf = (source: Source, selection: ErasureSelection): readonly [from: Prepared, ...Condition[]] => {
   const { table, byQueue, byThread } = source;
-  const { ids, tag, threadKeys, queueIds } = selection;
+  const { ids, tag, threadKeys, queueIds, idRanges } = selection;
   const conditions = conditionsOf(selection);
   if (ids !== undefined) return [fromIndex(source), hasId(ids), ...conditions];
+  if (threadKeys !== null) {
+    if (byThread !== null) return [fromIndex(source, byThread), ...conditions];
+    const [finished, keys] = finishedOfThreads(threadKeys);
+    return [[`${finished} ${joinQueue}`, keys], ...conditionsOf({ ...selection, threadKeys: null })];
+  }
   if (tag !== undefined)
     return [
-      `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
+      [
+        `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
+        [],
+      ],
       ['g.tag = ?', Buffer.from(tag, 'utf8')],
       ...conditionsOf({ ...selection, tag: undefined }),
     ];
-  if (threadKeys !== null && byThread !== null) return [fromIndex(source, byThread), ...conditions];
-  if (threadKeys === null && queueIds === null) return [fromIndex(source), ...conditions];
-  // Finished tasks have no index by thread, but their index by queue has the key of the thread.
-  return [`queues q STRAIGHT_JOIN ${table} t FORCE INDEX (${byQueue}) ON t.queue_id = q.id`, ...conditions];
+  const isByQueue = queueIds !== null && (table === 'finished_tasks' || !isNarrow(idRanges));
+  return [fromIndex(source, isByQueue ? byQueue : 'PRIMARY'), ...isInRanges('t.id', idRanges), ...conditions];
 };
 
 /** One statement reads all tables as of one instant, so it finds a task that moves between them exactly once. */
@@ -100,9 +111,13 @@ const unionOf = (selects: readonly Prepared[]): Prepared => [
   selects.flatMap(([, parameters]) => parameters),
 ];
 
-const selectFrom = (columns: string, from: string, ...conditions: readonly Condition[]): Prepared => [
+const selectFrom = (
+  columns: string,
+  [from, values]: Prepared,
+  ...conditions: readonly Condition[]
+): Prepared => [
   `SELECT ${columns} FROM ${from} WHERE ${whereOf(conditions)}`,
-  valuesOf(conditions),
+  [...values, ...valuesOf(conditions)],
 ];
 
 /** Selects the subjects of an erasure, each with its `stage` and `join_id`. */

@@ -19,19 +19,19 @@ const selectNotCompleted = `
   WHERE queue_id IN (?) AND state IN (${RESTARTED}, ${FORWARDED}, ${CANCELLED}) LIMIT ?`;
 const maxNotCompleted = 100_000;
 
+export const hasFewNotCompleted = async (sql: Sql, queueIds: readonly number[]): Promise<boolean> =>
+  (await sql.rows(`${selectNotCompleted} OFFSET ${maxNotCompleted}`, [queueIds, 1])).length === 0;
+
 /**
- * The ids of finished tasks that expired, newest first, without a look at any completed task. Null if too many tasks
- * have finished in another way.
+ * The ids `j.id` of finished tasks that expired, newest first, without a look at any completed task. It needs
+ * {@link hasFewNotCompleted}.
  */
 export const findFinishedByExpiry = async (
   sql: Sql,
   queueIds: readonly number[],
-  { belowId, limit }: { readonly belowId: string | null; readonly limit: number },
-): Promise<string[] | null> => {
-  const beyond = await sql.rows(`${selectNotCompleted} OFFSET ${maxNotCompleted}`, [queueIds, 1]);
-  if (beyond.length > 0) return null;
-  const conditions: Condition[] = [[hasExpired.finished_tasks]];
-  if (belowId !== null) conditions.push(['j.id < ?', BigInt(belowId)]);
+  { bounds, limit }: { readonly bounds: readonly Condition[]; readonly limit: number },
+): Promise<string[]> => {
+  const conditions: Condition[] = [[hasExpired.finished_tasks], ...bounds];
   const select = `
     SELECT j.id FROM (${selectNotCompleted}) j STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
     WHERE ${whereOf(conditions)} ORDER BY j.id DESC LIMIT ?`;

@@ -1,8 +1,8 @@
 import type { JoinCause } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { readLastTaskOfJoin } from './join-tasks.js';
+import { findTasksOfJoin } from './join-tasks.js';
 import type { Condition } from './sql.js';
-import { phaseConditions } from './task-search.js';
+import { phaseConditions } from './task-conditions.js';
 import { joinLease } from './task-views.js';
 
 const phaseCases = Object.entries(phaseConditions).map(
@@ -24,7 +24,8 @@ const candidatesOf = async (sql: Sql, table: Table, joinId: string, limit: numbe
   const [next] = await sql.rows<{ id: string }>(`${selectFirstMembers} OFFSET ?`, [id, 1, limit]);
   if (next === undefined) return [selectFirstMembers, id, limit];
   const selectLater = `SELECT id FROM ${table} FORCE INDEX (PRIMARY) WHERE id >= ? AND id <= ? ORDER BY id LIMIT ?`;
-  const range = [BigInt(next.id), await readLastTaskOfJoin(sql, joinId)];
+  const [lastId = next.id] = await findTasksOfJoin(sql, joinId, { limit: 1 });
+  const range = [BigInt(next.id), BigInt(lastId)];
   return [`(${selectFirstMembers}) UNION ALL (${selectLater})`, id, limit, ...range, limit];
 };
 

@@ -1,6 +1,7 @@
 /** The index of the tasks of joins. An index of the task tables would cost every task. */
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
+import { type Condition, valuesOf, whereOf } from './sql.js';
 
 const insertEntries = 'INSERT INTO join_tasks (join_id, task_id) VALUES ?';
 const selectOfJoin = 'SELECT task_id AS id FROM join_tasks FORCE INDEX (PRIMARY) WHERE join_id = ? LIMIT ?';
@@ -27,13 +28,16 @@ export const findTasksOfSmallJoin = async (
   return rows.length === 0 || rows.length > maxTasksOfSmallJoin ? null : idsOf(rows);
 };
 
-const selectLast =
-  'SELECT task_id FROM join_tasks FORCE INDEX (PRIMARY) WHERE join_id = ? ORDER BY task_id DESC LIMIT 1';
-
-/** The highest id among the tasks of a join; null after its retention. */
-export const readLastTaskOfJoin = async (sql: Sql, joinId: string): Promise<bigint | null> => {
-  const [row] = await sql.rows<{ task_id: string }>(selectLast, [BigInt(joinId)]);
-  return row === undefined ? null : BigInt(row.task_id);
+/** The highest ids among the tasks of a join; none after its retention. */
+export const findTasksOfJoin = async (
+  sql: Sql,
+  joinId: string,
+  { bounds = [], limit }: { readonly bounds?: readonly Condition[]; readonly limit: number },
+): Promise<string[]> => {
+  const ranges: Condition[] = [['join_id = ?', BigInt(joinId)], ...bounds];
+  const select = `
+    SELECT task_id AS id FROM join_tasks FORCE INDEX (PRIMARY) WHERE ${whereOf(ranges)} ORDER BY task_id DESC LIMIT ?`;
+  return idsOf(await sql.rows<{ id: string }>(select, [...valuesOf(ranges), limit]));
 };
 
 const countIn = (table: string): string => `(

@@ -4,21 +4,24 @@ import {
   type OperationFilter,
   type OperationParameters,
   type OperationPreview,
+  unitOf,
 } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { idsOf } from '../shared/collections.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { type ErasureSelection, selectErased } from './erased-tasks.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, withFirstTokens } from './first-runs.js';
+import { isInRanges, isNarrow, readIdRanges } from './id-spans.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
 import { hasFailed, selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
-import { liveConditions, sharedConditions } from './task-search.js';
+import { liveConditions, sharedConditions } from './task-conditions.js';
 import { fromView } from './task-views.js';
 
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
 export interface OperationSelection
-  extends Omit<OperationFilter, 'queue' | 'threadId'>, Pick<ErasureSelection, 'linkedIds'> {
+  extends Omit<OperationFilter, 'queue' | 'threadId'>, Pick<ErasureSelection, 'linkedIds' | 'idRanges'> {
   readonly action: OperationAction;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
@@ -73,17 +76,17 @@ const tasksIn = (
   ];
 };
 
-const liveIndexOf = ({ ids, threadKeys, queueIds }: OperationSelection): string => {
+const liveIndexOf = ({ ids, threadKeys, queueIds, idRanges }: OperationSelection): string => {
   if (ids !== undefined) return 'PRIMARY';
   if (threadKeys !== null) return 'tasks_line';
-  return queueIds === null ? 'PRIMARY' : 'tasks_ready';
+  return queueIds === null || isNarrow(idRanges) ? 'PRIMARY' : 'tasks_ready';
 };
 
 const liveTasks = (selection: OperationSelection, further: readonly Condition[]): Prepared =>
   tasksIn(
     { from: fromView('tasks', liveIndexOf(selection)), since: 't.enqueued_at', isPinned: isPinnedTask },
     selection,
-    further,
+    [...isInRanges('t.id', selection.idRanges), ...further],
   );
 
 const enqueuedTasks = (selection: OperationSelection): Prepared => {
@@ -155,6 +158,12 @@ const selectSubjects = (selection: OperationSelection): Prepared => {
 const orNoQueue = (ids: readonly number[] | null): readonly number[] | null =>
   ids?.length === 0 ? [-1] : ids;
 
+const withQueues = (selection: OperationSelection): OperationSelection => ({
+  ...selection,
+  queueIds: orNoQueue(selection.queueIds),
+  coveredQueueIds: orNoQueue(selection.coveredQueueIds),
+});
+
 const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
   restart: isDeadTaskTaken,
   delete: isDeadTaskTaken,
@@ -163,16 +172,36 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
 
 /** The subjects as a derived table `t`, and the condition for those that are left out. */
 export const subjectsOf = (selection: OperationSelection) => {
-  const [select, parameters] = selectSubjects({
-    ...selection,
-    queueIds: orNoQueue(selection.queueIds),
-    coveredQueueIds: orNoQueue(selection.coveredQueueIds),
-  });
+  const [select, parameters] = selectSubjects(withQueues(selection));
   return {
     table: `/* scan: everything that the filter selects */ (${select}) t`,
     parameters,
     isExcluded: exclusions[selection.action] ?? 'FALSE',
   };
+};
+
+const maxNarrowedIds = 5_000;
+
+/**
+ * The same selection with a shorter way to its tasks, since a preview reads them several times. The way is their ids
+ * where they are few, and otherwise the ids of their time.
+ */
+export const narrowSelection = async (sql: Sql, given: OperationSelection): Promise<OperationSelection> => {
+  const { subject } = actionTraits[given.action];
+  if (given.ids !== undefined || (given.threadKeys !== null && subject !== 'task')) return given;
+  const isByEnqueue = given.threadKeys === null && ['task', 'enqueued task', 'thread'].includes(subject);
+  const time = subject === 'task' ? 'enqueue or join' : 'enqueue';
+  const selection = { ...given, idRanges: isByEnqueue ? await readIdRanges(sql, given, time) : undefined };
+  if (unitOf(given.action) === 'thread') return selection;
+  const { table, parameters } = subjectsOf(selection);
+  // A derived table of a union would be filled whole before the limit.
+  const [select, values] =
+    subject === 'task' ? selectSubjects(withQueues(selection)) : [`SELECT t.id FROM ${table}`, parameters];
+  const rows = await sql.rows<{ id: string }>(`${select} /* scan: until the limit */ LIMIT ?`, [
+    ...values,
+    maxNarrowedIds + 1,
+  ]);
+  return rows.length > maxNarrowedIds ? selection : { ...given, ids: idsOf(rows) };
 };
 
 const readCount = async (sql: Sql, ...[statement, parameters]: Prepared): Promise<number> => {

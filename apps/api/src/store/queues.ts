@@ -220,9 +220,17 @@ export const visibleQueueIds = async (
 
 const keepsOwnThreads = ({ configuration }: QueueRecord): boolean => configuration.threadScope === 'queue';
 
+/** The ended tasks of a queue keep their keys when its `threadScope` changes. */
+export const mayHaveKeptOwnThreads = (queue: QueueRecord): boolean =>
+  keepsOwnThreads(queue) || queue.version > 1;
+
 /** The keys under which tasks of a thread id are stored: the installation's, and those of queues with ids of their own. */
-export const threadKeysOf = async (sql: Sql, threadId: string): Promise<string[]> => {
-  const scopes = [0, ...(await listQueues(sql)).filter(keepsOwnThreads).map(({ id }) => id)];
+export const threadKeysOf = async (
+  sql: Sql,
+  threadId: string,
+  hasOwnKeys = keepsOwnThreads,
+): Promise<string[]> => {
+  const scopes = [0, ...(await listQueues(sql)).filter(hasOwnKeys).map(({ id }) => id)];
   return scopes.map((scope) => threadKeyOf(scope, threadId));
 };
 

@@ -1,10 +1,12 @@
+import { limits } from '@spool/contracts';
 import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
-import { finishedState } from './finished-tasks.js';
+import { readFinishedHours, selectCompletions } from './finished-by-thread.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
 import { isDeadTaskTaken, type OperationSelection } from './operation-subjects.js';
 import { keyValues } from './sql.js';
+import { latestRun } from './thread-runs.js';
 
 /** How many of a thread's dead tasks a dry run names. */
 const tasksAThread = 10;
@@ -134,41 +136,38 @@ export const readSurroundings = async (
   );
 };
 
-/** Selects the completions of some threads in each queue since a time, through the index of completion times. */
-const selectCompletions = (queueCount: number): string =>
-  Array.from(
-    { length: queueCount },
-    (_, index) => `
-  SELECT t.thread_key, t.id, t.scheduled_at, t.finished_at FROM (
-    SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-    WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND finished_at >= ? AND thread_key IN (?)
-    ORDER BY finished_at DESC, id DESC LIMIT ?) found${index}
-  STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = found${index}.id`,
-  ).join(' UNION ALL');
+/** The tasks that have run past the dead ones. */
+export interface RanPast {
+  readonly counts: ReadonlyMap<string, number>;
+  /** Set if a thread had too many completions: those before this time are not all counted. */
+  readonly lookedBackToMs: number | null;
+}
 
 /** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
 export const countRanPast = async (
   sql: Sql,
   firsts: readonly SelectedTask[],
-  { queueIds, fromMs }: { readonly queueIds: readonly number[]; readonly fromMs: number },
-): Promise<Map<string, number>> => {
-  if (firsts.length === 0 || queueIds.length === 0) return new Map();
-  const deadOf = new Map(firsts.map((dead) => [dead.threadKey, dead]));
-  const keys = keyValues(deadOf.keys());
-  const rows = await sql.rows<{ thread_key: Buffer; id: string; scheduled_at: Date; finished_at: Date }>(
-    selectCompletions(queueIds.length),
-    queueIds.flatMap((id) => [id, new Date(fromMs), keys, membersCounted * tasksAThread]),
-  );
+  queueIds: readonly number[],
+): Promise<RanPast> => {
   const counts = new Map<string, number>();
-  for (const row of rows) {
-    const key = row.thread_key.toString('hex');
-    const dead = deadOf.get(key);
-    const completed = {
-      id: row.id,
-      scheduledAtMs: row.scheduled_at.getTime(),
-      endedAtMs: row.finished_at.getTime(),
-    };
-    if (dead !== undefined && hasRunPast(dead, completed)) counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
-  return counts;
+  if (firsts.length === 0 || queueIds.length === 0) return { counts, lookedBackToMs: null };
+  const hours = await readFinishedHours(sql);
+  const rows = Math.min(membersCounted * tasksAThread, Math.ceil(limits.historyCompletions / firsts.length));
+  const reaches: number[] = [];
+  await Promise.all(
+    firsts.map(async (dead) => {
+      const { threadKey, diedAtMs: fromMs } = dead;
+      const completions = await selectCompletions(sql, hours, {
+        threadKey,
+        queueIds,
+        fromMs,
+        before: latestRun,
+        rows,
+      });
+      counts.set(threadKey, completions.filter((completed) => hasRunPast(dead, completed)).length);
+      const last = completions[rows - 1];
+      if (last !== undefined) reaches.push(last.endedAtMs);
+    }),
+  );
+  return { counts, lookedBackToMs: reaches.length === 0 ? null : Math.max(...reaches) };
 };

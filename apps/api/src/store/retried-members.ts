@@ -1,7 +1,7 @@
 /** Selects what "retry now" changes, and gives each task its time (R30). */
 import { byFirstRun, firstTokenOf } from './first-runs.js';
 import { type Condition, type Prepared, valuesOf, whereOf } from './sql.js';
-import { liveConditions } from './task-search.js';
+import { liveConditions } from './task-conditions.js';
 import { joinLease } from './task-views.js';
 
 const columns = 'r.id, r.queue_id, r.thread_key, r.thread_id, r.scheduled_at';

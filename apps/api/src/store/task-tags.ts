@@ -48,10 +48,9 @@ export const hasTag = (tag: string): Condition => [
 export const findTagged = async (
   sql: Sql,
   tag: string,
-  { belowId, limit }: { readonly belowId: string | null; readonly limit: number },
+  { bounds = [], limit }: { readonly bounds?: readonly Condition[]; readonly limit: number },
 ): Promise<string[]> => {
-  const ranges: Condition[] = [['tag = ?', Buffer.from(tag, 'utf8')]];
-  if (belowId !== null) ranges.push(['task_id < ?', BigInt(belowId)]);
+  const ranges: Condition[] = [['tag = ?', Buffer.from(tag, 'utf8')], ...bounds];
   const select = `
     SELECT task_id AS id FROM task_tags FORCE INDEX (PRIMARY) WHERE ${whereOf(ranges)} ORDER BY task_id DESC LIMIT ?`;
   return idsOf(await sql.rows<{ id: string }>(select, [...valuesOf(ranges), limit]));
@@ -62,7 +61,7 @@ const maxTasksOfRareTag = 5_000;
 /** The ids of all tasks with a tag. Null without a tag, and for one so common that another index may be narrower. */
 export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promise<string[] | null> => {
   if (tag === undefined) return null;
-  const ids = await findTagged(sql, tag, { belowId: null, limit: maxTasksOfRareTag + 1 });
+  const ids = await findTagged(sql, tag, { limit: maxTasksOfRareTag + 1 });
   return ids.length > maxTasksOfRareTag ? null : ids;
 };
 
@@ -88,6 +87,6 @@ const readTagNames = async (sql: Sql): Promise<string[]> => {
 /** The existing tags `name:value` with a value, among the first names. */
 export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
   const tags = (await readTagNames(sql)).map((name) => `${name}${value}`);
-  const newest = await Promise.all(tags.map((tag) => findTagged(sql, tag, { belowId: null, limit: 1 })));
+  const newest = await Promise.all(tags.map((tag) => findTagged(sql, tag, { limit: 1 })));
   return tags.filter((_, index) => newest[index]?.length === 1);
 };

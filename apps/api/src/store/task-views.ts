@@ -52,8 +52,9 @@ export interface TaskTexts {
   readonly result: string | null;
 }
 
+export const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'] as const;
 /** A table that holds tasks. */
-export type TaskTable = 'tasks' | 'dead_tasks' | 'finished_tasks';
+export type TaskTable = (typeof taskTables)[number];
 
 /** A row of a task view; columns that its table lacks are missing. */
 export interface TaskViewRow {
@@ -216,7 +217,7 @@ export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null>
 /** Tasks of every table by id, in no order. It needs a snapshot, because tasks move between the tables. */
 export const readTasksInAnyState = async (sql: Sql, ids: readonly string[]): Promise<TaskRecord[]> => {
   const rows = await Promise.all(
-    (['tasks', 'dead_tasks', 'finished_tasks'] as const).map((table) =>
+    taskTables.map((table) =>
       sql.rows<TaskViewRow>(`${selectView(table)} WHERE t.id IN (?)`, [idValues(ids)]),
     ),
   );

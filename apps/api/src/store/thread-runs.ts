@@ -1,7 +1,8 @@
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { finishedState } from './finished-tasks.js';
+import { type CompletionSelection, readFinishedHours, selectCompletions } from './finished-by-thread.js';
 import { idValues, msOrNull, textOrNull } from './sql.js';
+import { taskTables } from './task-views.js';
 
 /** One attempt of a task of a thread; the running one has neither end nor outcome. */
 export interface ThreadRunRecord {
@@ -23,14 +24,8 @@ export interface RunPosition {
 }
 
 /** A page of ended runs. */
-export interface RunSelection {
-  readonly threadKey: string;
-  /** The queues to search. */
-  readonly queueIds: readonly number[];
+export interface RunSelection extends CompletionSelection {
   readonly before: RunPosition;
-  /** Runs that ended before this time are left out. */
-  readonly fromMs: number;
-  readonly rows: number;
 }
 
 /** The position before every run. */
@@ -66,28 +61,6 @@ const selectFailed = `
     AND (a.ended_at < ? OR a.task_id < ? OR (a.task_id = ? AND a.attempt < ?)) AND a.queue_id IN (?)
   ORDER BY a.ended_at DESC, a.task_id DESC, a.attempt DESC LIMIT ?`;
 
-const unionOf = (queueIds: readonly number[], select: (name: string) => string): string =>
-  queueIds.map((_, index) => select(`queue${index}`)).join(' UNION ALL ');
-
-/** The time of the n-th newest completion of each queue: a walk of the index alone. */
-const selectReach = (name: string): string => `
-  SELECT COUNT(*) AS count, MIN(finished_at) AS finished_at FROM (
-    SELECT finished_at FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-    WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND finished_at >= ? AND finished_at <= ?
-    ORDER BY finished_at DESC, id DESC LIMIT ?) ${name}`;
-
-/** A thread's completions in each queue: found in the index alone, so only their rows are read. */
-const selectCompleted = (name: string): string => `
-  SELECT /* scan: the reach bounds the completions that are walked (ADR 36) */
-    t.id AS task_id, t.queue_id, t.attempt, t.worker_id, t.started_at, t.finished_at AS ended_at,
-    'completed' AS outcome, NULL AS error_type, NULL AS error_message
-  FROM (
-    SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-    WHERE queue_id = ? AND state = ${finishedState.COMPLETED} AND finished_at >= ? AND finished_at <= ?
-      AND (finished_at < ? OR id < ?) AND thread_key = ?
-    ORDER BY finished_at DESC, id DESC LIMIT ?) ${name}
-  STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = ${name}.id`;
-
 const toRecord = (row: RunRow): ThreadRunRecord => ({
   taskId: row.task_id,
   queueId: row.queue_id,
@@ -108,32 +81,6 @@ export const readRunning = async (
   if (queueIds.length === 0) return null;
   const [row] = await sql.rows<RunRow>(selectRunning, [Buffer.from(threadKey, 'hex'), queueIds]);
   return row === undefined ? null : toRecord(row);
-};
-
-/**
- * The time down to which so many completions of these queues reach, from a time on; null when that includes all since
- * `fromMs`. A thread's completions have no index of their own: this bounds the walk that searches for them.
- */
-export const readReach = async (
-  sql: Sql,
-  request: {
-    readonly queueIds: readonly number[];
-    readonly fromMs: number;
-    readonly beforeMs: number;
-    readonly completions: number;
-  },
-): Promise<number | null> => {
-  const { queueIds, fromMs, beforeMs, completions } = request;
-  if (queueIds.length === 0) return null;
-  const perQueue = Math.max(1, Math.floor(completions / queueIds.length));
-  const rows = await sql.rows<{ count: number | string; finished_at: Date | null }>(
-    unionOf(queueIds, selectReach),
-    queueIds.flatMap((id) => [id, new Date(fromMs), new Date(beforeMs), perQueue]),
-  );
-  const reaches = rows.flatMap(({ count, finished_at: at }) =>
-    at === null || Number(count) < perQueue ? [] : [at.getTime()],
-  );
-  return reaches.length === 0 ? null : Math.max(...reaches);
 };
 
 const newestFirst = (left: ThreadRunRecord, right: ThreadRunRecord): number =>
@@ -160,14 +107,12 @@ export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promi
     queueIds,
     rows,
   ]);
-  const completed = await sql.rows<RunRow>(
-    unionOf(queueIds, selectCompleted),
-    queueIds.flatMap((id) => [id, from, at, at, taskId, key, rows]),
+  const completed = (await selectCompletions(sql, await readFinishedHours(sql), selection)).map(
+    ({ id, ...run }): ThreadRunRecord => ({ taskId: id, outcome: 'completed', error: null, ...run }),
   );
-  return [...failed, ...completed].map(toRecord).sort(newestFirst).slice(0, rows);
+  return [...failed.map(toRecord), ...completed].sort(newestFirst).slice(0, rows);
 };
 
-const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 const selectRestarts = taskTables
   .map((table) => `SELECT id, restarted_from FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`)
   .join(' UNION ALL ');

@@ -23,7 +23,8 @@ import {
   type FoundDeadTasks,
   selectDeadTasks,
 } from '../../src/store/dead-task-search.js';
-import { searchTasks, type TaskSelection } from '../../src/store/task-search.js';
+import type { TaskSelection } from '../../src/store/task-conditions.js';
+import { searchTasks } from '../../src/store/task-search.js';
 import { findTagged } from '../../src/store/task-tags.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 
@@ -368,8 +369,7 @@ describe('A saved view', () => {
 });
 
 describe('A tag', () => {
-  const indexed = (tag: string) =>
-    spool.database.read((sql) => findTagged(sql, tag, { belowId: null, limit: 100 }));
+  const indexed = (tag: string) => spool.database.read((sql) => findTagged(sql, tag, { limit: 100 }));
 
   it('stays through retry, death, restart and completion, and finds exactly its tasks', async () => {
     const queue = await calls.makeQueue({ maxAttempts: 2 });

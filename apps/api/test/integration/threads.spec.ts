@@ -22,8 +22,6 @@ import {
   setUpReplica,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
-import { findQueue } from '../../src/store/queues.js';
-import { latestRun, readReach } from '../../src/store/thread-runs.js';
 
 const { spool, here } = setUpReplica();
 
@@ -459,30 +457,6 @@ describe('The history of a thread', () => {
     expect(items.map(({ queue }) => queue)).toEqual([own]);
     const response = await call<Problem>('GET', `/v1/threads/${threadId}/history?queue=${foreign}`);
     expect([response.status, response.body.code]).toEqual([404, 'queue_not_found']);
-  });
-});
-
-describe('The reach of a page', () => {
-  it('is bounded by completions of all threads, divided by the queues, and null at the end', async () => {
-    const queues = [await makeQueue(), await makeQueue()];
-    for (const queue of queues) {
-      await here.enqueueBatch(queue, repeat(6));
-      for (let number = 0; number < 6; number += 1) await here.complete([await here.takeOne(queue)]);
-    }
-    const [first = '', second = ''] = queues;
-    const finished = (await here.tasks({ queue: second, state: 'COMPLETED' })).map(
-      ({ finishedAt }) => finishedAt,
-    );
-    const reach = (completions: number, fromMs = 0) =>
-      spool.database.read(async (sql) => {
-        const queueIds = [];
-        for (const name of [first, second]) queueIds.push((await findQueue(sql, name))?.id ?? 0);
-        return await readReach(sql, { queueIds, fromMs, beforeMs: latestRun.endedAtMs, completions });
-      });
-
-    expect(await reach(6)).toBe(Date.parse(finished[2] ?? ''));
-    expect(await reach(14)).toBeNull();
-    expect(await reach(6, Date.parse(finished[2] ?? '') + 1)).toBeNull();
   });
 });
 

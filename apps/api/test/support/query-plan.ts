@@ -98,7 +98,7 @@ export const explain = async (sql: Sql, { text, parameters }: RecordedStatement)
   return readPlan(rows.filter((row) => row.select_type !== 'DERIVED' || locksDerivedTables(text)));
 };
 
-const countReads = async (sql: Sql): Promise<number> => {
+export const countReads = async (sql: Sql): Promise<number> => {
   const rows = await sql.rows<{ Value: string }>(`SHOW SESSION STATUS LIKE 'Handler_read%'`);
   return rows.reduce((sum, { Value }) => sum + Number(Value), 0);
 };

@@ -2,6 +2,7 @@ import { Button, Menu } from '@mantine/core';
 import {
   actionTraits,
   compileFilter,
+  enqueueTimesOf,
   filterNames,
   type OperationAction,
   type TaskFilter,
@@ -50,8 +51,12 @@ export const BulkMenu = ({ actions, filter, disabledReason = null }: BulkMenuPro
   );
 };
 
-const agoOf = (ageMs: number | undefined): string | undefined =>
-  ageMs === undefined ? undefined : isoTime(Date.now() - ageMs);
+const timeOf = (ms: number | undefined): string | undefined => (ms === undefined ? undefined : isoTime(ms));
+
+const timesAsOfNow = ({ values }: TaskFilter) => {
+  const { from, to } = enqueueTimesOf(values, Date.now());
+  return { from: timeOf(from), to: timeOf(to) };
+};
 
 const onEnqueued = ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge'] as const;
 
@@ -65,7 +70,7 @@ const actionsOn = (state: TaskFilter['values']['state']): readonly OperationActi
 
 /** An operation must not select more than the list shows, so a filter that it does not have disables the menu. */
 const bulkDisabledReason = ({ values, texts, issues }: TaskFilter): string | null => {
-  const { state = 'ENQUEUED', minAgeMs, maxAgeMs, ...others } = values;
+  const { state = 'ENQUEUED', minAgeMs, maxAgeMs, from, to, ...others } = values;
   if (issues.length > 0) return 'Correct the filter first.';
   if (texts.length > 0)
     return 'A bulk change needs exact filters: no words, wildcards, workers, errors or payloads.';
@@ -74,28 +79,29 @@ const bulkDisabledReason = ({ values, texts, issues }: TaskFilter): string | nul
   const { subject } = actionTraits[action];
   const unknown = Object.keys(others).find((name) => !filterNames[subject].includes(name));
   if (unknown !== undefined) return `A bulk change cannot select these tasks by “${unknown}”.`;
-  if (state === 'ENQUEUED' || (minAgeMs ?? maxAgeMs) === undefined) return null;
-  return `A bulk change cannot select ${subject}s by age.`;
+  if (state === 'ENQUEUED' || (minAgeMs ?? maxAgeMs ?? from ?? to) === undefined) return null;
+  return `A bulk change cannot select ${subject}s by ${(from ?? to) === undefined ? 'age' : 'the time of their enqueue'}.`;
 };
 
 interface TaskBulkActionsProps {
   readonly text: string;
+  /** Why the text is not the whole filter that the operator sees; null if it is. */
+  readonly issue: string | null;
   /** Whether the list shows a task that waits for a retry. */
   readonly hasBackoff: boolean;
 }
 
 /** The bulk actions on the tasks that the text of a filter matches. */
-export const TaskBulkActions = ({ text, hasBackoff }: TaskBulkActionsProps) => {
+export const TaskBulkActions = ({ text, issue, hasBackoff }: TaskBulkActionsProps) => {
   const compiled = compileFilter(text);
-  const { state, threadId, priority, minAgeMs, maxAgeMs, ...others } = compiled.values;
+  const { state, threadId, priority, minAgeMs: _min, maxAgeMs: _max, ...others } = compiled.values;
   const selection = {
-    disabledReason: bulkDisabledReason(compiled),
+    disabledReason: issue ?? bulkDisabledReason(compiled),
     filter: () => ({
       ...others,
       thread: threadId,
       priority: priority?.toString(),
-      from: agoOf(maxAgeMs),
-      to: agoOf(minAgeMs),
+      ...timesAsOfNow(compiled),
     }),
   };
   return (

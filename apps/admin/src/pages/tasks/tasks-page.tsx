@@ -22,6 +22,7 @@ import type { TasksSearch } from '../../routes/search.js';
 import { LiveTable } from '../../table/live-table.js';
 import { useSelection, type Selection } from '../../table/selection.js';
 import { TaskBulkActions } from '../operations/bulk-menu.js';
+import { EnqueueTimes, useEnqueueTimes } from './enqueue-times.js';
 import { PayloadSearchOffer } from './payload-search.js';
 import { hasFailed, taskColumns } from './task-columns.js';
 import { FilterBar, ViewsMenu, type FilterField } from './task-filter.js';
@@ -145,6 +146,7 @@ export const TasksPage = () => {
   const list = useTasks(q ?? '');
   const { issues } = compileFilter(q ?? '');
   useOpenedById(q, list.rows[0]);
+  const times = useEnqueueTimes();
   const fields = useFilterFields(typesOf(list.rows));
   const show = (change: Partial<TasksSearch>, replace: boolean) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace });
@@ -153,7 +155,7 @@ export const TasksPage = () => {
       title="Tasks"
       aside={
         <PageActions>
-          <TaskBulkActions text={q ?? ''} hasBackoff={list.rows.some(hasFailed)} />
+          <TaskBulkActions text={q ?? ''} issue={times.issue} hasBackoff={list.rows.some(hasFailed)} />
         </PageActions>
       }
       isFullHeight
@@ -179,6 +181,7 @@ export const TasksPage = () => {
         />
         <ViewsMenu filter={q} onSelect={(filter) => show({ q: filter }, false)} />
       </div>
+      <EnqueueTimes q={q ?? ''} times={times} onChange={(value) => show({ q: value }, true)} />
       <TaskList list={list} search={{ q, open }} onOpen={(id) => show({ open: id }, open !== undefined)} />
     </Page>
   );

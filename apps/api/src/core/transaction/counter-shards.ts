@@ -19,6 +19,11 @@ export class CounterShards {
     this.block = Math.floor(random * blockCount);
   }
 
+  /** Whether a transaction on tasks is running. */
+  get isInUse(): boolean {
+    return this.freeOffsets.length < shardsPerBlock;
+  }
+
   /** Runs work with a shard. Beyond sixteen transactions at once some share the first. */
   async withShard<Result>(work: (shard: number) => Promise<Result>): Promise<Result> {
     this.uses += 1;

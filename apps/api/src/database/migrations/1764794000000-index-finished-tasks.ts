@@ -6,6 +6,7 @@ CREATE TABLE IF NOT EXISTS id_spans (
   first_id    BIGINT NOT NULL,
   earliest_at DATETIME(3) NULL,
   latest_at   DATETIME(3) NULL,
+  earliest_join_at DATETIME(3) NULL,
   PRIMARY KEY (last_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 /** A replica locks this span, which has no tasks, while it adds others. */

@@ -1,11 +1,11 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   type DeadTask,
   type DeadTaskQuery,
   type DeleteResult,
   type ItemRefusal,
   limits,
-  type Page,
+  type SearchedPage,
   type RestartRequest,
   type RestartResult,
 } from '@spool/contracts';
@@ -13,6 +13,7 @@ import { compareFirstRuns } from '@spool/thread-engine';
 import { deleteDeadTasks } from '../../core/change/delete.js';
 import { lockForRestart, readDeparted, restartDead } from '../../core/change/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
@@ -21,7 +22,7 @@ import { type AuditContext, type Caller, coversQueue, requireSharedThreads } fro
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { deadSelectionOf, selectDeadTasks } from '../../store/dead-task-search.js';
+import { deadSelectionOf, lookedBackTo, selectDeadTasks } from '../../store/dead-task-search.js';
 import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../../store/dead-tasks.js';
 import { readDeathHolds } from '../../store/death-holds.js';
 import { readVisibleQueues } from '../../store/queues.js';
@@ -31,6 +32,8 @@ import { threadKeyOf } from '../../store/threads.js';
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()
 export class DeadTasksService {
+  @Inject(ScanPacer) declare private readonly pacer: ScanPacer;
+
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
@@ -39,9 +42,9 @@ export class DeadTasksService {
   ) {}
 
   /** A page of dead tasks, newest death first. A slow search ends early: its page is short and has a cursor. */
-  list(query: DeadTaskQuery, caller: Caller): Promise<Page<DeadTask>> {
+  list(query: DeadTaskQuery, caller: Caller): Promise<SearchedPage<DeadTask>> {
     const page = this.cursors.page('dead-tasks', query, [timeValue, idValue]);
-    return this.database.read(async (sql) => {
+    const search = this.database.read(async (sql) => {
       const { rows, searchedUpTo } = await selectDeadTasks(sql, {
         ...(await deadSelectionOf(sql, query, caller)),
         before: page.after && { diedAtMs: page.after[0], id: page.after[1] },
@@ -54,8 +57,14 @@ export class DeadTasksService {
         ({ endedAtMs, id }) => [endedAtMs ?? 0, id],
       );
       if (searchedUpTo === null) return found;
-      return { ...found, nextCursor: page.cursorAt([searchedUpTo.diedAtMs, searchedUpTo.id]) };
+      const { diedAtMs, id } = searchedUpTo;
+      return {
+        ...found,
+        nextCursor: page.cursorAt([diedAtMs, id]),
+        lookedBackTo: lookedBackTo(diedAtMs, query),
+      };
     });
+    return this.pacer.pace(query, search);
   }
 
   /**

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
   actionTraits,
-  limits,
   type OperationAction,
   type OperationPreview,
   type OperationRequest,
@@ -13,7 +12,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { Caller } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
-import { isoTime } from '../../shared/time.js';
+import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { countHeldBySelected } from '../../store/death-holds.js';
 import { findEarlierDead } from '../../store/earlier-dead.js';
 import type { WaitingFinalTask } from '../../store/final-tasks.js';
@@ -34,7 +33,6 @@ import {
   selectThreadsTouched,
 } from '../../store/restart-previews.js';
 import { readClock } from '../../store/sql.js';
-import { readReach } from '../../store/thread-runs.js';
 import { readThreads, threadKeyOf } from '../../store/threads.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { selectionOf } from './operations.service.js';
@@ -151,15 +149,7 @@ const previewThreads = async (
   const surroundings = await readSurroundings(sql, firsts, nowMs);
   const leases = await readLeases(sql, keys);
   const rows = await readThreads(sql, keys);
-  const firstDeathMs = Math.min(nowMs, ...firsts.map(({ diedAtMs }) => diedAtMs));
-  const reachMs = await readReach(sql, {
-    queueIds,
-    fromMs: 0,
-    beforeMs: nowMs,
-    completions: limits.historyCompletions,
-  });
-  const fromMs = Math.max(firstDeathMs, reachMs ?? 0);
-  const ranPast = await countRanPast(sql, firsts, { queueIds, fromMs });
+  const ranPast = await countRanPast(sql, firsts, queueIds);
   const previewed = threads.map(({ key, threadId, queueName, count }): PreviewedThread => {
     const lease = leases.get(key);
     const { ahead = 0, behind = 0 } = surroundings.get(key) ?? {};
@@ -176,8 +166,8 @@ const previewThreads = async (
       })),
       inProgress: lease !== undefined && queueIds.includes(lease.queueId) ? lease.taskId : null,
       ...(returnsInFront ? { ahead: 0, behind: ahead + behind } : { ahead, behind }),
-      ranPast: ranPast.get(key) ?? 0,
+      ranPast: ranPast.counts.get(key) ?? 0,
     };
   });
-  return { threads: previewed, lookedBackTo: fromMs > firstDeathMs ? isoTime(fromMs) : null };
+  return { threads: previewed, lookedBackTo: isoTimeOrNull(ranPast.lookedBackToMs) };
 };

@@ -30,6 +30,7 @@ import {
   addCoveredQueues,
   countByQueue,
   countSelected,
+  narrowSelection,
   coverSelected,
   type OperationSelection,
   storeCoveredQueues,
@@ -57,6 +58,7 @@ import {
   findQueue,
   listQueues,
   type QueueRecord,
+  mayHaveKeptOwnThreads,
   threadKeysOf,
   threadScopeOf,
   visibleQueueIds,
@@ -244,13 +246,15 @@ export const selectionOf = async (
       { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
     ]);
   const { queue, threadId, ...filters } = request.filter;
-  const matching = await narrowByTag(sql, {
+  const hasOwnKeys = action === 'erase' ? mayHaveKeptOwnThreads : undefined;
+  const tagged = await narrowByTag(sql, {
     ...filters,
     action,
     queueIds: await visibleQueueIds(sql, caller, queue),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
-    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId, hasOwnKeys),
   });
+  const matching = await narrowSelection(sql, tagged);
   const selection =
     action === 'erase'
       ? { ...matching, linkedIds: await findLinkedIds(sql, matching, caller.queuePatterns) }

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import {
   compileFilter,
+  enqueueTimesOf,
   type FoundTask,
   limits,
-  type Page,
+  type SearchedPage,
   type SearchQuery,
   type SuggestedThread,
   type Suggestions,
@@ -11,20 +12,30 @@ import {
   taskId,
   type TaskSummary,
 } from '@spool/contracts';
+import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { validationFailed } from '../../shared/spool-error.js';
+import { hasEndedTask } from '../../store/finished-by-thread.js';
 import { readPayloadMatches } from '../../store/payload-matches.js';
-import { listQueues, threadKeysOf, visibleQueueIds } from '../../store/queues.js';
+import {
+  listQueues,
+  type QueueRecord,
+  threadKeysOf,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 import { searchTasks } from '../../store/task-search.js';
 import { findTagsWithValue } from '../../store/task-tags.js';
 import { readTask, type TaskRecord } from '../../store/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/thread-views.js';
+import { threadKeyOf } from '../../store/threads.js';
 
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()
@@ -33,13 +44,14 @@ export class SearchService {
     private readonly database: Database,
     private readonly cursors: Cursors,
     private readonly redaction: Redaction,
+    private readonly pacer: ScanPacer,
   ) {}
 
   /**
    * A page of the tasks that match a valid filter, newest first. A slow search ends early: its page is short and has a
    * cursor. Throws `queue_not_found`, and `validation_failed` for a search in payloads that have hidden values.
    */
-  async findTasks(query: SearchQuery, caller: Caller): Promise<Page<FoundTask>> {
+  async findTasks(query: SearchQuery, caller: Caller): Promise<SearchedPage<FoundTask>> {
     const { values, texts } = compileFilter(query.q);
     const inPayload = texts.find(({ field }) => field === 'payload')?.text;
     if (this.redaction.hidesValues && inPayload !== undefined) {
@@ -48,16 +60,12 @@ export class SearchService {
       throw validationFailed([{ path: '/q', message }]);
     }
     const page = this.cursors.page('search', query, [idValue]);
-    return await this.database.readSnapshot(async (sql) => {
-      const { queue, threadId, minAgeMs, maxAgeMs, ...exact } = values;
-      const nowMs = await readClock(sql);
-      const timeOf = (ageMs: number | undefined) =>
-        ageMs === undefined ? undefined : Math.max(0, nowMs - ageMs);
-      const { rows, searchedDownTo } = await searchTasks(sql, {
+    const search = this.database.readSnapshot(async (sql) => {
+      const { queue, threadId, ...exact } = values;
+      const { rows, searchedDownTo, lookedBackTo } = await searchTasks(sql, {
         ...exact,
+        ...enqueueTimesOf(values, await readClock(sql)),
         texts,
-        from: timeOf(maxAgeMs),
-        to: timeOf(minAgeMs),
         queueIds: await visibleQueueIds(sql, caller, queue),
         threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
         belowId: page.after?.[0] ?? null,
@@ -69,8 +77,9 @@ export class SearchService {
         ...toTaskSummaryResponse(row),
         payloadMatch: matches?.get(row.id),
       });
-      return page.of(rows, toFound, ({ id }) => [id], searchedTo);
+      return { lookedBackTo, ...page.of(rows, toFound, ({ id }) => [id], searchedTo) };
     });
+    return await this.pacer.pace(query, search);
   }
 
   /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
@@ -80,7 +89,7 @@ export class SearchService {
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
       const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
-      const threads = await findThreads(sql, text, queueIds);
+      const threads = await findThreads(sql, text, queues, queueIds);
       return {
         task: task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null,
         tagged: await findNewestTagged(sql, text, queueIds),
@@ -141,17 +150,40 @@ const comparedIdsEachSide = 5_000;
 /** More than are suggested, because the caller may not cover some of them. */
 const maxLookups = 20;
 
+type FoundThread = Pick<ThreadView, 'threadId' | 'scopeQueueId' | 'size'>;
+
+/** The threads of an id whose tasks have all ended. Their index has a hash of the id, so only a complete id finds them. */
+const findEndedThreads = async (
+  sql: Sql,
+  threadId: string,
+  queues: readonly QueueRecord[],
+  live: readonly FoundThread[],
+): Promise<FoundThread[]> => {
+  const scopes = groupBy(queues, threadScopeOf);
+  for (const { scopeQueueId } of live) scopes.delete(scopeQueueId);
+  const found = await Promise.all(
+    [...scopes].map(async ([scopeQueueId, ofScope]) => {
+      const queueIds = ofScope.map(({ id }) => id);
+      const hasEnded = await hasEndedTask(sql, threadKeyOf(scopeQueueId, threadId), queueIds);
+      return hasEnded ? [{ threadId, scopeQueueId, size: 0 }] : [];
+    }),
+  );
+  return found.flat();
+};
+
 /** The thread with the text as its id, then those that begin with it, those that contain it, and similar ones. */
 const findThreads = async (
   sql: Sql,
   text: string,
+  queues: readonly QueueRecord[],
   queueIds: readonly number[] | null,
-): Promise<ThreadView[]> => {
+): Promise<FoundThread[]> => {
   const rows = limits.suggestions;
   const all = { sort: 'oldest', threadId: null, prefix: null, queueIds, after: null, rows } as const;
   const find = async (filter: { threadId: string } | { prefix: string }) =>
     (await searchThreads(sql, { ...all, ...filter })).threads;
-  const exact = await find({ threadId: text });
+  const live = await find({ threadId: text });
+  const exact = [...live, ...(await findEndedThreads(sql, text, queues, live))];
   const longer = (await find({ prefix: text })).filter(({ threadId }) => threadId !== text);
   const found = [...exact, ...longer];
   if (exact.length > 0 || found.length >= rows) return found.slice(0, rows);

@@ -1,11 +1,11 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import type {
   Cause,
   DeleteResult,
   Explanation,
   ItemRefusal,
   NextStep,
-  Page,
+  SearchedPage,
   RescheduleRequest,
   Task,
   TaskChain,
@@ -23,6 +23,7 @@ import { causesOfSuspect } from '../../core/claim/suspects.js';
 import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
+import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import {
@@ -59,6 +60,8 @@ import { ChainReader } from './chain-reader.js';
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
 export class TasksService {
+  @Inject(ScanPacer) declare private readonly pacer: ScanPacer;
+
   constructor(
     private readonly database: Database,
     private readonly transactions: TaskTransactions,
@@ -83,9 +86,9 @@ export class TasksService {
   }
 
   /** A page of tasks, newest first. A slow search ends early: its page is short and has a cursor. */
-  list(query: TaskQuery, caller: Caller): Promise<Page<TaskSummary>> {
+  list(query: TaskQuery, caller: Caller): Promise<SearchedPage<TaskSummary>> {
     const page = this.cursors.page('tasks', query, [idValue]);
-    return this.database.readSnapshot(async (sql) => {
+    const search = this.database.readSnapshot(async (sql) => {
       const { queue, threadId, state: states, ...filters } = query;
       const selection = {
         ...filters,
@@ -94,10 +97,11 @@ export class TasksService {
         belowId: page.after?.[0] ?? null,
         rows: page.rows,
       };
-      const { rows, searchedDownTo } = await searchTasks(sql, selection, states);
+      const { rows, searchedDownTo, lookedBackTo } = await searchTasks(sql, selection, states);
       const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
-      return page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo);
+      return { lookedBackTo, ...page.of(rows, toTaskSummaryResponse, ({ id }) => [id], searchedTo) };
     });
+    return this.pacer.pace(query, search);
   }
 
   /** Why a task is not running: the causes from the nearest to the root, and the next step. Throws `task_not_found`. */

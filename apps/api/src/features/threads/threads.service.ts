@@ -12,6 +12,7 @@ import {
   type ThreadSummary,
 } from '@spool/contracts';
 import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
+import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
@@ -34,7 +35,6 @@ import { readOwnBackoff } from '../../store/tasks.js';
 import {
   latestRun,
   readOrigins,
-  readReach,
   readRunning,
   type RunPosition,
   selectThreadRuns,
@@ -55,12 +55,13 @@ export class ThreadsService {
   constructor(
     private readonly database: Database,
     private readonly cursors: Cursors,
+    private readonly pacer: ScanPacer,
   ) {}
 
   /** A page of the threads that have a member in a queue that the caller may read. Throws `queue_not_found`. */
   list(query: ThreadQuery, caller: Caller): Promise<Page<ThreadSummary>> {
     const page = this.cursors.page('threads', query, [timeValue, hexValue]);
-    return this.database.readSnapshot(async (sql) => {
+    const search = this.database.readSnapshot(async (sql) => {
       const { threads, searchedTo } = await searchThreads(sql, {
         sort: query.sort,
         threadId: query.threadId ?? null,
@@ -78,6 +79,7 @@ export class ThreadsService {
         searchedTo,
       );
     });
+    return this.pacer.pace(query, search);
   }
 
   /** A thread with a member that the caller may read. Throws `thread_not_found`, `queue_not_found`. */
@@ -138,11 +140,7 @@ export class ThreadsService {
       const running = page.after === null ? await readRunning(sql, threadKey, queueIds) : null;
       const [endedAtMs, taskId, attempt] = page.after ?? positionOf(latestRun);
       const before = { endedAtMs, taskId, attempt };
-      const completions = limits.historyCompletions;
-      const fromMs = query.from ?? 0;
-      const reachMs = await readReach(sql, { queueIds, fromMs, beforeMs: endedAtMs, completions });
-      const { rows } = page;
-      const searched = { threadKey, queueIds, before, fromMs: reachMs ?? fromMs, rows };
+      const searched = { threadKey, queueIds, before, fromMs: query.from ?? 0, rows: page.rows };
       const ended = await selectThreadRuns(sql, searched);
       const later =
         page.after === null ? await readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after);
@@ -152,11 +150,11 @@ export class ThreadsService {
         (run) => toRunResponse(run, queues),
         (run) => [...positionOf(run), ...valuesOfTurn(run.earliest)],
       );
-      if (nextCursor !== null) return { items, nextCursor, lookedBackTo: items.at(-1)?.endedAt ?? null };
-      if (reachMs === null) return { items, nextCursor, lookedBackTo: null };
-      // The search was bounded, so a page that is not full may still not be the last.
-      const cursor = page.cursorAt([reachMs, '0', 0, ...valuesOfTurn(runs.at(-1)?.earliest ?? later)]);
-      return { items, nextCursor: cursor, lookedBackTo: isoTime(reachMs) };
+      return {
+        items,
+        nextCursor,
+        lookedBackTo: nextCursor === null ? null : (items.at(-1)?.endedAt ?? null),
+      };
     });
   }
 }
