@@ -15,7 +15,7 @@ import { isSideName, sides, unavailableReason, type SideName } from './sides/cat
 import { isWorkloadName, type WorkloadName, workloads } from './workloads/catalogue.js';
 
 const usage = `Use: npm run bench -- [--workload W1,W3] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
-                      [--variant exchange,64] [--seconds 5] [--profile]
+                      [--variant exchange,64] [--seconds 5] [--profile] [--keep folder]
 Without options everything in the plan is measured and docs/performance.md is written.`;
 
 const parseList = <Name extends string>(
@@ -58,6 +58,7 @@ const readOptions = (given: readonly string[]) => {
       variant: { type: 'string' },
       seconds: { type: 'string' },
       profile: { type: 'boolean', default: false },
+      keep: { type: 'string' },
       against: { type: 'string', multiple: true, default: [] },
     },
   });
@@ -76,6 +77,7 @@ const readOptions = (given: readonly string[]) => {
       seconds: values.seconds === undefined ? null : parsePositive(values.seconds),
     },
     isProfiled: values.profile,
+    keptFolder: values.keep === undefined ? undefined : path.resolve(values.keep),
     /** Other checkouts, which take turns with each side of Spool. */
     against: readCheckouts(values.against),
   } as const;
@@ -190,6 +192,7 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
     ).map((run) => ({
       ...run,
       choice: options.choice,
+      keptFolder: options.keptFolder,
       profiles: options.isProfiled ? profilesOf(run) : undefined,
     }));
     const results = await measureRuns(runs, servers, signal);

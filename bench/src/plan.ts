@@ -19,6 +19,8 @@ export interface PlannedWorkload {
   readonly moreSides?: readonly SideName[];
   /** Sides that get the full size in both forms: they would finish a smaller one before they are warm. */
   readonly fastSides?: readonly SideName[];
+  /** Whether the workload begins with each checkout of `--against` and ends with this one. */
+  readonly isUpgrade?: boolean;
   /** A form without a round leaves the workload out. A workload with ratios needs `roundsForRatio`. */
   readonly rounds: Readonly<Record<Form, number>>;
   /** A factor on the numbers of tasks and on durations. */
@@ -29,6 +31,11 @@ const spool: readonly SideName[] = ['spool-mariadb', 'spool-mysql'];
 const binlog: readonly SideName[] = ['spool-mysql-binlog'];
 const lookahead: readonly SideName[] = ['spool-lookahead-mariadb', 'spool-lookahead-mysql'];
 const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
+const onRequest = {
+  sides: ['spool-mysql'],
+  rounds: { short: 0, full: 0 },
+  size: { short: 1, full: 1 },
+} as const;
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
@@ -165,11 +172,19 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'W11', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
   { workload: 'W12', sides: lookahead, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
   { workload: 'W13', sides: spool, rounds: { short: 1, full: 5 }, size: { short: 0.4, full: 1 } },
+  { workload: 'day', ...onRequest },
+  { workload: 'day-completions', ...onRequest },
+  { workload: 'day-scans', ...onRequest },
+  { workload: 'day-upgrade', ...onRequest, isUpgrade: true },
   { workload: 'soak', sides: spool, rounds: { short: 0, full: 0 }, size: { short: 1, full: 1 } },
 ];
 
 /** One run of the plan: everything of a job but its endpoint. */
-export type PlannedRun = Omit<Job, 'endpoint'> & Contender & Pick<Endpoint, 'profiles'>;
+export type PlannedRun = Omit<Job, 'endpoint'> & Contender & Pick<Endpoint, 'profiles' | 'keptFolder'>;
+
+/** Undefined stands for this checkout. */
+const checkoutsOf = ({ isUpgrade = false }: PlannedWorkload, against: readonly string[]) =>
+  isUpgrade && against.length > 0 ? against : [undefined, ...against];
 
 /** All runs in order: a workload's rounds one after the other, each with every side once (A B A B). */
 export const runsOf = (
@@ -181,7 +196,7 @@ export const runsOf = (
   planned.flatMap((one) =>
     Array.from({ length: roundsOf(one) }).flatMap(() =>
       one.sides.flatMap((side) =>
-        [undefined, ...(isSpool(side) ? against : [])].map((checkout) => ({
+        checkoutsOf(one, isSpool(side) ? against : []).map((checkout) => ({
           workload: one.workload,
           side,
           checkout,
@@ -220,9 +235,12 @@ const measureRun = async (
   signal: AbortSignal,
 ): Promise<RunResult> => {
   const { endpoint, release } = await servers.allocate(sides[run.side].server);
-  const { workload, side, checkout, profiles } = run;
+  const { workload, side, checkout, profiles, keptFolder = endpoint.keptFolder } = run;
   try {
-    const result = await runJob({ ...run, endpoint: { ...endpoint, checkout, profiles } }, signal);
+    const result = await runJob(
+      { ...run, endpoint: { ...endpoint, checkout, profiles, keptFolder } },
+      signal,
+    );
     return result.status === 'done'
       ? { workload, side, checkout, readings: result.run.readings, errors: result.run.violations }
       : { workload, side, checkout, readings: [], errors: [result.reason] };

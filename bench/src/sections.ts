@@ -32,6 +32,7 @@ export const sections = {
   'Latency, backlogs, failures and push':
     'Latency is the time from the response to an enqueue until a worker has the task. The benchmark measures ' +
     'latency at half of the peak rate.',
+  'A day of history': 'MySQL holds the completed tasks of 24 hours, with dead and waiting tasks beside them.',
 };
 
 /** The heading of a section. */

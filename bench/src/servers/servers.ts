@@ -103,7 +103,7 @@ export class BenchServers {
     mkdirSync(directory);
     const { drop, ...created } = await this.create(server, name, directory);
     return {
-      endpoint: { ...created, directory },
+      endpoint: { ...created, directory, keptFolder: this.directory },
       release: async () => {
         await drop();
         rmSync(directory, { recursive: true, force: true });

@@ -170,4 +170,6 @@ export interface Endpoint {
   readonly checkout?: string | undefined;
   /** The folder for the profiles of this run, if `--profile` asks for them. */
   readonly profiles?: string | undefined;
+  /** The folder for databases that later runs use again. */
+  readonly keptFolder?: string | undefined;
 }

@@ -51,11 +51,16 @@ export class SpoolSide implements OrdinarySide {
 
   /** Starts the API on an empty database and creates the queue with the default configuration, but for `lookahead`. */
   static async open(endpoint: Endpoint, lookahead: number): Promise<SpoolSide> {
+    const side = await SpoolSide.start(endpoint);
+    await side.client.queues.put(queue, { lookahead, backoff: { type: 'fixed', initialMs: retryAfterMs } });
+    return side;
+  }
+
+  /** Starts the API, and creates no queue. */
+  static async start(endpoint: Endpoint): Promise<SpoolSide> {
     const api = await ApiProcess.start(endpoint);
     const library = await loadClient(endpoint.checkout);
-    const client = unmergedClientOf(library, api);
-    await client.queues.put(queue, { lookahead, backoff: { type: 'fixed', initialMs: retryAfterMs } });
-    return new SpoolSide(endpoint, api, client, library);
+    return new SpoolSide(endpoint, api, unmergedClientOf(library, api), library);
   }
 
   /** Starts another replica on the same database; returns a client of it. */

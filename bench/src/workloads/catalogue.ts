@@ -1,3 +1,4 @@
+import { onDay } from '../day/day-workload.js';
 import type { Section } from '../sections.js';
 import { openOrdinarySide, openQueuesSide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
 import { openPushingSide, openRestSide } from '../sides/http-sides.js';
@@ -7,6 +8,10 @@ import { soak } from '../soak/soak.js';
 import type { Choice } from '../variants.js';
 import { delayedQueues, emptyQueues, limitedQueues } from './at-rest.js';
 import { backlog, backlogOfThreads, longThread } from './backlogs.js';
+import { dayCompletions } from './day-completions.js';
+import { dayQuestions } from './day-questions.js';
+import { dayScans } from './day-scans.js';
+import { dayUpgrade } from './day-upgrade.js';
 import { erasure } from './erasure.js';
 import { isolation } from './isolation.js';
 import { largeJoin } from './join.js';
@@ -97,6 +102,10 @@ export const workloads = {
   W34: onSpool(isolation(1), 'Many queues'),
   W35: onSpool(isolation(3), 'Many queues'),
   W36: runnable(libraryInManyQueues, openQueuesSide, 'Many queues'),
+  day: onDay(dayQuestions),
+  'day-completions': onDay(dayCompletions),
+  'day-scans': onDay(dayScans),
+  'day-upgrade': onDay(dayUpgrade),
   soak: onSpool(soak),
 };
 

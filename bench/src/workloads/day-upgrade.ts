@@ -1,0 +1,75 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { askQuestions, defaultPatienceMs } from '../day/ask.js';
+import { withConnection } from '../day/connection.js';
+import type { DayWorkload, Findings } from '../day/day-workload.js';
+import { dropHistoryIndexes } from '../day/history-indexes.js';
+import { awaitIdSpans } from '../day/id-spans.js';
+import { withCopyOf } from '../day/kept-days.js';
+import { checkDatabase } from '../day/programs.js';
+import type { DayShape } from '../day/shape.js';
+import { loadedQueues, TimedLoad } from '../day/timed-load.js';
+import { migrateWithTroubles, type Moment, moments } from '../day/troubled-migration.js';
+import { withSpool } from '../day/with-spool.js';
+import { SpoolSide } from '../sides/spool-side.js';
+import { chosenOf, durationMsOf } from '../variants.js';
+
+const replicas = 3;
+const fullOpenMs = 60_000;
+const calmMs = 2_000;
+const withBinaryLog = ['--log-bin=binlog', '--sync-binlog=1'];
+
+/** Without an older checkout, the migration gets its indexes to build again. */
+const forgetIndexes = (url: string): Promise<void> =>
+  withConnection(url, async (connection) => {
+    await dropHistoryIndexes(connection);
+    await connection.query("DELETE FROM migrations WHERE name LIKE 'IndexFinishedTasks%'");
+  });
+
+const upgrade = async (
+  older: SpoolSide,
+  shape: DayShape,
+  moment: Moment,
+  openMs: number,
+): Promise<Findings[]> => {
+  const own = { ...older.endpoint, checkout: undefined };
+  await older.prepare(loadedQueues, replicas);
+  if (older.endpoint.checkout === undefined) await forgetIndexes(own.url);
+  const load = new TimedLoad();
+  const { migration, newer } = await load.during([older], async () => {
+    await pause(calmMs);
+    return { migration: await migrateWithTroubles(own, moment, openMs), newer: await SpoolSide.start(own) };
+  });
+  try {
+    const [spans] = await load.during([older, newer], () =>
+      Promise.all([awaitIdSpans(own.url, shape), newer.prepare([], replicas)]),
+    );
+    await load.during([newer], () => older.close().then(() => pause(calmMs)));
+    // Rows of the older version lie elsewhere in the index by thread.
+    const answers = await askQuestions(newer, shape, ['thread', 'time'], defaultPatienceMs);
+    return [migration, load.findings(), { readings: spans }, answers, await checkDatabase(own)];
+  } finally {
+    await newer.close();
+  }
+};
+
+export const dayUpgrade: DayWorkload = {
+  title: 'An upgrade under load',
+  purpose:
+    'Whether calls fail or wait while a migration meets a long transaction, is killed, and runs again.',
+  variants: moments,
+  async run(day, size, endpoint, choice) {
+    const parts: Findings[] = [];
+    for (const moment of chosenOf(moments, choice)) {
+      const found = await withCopyOf(day, endpoint, withBinaryLog, (copy) =>
+        withSpool(copy, (older) => upgrade(older, day.shape, moment, durationMsOf(fullOpenMs, size, choice))),
+      );
+      const named = (text: string): string => `transaction ${moment} the build, ${text}`;
+      for (const { readings, violations = [] } of found)
+        parts.push({
+          readings: readings.map((reading) => ({ ...reading, metric: named(reading.metric) })),
+          violations: violations.map(named),
+        });
+    }
+    return parts;
+  },
+};
