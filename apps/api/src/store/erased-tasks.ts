@@ -16,6 +16,8 @@ import type { TaskTable } from './task-views.js';
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
   readonly ids?: readonly string[] | undefined;
   readonly idRanges?: IdRanges | undefined;
+  /** For a sample. The servers fill a derived table of a union whole, whatever limit follows it. */
+  readonly rowsPerTable?: number;
   /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
   readonly linkedIds?: readonly string[] | undefined;
 }
@@ -49,6 +51,7 @@ const sources = [
   },
 ] as const;
 type Source = (typeof sources)[number];
+const [, , finishedSource] = sources;
 
 const joinQueue = 'STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id';
 const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
@@ -120,21 +123,37 @@ const selectFrom = (
   [...values, ...valuesOf(conditions)],
 ];
 
+/** Selects the matching and the linked tasks of a table, each once. */
+const selectsOf = (
+  source: Source,
+  { linkedIds = [], ...selection }: ErasureSelection,
+  columns: string,
+  ...further: readonly Condition[]
+): Prepared[] => {
+  const search = searchOf(source, selection);
+  if (linkedIds.length === 0) return [selectFrom(columns, ...search, ...further)];
+  // The `+ 0` keeps the planner from reading the whole table as the ranges between the linked ids.
+  return [
+    selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)], ...further),
+    selectFrom(columns, fromIndex(source), hasId(linkedIds), ...further),
+  ];
+};
+
 /** Selects the subjects of an erasure, each with its `stage` and `join_id`. */
-export const selectErased = ({ linkedIds = [], ...selection }: ErasureSelection): Prepared =>
+export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): Prepared =>
   unionOf(
     sources.flatMap((source) => {
       const columns = `t.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at, t.enqueued_at AS since,
         NULL AS error_group, t.join_id, ${source.stageOfTask} AS stage`;
-      const search = searchOf(source, selection);
-      if (linkedIds.length === 0) return [selectFrom(columns, ...search)];
-      // The `+ 0` keeps the planner from reading the whole table as the ranges between the linked ids.
-      return [
-        selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)]),
-        selectFrom(columns, fromIndex(source), hasId(linkedIds)),
-      ];
+      return selectsOf(source, selection, columns).map(([select, values]): Prepared =>
+        rowsPerTable === undefined ? [select, values] : [`(${select} LIMIT ?)`, [...values, rowsPerTable]],
+      );
     }),
   );
+
+/** The ids of the subjects in separate statements, so that a count can stop at its limit. */
+export const selectErasedIds = (selection: ErasureSelection): Prepared[] =>
+  sources.flatMap((source) => selectsOf(source, selection, 't.id'));
 
 /** Up to `limit` matching tasks that continue another task, or that another task continues. */
 export const findTasksWithLinks = async (
@@ -237,12 +256,11 @@ export const findRemainingFollowUps = async (
   limit: number,
 ): Promise<string[]> => {
   if (selection.queueIds?.length === 0) return [];
-  const [select, parameters] = selectErased(selection);
-  const origins = await sql.rows<{ id: string }>(
-    `SELECT /* scan: everything that the filter selects */ f.id FROM (${select}) e
-     STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = e.id WHERE f.follow_up_ids IS NOT NULL LIMIT ?`,
-    [...parameters, limit],
+  const columns = '/* scan: everything that the filter selects */ t.id';
+  const [select, parameters] = unionOf(
+    selectsOf(finishedSource, selection, columns, ['t.follow_up_ids IS NOT NULL']),
   );
+  const origins = await sql.rows<{ id: string }>(`${select} LIMIT ?`, [...parameters, limit]);
   const linked = new Set(selection.linkedIds);
   const named = selection.ids && new Set(selection.ids);
   const remaining = new Set<string>();

@@ -9,7 +9,7 @@ import {
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import { deadTaskSearch } from './dead-task-search.js';
-import { type ErasureSelection, selectErased } from './erased-tasks.js';
+import { type ErasureSelection, selectErased, selectErasedIds } from './erased-tasks.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, withFirstTokens } from './first-runs.js';
 import { isInRanges, isNarrow, readIdRanges } from './id-spans.js';
@@ -21,7 +21,9 @@ import { fromView } from './task-views.js';
 
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
 export interface OperationSelection
-  extends Omit<OperationFilter, 'queue' | 'threadId'>, Pick<ErasureSelection, 'linkedIds' | 'idRanges'> {
+  extends
+    Omit<OperationFilter, 'queue' | 'threadId'>,
+    Pick<ErasureSelection, 'linkedIds' | 'idRanges' | 'rowsPerTable'> {
   readonly action: OperationAction;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
@@ -29,6 +31,8 @@ export interface OperationSelection
   readonly coveredQueueIds: readonly number[] | null;
   /** Null for any thread. */
   readonly threadKeys: readonly string[] | null;
+  /** Only the order needs the pins of live tasks, which cost a lookup each. */
+  readonly isOrdered?: boolean;
 }
 
 /** Whether a dead task `t` is pending in an operation on dead tasks that has not ended. */
@@ -84,17 +88,25 @@ const liveIndexOf = ({ ids, threadKeys, queueIds, idRanges }: OperationSelection
 
 const liveTasks = (selection: OperationSelection, further: readonly Condition[]): Prepared =>
   tasksIn(
-    { from: fromView('tasks', liveIndexOf(selection)), since: 't.enqueued_at', isPinned: isPinnedTask },
+    {
+      from: fromView('tasks', liveIndexOf(selection)),
+      since: 't.enqueued_at',
+      isPinned: selection.isOrdered === true ? isPinnedTask : 'FALSE',
+    },
     selection,
     [...isInRanges('t.id', selection.idRanges), ...further],
   );
 
-const enqueuedTasks = (selection: OperationSelection): Prepared => {
-  const enqueued = liveConditions({ state: 'ENQUEUED', phase: selection.phase });
-  return selection.action === 'retry-now'
-    ? selectRetried(liveTasks(selection, [...enqueued, hasFailed]), selection.coveredQueueIds)
-    : liveTasks(selection, enqueued);
-};
+const isEnqueued = ({ phase }: OperationSelection): Condition[] =>
+  liveConditions({ state: 'ENQUEUED', phase });
+
+const failedTasks = (selection: OperationSelection): Prepared =>
+  liveTasks(selection, [...isEnqueued(selection), hasFailed]);
+
+const enqueuedTasks = (selection: OperationSelection): Prepared =>
+  selection.action === 'retry-now'
+    ? selectRetried(failedTasks(selection), selection.coveredQueueIds)
+    : liveTasks(selection, isEnqueued(selection));
 
 /** The index has the cancelled tasks of each queue side by side, so the join begins with the queues. */
 const cancelledTasks = (selection: OperationSelection): Prepared => {
@@ -180,6 +192,28 @@ export const subjectsOf = (selection: OperationSelection) => {
   };
 };
 
+const readCount = async (sql: Sql, ...[statement, parameters]: Prepared): Promise<number> => {
+  const [row] = await sql.rows<{ count: string | number }>(statement, parameters);
+  return Number(row?.count ?? 0);
+};
+
+/** How many subjects a selection has, counted up to `max`. */
+export const countSelected = async (
+  sql: Sql,
+  selection: OperationSelection,
+  max: number,
+): Promise<number> => {
+  const given = withQueues(selection);
+  let count = 0;
+  for (const [select, values] of selection.action === 'erase'
+    ? selectErasedIds(given)
+    : [selectSubjects(given)]) {
+    const statement = `SELECT /* scan: until the limit */ COUNT(*) AS count FROM (SELECT 1 FROM (${select}) t LIMIT ?) found`;
+    if (count < max) count += await readCount(sql, statement, [...values, max - count]);
+  }
+  return count;
+};
+
 const maxNarrowedIds = 5_000;
 
 /**
@@ -187,35 +221,19 @@ const maxNarrowedIds = 5_000;
  * where they are few, and otherwise the ids of their time.
  */
 export const narrowSelection = async (sql: Sql, given: OperationSelection): Promise<OperationSelection> => {
-  const { subject } = actionTraits[given.action];
-  if (given.ids !== undefined || (given.threadKeys !== null && subject !== 'task')) return given;
-  const isByEnqueue = given.threadKeys === null && ['task', 'enqueued task', 'thread'].includes(subject);
+  const { action, ids, threadKeys } = given;
+  const { subject } = actionTraits[action];
+  if (ids !== undefined || (threadKeys !== null && subject !== 'task')) return given;
+  const isByEnqueue = threadKeys === null && ['task', 'enqueued task', 'thread'].includes(subject);
   const time = subject === 'task' ? 'enqueue or join' : 'enqueue';
   const selection = { ...given, idRanges: isByEnqueue ? await readIdRanges(sql, given, time) : undefined };
-  if (unitOf(given.action) === 'thread') return selection;
-  const { table, parameters } = subjectsOf(selection);
-  // A derived table of a union would be filled whole before the limit.
-  const [select, values] =
-    subject === 'task' ? selectSubjects(withQueues(selection)) : [`SELECT t.id FROM ${table}`, parameters];
+  if (unitOf(action) === 'thread') return selection;
+  const [select, values] = (action === 'retry-now' ? failedTasks : selectSubjects)(withQueues(selection));
   const rows = await sql.rows<{ id: string }>(`${select} /* scan: until the limit */ LIMIT ?`, [
     ...values,
     maxNarrowedIds + 1,
   ]);
   return rows.length > maxNarrowedIds ? selection : { ...given, ids: idsOf(rows) };
-};
-
-const readCount = async (sql: Sql, ...[statement, parameters]: Prepared): Promise<number> => {
-  const [row] = await sql.rows<{ count: string | number }>(statement, parameters);
-  return Number(row?.count ?? 0);
-};
-
-/** How many subjects a selection has, counted up to `max`. */
-export const countSelected = (sql: Sql, selection: OperationSelection, max: number): Promise<number> => {
-  const { table, parameters } = subjectsOf(selection);
-  return readCount(sql, `SELECT COUNT(*) AS count FROM (SELECT 1 FROM ${table} LIMIT ?) found`, [
-    ...parameters,
-    max,
-  ]);
 };
 
 /**
@@ -244,7 +262,7 @@ export const coverSelected = async (
   selection: OperationSelection,
   max: number,
 ): Promise<number> => {
-  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const { table, parameters, isExcluded } = subjectsOf({ ...selection, isOrdered: true });
   const [order, orderValues] = orderOf(selection.action, operation.parameters);
   const subjects: Prepared = [`SELECT t.* FROM ${table} WHERE NOT ${isExcluded}`, parameters];
   const [select, values] =
@@ -347,7 +365,7 @@ export const selectSample = async (
   sql: Sql,
   selection: OperationSelection,
 ): Promise<OperationPreview['sample']> => {
-  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const { table, parameters, isExcluded } = subjectsOf({ ...selection, rowsPerTable: sampleSize });
   const rows = await sql.rows<{ id: string | null; name: string | null; thread_id: Buffer | null }>(
     `SELECT NULLIF(c.id, ${noTaskId}) AS id, q.name, c.thread_id
      FROM (SELECT t.* FROM ${table} WHERE NOT ${isExcluded} LIMIT ${sampleSize}) c

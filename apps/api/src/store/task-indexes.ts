@@ -14,6 +14,8 @@ import type { TaskTable } from './task-views.js';
 export interface IndexPart {
   readonly from: Prepared;
   readonly ranges: readonly Condition[];
+  /** Further conditions that the entries decide alone, for a sort, which reads them all anyway. */
+  readonly covered?: readonly Condition[];
   /** With more entries, a walk along the primary key is likely to fill a page sooner than a sort. Null for never. */
   readonly maxSorted: number | null;
 }
@@ -55,8 +57,9 @@ export const indexOf = async (
   if (queueIds === null) return null;
   ranges.push(['t.queue_id IN (?)', queueIds]);
   if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
+  const covered: Condition[] = phase === 'backoff' ? [['t.attempt > 0']] : [];
   // With FORCE, MySQL estimates the ranges by averages, and scans the whole index where one queue has most rows.
-  return { from: [`${table} t USE INDEX (${queueIndexes[table]})`, []], ranges, maxSorted: 200_000 };
+  return { from: [`${table} t USE INDEX (${queueIndexes[table]})`, []], ranges, covered, maxSorted: 200_000 };
 };
 
 const selectIds = async (
@@ -82,7 +85,7 @@ export const findNewest = (
   bounds: readonly Condition[],
   limit: number,
 ): Promise<string[]> =>
-  selectIds(sql, { ...part, ranges: [...part.ranges, ...bounds] }, [
+  selectIds(sql, { ...part, ranges: [...part.ranges, ...(part.covered ?? []), ...bounds] }, [
     '/* scan: the entries of a thread, or of a queue that has few */ ORDER BY t.id + 0 DESC LIMIT ?',
     limit,
   ]);

@@ -255,12 +255,16 @@ export const selectionOf = async (
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId, hasOwnKeys),
   });
   const matching = await narrowSelection(sql, tagged);
-  const selection =
-    action === 'erase'
-      ? { ...matching, linkedIds: await findLinkedIds(sql, matching, caller.queuePatterns) }
-      : matching;
   const max = limits.operationTasks;
-  if ((await countSelected(sql, selection, max + 1)) > max) {
+  const count = await countSelected(sql, matching, max + 1);
+  const linkedIds =
+    action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
+  const selection = { ...matching, linkedIds };
+  // Some of the linked tasks match, and are counted already.
+  if (
+    count > max ||
+    (count + linkedIds.length > max && (await countSelected(sql, selection, max + 1)) > max)
+  ) {
     const message = `The filter matches more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow it by queue, type or time.`;
     throw validationFailed([{ path: '/filter', message }]);
   }
