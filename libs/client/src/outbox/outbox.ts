@@ -6,7 +6,8 @@ import { warningsTo } from '../logger.js';
 import type { NewTask } from '../tasks.js';
 import { wholeNumber } from '../worker/options.js';
 import type { OutboxDriver } from './drivers.js';
-import { hasShorterWindow, randomKeyPrefix, warnOfRaisedWindow } from './raised-window.js';
+import { generateKey } from './generated-key.js';
+import { hasShorterWindow, warnOfRaisedWindow } from './raised-window.js';
 import { OutboxRelay, type RelayOptions } from './relay.js';
 import { refusedTaskOf } from './rows.js';
 import { OutboxTable, type BlockedThreads, type OutboxStatus, type RefusedTask } from './table.js';
@@ -60,7 +61,7 @@ export class Outbox<Transaction> {
   }
 
   /**
-   * Writes a task in a transaction. A task without a `dedupKey` gets a random one. Rejects with a TypeError for an invalid
+   * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an invalid
    * task, while the transaction can still roll back. A `dedupWindowMs` below that of the outbox is raised to it, with a
    * warning of the process.
    */
@@ -72,7 +73,7 @@ export class Outbox<Transaction> {
         'An outbox cannot replace or debounce, because it may send a task twice: leave "dedupMode" out.',
       );
     const sendable = sendableBody({ ...task, payload: task.payload }, true);
-    const dedupKey = task.dedupKey ?? `${randomKeyPrefix}${globalThis.crypto.randomUUID()}`;
+    const dedupKey = task.dedupKey ?? generateKey(Date.now());
     const keyed = {
       ...sendable,
       dedupKey,

@@ -1,9 +1,6 @@
 import type { Warn } from '../logger.js';
 import type { NewTask } from '../tasks.js';
 
-/** Begins the keys that a writer draws. They never repeat, so their window does not matter. */
-export const randomKeyPrefix = 'outbox-';
-
 /** Whether a task counts on using its key again sooner than the outbox allows. */
 export const hasShorterWindow = (
   { dedupKey, dedupWindowMs }: Pick<NewTask, 'dedupKey' | 'dedupWindowMs'>,

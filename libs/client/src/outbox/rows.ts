@@ -5,7 +5,8 @@ import { replaceData } from '../json-tokens.js';
 import { assertSerializable, isRecord } from '../json.js';
 import type { NewTask } from '../tasks.js';
 import { bytesOfHex, hexOf, strictTextOf, textOf } from './bytes.js';
-import { hasShorterWindow, randomKeyPrefix } from './raised-window.js';
+import { generatedKeyPrefix } from './generated-key.js';
+import { hasShorterWindow } from './raised-window.js';
 import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
 
 /** Why a row cannot be sent. It quotes no payload, because it is logged. */
@@ -96,7 +97,8 @@ export const checkRow = (
   if (error !== undefined) return { refusal: `invalid_queue: ${error.issues[0]?.message}` };
   const windowMs = task.dedupWindowMs ?? 0;
   const dedupWindowMs = typeof windowMs === 'number' ? Math.max(windowMs, minWindowMs) : windowMs;
-  const hasRaisedWindow = hasShorterWindow(task, minWindowMs) && !task.dedupKey.startsWith(randomKeyPrefix);
+  const hasRaisedWindow =
+    hasShorterWindow(task, minWindowMs) && !task.dedupKey.startsWith(generatedKeyPrefix);
   return {
     id,
     queue,

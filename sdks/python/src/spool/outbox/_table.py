@@ -91,6 +91,15 @@ def _warn_of_raised_window(queue: str) -> None:
     )
 
 
+def _generate_key(now_ms: int) -> str:
+    """Use a UUID of version 7, so that Spool writes new keys to a few pages of its index.
+
+    The 74 random bits keep it unique, whatever the clock does, and also after a fork.
+    """
+    after_version = uuid.uuid4().hex[13:]
+    return f"outbox-{uuid.UUID(f'{now_ms:012x}7{after_version}')}"
+
+
 def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     """Check the task now, because a row that is refused later holds back its thread."""
     _checks.queue(queue)
@@ -98,9 +107,10 @@ def make_row(queue: str, task: NewTask, codec: Codec) -> Row:
     if task.dedup_mode not in (None, "keep"):
         raise ValueError("An outbox cannot replace or debounce, because it may send a task twice.")
     own_window = None if task.dedup_key is None else task.dedup_window
+    now_ms = time.time_ns() // 1_000_000
     if task.dedup_key is None:
-        task = replace(task, dedup_key=f"outbox-{uuid.uuid4()}")
+        task = replace(task, dedup_key=_generate_key(now_ms))
     text = _json.write(encode_task(task, codec))
     if own_window is not None and _is_short(own_window):
         _warn_of_raised_window(queue)
-    return Row(queue, task.thread_id, text, time.time_ns() // 1_000_000)
+    return Row(queue, task.thread_id, text, now_ms)

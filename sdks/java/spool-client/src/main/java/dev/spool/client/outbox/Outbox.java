@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
@@ -88,7 +87,7 @@ public final class Outbox {
   }
 
   /**
-   * Writes a task in the connection's transaction. A task without a dedup key gets a random one. A
+   * Writes a task in the connection's transaction. A task without a dedup key gets a unique one. A
    * dedup window below that of the outbox is raised to it, with a warning in the log.
    *
    * @throws IllegalArgumentException if the task is invalid
@@ -113,7 +112,7 @@ public final class Outbox {
       throw new IllegalArgumentException(
           "An outbox cannot replace or debounce, because it may send a task twice.");
     }
-    String key = task.dedupKey().orElseGet(() -> Warnings.RANDOM_KEY_PREFIX + UUID.randomUUID());
+    String key = task.dedupKey().orElseGet(() -> GeneratedKey.at(System.currentTimeMillis()));
     Duration window =
         task.dedupWindow().filter(own -> own.compareTo(dedupWindow) > 0).orElse(dedupWindow);
     String json = client.toJson(queue, task.withDedupKey(key).withDedupWindow(window));

@@ -76,7 +76,7 @@ final class StoredRow {
     }
     boolean hasOwnWindow =
         task.has("dedupWindowMs")
-            && !String.valueOf(task.string("dedupKey")).startsWith(Warnings.RANDOM_KEY_PREFIX);
+            && !String.valueOf(task.string("dedupKey")).startsWith(GeneratedKey.PREFIX);
     boolean isRaised = task.raise("dedupWindowMs", dedupWindowMs);
     return new Valid(id, queue, task.string("threadId"), task.toJson(), hasOwnWindow && isRaised);
   }

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Warns of rows that will not do what their writer expects. Each warning is logged once. */
 final class Warnings {
-  /** Begins the keys that a writer draws. They never repeat, so their window does not matter. */
-  static final String RANDOM_KEY_PREFIX = "outbox-";
-
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
 
   private final Set<String> given = ConcurrentHashMap.newKeySet();

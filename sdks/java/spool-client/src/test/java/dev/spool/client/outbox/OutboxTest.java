@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,15 @@ class OutboxTest {
     }
 
     assertThat(warnings).singleElement().asString().contains("queue loud to 60000 ms");
+  }
+
+  @Test
+  void generatesKeysThatBeginWithTheTimeAndDiffer() {
+    String form = "outbox-017f22e2-79b0-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}";
+
+    assertThat(Stream.generate(() -> GeneratedKey.at(0x017f22e279b0L)).limit(1_000))
+        .doesNotHaveDuplicates()
+        .allMatch(key -> key.matches(form));
   }
 
   @Test
