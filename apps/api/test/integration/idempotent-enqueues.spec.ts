@@ -2,6 +2,7 @@ import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { createHash } from 'node:crypto';
 import { newTask, type NewTaskInput } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';
 import { forAllTests, isOceanBase, setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -9,6 +10,7 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { SpoolApplication } from '../../src/create-application.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
 import { writeJson } from '../../src/http/json.js';
+import { decrypt } from '../../src/shared/encryption.js';
 import { testAuditContext } from '../support/test-caller.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { enqueueOnce } from '../../src/features/tasks/enqueue-once.js';
@@ -90,6 +92,20 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
     ]);
     expect(await together(queue, [['a'], ['b']], spool.application)).toEqual([a, others.at(-1)]);
     expect(await storedPayloads(queue)).toEqual(['a', 'b', 'key-0', 'key-1', 'old', 'plain', 'taken']);
+  });
+
+  it('store the response without its payload, as 0.4.0 reads it, and repeat its text', async () => {
+    const queue = await here.makeQueue();
+    const call: Keyed = ['a', { tags: ['vip'] }];
+    const [first] = await together(queue, [call]);
+    expect(JSON.stringify(await together(queue, [call]))).toBe(JSON.stringify([first]));
+    const { digest, secret } = callOf(queue, call).idempotency;
+    const [{ result }] = await readRows(
+      spool,
+      'SELECT result FROM idempotency_keys WHERE digest = UNHEX(?)',
+      [digest],
+    );
+    expect(decrypt(secret, 'idempotency', result)).toBe(JSON.stringify([{ ...first, payload: undefined }]));
   });
 
   it('get their own refusals, which leave their keys free', async () => {

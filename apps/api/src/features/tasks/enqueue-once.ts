@@ -28,6 +28,8 @@ export const enqueueOnce = async (
     firstCalls.length === 0
       ? new Map<EnqueueCall, EnqueuedTask[]>()
       : await responsesOf(await enqueueIn(transaction, firstCalls, direct));
+  for (const [call, tasks] of firsts)
+    if (call.idempotency !== null) firsts.set(call, tasks.map(withPayloadLast));
   keys.store(
     [...firsts].flatMap(([{ idempotency }, tasks]) =>
       idempotency === null ? [] : [[idempotency, tasks.map(withoutTexts)] as const],
@@ -46,11 +48,22 @@ export const enqueueOnce = async (
   });
 };
 
-/** Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. */
-const withoutTexts = (task: EnqueuedTask): EnqueuedTask =>
-  task.deduplicated === true
-    ? { id: task.id, deduplicated: true }
-    : { ...task, payload: task.payload instanceof RawJson ? spellingsOf(task.payload.text) : null };
+/** A repetition adds the payload to the stored members, so the first response has it last too. */
+const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
+  if (task.deduplicated === true) return task;
+  const { payload, ...others } = task;
+  return Object.assign(others, { payload });
+};
+
+/**
+ * Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. Replicas of
+ * 0.4.0 return all other members as they are stored, so no other can be left out.
+ */
+const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
+  if (task.deduplicated === true) return { id: task.id, deduplicated: true };
+  const spellings = task.payload instanceof RawJson ? spellingsOf(task.payload.text) : null;
+  return { ...task, payload: spellings ?? undefined };
+};
 
 const withTexts = (
   stored: readonly EnqueuedTask[],
