@@ -17,10 +17,26 @@ it('An item behind 100,000 of another queue is in the first batch, and no item c
       worked.push(batch);
       const done = new Set(batch);
       due = due.filter((item) => !done.has(item));
+      return batch.length;
     },
   });
   expect(worked[0][1].queueId).toBe(2);
   expect(worked.flat().length).toBe(100_002);
+});
+
+it('A run ends when other replicas have taken the whole backlog', async () => {
+  const due = [1, 2, 3].map((id) => ({ id, queueId: 1 }));
+  const offered = [];
+  await workOffInTurns({
+    batchSize: 1,
+    find: async () => (offered.length < 10 ? due : []),
+    keyOf: ({ id }) => String(id),
+    work: async (batch) => {
+      offered.push(...batch);
+      return 0;
+    },
+  });
+  expect(offered).toEqual(due);
 });
 
 it('Work that is found during a long run joins its rounds', async () => {

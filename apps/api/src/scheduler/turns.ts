@@ -19,8 +19,8 @@ export interface Backlog<Item> {
   readonly batchSize: number;
   find(end: 'earliest' | 'latest', limit: number): Promise<Item[]>;
   keyOf(item: Item): string;
-  /** Afterwards, the items are no longer due. */
-  work(batch: Item[]): Promise<unknown>;
+  /** Returns how many items it has done. It may leave items to another replica. */
+  work(batch: Item[]): Promise<number>;
 }
 
 const mostFound = { earliest: 100_000, latest: 2_000 } as const;
@@ -32,16 +32,18 @@ const workUntil = async <Item extends OfQueue>(
   backlog: Backlog<Item>,
   found: readonly Item[],
   endMs: number,
-): Promise<void> => {
+): Promise<number> => {
   const seen = new Set(found.map((item) => backlog.keyOf(item)));
   let due = inTurns(found);
+  let done = 0;
   do {
     const latest = await backlog.find('latest', mostFound.latest);
     const added = latest.filter((item) => !seen.has(backlog.keyOf(item))).toReversed();
     for (const item of added) seen.add(backlog.keyOf(item));
     if (added.length > 0) due = inTurns([...due, ...added]);
-    await backlog.work(due.splice(0, backlog.batchSize));
-  } while (due.length > 0 && performance.now() < endMs);
+    done += await backlog.work(due.splice(0, backlog.batchSize));
+  } while (due.length > 0 && (done === 0 || performance.now() < endMs));
+  return done;
 };
 
 /** Works a backlog off in batches of which each queue has an equal share. An empty backlog costs one read. */
@@ -54,7 +56,9 @@ export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item
       return;
     }
     const nowMs = performance.now();
-    await workUntil(backlog, found, nowMs + Math.max(searchEveryMs, 2 * (nowMs - startedAtMs)));
+    const endMs = nowMs + Math.max(searchEveryMs, 2 * (nowMs - startedAtMs));
+    // What other replicas have locked would be found again at once.
+    if ((await workUntil(backlog, found, endMs)) === 0) return;
   }
 };
 

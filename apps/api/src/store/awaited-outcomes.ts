@@ -2,7 +2,7 @@ import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import type { QueueRecord } from './queues.js';
-import { deferRows, deletionById, idValues, rowTable } from './sql.js';
+import { deferRows, deletionById, idValues, lockOldest, rowTable } from './sql.js';
 import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
@@ -70,7 +70,7 @@ export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void =>
 
 /** Deletes up to `limit` expired copies; returns how many. */
 export const pruneAwaitedOutcomes = async (sql: Sql, limit: number): Promise<number> => {
-  const ids = idsOf(await sql.rows<{ id: string }>(selectExpired, [limit]));
+  const ids = idsOf(await lockOldest<{ id: string }>(sql, selectExpired, limit));
   deleteAwaitedOutcomes(sql, ids);
   return ids.length;
 };

@@ -4,7 +4,7 @@ import { idsOf } from '../shared/collections.js';
 import { sqlTime } from '../shared/time.js';
 import { noteDeaths, noteRemovals } from './error-group-changes.js';
 import { isAwaitedByJoin } from './joins.js';
-import { idList, idTable, rowLists, rowTable, textOrNull } from './sql.js';
+import { idList, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
@@ -69,8 +69,12 @@ const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
 const selectDeadErrors = `SELECT d.id, d.error_type, d.error_message FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
-  SELECT d.id, d.tags FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
+  SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
   WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin}) ORDER BY d.died_at LIMIT ?`;
+const lockSomeById = `
+  SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) LIMIT ? FOR UPDATE SKIP LOCKED`;
+/** So many replicas can prune the dead tasks of one queue at once. */
+const batchesFound = 4;
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   id: row.id,
@@ -133,9 +137,20 @@ export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<numb
   return (await sql.change(deleteDeadById, [idList(ids)])).affectedRows;
 };
 
-/** Dead tasks whose retention has ended, oldest first. */
-export const findExpiredDead = (
+/** Locks dead tasks whose retention has ended, and skips locked ones. The search is apart, so that it locks no join. */
+export const lockExpiredDead = async (
   sql: Sql,
-  which: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
-): Promise<TaggedTask[]> =>
-  sql.rows<TaggedTask>(selectExpiredDead, [which.queueId, new Date(which.beforeMs), which.limit]);
+  {
+    queueId,
+    beforeMs,
+    limit,
+  }: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
+): Promise<TaggedTask[]> => {
+  const found = await sql.rows<{ id: string }>(selectExpiredDead, [
+    queueId,
+    new Date(beforeMs),
+    batchesFound * limit,
+  ]);
+  if (found.length === 0) return [];
+  return await sql.rows<TaggedTask>(lockSomeById, [idValues(found.map(({ id }) => id)), limit]);
+};

@@ -1,7 +1,7 @@
 /** The ids of tasks that were deleted lately. A replica may still hold their errors, and must not write them (R8). */
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { idList, idTable, rowLists, rowTable } from './sql.js';
+import { idList, idTable, lockOldest, rowLists, rowTable } from './sql.js';
 
 /** The response to a push can arrive a whole timeout after the deletion. */
 const keptSeconds = (2 * limits.pushTimeoutMs) / 1_000;
@@ -54,7 +54,7 @@ export const hasDeletedSince = async (sql: Sql, queueId: number, sinceMs: number
 
 /** Deletes up to `limit` old ids; returns how many. */
 export const pruneDeleted = async (sql: Sql, limit: number): Promise<number> => {
-  const rows = await sql.rows<{ task_id: string }>(selectOld, [limit]);
+  const rows = await lockOldest<{ task_id: string }>(sql, selectOld, limit);
   if (rows.length > 0) sql.defer(deleteById, [idList(rows.map((row) => row.task_id))]);
   return rows.length;
 };

@@ -85,7 +85,7 @@ const copyFinishedToDead = `
 const deleteFinishedById = `DELETE f FROM ${joinById}`;
 const selectExpiredFinished = `
   SELECT id, tags FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-  WHERE queue_id = ? AND state = ? AND finished_at < ? ORDER BY finished_at LIMIT ?`;
+  WHERE queue_id = ? AND state = ? AND finished_at < ? ORDER BY finished_at LIMIT ? FOR UPDATE SKIP LOCKED`;
 
 /** A finished task: how it ended, and the id that it continues under. */
 export interface FinishedRecord extends TaggedTask {
@@ -184,8 +184,8 @@ export const lockFinished = async (sql: Sql, ids: readonly string[]): Promise<Ma
 export const deleteFinished = async (sql: Sql, ids: readonly string[]): Promise<number> =>
   ids.length === 0 ? 0 : (await sql.change(deleteFinishedById, [idList(ids)])).affectedRows;
 
-/** Finished tasks whose retention has ended, oldest first. */
-export const findExpiredFinished = async (
+/** Locks the oldest finished tasks whose retention has ended, and skips locked ones. */
+export const lockExpiredFinished = async (
   sql: Sql,
   which: {
     readonly queueId: number;

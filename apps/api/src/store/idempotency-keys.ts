@@ -1,7 +1,7 @@
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { deletionByKey, keyValues } from './sql.js';
+import { deletionByKey, keyValues, lockOldest } from './sql.js';
 
 const expiry = `NOW(3) + INTERVAL ${limits.idempotencyKeyMs / 1_000} SECOND`;
 const lockKeys = (count: number): string => `
@@ -45,7 +45,7 @@ export const storeIdempotentResults = (sql: Sql, results: ReadonlyMap<string, Bu
 
 /** Deletes up to `limit` expired keys; returns how many. */
 export const pruneIdempotencyKeys = async (sql: Sql, limit: number): Promise<number> => {
-  const rows = await sql.rows<{ digest: Buffer }>(selectExpired, [limit]);
+  const rows = await lockOldest<{ digest: Buffer }>(sql, selectExpired, limit);
   if (rows.length > 0) sql.defer(...deleteKeys(rows.map(({ digest }) => digest.toString('hex'))));
   return rows.length;
 };

@@ -1,7 +1,16 @@
 import type { FinalTask, JoinCounts, JoinState, NewJoin } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf, indexBy } from '../shared/collections.js';
-import { bytesOrNull, type Condition, idValues, msOrNull, textOrNull, valuesOf, whereOf } from './sql.js';
+import {
+  bytesOrNull,
+  type Condition,
+  idValues,
+  lockOldest,
+  msOrNull,
+  textOrNull,
+  valuesOf,
+  whereOf,
+} from './sql.js';
 
 /** The final task of a join without its payload, which may be large. */
 export type FinalFields = Omit<FinalTask, 'payload' | 'queue'>;
@@ -169,12 +178,12 @@ export const listJoins = async (
 export const findQueuesWithJoins = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectQueuesOfJoins)).map((row) => row.queue_id);
 
-export const findClosedJoins = async (
+export const lockClosedJoins = async (
   sql: Sql,
   queueId: number,
   beforeMs: number,
   limit: number,
 ): Promise<string[]> =>
-  idsOf(await sql.rows<{ id: string }>(selectClosedBefore, [queueId, new Date(beforeMs), limit]));
+  idsOf(await lockOldest<{ id: string }>(sql, selectClosedBefore, limit, [queueId, new Date(beforeMs)]));
 
 export const removeJoin = (sql: Sql, id: string): void => sql.defer(deleteById, [BigInt(id)]);

@@ -160,6 +160,20 @@ export const deletionInQueue = (
 export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
   deletionInQueue(table, column, 'd.expires_at < NOW(3)');
 
+/**
+ * Locks the rows of a SELECT that ends with `LIMIT ?`. It skips locked rows, so replicas that prune a table share the work.
+ * It counts the rows first, because MariaDB would also lock the row after the last one, which calls may still need.
+ */
+export const lockOldest = async <Row>(
+  sql: Sql,
+  select: string,
+  limit: number,
+  values: readonly unknown[] = [],
+): Promise<Row[]> => {
+  const { length } = await sql.rows(select, [...values, limit]);
+  return length === 0 ? [] : await sql.rows<Row>(`${select} FOR UPDATE SKIP LOCKED`, [...values, length]);
+};
+
 /** Returns a function that deletes up to `limit` expired rows of a table with the key (queue, `column`), and counts them. */
 export const pruningByExpiry = (
   table: string,
@@ -170,7 +184,7 @@ export const pruningByExpiry = (
     WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
   const deleteExpired = deletionOfExpired(table, column);
   return async (sql, limit) => {
-    const rows = await sql.rows<{ queue_id: number; bytes: Buffer }>(selectExpired, [limit]);
+    const rows = await lockOldest<{ queue_id: number; bytes: Buffer }>(sql, selectExpired, limit);
     for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
       await sql.change(
         ...deleteExpired(

@@ -1,6 +1,6 @@
 // @slow It has many cases on a real database.
 import { afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { byHand, countRows, readRows } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countRows, holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { OperationCalls, workOff } from '@spool/test-bed/support/operation-calls.js';
 import { enqueueMany, hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls.js';
@@ -16,6 +16,7 @@ import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/p
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
+import { pruneDedupKeys } from '../../src/store/dedup-keys.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 
 const { spool, here } = setUpReplica();
@@ -168,6 +169,63 @@ describe('A queue does not wait for the backlog of another', () => {
     });
     while (step.mock.calls.length < 4) await run(StepOperations);
     expect(step.mock.calls.map(([id]) => id)).toEqual([...ids, ...ids]);
+  });
+});
+
+describe('Beside a replica that has stalled', () => {
+  /** Locks the first half of a queue's 120 rows. One transaction does the others, and a later run the rest. */
+  const expectOthersDone = async (Job, table: string, key: string, queue: string) => {
+    const rows = `${table} WHERE ${ofQueue(queue)}`;
+    const keys = (await readRows(spool, `SELECT ${key} FROM ${rows} ORDER BY 1 LIMIT 60`)).map(
+      (row) => row[key],
+    );
+    const lock = `SELECT 1 FROM ${table} FORCE INDEX (PRIMARY) WHERE ${key} IN (?) FOR UPDATE`;
+    const stalled = await holdOpen(spool, lock, [keys]);
+    const transactions = jest.spyOn(get(TaskTransactions), 'run');
+    try {
+      await run(Job);
+      expect(await countRows(spool, rows)).toBe(60);
+      expect(transactions).toHaveBeenCalledTimes(1);
+    } finally {
+      await stalled.end();
+    }
+    await run(Job);
+    expect(await countRows(spool, rows)).toBe(0);
+  };
+
+  it('retention deletes the other tasks', async () => {
+    const queue = await here.makeQueue();
+    await completeLongAgo(queue, 120);
+    await expectOthersDone(PruneFinished, 'finished_tasks', 'id', queue);
+  });
+
+  it('the other tasks expire, and then leave the DLQ', async () => {
+    const queue = await here.makeQueue({ retention: { deadMs: 1 } });
+    await here.enqueueBatch(queue, repeat(120, { expiresAt: '2020-01-01T00:00:00Z' }));
+    await expectOthersDone(ExpireTasks, 'tasks', 'id', queue);
+    jest.restoreAllMocks();
+    await expectOthersDone(PruneFinished, 'dead_tasks', 'id', queue);
+  });
+
+  it('the other leases lapse', async () => {
+    const queue = await here.makeQueue();
+    await here.enqueueBatch(queue, repeat(120));
+    await here.dequeue(queue, { max: 120 });
+    await byHand(spool, 'UPDATE leases SET expires_at = expires_at - INTERVAL 1 DAY');
+    await expectOthersDone(ExpireLeases, 'leases', 'slot', queue);
+  });
+
+  it.each([0, 1])('while it pruned %d keys, the next key to expire can be renewed', async (count) => {
+    const queue = await here.makeQueue();
+    const task = { dedupKey: 'open', dedupMode: 'debounce', delayMs: hourMs };
+    await byHand(spool, 'DELETE FROM dedup_keys');
+    await here.enqueueBatch(queue, [task, ...repeat(count, { dedupKey: 'closed' })]);
+    await byHand(spool, "UPDATE dedup_keys SET expires_at = '2020-01-01' WHERE dedup_key = 'closed'");
+    await get(Database).write(async (sql) => {
+      expect(await pruneDedupKeys(sql, 10)).toBe(count);
+      const { status } = await spool.call('POST', `/v1/queues/${queue}/tasks`, { payload: 2, ...task });
+      expect(status).toBeLessThan(300);
+    });
   });
 });
 

@@ -6,12 +6,16 @@ export interface JobWork<Item> {
   readonly keyOf: (item: Item) => string;
   /** Runs one transaction, and returns how much it has done. */
   readonly run: (items: readonly Item[], patience: Patience) => Promise<number>;
+  /** Of these keys, those that no other replica has done or is doing. Needless if `run` skips locked rows. */
+  readonly findUntaken?: (keys: readonly string[]) => Promise<ReadonlySet<string>>;
   /** Gets an item that has failed alone. The item stays due. */
   readonly onFailure: (item: Item, error: unknown) => unknown;
 }
 
 /** The jobs together count as one blocked queue. No queue's name has a space. */
 const allJobs = 'the jobs';
+/** Fewer items are usually done before another replica finds them, so a second look would only cost time. */
+const smallestBacklog = 50;
 
 /**
  * Runs the due items of all queues together. A batch that fails runs again in halves, so that one corrupt item does not
@@ -19,6 +23,8 @@ const allJobs = 'the jobs';
  */
 export class JobBatches<Item> {
   private readonly waitingKeys = new Set<string>();
+  /** Concurrent batches look one after another, so that they begin in the order of the queues' turns. */
+  private lastLook: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly transactions: Pick<TaskTransactions, 'troubled' | 'spansQueues'>,
@@ -29,9 +35,9 @@ export class JobBatches<Item> {
     return items.filter((item) => !this.waitingKeys.has(this.work.keyOf(item)));
   }
 
-  /** Returns how much was done. Throws when the database is down. */
-  async run(due: readonly Item[]): Promise<number> {
-    const items = this.withoutWaiting(due);
+  /** Returns how much was done. `backlogSize` also counts items beyond this batch. Throws when the database is down. */
+  async run(due: readonly Item[], backlogSize = due.length): Promise<number> {
+    const items = this.withoutWaiting(backlogSize < smallestBacklog ? due : await this.withoutTaken(due));
     const [first] = items;
     if (first === undefined) return 0;
     const isWatched = this.transactions.spansQueues;
@@ -47,6 +53,16 @@ export class JobBatches<Item> {
       else await this.work.onFailure(first, error);
       return 0;
     }
+  }
+
+  /** All replicas find the same backlog. An item that is left out, and stays due, is found again by a later run. */
+  private async withoutTaken(items: readonly Item[]): Promise<readonly Item[]> {
+    const { keyOf, findUntaken } = this.work;
+    if (findUntaken === undefined) return items;
+    const look = this.lastLook.then(() => findUntaken(items.map((item) => keyOf(item))));
+    this.lastLook = look.catch(() => undefined);
+    const untaken = await look;
+    return items.filter((item) => untaken.has(keyOf(item)));
   }
 
   /** After a failure, a later run of the job finds the item again. */

@@ -17,6 +17,7 @@ import {
 } from '../../store/join-counts.js';
 import { type JoinRecord, lockJoin, readFinalPayload, readJoins, storeClosed } from '../../store/joins.js';
 import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
+import { findUntakenJoins } from '../../store/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
@@ -67,6 +68,7 @@ export class CloseJoins implements Job {
             this.closed.inc();
         return joins.length;
       },
+      findUntaken: (keys) => database.read((sql) => findUntakenJoins(sql, keys)),
       onFailure: ({ id }, err) => logger.error({ err, joinId: id }, 'a join could not be closed'),
     });
     transactions.onJoinsChanged((ids) => {
@@ -110,7 +112,7 @@ export class CloseJoins implements Job {
   private async closeAll(joins: readonly DueJoin[]): Promise<void> {
     const left = joins.values();
     const closeEach = async (): Promise<void> => {
-      for (const join of left) await this.batches.run([join]);
+      for (const join of left) await this.batches.run([join], joins.length);
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, closeEach));
   }

@@ -4,10 +4,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { takeTurns, type Turn } from '../../scheduler/turns.js';
 import { deleteJoinTasks } from '../../store/join-tasks.js';
-import { findClosedJoins, findQueuesWithJoins, removeJoin } from '../../store/joins.js';
+import { findQueuesWithJoins, lockClosedJoins, removeJoin } from '../../store/joins.js';
 import { readQueuesNow } from '../../store/queues.js';
 
-const joinsPerRead = 100;
+const joinsPerTransaction = 100;
 const rowsPerTransaction = 1_000;
 
 /** Deletes each closed join when its queue no longer keeps the tasks that completed with it. */
@@ -30,10 +30,12 @@ export class PruneJoins implements Job {
     return new Map(queueIds.map((id) => [id, () => this.prune(id, nowMs - keptMsOf(id))]));
   }
 
-  private async prune(queueId: number, beforeMs: number): Promise<boolean> {
-    const ids = await this.database.read((sql) => findClosedJoins(sql, queueId, beforeMs, joinsPerRead));
-    if (ids.length > 0) await this.database.write((sql) => pruneSome(sql, ids));
-    return ids.length > 0;
+  private prune(queueId: number, beforeMs: number): Promise<boolean> {
+    return this.database.write(async (sql) => {
+      const ids = await lockClosedJoins(sql, queueId, beforeMs, joinsPerTransaction);
+      await pruneSome(sql, ids);
+      return ids.length > 0;
+    });
   }
 }
 

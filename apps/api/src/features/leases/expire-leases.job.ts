@@ -20,6 +20,8 @@ import { Database } from '../../database/database.js';
 import { groupBy } from '../../shared/collections.js';
 import { markPossiblyRun } from '../../store/reservations.js';
 import { pruneHolders } from '../../store/suspects.js';
+import type { LapsedLease } from '../../store/leases.js';
+import { findUntakenLapses } from '../../store/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { LapseSearch } from './lapse-search.js';
 
@@ -45,7 +47,7 @@ export class ExpireLeases implements Job {
   readonly name = 'expire-leases';
   readonly intervalMs: number;
   private readonly search: LapseSearch;
-  private readonly batches: JobBatches<string>;
+  private readonly batches: JobBatches<LapsedLease>;
 
   constructor(
     private readonly database: Database,
@@ -56,9 +58,14 @@ export class ExpireLeases implements Job {
     this.intervalMs = config.expireLeasesIntervalMs;
     this.search = new LapseSearch(database, leasesPerTransaction);
     this.batches = new JobBatches(transactions, {
-      keyOf: (taskId) => taskId,
-      run: (taskIds, patience) => this.expireTogether(taskIds, patience),
-      onFailure: (taskId, err) => logger.error({ err, taskId }, 'a lapsed lease could not be expired'),
+      keyOf: ({ key }) => key,
+      run: (leases, patience) =>
+        this.expireTogether(
+          leases.map(({ taskId }) => taskId),
+          patience,
+        ),
+      findUntaken: (keys) => database.read((sql) => findUntakenLapses(sql, keys)),
+      onFailure: ({ taskId }, err) => logger.error({ err, taskId }, 'a lapsed lease could not be expired'),
     });
   }
 
@@ -68,7 +75,7 @@ export class ExpireLeases implements Job {
     let expired = 0;
     const sweep = async (): Promise<void> => {
       for await (const page of pages) {
-        const count = await this.batches.run(page.map(({ taskId }) => taskId));
+        const count = await this.batches.run(page);
         expired += count;
       }
     };

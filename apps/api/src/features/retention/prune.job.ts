@@ -12,7 +12,7 @@ import { pruneAudit } from '../../store/audit-log.js';
 import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
 import { pruneChangeMarks } from '../../store/changes.js';
 import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
-import { deleteDead, findExpiredDead } from '../../store/dead-tasks.js';
+import { deleteDead, lockExpiredDead } from '../../store/dead-tasks.js';
 import { noteUnquotes } from '../../store/error-group-changes.js';
 import { pruneDedupKeys } from '../../store/dedup-keys.js';
 import { pruneDeleted } from '../../store/deleted-tasks.js';
@@ -21,10 +21,9 @@ import { deleteFailedAttempts } from '../../store/failed-attempts.js';
 import {
   deletedQueuesOfFinished,
   deleteFinished,
-  findExpiredFinished,
   finishedState,
   type FinishedState,
-  lockFinished,
+  lockExpiredFinished,
 } from '../../store/finished-tasks.js';
 import { pruneIdempotencyKeys } from '../../store/idempotency-keys.js';
 import { pruneBuckets } from '../../store/limit-usage.js';
@@ -52,7 +51,8 @@ interface Expired extends EndedBefore {
 /**
  * Deletes finished and dead tasks whose retention has ended, in small transactions. A run looks at the next hundred
  * queues together; after the last queue it looks for tasks of deleted ones, and the next run starts over. The
- * queues take turns, and a long run goes on to further queues at the usual interval.
+ * queues take turns, and a long run goes on to further queues at the usual interval. A transaction skips locked tasks,
+ * so replicas share a backlog, and none waits for a replica that has stalled.
  */
 @Injectable()
 export class PruneFinished implements Job {
@@ -77,7 +77,7 @@ export class PruneFinished implements Job {
   }
 
   private async findTurns(total: { pruned: number }): Promise<Map<string, Turn>> {
-    const { due, found, nextId } = await this.database.read(async (sql) => {
+    const { due, nextId } = await this.database.read(async (sql) => {
       const [queues, nowMs] = await Promise.all([
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
         readClock(sql),
@@ -91,31 +91,24 @@ export class PruneFinished implements Job {
         ...((await hasAnyEnded(sql, ofQueues)) ? ofQueues : []),
         ...orphans.flatMap((id) => allOf(id, nowMs)),
       ];
+      const hasTasks = await Promise.all(all.map((expired) => hasAnyEnded(sql, [expired])));
       return {
-        due: all,
-        found: await Promise.all(all.map((expired) => findExpired(sql, expired))),
+        due: all.filter((_, index) => hasTasks[index] === true),
         nextId: isLastPage ? 0 : (queues.at(-1)?.id ?? 0),
       };
     });
     this.afterQueueId = nextId;
     return new Map(
-      due.map((expired, index) => [
-        `${expired.queueId} ${expired.state}`,
-        this.turnOf(expired, found[index] ?? [], total),
-      ]),
+      due.map((expired) => [`${expired.queueId} ${expired.state}`, this.turnOf(expired, total)]),
     );
   }
 
-  /** Each turn deletes the tasks that were found, and finds the next ones. */
-  private turnOf(expired: Expired, first: readonly TaggedTask[], total: { pruned: number }): Turn {
-    let tasks = first;
+  private turnOf(expired: Expired, total: { pruned: number }): Turn {
     return async () => {
-      if (tasks.length === 0) return false;
-      total.pruned += await this.pruneTogether(expired, tasks);
-      this.mayHaveStrayCounters = true;
-      if (tasks.length < tasksPerTransaction) return false;
-      tasks = await this.database.read((sql) => findExpired(sql, expired));
-      return true;
+      const pruned = await this.pruneOldest(expired);
+      total.pruned += pruned;
+      this.mayHaveStrayCounters ||= pruned > 0;
+      return pruned === tasksPerTransaction;
     };
   }
 
@@ -125,10 +118,11 @@ export class PruneFinished implements Job {
     this.mayHaveStrayCounters = false;
   }
 
-  private pruneTogether(expired: Expired, found: readonly TaggedTask[]): Promise<number> {
+  private pruneOldest(expired: Expired): Promise<number> {
     const { queueId, state, isQueueDeleted = false } = expired;
     return this.transactions.run({ kind: 'prune' }, async ({ sql, counters }) => {
-      const tasks = state === 'CANCELLED' ? await lockStillCancelled(sql, found) : found;
+      const tasks = await lockExpired(sql, expired);
+      if (tasks.length === 0) return 0;
       const ids = idsOf(tasks);
       const deleted = state === 'DEAD' ? await deleteDead(sql, ids) : await deleteFinished(sql, ids);
       if (state === 'RESTARTED')
@@ -145,16 +139,10 @@ export class PruneFinished implements Job {
   }
 }
 
-/** A task that was restored since it was found keeps its history. */
-const lockStillCancelled = async (sql: Sql, tasks: readonly TaggedTask[]): Promise<TaggedTask[]> => {
-  const finished = await lockFinished(sql, idsOf(tasks));
-  return tasks.filter(({ id }) => finished.get(id)?.state === 'CANCELLED');
-};
-
-const findExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<TaggedTask[]> =>
+const lockExpired = (sql: Sql, { queueId, state, beforeMs }: Expired): Promise<TaggedTask[]> =>
   state === 'DEAD'
-    ? findExpiredDead(sql, { queueId, beforeMs, limit: tasksPerTransaction })
-    : findExpiredFinished(sql, { queueId, state, beforeMs, limit: tasksPerTransaction });
+    ? lockExpiredDead(sql, { queueId, beforeMs, limit: tasksPerTransaction })
+    : lockExpiredFinished(sql, { queueId, state, beforeMs, limit: tasksPerTransaction });
 
 const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs: number): Expired[] => [
   { queueId, state: 'COMPLETED', beforeMs: nowMs - retention.completedMs },

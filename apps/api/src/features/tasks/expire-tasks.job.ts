@@ -19,6 +19,7 @@ import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { deleteChecks, findDueChecks, storeChecks } from '../../store/expiry-checks.js';
 import { hasReserved } from '../../store/leases.js';
 import { readClock } from '../../store/sql.js';
+import { findUntakenChecks } from '../../store/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;
@@ -48,6 +49,7 @@ export class ExpireTasks implements Job {
         );
         return checks.length;
       },
+      findUntaken: (keys) => database.read((sql) => findUntakenChecks(sql, keys)),
       onFailure: ({ id }, error) => this.postpone([id], error),
     });
   }

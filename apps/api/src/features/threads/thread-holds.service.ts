@@ -40,6 +40,7 @@ import {
 import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../../store/thread-holds.js';
 import { findQueueOfMember } from '../../store/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
+import { findUntakenHolds } from '../../store/untaken-work.js';
 
 /** A thread as a request names it; `queue` is for a queue with its own threads. */
 interface ThreadName {
@@ -65,6 +66,7 @@ export class ThreadHoldsService {
         await transactions.run({ kind: 'hold', ...patience }, (transaction) => expire(transaction, threads));
         return threads.length;
       },
+      findUntaken: (keys) => database.read((sql) => findUntakenHolds(sql, keys)),
       onFailure: (_thread, error) => {
         throw error;
       },
