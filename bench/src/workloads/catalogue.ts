@@ -13,6 +13,9 @@ import { dayQuestions } from './day-questions.js';
 import { dayScans } from './day-scans.js';
 import { dayUpgrade } from './day-upgrade.js';
 import { erasure } from './erasure.js';
+import { diskSpace } from './growth/disk-space.js';
+import { largeKeyTables } from './growth/large-key-tables.js';
+import { sharedRetention } from './growth/shared-retention.js';
 import { isolation } from './isolation.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
@@ -102,6 +105,9 @@ export const workloads = {
   W34: onSpool(isolation(1), 'Many queues'),
   W35: onSpool(isolation(3), 'Many queues'),
   W36: runnable(libraryInManyQueues, openQueuesSide, 'Many queues'),
+  W37: onSpool(largeKeyTables),
+  W38: onSpool(sharedRetention),
+  W39: onSpool(diskSpace),
   day: onDay(dayQuestions),
   'day-completions': onDay(dayCompletions),
   'day-scans': onDay(dayScans),
