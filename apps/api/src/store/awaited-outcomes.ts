@@ -15,7 +15,7 @@ const copyLiveToOutcomes = `
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
 const selectExpired = `
-  SELECT id FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
+  SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
 const deleteOutcomes = deletionById('awaited_endings');
 

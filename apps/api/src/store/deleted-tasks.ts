@@ -22,7 +22,7 @@ const selectGone = `
 const selectSince = `
   SELECT 1 FROM deleted_tasks FORCE INDEX (deleted_tasks_by_queue) WHERE queue_id = ? AND deleted_at >= ? LIMIT 1`;
 const selectOld = `
-  SELECT task_id FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age)
+  SELECT task_id, queue_id FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age)
   WHERE deleted_at < NOW(3) - INTERVAL ${keptSeconds} SECOND ORDER BY deleted_at LIMIT ?`;
 const deleteById = `DELETE x FROM ${idTable} j STRAIGHT_JOIN deleted_tasks x FORCE INDEX (PRIMARY) ON x.task_id = j.id`;
 

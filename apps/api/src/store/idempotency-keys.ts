@@ -15,7 +15,7 @@ const storeResults = (count: number): string => `
   INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
   ON DUPLICATE KEY UPDATE result = VALUES(result)`;
 const selectExpired = `
-  SELECT digest FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
+  SELECT digest, LENGTH(result) AS bytes FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
 const deleteKeys = deletionByKey('idempotency_keys', 'digest');
 

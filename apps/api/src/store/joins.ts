@@ -67,7 +67,8 @@ const selectWaiting = `
   WHERE wait_for_dead = 1`;
 const selectQueuesOfJoins = 'SELECT /* scan: one entry per queue */ DISTINCT queue_id FROM joins';
 const selectClosedBefore = `
-  SELECT id FROM joins FORCE INDEX (joins_by_end) WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;
+  SELECT id, state FROM joins FORCE INDEX (joins_by_end)
+  WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;
 const deleteById = 'DELETE FROM joins WHERE id = ?';
 
 /** The condition for a dead task `d` that an open join waits for (J3). */

@@ -163,6 +163,7 @@ export const deletionOfExpired = (table: string, column: string): ReturnType<typ
 /**
  * Locks the rows of a SELECT that ends with `LIMIT ?`. It skips locked rows, so replicas that prune a table share the work.
  * It counts the rows first, because MariaDB would also lock the row after the last one, which calls may still need.
+ * The SELECT must read a column beyond its index, or MySQL may scan and lock the whole index of a small table.
  */
 export const lockOldest = async <Row>(
   sql: Sql,
@@ -180,7 +181,7 @@ export const pruningByExpiry = (
   column: string,
 ): ((sql: Sql, limit: number) => Promise<number>) => {
   const selectExpired = `
-    SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
+    SELECT e.*, ${column} AS bytes FROM ${table} e FORCE INDEX (${table}_by_expiry)
     WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
   const deleteExpired = deletionOfExpired(table, column);
   return async (sql, limit) => {

@@ -5,8 +5,9 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { idValues, keyValues } from './sql.js';
 
-const selectKeys = (table: string, column: string): string =>
-  `SELECT ${column} AS item FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
+/** Without another column than the key, the servers may scan and lock all of a small table. */
+const selectKeys = (table: string, column: string, other: string): string =>
+  `SELECT ${column} AS item, ${other} FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
 const skipLocked = 'FOR UPDATE SKIP LOCKED';
 
 const readKeys = async (sql: Sql, select: string, values: readonly unknown[]): Promise<Set<string>> => {
@@ -28,26 +29,26 @@ const searchOfUntaken =
   };
 
 export const findUntakenChecks = searchOfUntaken(
-  `${selectKeys('expiry_checks', 'task_id')} AND check_at <= NOW(3)`,
-  selectKeys('tasks', 'id'),
+  `${selectKeys('expiry_checks', 'task_id', 'check_at')} AND check_at <= NOW(3)`,
+  selectKeys('tasks', 'id', 'queue_id'),
   idValues,
 );
 
 export const findUntakenHolds = searchOfUntaken(
-  `${selectKeys('thread_holds', 'thread_key')} AND expires_at <= NOW(3)`,
-  selectKeys('threads', 'thread_key'),
+  `${selectKeys('thread_holds', 'thread_key', 'queue_id')} AND expires_at <= NOW(3)`,
+  selectKeys('threads', 'thread_key', 'decisions'),
   keyValues,
 );
 
 /** The lease of a task without a thread is its own guard. */
 export const findUntakenLapses = searchOfUntaken(
-  `${selectKeys('leases', 'slot')} AND expires_at <= NOW(3) ${skipLocked}`,
-  selectKeys('threads', 'thread_key'),
+  `${selectKeys('leases', 'slot', 'queue_id')} AND expires_at <= NOW(3) ${skipLocked}`,
+  selectKeys('threads', 'thread_key', 'decisions'),
   keyValues,
 );
 
 export const findUntakenJoins = searchOfUntaken(
-  selectKeys('join_counts', 'join_id'),
-  selectKeys('joins', 'id'),
+  selectKeys('join_counts', 'join_id', 'live'),
+  selectKeys('joins', 'id', 'queue_id'),
   idValues,
 );
