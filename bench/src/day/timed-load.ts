@@ -1,6 +1,7 @@
+import { Agent } from 'node:http';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
-import { quantile } from '../readings.js';
+import { quantile, type Reading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
 import { RestCaller } from '../sides/rest-caller.js';
 import type { SpoolSide } from '../sides/spool-side.js';
@@ -13,6 +14,8 @@ export const loadedQueues = queueNames(20);
 /** 100 tasks per second in all. */
 const everyMs = 200;
 const slowestAllowedMs = 3_000;
+/** Closes an idle connection long before Spool does, so that no request meets a connection that is closing. */
+const idleMs = 10_000;
 
 /** Enqueues, dequeues and completes tasks with plain requests, so that no retry hides a failure. Times every call. */
 export class TimedLoad {
@@ -20,14 +23,22 @@ export class TimedLoad {
   private readonly ledger = new Ledger({ isOrdered: true });
   private readonly callsMs: number[] = [];
   private readonly failures: string[] = [];
+  private readonly phases: Reading[] = [];
   private sent = 0;
   private elapsedMs = 0;
 
   /** Loads the replicas of the sides in turn while the work lasts. */
-  async during<Result>(sides: readonly SpoolSide[], work: () => Promise<Result>): Promise<Result> {
-    const callers = sides.flatMap(({ replicas }) => replicas.map((replica) => new RestCaller(replica)));
+  async during<Result>(
+    phase: string,
+    sides: readonly SpoolSide[],
+    work: () => Promise<Result>,
+  ): Promise<Result> {
+    const callers = sides.flatMap(({ replicas }) =>
+      replicas.map((replica) => new RestCaller(replica, new Agent({ keepAlive: true, timeout: idleMs }))),
+    );
     const ended = new AbortController();
     const startedAtMs = performance.now();
+    const earlierCalls = this.callsMs.length;
     const loops = loadedQueues.map(async (queue, index) => {
       await pause((index * everyMs) / loadedQueues.length);
       while (!ended.signal.aborted)
@@ -42,6 +53,8 @@ export class TimedLoad {
       ended.abort();
       await Promise.all(loops);
       this.elapsedMs += performance.now() - startedAtMs;
+      const value = quantile([0, ...this.callsMs.slice(earlierCalls)], 1);
+      this.phases.push({ metric: `slowest call ${phase}`, unit: 'ms', value });
       for (const caller of callers) caller.close();
     }
   }
@@ -56,6 +69,7 @@ export class TimedLoad {
         { metric: 'failed calls', unit: 'calls', value: failures.length },
         { metric: 'time of a call, p99', unit: 'ms', value: quantile(callsMs, 0.99) },
         { metric: 'slowest call', unit: 'ms', value: slowestMs },
+        ...this.phases,
       ],
       violations: [
         ...(failures.length > 0 ? [`${failures.length} calls failed, first: ${failures[0]}`] : []),

@@ -10,7 +10,7 @@ export type Moment = (typeof moments)[number];
 
 const pollMs = 20;
 const countBuilds = `
-  SELECT COUNT(*) FROM performance_schema.processlist
+  SELECT COUNT(*) FROM information_schema.processlist
   WHERE state = 'altering table' AND info REGEXP 'finished_tasks.+ADD (KEY|INDEX)'`;
 
 /** False if the migration ends first. */

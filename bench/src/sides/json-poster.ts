@@ -4,11 +4,10 @@ type Headers = Readonly<Record<string, string>>;
 
 /** Sends plain requests on connections that stay open. Every side that is called over plain HTTP is called with this. */
 export class JsonPoster {
-  private readonly agent = new Agent({ keepAlive: true });
-
   constructor(
     private readonly url: string,
     private readonly headers: Headers = {},
+    private readonly agent = new Agent({ keepAlive: true }),
   ) {}
 
   /** Resolves with the body of the response. Rejects if the response has another status. */

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { Agent } from 'node:http';
 import type { BenchTask } from '../task.js';
 import { JsonPoster } from './json-poster.js';
 import { queue, taskInput } from './spool-side.js';
@@ -13,8 +14,8 @@ export interface LeasedTask {
 export class RestCaller {
   private readonly poster: JsonPoster;
 
-  constructor({ url, apiKey }: { readonly url: string; readonly apiKey: string }) {
-    this.poster = new JsonPoster(`${url}/v1`, { authorization: `Bearer ${apiKey}` });
+  constructor({ url, apiKey }: { readonly url: string; readonly apiKey: string }, agent?: Agent) {
+    this.poster = new JsonPoster(`${url}/v1`, { authorization: `Bearer ${apiKey}` }, agent);
   }
 
   /** Rejects unless the response has the `status`. */

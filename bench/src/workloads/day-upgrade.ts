@@ -35,15 +35,16 @@ const upgrade = async (
   await older.prepare(loadedQueues, replicas);
   if (older.endpoint.checkout === undefined) await forgetIndexes(own.url);
   const load = new TimedLoad();
-  const { migration, newer } = await load.during([older], async () => {
-    await pause(calmMs);
-    return { migration: await migrateWithTroubles(own, moment, openMs), newer: await SpoolSide.start(own) };
-  });
+  await load.during('before the migration', [older], () => pause(calmMs));
+  const migration = await load.during('during the migration', [older], () =>
+    migrateWithTroubles(own, moment, openMs),
+  );
+  const newer = await load.during('after the migration', [older], () => SpoolSide.start(own));
   try {
-    const [spans] = await load.during([older, newer], () =>
+    const [spans] = await load.during('with both versions', [older, newer], () =>
       Promise.all([awaitIdSpans(own.url, shape), newer.prepare([], replicas)]),
     );
-    await load.during([newer], () => older.close().then(() => pause(calmMs)));
+    await load.during('with the new version', [newer], () => older.close().then(() => pause(calmMs)));
     // Rows of the older version lie elsewhere in the index by thread.
     const answers = await askQuestions(newer, shape, ['thread', 'time'], defaultPatienceMs);
     return [migration, load.findings(), { readings: spans }, answers, await checkDatabase(own)];
