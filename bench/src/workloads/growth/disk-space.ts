@@ -101,7 +101,7 @@ class SpaceRun {
 
   private async drain(target: number): Promise<void> {
     const ledger = new Ledger({ isOrdered: true });
-    await new Drain({ side: this.side, ledger, load: { ...batches.dequeue, inFlight: 1 }, target }).run();
+    await new Drain({ side: this.side, ledger, load: batches.dequeue, target }).run();
     this.violations.push(...ledger.violations(target));
   }
 
