@@ -8,6 +8,7 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { claimTasks } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
+import { ScanPacer } from '../../src/core/scan-pacer.js';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -71,11 +72,17 @@ const overtaken = (moment: RegExp, happen: () => Promise<unknown>): Database =>
 
 const tasksOf = (database: Database): TasksService => {
   const { app } = spool.application;
-  return new TasksService(database, app.get(TaskTransactions), app.get(WorkersSeen), app.get(Cursors));
+  const service = new TasksService(
+    database,
+    app.get(TaskTransactions),
+    app.get(WorkersSeen),
+    app.get(Cursors),
+  );
+  return Object.assign(service, { pacer: app.get(ScanPacer) });
 };
 
 const threadsOf = (database: Database): ThreadsService =>
-  new ThreadsService(database, spool.application.app.get(Cursors));
+  new ThreadsService(database, spool.application.app.get(Cursors), spool.application.app.get(ScanPacer));
 
 const lookAtLive = /FROM tasks t/;
 
