@@ -54,11 +54,13 @@ interface Known {
 export const longWaitMs = 5 * 60_000;
 /** The most that is read: waiting tasks per queue, threads of each kind of suspect, and members of a suspect. */
 const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
+/** Queues with more waiting tasks than one read covers share this sample. The walk finds their other stalls. */
+const crowdedSample = 3_000;
 const keysAtOnce = 1_000;
 
 const selectWaiting = `(
   SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
-    WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL LIMIT ${most.waiting}) w
+    WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL LIMIT ?) w
   WHERE thread_key IS NOT NULL AND since < ?)`;
 const selectMembers = `(
   SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
@@ -120,16 +122,19 @@ const readSuspects = async (
   return new Set([...[...ready, ...held].map(keyOf), ...blocked]);
 };
 
+const isCrowded = ({ tasks }: Queue): boolean => tasks.waiting + tasks.in_progress > most.waiting;
+
 /** The members that are not eligible and have been due for long, the earliest first. Running ones are among them. */
 const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
   const before = new Date(known.nowMs - longWaitMs);
   const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
+  const crowded = waiting.filter(isCrowded);
+  const share = Math.min(most.waiting, Math.ceil(crowdedSample / crowded.length));
   const first = await selectEach<MemberRow>(
     sql,
     selectWaiting,
-    waiting.map(({ id }) => [id, before]),
+    waiting.map((queue) => [queue.id, isCrowded(queue) ? share : most.waiting, before]),
   );
-  const crowded = waiting.filter(({ tasks }) => tasks.waiting + tasks.in_progress > most.waiting);
   const walked = await walk.next(
     sql,
     crowded.map(({ id }) => id),
