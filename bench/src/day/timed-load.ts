@@ -13,7 +13,7 @@ import type { Findings } from './day-workload.js';
 export const loadedQueues = queueNames(20);
 /** 100 tasks per second in all. */
 const everyMs = 200;
-const slowestAllowedMs = 3_000;
+const dequeueWaitMs = 20_000;
 /** Closes an idle connection long before Spool does, so that no request meets a connection that is closing. */
 const idleMs = 10_000;
 
@@ -59,7 +59,7 @@ export class TimedLoad {
     }
   }
 
-  findings(): Findings {
+  findings(slowestAllowedMs: number): Findings {
     const { callsMs, failures } = this;
     const slowestMs = quantile(callsMs, 1);
     return {
@@ -83,9 +83,7 @@ export class TimedLoad {
     const task = this.generator.next(`thread-${++this.sent}`);
     const callerOf = (step: number): RestCaller => inTurn(callers, task.number + step);
     await this.timed(callerOf(0).addRepeatably(task, queue));
-    const leased = await this.timed(
-      callerOf(1).exchange(queue, { workerId: queue, waitMs: slowestAllowedMs }),
-    );
+    const leased = await this.timed(callerOf(1).exchange(queue, { workerId: queue, waitMs: dequeueWaitMs }));
     if (leased === undefined) throw new Error(`A dequeue of ${queue} got no task.`);
     this.ledger.begin(readTask(leased.payload));
     this.ledger.end(readTask(leased.payload), 'completed');

@@ -15,6 +15,8 @@ import { chosenOf, durationMsOf } from '../variants.js';
 
 const replicas = 3;
 const fullOpenMs = 60_000;
+/** Only a run with the full minute judges speed. A trial run must be correct on any machine. */
+const slowestAllowedMsOf = (openMs: number): number => (openMs < fullOpenMs ? Infinity : 3_000);
 const calmMs = 2_000;
 const withBinaryLog = ['--log-bin=binlog', '--sync-binlog=1'];
 
@@ -47,7 +49,13 @@ const upgrade = async (
     await load.during('with the new version', [newer], () => older.close().then(() => pause(calmMs)));
     // Rows of the older version lie elsewhere in the index by thread.
     const answers = await askQuestions(newer, shape, ['thread', 'time'], defaultPatienceMs);
-    return [migration, load.findings(), { readings: spans }, answers, await checkDatabase(own)];
+    return [
+      migration,
+      load.findings(slowestAllowedMsOf(openMs)),
+      { readings: spans },
+      answers,
+      await checkDatabase(own),
+    ];
   } finally {
     await newer.close();
   }
