@@ -1,7 +1,9 @@
 import { z } from 'zod';
+import { deadFilterText, groupFilterText } from './dead-search.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { pageOf, paging, searchedPageOf } from './paging.js';
+import { pendingOperations } from './pending-operation.js';
 import { noMembers, route } from './route.js';
 import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deleteResult, resultsOf, taskIds } from './batch-results.js';
@@ -32,6 +34,7 @@ export const deadTaskQuery = z.strictObject({
   tag: tag.optional(),
   errorType: errorType.optional(),
   group: errorGroupId.optional(),
+  q: deadFilterText.optional(),
   ...timeRange,
   ...paging,
 });
@@ -50,7 +53,7 @@ export const deadTaskHistogram = z.object({
   isExact: z
     .boolean()
     .describe(
-      `False if Spool stopped counting after the newest ${limits.histogramTasks} dead tasks. Older dead tasks may match too.`,
+      `False if Spool stopped counting after the newest ${limits.histogramTasks} dead tasks, or ${limits.histogramTextTasks} for a search by text. Older dead tasks may match too.`,
     ),
   buckets: z.array(z.object({ at: timestampOut, count: z.int() })),
 });
@@ -145,6 +148,13 @@ export const deadTaskGroup = z.object({
   status: deadTaskGroupStatus,
   statusChangedAt: timestampOut.nullable(),
   note: z.string().nullable(),
+  messages: z
+    .array(z.string())
+    .optional()
+    .describe('A few different messages of the dead tasks. A list of groups does not have this field.'),
+  pendingIn: pendingOperations.describe(
+    'The operations in which some of the newest or oldest tasks wait for their turn. A list of groups does not have this field.',
+  ),
 });
 export type DeadTaskGroup = z.infer<typeof deadTaskGroup>;
 
@@ -158,8 +168,18 @@ export const deadTaskGroupPatch = z.strictObject({
 });
 export type DeadTaskGroupPatch = z.output<typeof deadTaskGroupPatch>;
 
+/** The largest or the latest group comes first. */
+export const deadTaskGroupSort = z.enum(['count', 'last-seen', 'first-seen']);
+export type DeadTaskGroupSort = z.infer<typeof deadTaskGroupSort>;
+
 /** The filter of a list of error groups. */
-export const deadTaskGroupQuery = z.strictObject({ queue: queueName.optional(), ...paging });
+export const deadTaskGroupQuery = z.strictObject({
+  queue: queueName.optional(),
+  q: groupFilterText.optional(),
+  status: deadTaskGroupStatus.optional(),
+  sort: deadTaskGroupSort.optional(),
+  ...paging,
+});
 export type DeadTaskGroupQuery = z.output<typeof deadTaskGroupQuery>;
 
 /** Restarts dead tasks as new arrivals (R9). A new payload goes with a single id. */

@@ -80,6 +80,8 @@ export const limits = {
   histogramBuckets: 60,
   /** The newest dead tasks that a histogram looks at. */
   histogramTasks: 100_000,
+  /** The same for a search by text, which reads the trace of each task. */
+  histogramTextTasks: 5_000,
   /** So many fit into an address. */
   exportIds: 500,
   /** Of one replica. */
@@ -144,6 +146,10 @@ export const limits = {
   backfillRuns: 100,
   previewTimes: 20,
   operationTasks: 1_000_000,
+  /** Of an operation with `first` or with a search by text. Each of its statements lists their ids. */
+  pickedTasks: 100_000,
+  /** A permanent change of more tasks asks for their count to be typed. */
+  untypedCount: 100,
   operationRatePerSecond: 10_000,
   operationCanary: 1_000,
 } as const;

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { deadTaskFilter } from './dead-task.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
+import { pendingOperations } from './pending-operation.js';
 import { pauseRequest, queueParams } from './queue.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
 import {
@@ -174,6 +175,7 @@ const filterOut = z.object({
   limitKey: z.string().optional(),
   errorType: z.string().optional(),
   group: z.string().optional(),
+  q: z.string().optional(),
   from: timestampOut.optional(),
   to: timestampOut.optional(),
 });
@@ -188,6 +190,12 @@ export const operationRequest = z
     ...parameters.shape,
     ratePerSecond: wholeNumber(1, limits.operationRatePerSecond).optional(),
     canary: wholeNumber(1, limits.operationCanary).optional(),
+    first: wholeNumber(1, limits.pickedTasks)
+      .optional()
+      .describe('Limits a `restart` to this many tasks: those that ran first.'),
+    maxCount: wholeNumber(0, limits.operationTasks)
+      .optional()
+      .describe('Spool refuses the operation if it would select more. Send `eligible` of the preview.'),
     dryRun: z.boolean().default(false),
     reason: z.string().max(limits.reasonCharacters).optional(),
   })
@@ -199,6 +207,8 @@ export const operationRequest = z
         ['canary'],
         `You can set "canary" only for actions that run dead tasks again, and "${action}" does not.`,
       );
+    if (given.first !== undefined && action !== 'restart')
+      refuse(['first'], 'You can set "first" only for the action "restart".');
     for (const name of parameters.keyof().options) {
       if (name === parameter && name !== 'until' && given[name] === undefined)
         refuse([name], `"${action}" needs "${name}".`);
@@ -235,6 +245,7 @@ export const operation = z.object({
   priority: z.int().optional(),
   toQueue: queueName.optional(),
   until: timestampOut.optional(),
+  first: z.int().optional(),
   queues: z.array(queueName),
   state: operationState,
   total: count,
@@ -253,6 +264,9 @@ export const operation = z.object({
   sideEffects: sideEffects
     .optional()
     .describe('What the operation does to expiries, joins and holds, as counted at its creation.'),
+  pendingIn: pendingOperations.describe(
+    'The operations whose tasks this operation left out at its creation.',
+  ),
 });
 export type Operation = z.infer<typeof operation>;
 
@@ -375,6 +389,11 @@ export const operationPreview = z.object({
   total: count,
   eligible: count,
   notEligible: z.array(ineligibility),
+  pendingIn: pendingOperations.describe('Up to ten of the operations behind `in_another_operation`.'),
+  messages: z
+    .array(z.string())
+    .optional()
+    .describe('A few different error messages of the selected dead tasks.'),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
   withoutThread: count,
   threadCount: count.describe(

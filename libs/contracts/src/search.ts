@@ -80,6 +80,9 @@ interface FilterValues extends StateQuery {
   readonly limitKey?: string;
   readonly tag?: string;
   readonly joinId?: string;
+  readonly errorType?: string;
+  readonly minAttempts?: number;
+  readonly maxAttempts?: number;
   readonly minAgeMs?: number;
   readonly maxAgeMs?: number;
   readonly from?: number;
@@ -118,6 +121,15 @@ const compileAge = (value: string): CompiledPart => {
   if (sign === undefined) return { issue: 'Write an age such as >2h or <30m, with s, m, h or d.' };
   const ageMs = Number(count) * (unitMs[unit] ?? 0);
   return { values: sign === '>' ? { minAgeMs: ageMs } : { maxAgeMs: ageMs } };
+};
+
+const compileAttempts = (value: string): CompiledPart => {
+  const [, sign, digits] = /^([<>]=?|)(\d{1,5})$/.exec(value) ?? [];
+  if (sign === undefined) return { issue: 'Write a number of attempts such as 1, >3 or <=5.' };
+  const count = Number(digits);
+  if (sign === '') return { values: { minAttempts: count, maxAttempts: count } };
+  const step = sign.endsWith('=') ? 0 : 1;
+  return { values: sign.startsWith('>') ? { minAttempts: count + step } : { maxAttempts: count - step } };
 };
 
 /** Links and saved views of version 0.1.0 have `done`. */
@@ -162,6 +174,10 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
       return compileExact('tag', tag.safeParse(value));
     case 'join':
       return compileExact('joinId', joinId.safeParse(value));
+    case 'errorType':
+      return { values: { errorType: value } };
+    case 'attempts':
+      return compileAttempts(value);
     case 'age':
       return compileAge(value);
     case 'from':
@@ -176,7 +192,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, payload, age, from or until, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, errorType, attempts, payload, age, from or until, ` +
           `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }
@@ -206,21 +222,24 @@ export const compileFilter = (text: string): TaskFilter => {
   return { values, texts, issues };
 };
 
+/** The schema of the texts in which a compiler finds no issue. */
+export const filterTextOf = (compile: (text: string) => TaskFilter) =>
+  z
+    .string()
+    .max(limits.filterCharacters, {
+      error: `A filter has at most ${limits.filterCharacters} characters.`,
+      abort: true,
+    })
+    .refine((text) => text.isWellFormed(), 'A filter must be well-formed text.')
+    .superRefine((text, context) => {
+      for (const { message } of compile(text).issues) context.addIssue(message);
+    });
+
 /** The text of a filter without issues. */
-export const filterText = z
-  .string()
-  .max(limits.filterCharacters, {
-    error: `A filter has at most ${limits.filterCharacters} characters.`,
-    abort: true,
-  })
-  .refine((text) => text.isWellFormed(), 'A filter must be well-formed text.')
-  .superRefine((text, context) => {
-    for (const { message } of compileFilter(text).issues) context.addIssue(message);
-  })
-  .meta({
-    description: 'Words and `key:value` parts.',
-    examples: ['state:dead thread:order-* error:timeout'],
-  });
+export const filterText = filterTextOf(compileFilter).meta({
+  description: 'Words and `key:value` parts.',
+  examples: ['state:dead thread:order-* error:timeout'],
+});
 
 /** A search for tasks. */
 export const searchQuery = z.strictObject({ q: filterText.default(''), ...paging });

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { limits } from './limits.js';
+import { pendingOperations } from './pending-operation.js';
 import { joinId, queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
 
@@ -235,6 +236,9 @@ export const taskDetail = z.object({
     .describe(
       'Present if the thread is on hold because this task died. It has the `threadId`, and the number of tasks that are `waiting` in the thread.',
     ),
+  pendingIn: pendingOperations.describe(
+    'Present if the task is dead and waits for its turn in a bulk restart or deletion. It has the `id`, `action` and `createdBy` of that operation.',
+  ),
   followUpIds: z
     .array(taskId)
     .optional()

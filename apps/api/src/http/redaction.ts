@@ -1,4 +1,4 @@
-import { limits, redactionMark } from '@spool/contracts';
+import { limits, parseFilter, redactionMark } from '@spool/contracts';
 import { parseRedactionPath, type PathStep } from '../config/redaction-path.js';
 import { parseExact, writeExact } from '../shared/exact-json.js';
 import { payloadTooLarge, validationFailed } from '../shared/spool-error.js';
@@ -62,9 +62,12 @@ export class Redaction {
     this.paths = paths.flatMap((path) => [parseRedactionPath(path) ?? []]);
   }
 
-  /** Whether any path is configured. */
-  get hidesValues(): boolean {
-    return this.paths.length > 0;
+  /** Throws `validation_failed` for a search whose matches would tell hidden values. */
+  checkSearch(q: string | undefined, path = '/q'): void {
+    if (this.paths.length === 0 || !parseFilter(q ?? '').some(({ key }) => key === 'payload')) return;
+    const message =
+      'The filter "payload" is off while SPOOL_REDACTED_PATHS is set: it would reveal hidden values.';
+    throw validationFailed([{ path, message }]);
   }
 
   /** A JSON text with the mark in place of each hidden value. */

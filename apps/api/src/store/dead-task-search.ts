@@ -1,12 +1,14 @@
-import type { DeadTaskFilter, DeadTaskQuery } from '@spool/contracts';
+import type { DeadTaskQuery, SearchedText } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import type { Caller } from '../shared/caller.js';
+import { idsOf } from '../shared/collections.js';
 import { isoTime } from '../shared/time.js';
+import { hasExpired } from './expired-tasks.js';
 import { findTasksOfSmallJoin } from './join-tasks.js';
-import { threadKeysOf, visibleQueueIds } from './queues.js';
 import { type Condition, valuesOf, whereOf } from './sql.js';
-import { findRarelyTagged, hasTag } from './task-tags.js';
+import { type SearchOnly, sharedConditions, type TaskSelection } from './task-conditions.js';
+import { findRarelyTagged } from './task-tags.js';
 import { selectView, type TaskRecord, type TaskViewRow, toRecords } from './task-views.js';
+import { deadTextCondition } from './text-conditions.js';
 
 /** The time budget of a search that no index narrows, in milliseconds; a search that exceeds it returns a position. */
 export const searchBudgetMs = 120;
@@ -20,7 +22,13 @@ export const lookedBackTo = (
 ): string => isoTime(Math.max(from, Math.min(to, Math.floor(reachedMs / minuteMs) * minuteMs)));
 
 /** A page of dead tasks: the filters, the position that the page starts after, the number of rows. */
-export interface DeadTaskSelection extends Omit<DeadTaskQuery, 'queue' | 'threadId' | 'limit' | 'cursor'> {
+export interface DeadTaskSelection
+  extends
+    Omit<DeadTaskQuery, 'queue' | 'threadId' | 'q' | 'limit' | 'cursor'>,
+    Pick<TaskSelection, 'priority' | 'limitKey' | 'expired'>,
+    SearchOnly {
+  /** Undefined for none. */
+  readonly texts?: readonly SearchedText[] | undefined;
   readonly queueIds: readonly number[] | null;
   readonly threadKeys: readonly string[] | null;
   /** Only these tasks. */
@@ -49,18 +57,6 @@ export interface DeadTaskSearch {
   readonly condition: string;
   readonly parameters: readonly unknown[];
 }
-
-/** The selection that a caller's filter stands for, from the newest death on. Throws `queue_not_found`. */
-export const deadSelectionOf = async (
-  sql: Sql,
-  { queue, threadId, ...filters }: DeadTaskFilter & Pick<DeadTaskSelection, 'ids'>,
-  caller: Caller,
-): Promise<Omit<DeadTaskSelection, 'rows'>> => ({
-  ...filters,
-  queueIds: await visibleQueueIds(sql, caller, queue),
-  threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
-  before: null,
-});
 
 /** The search for dead tasks: the same for a list and for an operation with the same filter. */
 export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
@@ -92,15 +88,10 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
 };
 
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
-  const { queueIds, threadKeys, ids, type, tag, joinId, errorType, group, from, to, before } = selection;
-  const conditions: Condition[] = [];
-  if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids]);
-  if (tag !== undefined) conditions.push(hasTag(tag));
-  if (joinId !== undefined) conditions.push(['t.join_id = ?', BigInt(joinId)]);
-  if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
-  if (threadKeys !== null)
-    conditions.push(['t.thread_key IN (?)', threadKeys.map((key) => Buffer.from(key, 'hex'))]);
-  if (type !== undefined) conditions.push(['t.type = ?', Buffer.from(type, 'utf8')]);
+  const { ids, errorType, expired, group, from, to, before, texts = [] } = selection;
+  const conditions = sharedConditions({ ...selection, texts, from: undefined, to: undefined });
+  if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids.map(BigInt)]);
+  if (expired === true) conditions.push([hasExpired.dead_tasks]);
   if (errorType !== undefined) conditions.push(['t.error_type = ?', errorType]);
   if (group !== undefined) conditions.push(['t.error_group = ?', Buffer.from(group, 'hex')]);
   if (from !== undefined) conditions.push(['t.died_at >= ?', new Date(from)]);
@@ -109,7 +100,7 @@ const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] =
     const at = new Date(before.diedAtMs);
     conditions.push(['t.died_at <= ? AND (t.died_at < ? OR t.id < ?)', at, at, before.id]);
   }
-  return conditions;
+  return [...conditions, ...texts.map(deadTextCondition)];
 };
 
 /**
@@ -138,21 +129,8 @@ export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): P
 };
 
 /** Whether some conditions are outside the index, so that many rows may be read to find few. */
-const needsRows = ({
-  type,
-  tag,
-  joinId,
-  errorType,
-  queueIds,
-  threadKeys,
-  group,
-}: DeadTaskSelection): boolean =>
-  type !== undefined ||
-  tag !== undefined ||
-  joinId !== undefined ||
-  errorType !== undefined ||
-  (queueIds !== null && (queueIds.length > 1 || threadKeys !== null || group !== undefined)) ||
-  (threadKeys !== null && group !== undefined);
+const needsRows = (selection: DeadTaskSelection): boolean =>
+  deadTaskSearch(selection).condition !== indexSearch(selection).condition;
 
 const read = (
   sql: Sql,
@@ -213,5 +191,25 @@ const walk = async (
     if (end === null || found.length >= selection.rows) return { found, searchedUpTo: null };
     if (performance.now() > deadlineMs) return { found, searchedUpTo: end };
     before = end;
+  }
+};
+
+/** The ids of a selection, until more than `max` are found. It reads in windows, so that no snapshot grows old. */
+export const findDeadIds = async (
+  sql: Sql,
+  given: Omit<DeadTaskSelection, 'rows'>,
+  max: number,
+): Promise<string[]> => {
+  if (given.queueIds?.length === 0) return [];
+  const ids: string[] = [];
+  for (let rest = await narrowByTag(sql, given); ;) {
+    const end: DeadTaskPosition | null =
+      rest.ids === undefined ? await endOfWindow(sql, rest, windowEntries) : null;
+    const conditions = [...conditionsOf(rest), ...(end === null ? [] : [downTo(end)])];
+    const statement = `SELECT /* scan: a window of the index */ t.id FROM dead_tasks t FORCE INDEX (${indexOf(rest)})
+      WHERE ${whereOf(conditions)}`;
+    ids.push(...idsOf(await sql.rows<{ id: string }>(statement, valuesOf(conditions))));
+    if (end === null || ids.length > max) return ids;
+    rest = { ...rest, before: end };
   }
 };

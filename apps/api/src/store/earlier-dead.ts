@@ -3,7 +3,8 @@ import type { OperationPreview } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
-import { isDeadTaskTaken, type OperationSelection, subjectsOf } from './operation-subjects.js';
+import { type OperationSelection, subjectsOf } from './operation-subjects.js';
+import { isDeadTaskTaken } from './pending-operations.js';
 import type { Prepared } from './sql.js';
 
 const threadsInSample = 10;

@@ -4,7 +4,7 @@ import type { ListedError } from '../shared/attempt-summary.js';
 import type { ErrorTraits } from '../shared/error-fingerprint.js';
 import { databaseTime, EntityRows, hexadecimal, SafeBigintColumn, TimeColumn } from './columns.js';
 import { type GroupChange, noteDeaths } from './error-group-changes.js';
-import { type Condition, idList, idTable, rowLists, rowTable, valuesOf, whereOf } from './sql.js';
+import { idList, idTable, rowLists, rowTable } from './sql.js';
 
 /** An update of a group by a fold. */
 export interface GroupUpdate {
@@ -157,18 +157,8 @@ export class ErrorGroup {
 /** A group and the name of its queue. */
 export type ErrorGroupRecord = ErrorGroup & { readonly queue: string };
 
-/** The position after which a page of groups begins. */
-export type GroupPosition = Pick<ErrorGroup, 'count' | 'lastSeenAtMs' | 'group'>;
-
-/** Which groups to list. */
-export interface ErrorGroupSelection {
-  readonly queueIds: readonly number[] | null;
-  readonly after: GroupPosition | null;
-  readonly rows: number;
-}
-
 const groupRows = new EntityRows(ErrorGroup);
-const selectGroups = (index: string): string => `
+export const selectGroups = (index: string): string => `
   SELECT ${groupRows.select('g')}, q.name AS queue FROM error_groups g FORCE INDEX (${index})
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = g.queue_id`;
 const selectGroup = `${selectGroups('PRIMARY')} WHERE g.error_group = ?`;
@@ -181,29 +171,9 @@ const selectActiveGroups = `
     SELECT error_group FROM error_group_hours FORCE INDEX (error_group_hours_by_age)
     WHERE hour_at >= ? ORDER BY hour_at DESC LIMIT ?) h`;
 const selectGroupsById = `${selectGroups('PRIMARY')} WHERE g.error_group IN (?) AND g.dead > 0`;
-const isBehind =
-  'g.dead <= ? AND (g.dead < ? OR g.last_seen_at < ? OR (g.last_seen_at = ? AND g.error_group < ?))';
 
-const recordOf = ({ queue, ...row }: { readonly queue: string }): ErrorGroupRecord =>
+export const groupRecordOf = ({ queue, ...row }: { readonly queue: string }): ErrorGroupRecord =>
   Object.assign(groupRows.entityOf(row), { queue });
-
-/** Groups that have dead tasks, largest first, then by the latest death. */
-export const selectErrorGroups = async (
-  sql: Sql,
-  { queueIds, after, rows }: ErrorGroupSelection,
-): Promise<ErrorGroupRecord[]> => {
-  if (queueIds?.length === 0) return [];
-  const conditions: Condition[] = [['g.dead > 0']];
-  if (queueIds !== null) conditions.push(['g.queue_id IN (?)', queueIds]);
-  if (after !== null) {
-    const seenAt = new Date(after.lastSeenAtMs);
-    conditions.push([isBehind, after.count, after.count, seenAt, seenAt, bytes(after.group)]);
-  }
-  const statement = `
-    ${selectGroups(queueIds?.length === 1 ? 'error_groups_by_queue' : 'error_groups_by_size')}
-    WHERE ${whereOf(conditions)} ORDER BY g.dead DESC, g.last_seen_at DESC, g.error_group DESC LIMIT ?`;
-  return (await sql.rows<{ queue: string }>(statement, [...valuesOf(conditions), rows])).map(recordOf);
-};
 
 const selectAfter = `
   SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (PRIMARY)
@@ -247,7 +217,7 @@ export const readQuotableErrors = async (
 /** A group, or null. */
 export const readErrorGroup = async (sql: Sql, group: string): Promise<ErrorGroupRecord | null> => {
   const [row] = await sql.rows<{ queue: string }>(selectGroup, [bytes(group)]);
-  return row === undefined ? null : recordOf(row);
+  return row === undefined ? null : groupRecordOf(row);
 };
 
 /** The groups that have dead tasks and a death since `sinceMs`. It reads at most `hours` hourly rows, newest first. */
@@ -259,7 +229,7 @@ export const readActiveErrorGroups = async (
   const active = await sql.rows<{ error_group: Buffer }>(selectActiveGroups, [new Date(sinceMs), hours]);
   if (active.length === 0) return [];
   const groups = active.map(({ error_group: group }) => group);
-  return (await sql.rows<{ queue: string }>(selectGroupsById, [groups])).map(recordOf);
+  return (await sql.rows<{ queue: string }>(selectGroupsById, [groups])).map(groupRecordOf);
 };
 
 /** Deaths by hour since a time, by group; the inner map's key is the hour in milliseconds. */

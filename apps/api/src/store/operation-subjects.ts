@@ -4,6 +4,7 @@ import {
   type OperationFilter,
   type OperationParameters,
   type OperationPreview,
+  type PendingOperation,
   unitOf,
 } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
@@ -14,6 +15,7 @@ import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, withFirstTokens } from './first-runs.js';
 import { isInRanges, isNarrow, readIdRanges } from './id-spans.js';
 import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
+import { findPendingOperations, isDeadTaskTaken } from './pending-operations.js';
 import { hasFailed, selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
 import { liveConditions, sharedConditions } from './task-conditions.js';
@@ -22,9 +24,10 @@ import { fromView } from './task-views.js';
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
 export interface OperationSelection
   extends
-    Omit<OperationFilter, 'queue' | 'threadId'>,
+    Omit<OperationFilter, 'queue' | 'threadId' | 'q' | 'ids'>,
     Pick<ErasureSelection, 'linkedIds' | 'idRanges' | 'rowsPerTable'> {
   readonly action: OperationAction;
+  readonly ids?: readonly string[] | undefined;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
   /** The queues that the caller covers, whatever the filter names; null for every queue. */
@@ -34,13 +37,6 @@ export interface OperationSelection
   /** Only the order needs the pins of live tasks, which cost a lookup each. */
   readonly isOrdered?: boolean;
 }
-
-/** Whether a dead task `t` is pending in an operation on dead tasks that has not ended. */
-export const isDeadTaskTaken = `EXISTS (
-  SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
-  STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
-  WHERE p.task_id = t.id AND p.outcome = ${outcomeNumber.pending} AND w.state IN ('running', 'canary', 'paused')
-    AND w.action IN ('restart', 'delete'))`;
 
 const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at';
 
@@ -253,6 +249,31 @@ const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters):
     'ABS(TIMESTAMPDIFF(MICROSECOND, c.scheduled_at, ?)), IF(c.scheduled_at < ?, -c.id, c.id)',
     [time, time],
   ];
+};
+
+/** The tasks that a restart would take first. Within each thread, no selected task ran before them (R29). */
+export const findFirstIds = async (
+  sql: Sql,
+  selection: OperationSelection,
+  count: number,
+): Promise<string[]> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  const [select, values] = await withFirstTokens(
+    sql,
+    [`SELECT t.* FROM ${table} WHERE NOT ${isExcluded}`, parameters],
+    [],
+  );
+  const statement = `SELECT c.id FROM (${select}) c ORDER BY ${byFirstRun('c')} LIMIT ?`;
+  return idsOf(await sql.rows<{ id: string }>(statement, [...values, count]));
+};
+
+/** The operations for which a selection leaves dead tasks out; undefined for none. */
+export const findOtherOperations = async (
+  sql: Sql,
+  selection: OperationSelection,
+): Promise<PendingOperation[] | undefined> => {
+  const { table, parameters, isExcluded } = subjectsOf(selection);
+  return isExcluded === isDeadTaskTaken ? await findPendingOperations(sql, [table, parameters]) : undefined;
 };
 
 /** Lets an operation cover up to `max` subjects of a selection, without those left out; returns how many. */

@@ -4,7 +4,8 @@ import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { readFinishedHours, selectCompletions } from './finished-by-thread.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
-import { isDeadTaskTaken, type OperationSelection } from './operation-subjects.js';
+import type { OperationSelection } from './operation-subjects.js';
+import { isDeadTaskTaken } from './pending-operations.js';
 import { keyValues } from './sql.js';
 import { latestRun } from './thread-runs.js';
 
@@ -29,8 +30,8 @@ export interface SelectedTask {
 }
 
 /** The index for a preview: the one by thread, unless the filter is narrow enough for its own. */
-const threadIndex = ({ threadKeys, group }: OperationSelection, own: string): string =>
-  threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
+const threadIndex = ({ ids, threadKeys, group }: OperationSelection, own: string): string =>
+  ids === undefined && threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
 
 /** The threads that a selection touches, by key. */
 export const selectThreadsTouched = async (

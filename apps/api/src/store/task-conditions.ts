@@ -1,5 +1,5 @@
 /** What the filters of a list mean in each table of tasks. */
-import type { SearchedText, TaskQuery, TaskState } from '@spool/contracts';
+import type { SearchedText, TaskFilter, TaskQuery, TaskState } from '@spool/contracts';
 import { hasExpired } from './expired-tasks.js';
 import { finishedState, type FinishedState } from './finished-tasks.js';
 import { type Condition, keyValues } from './sql.js';
@@ -7,8 +7,13 @@ import { hasTag } from './task-tags.js';
 import type { TaskTable } from './task-views.js';
 import { textCondition } from './text-conditions.js';
 
+/** The filters that only the text of a search can set. */
+export type SearchOnly = Pick<TaskFilter['values'], 'minAttempts' | 'maxAttempts'>;
+
 /** A page of tasks: the filters, the id that the page ends below, the number of rows. */
-export interface TaskSelection extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'> {
+export interface TaskSelection
+  extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'>, SearchOnly {
+  readonly errorType?: string | undefined;
   readonly state?: TaskState | undefined;
   /** The queues to search; null for every queue. */
   readonly queueIds: readonly number[] | null;
@@ -47,6 +52,8 @@ export const sharedConditions = ({
   limitKey,
   tag,
   joinId,
+  minAttempts,
+  maxAttempts,
   from,
   to,
 }: Omit<TaskSelection, 'belowId' | 'rows'>): Condition[] => {
@@ -58,6 +65,8 @@ export const sharedConditions = ({
   if (limitKey !== undefined) conditions.push(['t.limit_key = ?', Buffer.from(limitKey, 'utf8')]);
   if (tag !== undefined) conditions.push(hasTag(tag));
   if (joinId !== undefined) conditions.push(['t.join_id = ?', BigInt(joinId)]);
+  if (minAttempts !== undefined) conditions.push(['t.attempt >= ?', minAttempts]);
+  if (maxAttempts !== undefined) conditions.push(['t.attempt <= ?', maxAttempts]);
   if (from !== undefined) conditions.push(['t.enqueued_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['t.enqueued_at < ?', new Date(to)]);
   return conditions;
@@ -103,6 +112,17 @@ const withExpiry = (sources: TaskSource[], { expired }: TaskSelection): TaskSour
         return { table, conditions: [...conditions, [`${expired ? '' : 'NOT '}${hasExpired[table]}`]] };
       });
 
+/** A live task has not died of any error. */
+const withErrorType = (sources: TaskSource[], { errorType }: TaskSelection): TaskSource[] =>
+  errorType === undefined
+    ? sources
+    : sources
+        .filter(({ table }) => table !== 'tasks')
+        .map(({ table, conditions }) => ({
+          table,
+          conditions: [...conditions, ['t.error_type = ?', errorType]],
+        }));
+
 export const hasTexts = ({ texts = [] }: TaskSelection): boolean => texts.length > 0;
 
 const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: TaskSelection): TaskSource => ({
@@ -112,4 +132,6 @@ const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: Tas
 
 /** The tables that can hold the selected tasks. */
 export const sourcesOf = (selection: TaskSelection): TaskSource[] =>
-  withExpiry(tablesOf(selection), selection).map((source) => withTexts(source, selection));
+  withExpiry(withErrorType(tablesOf(selection), selection), selection).map((source) =>
+    withTexts(source, selection),
+  );

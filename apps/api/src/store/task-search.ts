@@ -34,8 +34,10 @@ const queuesOf = async (
 const lookupBudgetMs = 600;
 
 const budgetOf = (selection: TaskSelection): number => {
-  const { threadKeys, from, to, type, priority, limitKey } = selection;
-  const isScan = hasTexts(selection) || (type ?? priority ?? limitKey) !== undefined;
+  const { threadKeys, from, to, type, priority, limitKey, errorType, minAttempts, maxAttempts } = selection;
+  const isScan =
+    hasTexts(selection) ||
+    (type ?? priority ?? limitKey ?? errorType ?? minAttempts ?? maxAttempts) !== undefined;
   return isScan || (threadKeys ?? from ?? to) === undefined ? searchBudgetMs : lookupBudgetMs;
 };
 

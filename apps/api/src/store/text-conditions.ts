@@ -1,3 +1,4 @@
+/** The conditions that searched texts set. They use no index, so their statements must bound their rows. */
 import { type SearchedText, taskId, type TaskState } from '@spool/contracts';
 import { finishedState } from './finished-tasks.js';
 import { type Condition, valuesOf } from './sql.js';
@@ -12,6 +13,8 @@ const matches = (pattern: string): Comparison => {
   return (column) => [`LOWER(CONVERT(${column} USING utf8mb4) COLLATE utf8mb4_bin) LIKE LOWER(?)`, like];
 };
 
+const contains = (text: string): Comparison => matches(`*${text}*`);
+
 const equals =
   (text: string): Comparison =>
   (column) => [`${column} = ?`, Buffer.from(text, 'utf8')];
@@ -21,15 +24,25 @@ const anyOf = (conditions: readonly Condition[]): Condition => [
   ...valuesOf(conditions),
 ];
 
-type RunField = 'worker' | 'error';
+/** The lines of frames in Java, Node and .NET; in Python, with their source; and in Go, where a frame has two lines. */
+const frameLines = [
+  String.raw`[ \t]*+(?:at |\.\.\. )[^\n]*+`,
+  String.raw`[ |]*+File "[^\n]*+(?:\n(?: *+\|)? {4,}+[^|+\n][^\n]*+)*+`,
+  String.raw`[^\n]*+\n\t[^\n ]*\.go:[^\n]*+`,
+].join('|');
 
-/** The columns about the last run of tasks `t` with leases `l`, and about their failed attempts `a`. */
-const runColumns: Readonly<Record<TaskTable | 'failed_attempts', Record<RunField, readonly string[]>>> = {
-  tasks: { worker: ['l.worker_id'], error: [] },
-  dead_tasks: { worker: [], error: ['t.error_type', 't.error_message'] },
-  finished_tasks: { worker: ['t.worker_id'], error: ['t.error_type', 't.error_message'] },
-  failed_attempts: { worker: ['a.worker_id'], error: ['a.error_type', 'a.error_message'] },
+/**
+ * A trace is searched for its causes, and not for its frames: `404` must not find line 404, nor `timeout` a timer's
+ * function. Only a trace that has the text at all pays for the removal of its frames.
+ */
+const inCauses = (text: string): Condition => {
+  const [anywhere, like] = contains(text)('a.error_stack');
+  const [besideFrames] = contains(text)("REGEXP_REPLACE(CONCAT(?, a.error_stack), ?, '')");
+  return [`(${anywhere} AND ${besideFrames})`, like, '\n', `\n(?=[^\n]{3})(?:${frameLines})`, like];
 };
+
+const inErrorOf = (alias: string, text: string): Condition[] =>
+  [`${alias}.error_type`, `${alias}.error_message`].map(contains(text));
 
 /** Most tasks have never failed, and need no lookup of their attempts. */
 const mayHaveFailed: Readonly<Record<TaskTable, string>> = {
@@ -39,55 +52,91 @@ const mayHaveFailed: Readonly<Record<TaskTable, string>> = {
 };
 
 /** The subquery is scalar, because an optimizer may turn EXISTS into a read of all failed attempts. */
-const inAnyRun = (table: TaskTable, fields: readonly RunField[], compare: Comparison): Condition => {
-  const [failed, ...values] = anyOf(
-    fields.flatMap((field) => runColumns.failed_attempts[field]).map(compare),
-  );
-  const inFailedAttempt = `(${mayHaveFailed[table]} AND (
+const inFailedAttempt = (table: TaskTable, [failed, ...values]: Condition): Condition => [
+  `(${mayHaveFailed[table]} AND (
     SELECT /* scan: every attempt of the task */ 1 FROM failed_attempts a FORCE INDEX (PRIMARY)
-    WHERE a.task_id = t.id AND ${failed} LIMIT 1) IS NOT NULL)`;
+    WHERE a.task_id = t.id AND ${failed} LIMIT 1) IS NOT NULL)`,
+  ...values,
+];
+
+const workerColumns: Readonly<Record<TaskTable, readonly string[]>> = {
+  tasks: ['l.worker_id'],
+  dead_tasks: [],
+  finished_tasks: ['t.worker_id'],
+};
+
+const inAnyWorker = (table: TaskTable, compare: Comparison): Condition =>
+  anyOf([...workerColumns[table].map(compare), inFailedAttempt(table, compare('a.worker_id'))]);
+
+const inAnyError = (table: TaskTable, text: string): Condition =>
+  anyOf([
+    ...(table === 'tasks' ? [] : inErrorOf('t', text)),
+    inFailedAttempt(table, anyOf([...inErrorOf('a', text), inCauses(text)])),
+  ]);
+
+/** A task that expired did not die of its last attempt, so the types are compared too. */
+const inFatalError = (text: string): Condition => {
+  const [inTrace, ...values] = inCauses(text);
+  const isFatal = 'a.attempt = t.attempt AND a.error_type <=> t.error_type';
   return anyOf([
-    ...fields.flatMap((field) => runColumns[table][field]).map(compare),
-    [inFailedAttempt, ...values],
+    ...inErrorOf('t', text),
+    inFailedAttempt('dead_tasks', [`${isFatal} AND ${inTrace}`, ...values]),
   ]);
 };
 
-const nameColumns = { queue: 'q.name', type: 't.type', thread: 't.thread_id' };
+interface Searched {
+  readonly table: TaskTable;
+  readonly queueName: string;
+  readonly inError: (text: string) => Condition;
+}
 
-const wordCondition = (table: TaskTable, word: string): Condition => {
-  const contains = matches(`*${word}*`);
-  const byId: Condition[] = taskId.safeParse(word).success ? [['t.id = ?', BigInt(word)]] : [];
-  return anyOf([
-    ...byId,
-    ...Object.values(nameColumns).map(contains),
-    contains('t.tags'),
-    inAnyRun(table, ['worker', 'error'], contains),
-  ]);
-};
+const byWorker = (text: string): Comparison => (text.includes('*') ? matches(text) : equals(text));
 
-/**
- * The condition that a searched text sets on a view of tasks. It uses no index, so the statement must bound its rows.
- * Among tasks in progress, a worker matches only those that it holds now.
- */
-export const textCondition = (
-  table: TaskTable,
-  { field, text }: SearchedText,
-  state: TaskState | undefined,
-): Condition => {
+const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: SearchedText): Condition => {
+  const names = { queue: queueName, type: 't.type', thread: 't.thread_id' };
   switch (field) {
     case 'word':
-      return wordCondition(table, text);
+      return anyOf([
+        ...(taskId.safeParse(text).success ? [['t.id = ?', BigInt(text)] as const] : []),
+        ...[...Object.values(names), 't.tags'].map(contains(text)),
+        inError(text),
+        inAnyWorker(table, contains(text)),
+      ]);
     case 'queue':
     case 'type':
     case 'thread':
-      return matches(text)(nameColumns[field]);
-    case 'worker': {
-      const compare = text.includes('*') ? matches(text) : equals(text);
-      return state === 'IN_PROGRESS' ? compare('l.worker_id') : inAnyRun(table, ['worker'], compare);
-    }
+      return matches(text)(names[field]);
+    case 'worker':
+      return inAnyWorker(table, byWorker(text));
     case 'error':
-      return inAnyRun(table, ['error'], matches(`*${text}*`));
+      return inError(text);
     case 'payload':
       return ['LOCATE(?, CAST(t.payload AS BINARY)) > 0', Buffer.from(text, 'utf8')];
   }
+};
+
+/** The condition on a view of tasks. Among tasks in progress, a worker matches only those that it holds now. */
+export const textCondition = (
+  table: TaskTable,
+  searched: SearchedText,
+  state: TaskState | undefined,
+): Condition =>
+  searched.field === 'worker' && state === 'IN_PROGRESS'
+    ? byWorker(searched.text)('l.worker_id')
+    : conditionOf({ table, queueName: 'q.name', inError: (text) => inAnyError(table, text) }, searched);
+
+const queueOfDead = '(SELECT n.name FROM queues n FORCE INDEX (PRIMARY) WHERE n.id = t.queue_id)';
+
+/** The condition on `dead_tasks t`. Its matches may be deleted, so an error that a task has survived does not count. */
+export const deadTextCondition = (searched: SearchedText): Condition =>
+  conditionOf({ table: 'dead_tasks', queueName: queueOfDead, inError: inFatalError }, searched);
+
+/** The condition on error groups `g` with their queues `q`. The newest task stands for the error of its group. */
+export const groupTextCondition = ({ field, text }: SearchedText): Condition => {
+  if (field === 'queue') return matches(text)('q.name');
+  const [inError, ...values] = inFatalError(text);
+  return anyOf([
+    ...(field === 'word' ? ['q.name', 'g.note'].map(contains(text)) : []),
+    [`(SELECT ${inError} FROM dead_tasks t FORCE INDEX (PRIMARY) WHERE t.id = g.sample_task_id)`, ...values],
+  ]);
 };

@@ -46,8 +46,15 @@ describe('A redacted value', () => {
     expect(result).toEqual({ secret: '[redacted]', sent: true });
   });
 
-  it('cannot be guessed by a search in payloads', async () => {
-    const { status, body } = await spool.call<Problem>('GET', '/v1/search?q=payload:4111');
+  it.each([
+    ['GET', '/v1/search?q=payload:4111', undefined],
+    ['GET', '/v1/dead-tasks?q=payload:4111', undefined],
+    ['GET', '/v1/dead-tasks/histogram?q=payload:4111', undefined],
+    ['GET', '/v1/dead-tasks/export?q=payload:4111', undefined],
+    ['POST', '/v1/operations', { action: 'restart', filter: { q: 'payload:4111' } }],
+    ['POST', '/v1/operations', { action: 'restart', filter: { q: 'payload:4111' }, dryRun: true }],
+  ])('cannot be guessed by a search in payloads: %s %s %j', async (method, path, request) => {
+    const { status, body } = await spool.call<Problem>(method, path, request);
     expect([status, body.detail]).toEqual([400, expect.stringContaining('SPOOL_REDACTED_PATHS')]);
   });
 

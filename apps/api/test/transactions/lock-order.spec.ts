@@ -239,7 +239,7 @@ const connect = () => {
     tasks: new TasksService(database, transactions, workers, cursors),
     holds: new ThreadHoldsService(database, transactions, cursors),
     deadTasks: new DeadTasksService(database, transactions, new Redaction([]), cursors),
-    operations: new OperationsService(database, notifier, cursors),
+    operations: new OperationsService(database, notifier, cursors, new Redaction([])),
     schedules: new SchedulesService(database, cursors, new Redaction([])),
     scheduleRuns: new ScheduleRunsService(database, transactions, cursors),
     runSchedules: new RunSchedules(database, transactions, logger),

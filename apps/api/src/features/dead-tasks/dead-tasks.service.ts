@@ -22,7 +22,8 @@ import { type AuditContext, type Caller, coversQueue, requireSharedThreads } fro
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { deadSelectionOf, lookedBackTo, selectDeadTasks } from '../../store/dead-task-search.js';
+import { deadSelectionOf } from '../../store/dead-task-filter.js';
+import { lookedBackTo, selectDeadTasks } from '../../store/dead-task-search.js';
 import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../../store/dead-tasks.js';
 import { readDeathHolds } from '../../store/death-holds.js';
 import { readVisibleQueues } from '../../store/queues.js';
@@ -43,6 +44,7 @@ export class DeadTasksService {
 
   /** A page of dead tasks, newest death first. A slow search ends early: its page is short and has a cursor. */
   list(query: DeadTaskQuery, caller: Caller): Promise<SearchedPage<DeadTask>> {
+    this.redaction.checkSearch(query.q);
     const page = this.cursors.page('dead-tasks', query, [timeValue, idValue]);
     const search = this.database.read(async (sql) => {
       const { rows, searchedUpTo } = await selectDeadTasks(sql, {

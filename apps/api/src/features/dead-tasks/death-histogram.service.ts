@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { type DeadTaskFilter, type DeadTaskHistogram, limits } from '@spool/contracts';
 import { Database } from '../../database/database.js';
+import { Redaction } from '../../http/redaction.js';
 import type { Caller } from '../../shared/caller.js';
 import { dayMs, isoTime, secondMs } from '../../shared/time.js';
-import { deadSelectionOf } from '../../store/dead-task-search.js';
+import { deadSelectionOf } from '../../store/dead-task-filter.js';
 import { readDeathWindow } from '../../store/death-counts.js';
 import { readClock } from '../../store/sql.js';
 
@@ -23,16 +24,18 @@ const bucketsBetween = (firstMs: number, lastMs: number) => {
 /** Counts dead tasks by their time of death. */
 @Injectable()
 export class DeathHistogramService {
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly redaction: Redaction,
+  ) {}
 
   /** A bound that the filter leaves open is that of the matching deaths. Throws `queue_not_found`. */
   get(filter: DeadTaskFilter, caller: Caller): Promise<DeadTaskHistogram> {
+    this.redaction.checkSearch(filter.q);
     return this.database.readSnapshot(async (sql) => {
-      const window = await readDeathWindow(
-        sql,
-        await deadSelectionOf(sql, filter, caller),
-        limits.histogramTasks,
-      );
+      const selection = await deadSelectionOf(sql, filter, caller);
+      const entries = selection.texts === undefined ? limits.histogramTasks : limits.histogramTextTasks;
+      const window = await readDeathWindow(sql, selection, entries);
       const nowMs = await readClock(sql);
       // Buckets before the end of the window would show zeros that nobody has counted.
       const firstMs = window.stoppedAtMs ?? filter.from ?? window.oldestMs;

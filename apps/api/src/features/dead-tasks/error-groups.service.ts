@@ -17,14 +17,15 @@ import { SpoolError } from '../../shared/spool-error.js';
 import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
+import { deadSelectionOf } from '../../store/dead-task-filter.js';
+import { findSomeOperations, readSomeMessages } from '../../store/dead-task-samples.js';
+import { positionOfGroup, selectErrorGroups } from '../../store/error-group-search.js';
 import {
   type ErrorGroupRecord,
   readErrorGroup,
   readGroupHours,
-  selectErrorGroups,
   storeGroupStatus,
 } from '../../store/error-groups.js';
-import { visibleQueueIds } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */
@@ -36,21 +37,23 @@ export class ErrorGroupsService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** A page of the groups that have dead tasks, largest first. Throws `queue_not_found`. */
+  /** A page of the groups that have dead tasks. Throws `queue_not_found`. */
   async list(query: DeadTaskGroupQuery, caller: Caller): Promise<Page<DeadTaskGroup>> {
     const page = this.cursors.page('dead-task-groups', query, [numberValue, timeValue, hexValue]);
-    const [count = 0, lastSeenAtMs = 0, group = ''] = page.after ?? [];
+    const { queue, q, status, sort = 'count' } = query;
     await this.folding.catchUp();
     return await this.database.read(async (sql) => {
       const rows = await selectErrorGroups(sql, {
-        queueIds: await visibleQueueIds(sql, caller, query.queue),
-        after: page.after && { count, lastSeenAtMs, group },
+        ...(await deadSelectionOf(sql, { queue, q }, caller)),
+        status,
+        sort,
+        after: page.after,
         rows: page.rows,
       });
       const found = page.of(
         rows,
         (row) => row,
-        (row) => [row.count, row.lastSeenAtMs, row.group],
+        (row) => positionOfGroup(row, sort),
       );
       return { ...found, items: await toGroupResponses(sql, found.items) };
     });
@@ -64,7 +67,12 @@ export class ErrorGroupsService {
       const covered = record !== null && coversQueue(caller, record.queue) ? [record] : [];
       const [response] = await toGroupResponses(sql, covered);
       if (response === undefined) throw groupNotFound(group);
-      return response;
+      const tasks = { group, queueIds: null, threadKeys: null };
+      return {
+        ...response,
+        messages: await readSomeMessages(sql, tasks),
+        pendingIn: await findSomeOperations(sql, tasks),
+      };
     });
   }
 

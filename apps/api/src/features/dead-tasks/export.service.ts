@@ -17,7 +17,8 @@ import {
   readExportWindow,
   readWholeDeadTasks,
 } from '../../store/dead-task-export.js';
-import { deadSelectionOf, type DeadTaskSelection, narrowByTag } from '../../store/dead-task-search.js';
+import { deadSelectionOf } from '../../store/dead-task-filter.js';
+import { type DeadTaskSelection, narrowByTag } from '../../store/dead-task-search.js';
 import { readClock } from '../../store/sql.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
 import { ExportOrder } from './export-order.js';
@@ -59,6 +60,7 @@ export class DeadTaskExportService {
   ): Promise<Readable> {
     const { format, ...filter } = query;
     const { caller } = audit;
+    this.redaction.checkSearch(filter.q);
     const selection = await this.database.read(async (sql) => {
       const to = Math.min(filter.to ?? Infinity, (await readClock(sql)) + 1);
       return await narrowByTag(sql, await deadSelectionOf(sql, { ...filter, to }, caller));

@@ -9,10 +9,12 @@ import {
 } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { Redaction } from '../../http/redaction.js';
 import type { Caller } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { readSomeMessages } from '../../store/dead-task-samples.js';
 import { countHeldBySelected } from '../../store/death-holds.js';
 import { findEarlierDead } from '../../store/earlier-dead.js';
 import type { WaitingFinalTask } from '../../store/final-tasks.js';
@@ -20,6 +22,7 @@ import { readLeases } from '../../store/leases.js';
 import {
   countByQueue,
   countThreadsTouched,
+  findOtherOperations,
   type OperationSelection,
   type SelectedOfQueue,
   selectSample,
@@ -35,7 +38,7 @@ import {
 import { readClock } from '../../store/sql.js';
 import { readThreads, threadKeyOf } from '../../store/threads.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
-import { selectionOf } from './operations.service.js';
+import { selectionOf, withSearchedIds } from './operation-selection.js';
 
 /** Predicts the effect of an operation (a dry run). */
 @Injectable()
@@ -43,21 +46,29 @@ export class OperationPreviewService {
   constructor(
     private readonly database: Database,
     private readonly cursors: Cursors,
+    private readonly redaction: Redaction,
   ) {}
 
   /** The effect that the request would have now, and a page of the threads that it would change. */
-  preview(request: OperationRequest, paging: PreviewPaging, caller: Caller): Promise<OperationPreview> {
-    const { action, filter } = request;
-    const page = this.cursors.page('operation-preview', { action, ...filter, ...paging }, [hexValue]);
-    return this.database.readSnapshot(async (sql) => {
-      const nowMs = await readClock(sql);
-      const filterUntilNow = { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) };
-      const selection = await selectionOf(sql, { ...request, filter: filterUntilNow }, caller);
-      const finalTasks = await findFinalTasks(sql, { ...request, filter: filterUntilNow }, caller);
+  async preview(request: OperationRequest, paging: PreviewPaging, caller: Caller): Promise<OperationPreview> {
+    const { action, filter, first } = request;
+    this.redaction.checkSearch(filter.q, '/filter/q');
+    const scope = { action, ...filter, ...(first !== undefined && { first }), ...paging };
+    const page = this.cursors.page('operation-preview', scope, [hexValue]);
+    const nowMs = await this.database.read(readClock);
+    const untilNow = { ...request, filter: { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) } };
+    const searched = await withSearchedIds(this.database, untilNow, caller);
+    return await this.database.readSnapshot(async (sql) => {
+      const selection = await selectionOf(sql, searched, caller);
+      const finalTasks = await findFinalTasks(sql, untilNow, caller);
+      const counted = await countByQueue(sql, selection);
       const totals = {
         action,
         takenAt: isoTime(nowMs),
-        ...toTotals(action, await withFinalTasks(sql, await countByQueue(sql, selection), finalTasks)),
+        ...toTotals(action, await withFinalTasks(sql, counted, finalTasks)),
+        pendingIn: counted.some(({ excluded }) => excluded > 0)
+          ? await findOtherOperations(sql, selection)
+          : undefined,
         earlierDead: page.after === null ? await findEarlierDead(sql, selection) : undefined,
         sideEffects:
           page.after === null ? await sideEffectsOf(sql, request, selection, finalTasks) : undefined,
@@ -76,6 +87,7 @@ export class OperationPreviewService {
       return {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
+        messages: await readSomeMessages(sql, selection),
         lookedBackTo,
         threads: { items: threads, nextCursor },
         heldThreads: action === 'delete' ? await countHeldBySelected(sql, selection) : undefined,

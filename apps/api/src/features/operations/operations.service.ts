@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   actionTraits,
+  describeExcess,
   isKnownAction,
   limits,
   type Operation,
@@ -12,27 +13,23 @@ import {
   type OperationTask,
   type OperationTaskQuery,
   type Page,
-  unitOf,
 } from '@spool/contracts';
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
+import { Redaction } from '../../http/redaction.js';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
-import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
-import { narrowByTag } from '../../store/dead-task-search.js';
 import { eraseFinalTasks, listAsErased } from '../../store/final-tasks.js';
 import {
   addCoveredQueues,
-  countByQueue,
-  countSelected,
-  narrowSelection,
   coverSelected,
-  type OperationSelection,
+  findOtherOperations,
   storeCoveredQueues,
 } from '../../store/operation-subjects.js';
 import {
@@ -54,20 +51,18 @@ import {
   type StoredParameters,
   storeOperation,
 } from '../../store/operations.js';
-import {
-  findQueue,
-  listQueues,
-  type QueueRecord,
-  mayHaveKeptOwnThreads,
-  threadKeysOf,
-  threadScopeOf,
-  visibleQueueIds,
-} from '../../store/queues.js';
+import { visibleQueueIds } from '../../store/queues.js';
 import { noteErasure } from '../../store/recent-attempts.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
-import { findLinkedIds } from './erasure.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
+import {
+  canHoldUpOthers,
+  findTarget,
+  type SearchedRequest,
+  selectionOf,
+  withSearchedIds,
+} from './operation-selection.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
 
 const maxRepeatedFailures = 50;
@@ -79,18 +74,21 @@ export class OperationsService {
     private readonly database: Database,
     private readonly notifier: Notifier,
     private readonly cursors: Cursors,
+    private readonly redaction: Redaction,
   ) {}
 
   /**
    * Creates an operation over what the filter selects now. That set is final when this returns (R25). Throws as
-   * {@link selectionOf} does.
+   * {@link selectionOf} does, and `conflict` for more than `maxCount`.
    */
   async create(
     request: OperationRequest,
     audit: AuditContext,
     idempotency: Idempotency | null,
   ): Promise<Operation> {
-    const operation = await writeOnce(this.database, idempotency, (sql) => createIn(sql, request, audit));
+    this.redaction.checkSearch(request.filter.q, '/filter/q');
+    const searched = await withSearchedIds(this.database, request, audit.caller);
+    const operation = await writeOnce(this.database, idempotency, (sql) => createIn(sql, searched, audit));
     this.notifier.notifyOperation();
     return operation;
   }
@@ -225,88 +223,20 @@ const toParametersResponse = ({
   until,
   queuePatterns: _queuePatterns,
   ...others
-}: StoredParameters & Pick<Operation, 'sideEffects'>) => ({
+}: StoredParameters & Pick<Operation, 'first' | 'sideEffects' | 'pendingIn'>) => ({
   ...others,
   ...(scheduledAt === undefined ? {} : { scheduledAt: isoTime(scheduledAt) }),
   ...(until === undefined ? {} : { until: isoTime(until) }),
 });
 
-/**
- * The subjects that a request selects in the queues that the caller covers. Throws `queue_not_found`, `forbidden` and
- * `conflict` for threads that the action may not change, and `validation_failed` for too many subjects.
- */
-export const selectionOf = async (
-  sql: Sql,
-  request: OperationRequest,
-  caller: Caller,
-): Promise<OperationSelection> => {
-  const { action, toQueue, until } = request;
-  if (until !== undefined && until <= (await readClock(sql)))
-    throw validationFailed([
-      { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
-    ]);
-  const { queue, threadId, ...filters } = request.filter;
-  const hasOwnKeys = action === 'erase' ? mayHaveKeptOwnThreads : undefined;
-  const tagged = await narrowByTag(sql, {
-    ...filters,
-    action,
-    queueIds: await visibleQueueIds(sql, caller, queue),
-    coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
-    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId, hasOwnKeys),
-  });
-  const matching = await narrowSelection(sql, tagged);
-  const max = limits.operationTasks;
-  const count = await countSelected(sql, matching, max + 1);
-  const linkedIds =
-    action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
-  const selection = { ...matching, linkedIds };
-  // Some of the linked tasks match, and are counted already.
-  if (
-    count > max ||
-    (count + linkedIds.length > max && (await countSelected(sql, selection, max + 1)) > max)
-  ) {
-    const message = `The filter matches more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow it by queue, type or time.`;
-    throw validationFailed([{ path: '/filter', message }]);
-  }
-  if (toQueue !== undefined)
-    checkMove(await findTarget(sql, toQueue, caller), await queuesWithThreads(sql, selection));
-  if (!caller.sharesThreads && canHoldUpOthers(action)) {
-    const queues = await queuesWithThreads(sql, selection);
-    if (queues.some((one) => threadScopeOf(one) === 0)) requireSharedThreads(caller);
-  }
-  return selection;
+/** Only the stored selection is final, so its size is checked last, and a refusal rolls the transaction back (R25). */
+const checkCount = ({ action, maxCount }: OperationRequest, total: number): void => {
+  if (maxCount === undefined || total <= maxCount) return;
+  const message = `${describeExcess(action, maxCount)} Preview the operation again.`;
+  throw new SpoolError('conflict', message, { errors: [{ path: '/maxCount', message }] });
 };
 
-/** Whether an action decides about the tasks of other queues, in threads that span queues. */
-const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
-  unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move', 'erase'].includes(action);
-
-/** The queues in which a selection has members of threads. */
-const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
-  const counted = await countByQueue(sql, selection);
-  const names = new Set(
-    counted.filter(({ count, withoutThread }) => count > withoutThread).map(({ queue }) => queue),
-  );
-  return (await listQueues(sql)).filter(({ name }) => names.has(name));
-};
-
-const findTarget = async (sql: Sql, name: string, caller: Caller): Promise<QueueRecord> => {
-  const target = coversQueue(caller, name) ? await findQueue(sql, name) : null;
-  if (target === null) throw queueNotFound(name);
-  return target;
-};
-
-const checkMove = (target: QueueRecord, origins: readonly QueueRecord[]): void => {
-  const origin = origins.find((queue) => threadScopeOf(queue) !== threadScopeOf(target));
-  if (origin === undefined) return;
-  throw new SpoolError(
-    'conflict',
-    `"${origin.name}" and "${target.name}" do not share their threads, so members of one thread could run at the same ` +
-      'time. Move members of threads only between queues with "threadScope": "installation".',
-  );
-};
-
-const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext): Promise<Operation> => {
+const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext): Promise<Operation> => {
   await lockCreation(sql);
   const { caller } = audit;
   if (request.action === 'erase') requireReplicasWith(sql, 'erasure');
@@ -315,9 +245,13 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
-  const { dryRun: _dryRun, ...given } = rest;
+  const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, ...given } = rest;
   // Stored with the parameters, so that the responses and the audit entry of the operation show them.
-  const parameters = { ...given, sideEffects: await sideEffectsOf(sql, request, selection, finalTasks) };
+  const parameters = {
+    ...given,
+    sideEffects: await sideEffectsOf(sql, request, selection, finalTasks),
+    pendingIn: await findOtherOperations(sql, selection),
+  };
   const id = await insertOperation(sql, {
     action,
     filter,
@@ -329,9 +263,15 @@ const createIn = async (sql: Sql, request: OperationRequest, audit: AuditContext
     pacedUntilUs: usedUntilUsFrom(ratePerSecond, createdAtMs),
     createdAtMs,
   });
-  const covered = await coverSelected(sql, { id, parameters }, selection, limits.operationTasks);
+  const covered = await coverSelected(
+    sql,
+    { id, parameters },
+    selection,
+    Math.min(limits.operationTasks, maxCount + 1),
+  );
   // The members of a join that was created meanwhile may be covered, and their erasure would close it.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
+  checkCount(request, covered + erased.length);
   listAsErased(sql, { id, createdAtMs }, covered, erased);
   await storeCoveredQueues(sql, id, selection.queueIds);
   if (parameters.toQueue !== undefined)

@@ -20,7 +20,6 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
-import { validationFailed } from '../../shared/spool-error.js';
 import { hasEndedTask } from '../../store/finished-by-thread.js';
 import { readPayloadMatches } from '../../store/payload-matches.js';
 import {
@@ -54,11 +53,7 @@ export class SearchService {
   async findTasks(query: SearchQuery, caller: Caller): Promise<SearchedPage<FoundTask>> {
     const { values, texts } = compileFilter(query.q);
     const inPayload = texts.find(({ field }) => field === 'payload')?.text;
-    if (this.redaction.hidesValues && inPayload !== undefined) {
-      const message =
-        'The filter "payload" is off while SPOOL_REDACTED_PATHS is set: it would reveal hidden values.';
-      throw validationFailed([{ path: '/q', message }]);
-    }
+    this.redaction.checkSearch(query.q);
     const page = this.cursors.page('search', query, [idValue]);
     const search = this.database.readSnapshot(async (sql) => {
       const { queue, threadId, ...exact } = values;

@@ -40,6 +40,7 @@ import { isoTime } from '../../shared/time.js';
 import { recordAudit, recordAuditOfTasks } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
 import { readDeathHolds, readGoneDeadTasks } from '../../store/death-holds.js';
+import { findOperationOfDead } from '../../store/pending-operations.js';
 import { readFailedAttempts } from '../../store/failed-attempts.js';
 import {
   findQueue,
@@ -79,6 +80,7 @@ export class TasksService {
         ...toTaskResponse(task, texts),
         history,
         followUpIds: task.state === 'COMPLETED' ? await readFollowUpIds(sql, id) : undefined,
+        pendingIn: task.state === 'DEAD' ? await findOperationOfDead(sql, id) : undefined,
         holds: (await readDeathHolds(sql, [task])).get(id),
         ...(trace === null ? {} : { traceId: trace.traceId }),
       };

@@ -1,0 +1,127 @@
+/** What a request selects. A preview and a creation select in the same way, so their counts can be compared. */
+import { actionTraits, compileDeadFilter, limits, type OperationRequest, unitOf } from '@spool/contracts';
+import type { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { deadSelectionOf, flattenSearch } from '../../store/dead-task-filter.js';
+import { findDeadIds, narrowByTag } from '../../store/dead-task-search.js';
+import {
+  countByQueue,
+  countSelected,
+  findFirstIds,
+  narrowSelection,
+  type OperationSelection,
+} from '../../store/operation-subjects.js';
+import {
+  findQueue,
+  listQueues,
+  type QueueRecord,
+  mayHaveKeptOwnThreads,
+  threadKeysOf,
+  threadScopeOf,
+  visibleQueueIds,
+} from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { findLinkedIds } from './erasure.js';
+
+export interface SearchedRequest extends OperationRequest {
+  /** The dead tasks that match the texts of the filter's search; null without texts. */
+  readonly searchedIds: readonly string[] | null;
+}
+
+/**
+ * Finds the matches of a search by text, which reads every trace. That happens once and before the transaction, because
+ * a creation holds up those of other operators. Throws `validation_failed` for too many matches.
+ */
+export const withSearchedIds = async (
+  database: Database,
+  request: OperationRequest,
+  caller: Caller,
+): Promise<SearchedRequest> => {
+  if (compileDeadFilter(request.filter.q ?? '').texts.length === 0) return { ...request, searchedIds: null };
+  const max = limits.pickedTasks;
+  const searchedIds = await database.read(async (sql) =>
+    findDeadIds(sql, await deadSelectionOf(sql, request.filter, caller), max),
+  );
+  if (searchedIds.length <= max) return { ...request, searchedIds };
+  const message = `A search by text can select ${max.toLocaleString('en')} dead tasks, and this one matches more. Add a queue or a time, or select by error group or error type instead.`;
+  throw validationFailed([{ path: '/filter/q', message }]);
+};
+
+/**
+ * The subjects that a request selects in the queues that the caller covers. Throws `queue_not_found`, `forbidden` and
+ * `conflict` for threads that the action may not change, and `validation_failed` for too many subjects.
+ */
+export const selectionOf = async (
+  sql: Sql,
+  request: SearchedRequest,
+  caller: Caller,
+): Promise<OperationSelection> => {
+  const { action, toQueue, until, first, searchedIds } = request;
+  if (until !== undefined && until <= (await readClock(sql)))
+    throw validationFailed([
+      { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
+    ]);
+  const { queue, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
+  const hasOwnKeys = action === 'erase' ? mayHaveKeptOwnThreads : undefined;
+  const tagged = await narrowByTag(sql, {
+    ...filters,
+    ids: searchedIds ?? filters.ids,
+    action,
+    queueIds: await visibleQueueIds(sql, caller, queue),
+    coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId, hasOwnKeys),
+  });
+  const matching = await narrowSelection(sql, tagged);
+  if (first !== undefined) return { ...matching, ids: await findFirstIds(sql, matching, first) };
+  const max = limits.operationTasks;
+  const count = await countSelected(sql, matching, max + 1);
+  const linkedIds =
+    action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
+  const selection = { ...matching, linkedIds };
+  // Some of the linked tasks match, and are counted already.
+  if (
+    count > max ||
+    (count + linkedIds.length > max && (await countSelected(sql, selection, max + 1)) > max)
+  ) {
+    const message = `The filter matches more than ${max.toLocaleString('en')} ${actionTraits[action].subject}s: narrow it by queue, type or time.`;
+    throw validationFailed([{ path: '/filter', message }]);
+  }
+  if (toQueue !== undefined)
+    checkMove(await findTarget(sql, toQueue, caller), await queuesWithThreads(sql, selection));
+  if (!caller.sharesThreads && canHoldUpOthers(action)) {
+    const queues = await queuesWithThreads(sql, selection);
+    if (queues.some((one) => threadScopeOf(one) === 0)) requireSharedThreads(caller);
+  }
+  return selection;
+};
+
+/** Whether an action decides about the tasks of other queues, in threads that span queues. */
+export const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
+  unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move', 'erase'].includes(action);
+
+/** The queues in which a selection has members of threads. */
+const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
+  const counted = await countByQueue(sql, selection);
+  const names = new Set(
+    counted.filter(({ count, withoutThread }) => count > withoutThread).map(({ queue }) => queue),
+  );
+  return (await listQueues(sql)).filter(({ name }) => names.has(name));
+};
+
+export const findTarget = async (sql: Sql, name: string, caller: Caller): Promise<QueueRecord> => {
+  const target = coversQueue(caller, name) ? await findQueue(sql, name) : null;
+  if (target === null) throw queueNotFound(name);
+  return target;
+};
+
+const checkMove = (target: QueueRecord, origins: readonly QueueRecord[]): void => {
+  const origin = origins.find((queue) => threadScopeOf(queue) !== threadScopeOf(target));
+  if (origin === undefined) return;
+  throw new SpoolError(
+    'conflict',
+    `"${origin.name}" and "${target.name}" do not share their threads, so members of one thread could run at the same ` +
+      'time. Move members of threads only between queues with "threadScope": "installation".',
+  );
+};

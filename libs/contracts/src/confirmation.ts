@@ -1,0 +1,68 @@
+/** How the console and the command line confirm an operation, so that it does no more than its preview said. */
+import { limits } from './limits.js';
+import { actionTraits, type OperationAction, type OperationPreview, unitOf } from './operation.js';
+import { problem } from './problem.js';
+import { parseFilter } from './search.js';
+
+interface Planned {
+  readonly action: OperationAction;
+  readonly filter: { readonly q?: string | undefined };
+  readonly maxCount?: number | undefined;
+}
+
+/** The preview and the creation of an operation read all that the filter selects, so they can outlast other calls. */
+export const selectionTimeoutMs = 300_000;
+
+/** A part such as `state:dead` or `queue:*` leaves nothing out. */
+export const coversEverything = ({ q = '', ...others }: Planned['filter']): boolean =>
+  Object.values(others).every((value) => value === undefined) &&
+  parseFilter(q).every(({ key, value }) =>
+    key === 'state' ? value === 'dead' : ['', 'queue', 'error'].includes(key) && /^\*+$/.test(value),
+  );
+
+/** Whether the operator must type the count, because a slip would be large and permanent. */
+export const needsTypedCount = ({ action, filter }: Planned, count: number): boolean =>
+  actionTraits[action].isFinal === true &&
+  count > 0 &&
+  (coversEverything(filter) || count > limits.untypedCount);
+
+/** A count may be typed as it is shown, or with the separators of another language. */
+export const isTypedCount = (typed: string, count: number): boolean =>
+  typed.trim().replaceAll(/[,.'\s](?=\d{3})/g, '') === String(count);
+
+export const describeExcess = (action: OperationAction, maxCount: number): string =>
+  `The filter now selects more than the confirmed ${maxCount.toLocaleString('en')} ${unitOf(action)}${maxCount === 1 ? '' : 's'}. Nothing was changed.`;
+
+const issuesOfProblem = problem.pick({ code: true, errors: true });
+
+/** The code of a problem that is about `maxCount` and nothing else. */
+const refusalOfMax = (error: unknown): string | undefined => {
+  const { code, errors = [] } = issuesOfProblem.safeParse(error).data ?? {};
+  return errors.length === 1 && errors[0]?.path === '/maxCount' ? code : undefined;
+};
+
+/** Creates an operation. Resolves to null, and changes nothing, if it would select more than its `maxCount`. */
+export const createConfirmed = async <Request extends Planned, Created>(
+  operations: {
+    create(request: Request, options: { timeoutMs: number }): Promise<Created>;
+    preview(
+      request: Request,
+      query: { limit: number },
+      options: { timeoutMs: number },
+    ): Promise<OperationPreview>;
+  },
+  request: Request,
+): Promise<Created | null> => {
+  const options = { timeoutMs: selectionTimeoutMs };
+  try {
+    return await operations.create(request, options);
+  } catch (error) {
+    const code = refusalOfMax(error);
+    if (code === 'conflict') return null;
+    if (code !== 'validation_failed') throw error;
+  }
+  // A replica of 0.4.0 does not know the field, so a new preview stands in for its check.
+  const unbounded = { ...request, maxCount: undefined };
+  const { eligible } = await operations.preview(unbounded, { limit: 1 }, options);
+  return eligible > (request.maxCount ?? 0) ? null : await operations.create(unbounded, options);
+};

@@ -1,0 +1,17 @@
+import { z } from 'zod';
+
+/** Other operations leave out the dead tasks that such an operation has not processed yet. */
+export const pendingOperations = z
+  .array(
+    z.object({
+      id: z.string(),
+      action: z.string(),
+      createdBy: z.string(),
+    }),
+  )
+  .optional();
+export type PendingOperation = NonNullable<z.infer<typeof pendingOperations>>[number];
+
+/** Names an operation and whom to ask about it, as a part of a sentence. */
+export const describePending = ({ id, action, createdBy }: PendingOperation): string =>
+  `operation ${id}, a ${action === 'delete' ? 'deletion' : action} by ${createdBy}`;
