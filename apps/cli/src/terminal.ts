@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Readable, Writable } from 'node:stream';
 import { styleText } from 'node:util';
 import { JsonText } from '@spool/client';
-import { errorSummary } from '@spool/contracts';
+import { errorSummary, isTypedCount } from '@spool/contracts';
 import stringWidth from 'fast-string-width';
 import type { Ending } from './ending.js';
 import { CommandError, exitCodes, usageError } from './errors.js';
@@ -245,24 +245,26 @@ export class Output {
     else this.note(`Warning: ${message}`);
   }
 
-  /** Asks for confirmation. Throws a CommandError for a no, after a signal, and without a terminal. */
-  async confirm(question: string, { yes }: ConfirmOptions): Promise<void> {
+  /** Asks for a yes, or for `count` to be typed. Throws a CommandError for a no, after a signal, and without a terminal. */
+  async confirm(question: string, { yes }: ConfirmOptions, count?: number): Promise<void> {
     const interrupted = new CommandError('Interrupted. Nothing was changed.', exitCodes.interrupted);
     if (this.terminal.signal.aborted) throw interrupted;
     if (yes === true) return;
     const { stdin, stderr, signal } = this.terminal;
     if (stdin.isTTY !== true || stderr.isTTY !== true)
       throw usageError(`${question} There is no terminal to confirm on: use --yes.`);
+    const hint = count === undefined ? '[y/N]' : `Type ${count} to confirm:`;
     const prompt = createInterface({ input: stdin, output: stderr });
     try {
       // At a prompt, Ctrl-C and Ctrl-D are keys, and leave the question open.
       const answer = await new Promise<string>((resolve, reject) => {
         prompt.on('SIGINT', () => reject(interrupted)).on('close', () => resolve(''));
-        prompt.question(`${escapeText(question)} [y/N] `, { signal }).then(resolve, () => {
+        prompt.question(`${escapeText(question)} ${hint} `, { signal }).then(resolve, () => {
           if (signal.aborted) reject(interrupted);
         });
       });
-      if (!/^y(es)?$/i.test(answer.trim())) throw new CommandError('Nothing was changed.', exitCodes.refused);
+      const isConfirmed = count === undefined ? /^y(es)?$/i.test(answer.trim()) : isTypedCount(answer, count);
+      if (!isConfirmed) throw new CommandError('Nothing was changed.', exitCodes.refused);
     } finally {
       prompt.close();
     }

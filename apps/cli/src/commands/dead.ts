@@ -1,5 +1,14 @@
 import { SpoolProblem, type NewOperation } from '@spool/client';
-import { exportFormat, type DeadTask, type DeadTaskGroup } from '@spool/contracts';
+import {
+  deadTaskGroupSort,
+  deadTaskGroupStatus,
+  exportFormat,
+  needsTypedCount,
+  withFixedAges,
+  type DeadTask,
+  type DeadTaskGroup,
+  type DeadTaskGroupQuery,
+} from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import {
   exactNumbersOption,
@@ -8,6 +17,7 @@ import {
   printList,
   subcommand,
   timeArgument,
+  wholeNumberArgument,
   withKeptNumbers,
   type PagingOptions,
 } from '../arguments.js';
@@ -24,12 +34,15 @@ import {
 import { formatCounted, formatError, formatTime, truncate, type Column } from '../terminal.js';
 import { exportDeadTasks, type ExportOptions } from './dead-export.js';
 import {
+  checkMaxCount,
   runOperation,
   warnOfEarlierDead,
+  warnOfHolds,
+  warnOfPending,
   withRunOptions,
   withVerifyOptions,
   type RunOptions,
-} from './operations.js';
+} from './run-operation.js';
 import { warnOfSideEffects } from './side-effects.js';
 import { printResults, showTask } from './tasks.js';
 
@@ -42,6 +55,7 @@ interface DeadFilterOptions {
   readonly join?: string;
   readonly errorType?: string;
   readonly group?: string;
+  readonly search?: string;
   readonly from?: string;
   readonly to?: string;
 }
@@ -56,6 +70,11 @@ const withDeadFilter = (command: Command): Command =>
     .option('--tag <tag>', 'only tasks with this tag')
     .option('--error-type <type>', 'only tasks with this error type')
     .option('--group <group>', 'only in this error group (see spool dead groups)')
+    .option(
+      '--search <text>',
+      'only tasks that match a search, such as "error:deadlock attempts:>1"',
+      (text, before?: string) => withFixedAges(before === undefined ? text : `${before} ${text}`, Date.now()),
+    )
     .option('--from <time>', 'only tasks that died at this time or later', timeArgument)
     .option('--to <time>', 'only tasks that died before this time', timeArgument);
 
@@ -67,8 +86,19 @@ const withOperationOptions = (command: Command): Command =>
   );
 
 /** The filter as in the REST API. */
-const filterOf = ({ queue, thread, type, tag, join, errorType, group, from, to }: DeadFilterOptions) => {
-  const filter = { queue, threadId: thread, type, tag, joinId: join, errorType, group, from, to };
+const filterOf = ({
+  queue,
+  thread,
+  type,
+  tag,
+  join,
+  errorType,
+  group,
+  search,
+  from,
+  to,
+}: DeadFilterOptions) => {
+  const filter = { queue, threadId: thread, type, tag, joinId: join, errorType, group, q: search, from, to };
   return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 };
 
@@ -100,6 +130,8 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
 ];
 
+type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery, 'status' | 'sort'>;
+
 const addReadCommands = (dead: Command): void => {
   withDeadFilter(listCommand(dead, 'list', 'List dead tasks, starting with the task that died last')).action(
     withContext((context, options: PagingOptions & DeadFilterOptions) =>
@@ -110,10 +142,19 @@ const addReadCommands = (dead: Command): void => {
   );
   listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
     .option('-q, --queue <queue>', 'only in this queue')
+    .option('--search <text>', 'only groups whose error, note or queue has these words')
+    .addOption(
+      new Option('--status <status>', 'only groups with this status').choices(deadTaskGroupStatus.options),
+    )
+    .addOption(
+      new Option('--sort <order>', 'the largest or latest value comes first').choices(
+        deadTaskGroupSort.options,
+      ),
+    )
     .action(
-      withContext((context, options: PagingOptions & { readonly queue?: string }) =>
+      withContext((context, { queue, search, status, sort, ...options }: GroupOptions) =>
         printList(context, groupColumns, options, (paging) =>
-          context.client.deadTasks.groups({ queue: options.queue, ...paging }),
+          context.client.deadTasks.groups({ queue, q: search, status, sort, ...paging }),
         ),
       ),
     );
@@ -141,6 +182,7 @@ const addGroupCommands = (dead: Command): void => {
 };
 
 interface RestartOptions extends OperationOptions, NumberOptions {
+  readonly first?: number;
   readonly at?: string;
   readonly payload?: unknown;
 }
@@ -170,6 +212,11 @@ const numbersOfEdit = async (
 const addRestart = (dead: Command): void => {
   const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
+    .option(
+      '--first <number>',
+      'with a filter: only this many tasks, those that ran first',
+      wholeNumberArgument,
+    )
     .option('--at <time>', 'with ids: do not run the tasks before this time', timeArgument)
     .option('--payload <json>', 'with one id: the new payload', jsonArgument)
     .addOption(exactNumbersOption())
@@ -179,19 +226,26 @@ const addRestart = (dead: Command): void => {
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
-        const { at: scheduledAt, payload } = options;
+        const { at: scheduledAt, payload, first } = options;
         if (ids.length === 0 && (scheduledAt !== undefined || payload !== undefined))
           context.output.warning(
             '--at and --payload apply only to tasks given by id, and have no effect with a filter.',
           );
         if (ids.length === 0)
-          return await runOperation(context, { action: 'restart', filter: filterOf(options) }, options);
+          return await runOperation(
+            context,
+            { action: 'restart', filter: filterOf(options), first },
+            options,
+          );
         if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
+        if (first !== undefined) throw usageError('--first needs a filter or --all instead of ids.');
+        checkMaxCount('restart', ids.length, options);
         const edited = withKeptNumbers('--payload', payload, await numbersOfEdit(context, ids, options));
         if (options.dryRun === true)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
         const preview = await context.client.operations.preview(restart, { limit: 1 });
+        warnOfPending(context, preview);
         warnOfEarlierDead(context, preview);
         warnOfSideEffects(context.output, preview);
         const request = { ids: [...ids], scheduledAt, payload: edited };
@@ -199,21 +253,6 @@ const addRestart = (dead: Command): void => {
         await printResults(context, results, 'restarted');
       }),
     );
-};
-
-/** A hold outlasts the deletion of its dead task, which then cannot be retried. */
-const warnOfHolds = async (
-  { client, output }: CommandContext,
-  filter: NewOperation['filter'],
-): Promise<void> => {
-  const { heldThreads } = await client.operations.preview({ action: 'delete', filter }, { limit: 1 });
-  if (heldThreads === undefined) return;
-  const { count, waiting, sample } = heldThreads;
-  const names = `${sample.map(({ threadId }) => threadId).join(', ')}${count > sample.length ? ', …' : ''}`;
-  output.warning(
-    `${formatCounted(count, 'thread')} (${names}) with ${formatCounted(waiting, 'waiting task')} will stay held. ` +
-      'To delete a dead task and release its thread, use spool bulk drop.',
-  );
 };
 
 const addDelete = (dead: Command): void => {
@@ -227,14 +266,20 @@ const addDelete = (dead: Command): void => {
     withContext(async (context, ids: readonly string[], options: OperationOptions) => {
       if (ids.length > 0 && hasFilter(options)) throw usageError('Give ids or a filter, not both.');
       const filter = ids.length === 0 ? filterOf(options) : { ids };
-      if (Object.keys(filter).length > 0 || options.all === true) await warnOfHolds(context, filter);
       if (ids.length === 0 || options.dryRun === true)
         return await runOperation(context, { action: 'delete', filter }, options);
-      warnOfSideEffects(
-        context.output,
-        await context.client.operations.preview({ action: 'delete', filter }, { limit: 1 }),
+      const deletion: NewOperation = { action: 'delete', filter };
+      const preview = await context.client.operations.preview(deletion, { limit: 1 });
+      warnOfHolds(context, preview);
+      warnOfPending(context, preview);
+      warnOfSideEffects(context.output, preview);
+      checkMaxCount('delete', ids.length, options);
+      const typed = needsTypedCount(deletion, ids.length) ? ids.length : undefined;
+      await context.output.confirm(
+        `Delete ${formatCounted(ids.length, 'dead task')} for good?`,
+        options,
+        typed,
       );
-      await context.output.confirm(`Delete ${formatCounted(ids.length, 'dead task')} for good?`, options);
       const { results } = await context.client.deadTasks.delete(ids);
       await printResults(context, results, 'deleted');
     }),

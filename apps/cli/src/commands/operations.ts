@@ -1,35 +1,23 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { NewOperation } from '@spool/client';
 import {
-  actionTraits,
   describeUndoEffects,
-  filterNames,
   operationAction,
   operationOutcome,
   operationState,
-  taskPhase,
   traitsOf,
   unitOf,
   type Operation,
   type OperationAction,
   type OperationDetail,
   type OperationOutcome,
-  type OperationPreview,
   type OperationState,
   type OperationTask,
   type RepeatedFailure,
 } from '@spool/contracts';
 import { Option, type Command } from 'commander';
-import {
-  listCommand,
-  printList,
-  subcommand,
-  timeArgument,
-  wholeNumberArgument,
-  type PagingOptions,
-} from '../arguments.js';
+import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { CommandError, endedEarly, exitCodes, usageError } from '../errors.js';
+import { CommandError, endedEarly, exitCodes } from '../errors.js';
 import {
   formatCounted,
   formatError,
@@ -38,9 +26,8 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../terminal.js';
-import { ifReadable, warnOfSideEffects } from './side-effects.js';
+import { ifReadable } from './side-effects.js';
 
-/** Describes a filter: `queue=orders errorType=HTTP_503`. */
 /** A filter of a later release can have any JSON. */
 const describeFilterValue = (name: string, value: unknown): string => {
   if (name === 'ids' && Array.isArray(value)) return formatCounted(value.length, 'id');
@@ -94,6 +81,7 @@ const showOperation = async ({ output }: CommandContext, operation: OperationDet
     ['state', operation.state],
     ['undo', operation.undo],
     ['filter', describeFilter(operation.filter)],
+    ['first', operation.first ?? null],
     ['reason', operation.reason],
     ['tasks', operation.total],
     ['  done', operation.done],
@@ -116,7 +104,7 @@ const showOperation = async ({ output }: CommandContext, operation: OperationDet
 };
 
 /** Prints the outcome of an operation. Throws a CommandError if it was cancelled or has failures. */
-const printOutcome = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
+export const printOutcome = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { id, action, done, failed, state, verified } = operation;
   const verb = traitsOf(action).done;
   const { passed, failedAgain } = verified;
@@ -131,7 +119,7 @@ const printOutcome = async (context: CommandContext, operation: OperationDetail)
 };
 
 /** The option of commands that follow an operation. */
-interface FollowOptions {
+export interface FollowOptions {
   /** Follows it until every restarted task has an outcome. */
   readonly verify?: true;
 }
@@ -154,7 +142,7 @@ const progressOf = ({ action, state, total, done, failed, undone, verified }: Op
  * Shows an operation's progress until it has ended, and returns it. Throws a CommandError after Ctrl-C, which does not
  * stop the operation, and if the operation is paused.
  */
-const followOperation = async (
+export const followOperation = async (
   { client, output, signal }: CommandContext,
   id: string,
   options: FollowOptions = {},
@@ -273,200 +261,4 @@ export const addOperations = (program: Command): void => {
     .description('Show and control bulk operations');
   addReadCommands(operations);
   addControlCommands(operations);
-};
-
-/** The options of a command that starts an operation. */
-export interface RunOptions extends ConfirmOptions, FollowOptions {
-  readonly all?: true;
-  readonly rate?: number;
-  readonly canary?: number;
-  readonly reason?: string;
-  readonly dryRun?: true;
-  /** False with `--no-wait`. */
-  readonly wait: boolean;
-}
-
-/** Adds the options that every operation has. */
-export const withRunOptions = (command: Command): Command =>
-  command
-    .option('--rate <number>', 'change at most this many tasks or threads per second', wholeNumberArgument)
-    .option('--reason <text>', 'the reason, which everybody can read')
-    .option('--dry-run', 'print what would be done, and do nothing')
-    .option('--no-wait', 'exit when the operation has started, without waiting for its end')
-    .option('-y, --yes', 'do not ask for confirmation');
-
-/** Adds the options of an operation that runs dead tasks again. */
-export const withVerifyOptions = (command: Command): Command =>
-  command
-    .option(
-      '--canary <number>',
-      'restart this many tasks first, and the rest only if all of those complete',
-      wholeNumberArgument,
-    )
-    .option('--verify', 'wait until every restarted task has completed or failed again');
-
-/** Warns of a restart or a retry that passes a dead task of its thread. */
-export const warnOfEarlierDead = (
-  { output }: CommandContext,
-  { action, earlierDead }: OperationPreview,
-): void => {
-  if (earlierDead === undefined) return;
-  const { threadCount, sample } = earlierDead;
-  const tasks = sample.map(({ id, threadId }) => `task ${id} of ${threadId}`).join(', ');
-  output.warning(
-    `In ${formatCounted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
-      (action === 'restart'
-        ? 'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.'
-        : 'To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'),
-  );
-};
-
-/** Previews an operation, asks for confirmation, creates it and follows it. Subjects that come after the preview stay out. */
-export const runOperation = async (
-  context: CommandContext,
-  request: NewOperation,
-  options: RunOptions,
-): Promise<void> => {
-  const { client, output } = context;
-  const { action, filter } = request;
-  const { subject, isFinal } = actionTraits[action];
-  const doing = action === 'retry-now' ? 'retry' : action;
-  if (Object.keys(filter).length === 0 && options.all !== true)
-    throw usageError(
-      `Say which ${subject}s to ${doing}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
-    );
-  const preview = await client.operations.preview(request, { limit: 1 });
-  const { eligible, queues, takenAt } = preview;
-  const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
-  const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
-  for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
-  warnOfEarlierDead(context, preview);
-  warnOfSideEffects(output, preview);
-  if (options.dryRun === true) return await output.result(preview, `This would ${doing} ${subjects}.`);
-  // An erasure without tasks still removes the quoted errors of tasks that are no longer retained.
-  if (eligible === 0 && action !== 'erase') return await output.result(preview, 'There are none.');
-  const verb = doing.charAt(0).toUpperCase() + doing.slice(1);
-  await context.output.confirm(`${verb}${isFinal === true ? ' for good' : ''} ${subjects}?`, options);
-  const operation = await client.operations.create({
-    ...request,
-    filter: { to: takenAt, ...filter },
-    ratePerSecond: options.rate,
-    canary: options.canary,
-    reason: options.reason,
-  });
-  const { id } = operation;
-  output.terminal.ending.describe = () => `Operation ${id} has started: spool operations show ${id}`;
-  if (!options.wait)
-    return await output.result(operation, `Operation ${id} has started: spool operations show ${id}`);
-  await printOutcome(context, await followOperation(context, id, options));
-};
-
-/** The options of filters, by their names in the REST API. */
-const filterOptions = {
-  ids: new Option('--ids <ids...>', 'only these tasks, 1,000 at most'),
-  queue: new Option('-q, --queue <queue>', 'only in this queue'),
-  threadId: new Option('--thread <id>', 'only in this thread'),
-  type: new Option('--type <type>', 'only tasks of this type'),
-  tag: new Option('--tag <tag>', 'only tasks with this tag'),
-  joinId: new Option('--join <id>', 'only tasks of this join'),
-  phase: new Option('--phase <phase>', 'in this phase').choices(taskPhase.options),
-  priority: new Option('--priority <number>', 'only tasks with this priority').argParser(wholeNumberArgument),
-  limitKey: new Option('--limit-key <key>', 'only tasks with this limit key'),
-  group: new Option('--group <group>', 'only in this error group (see spool dead groups)'),
-  from: new Option('--from <time>', 'only those that entered their state at this time or later').argParser(
-    timeArgument,
-  ),
-  to: new Option('--to <time>', 'only those that entered their state before this time').argParser(
-    timeArgument,
-  ),
-};
-
-/** Tasks in every state have only the time of their enqueue in common. */
-const enqueueTimeOptions = {
-  from: new Option('--from <time>', 'only tasks that were enqueued at this time or later').argParser(
-    timeArgument,
-  ),
-  to: new Option('--to <time>', 'only tasks that were enqueued before this time').argParser(timeArgument),
-};
-
-/** The options of the values that actions set, by their names in the REST API. */
-const parameterOptions = {
-  scheduledAt: new Option('--at <time>', 'the new time').argParser(timeArgument).makeOptionMandatory(),
-  priority: new Option('--to-priority <number>', '0 (most urgent) to 9')
-    .argParser(wholeNumberArgument)
-    .makeOptionMandatory(),
-  toQueue: new Option('--to-queue <queue>', 'the new queue').makeOptionMandatory(),
-  until: new Option('--until <time>', 'the time at which the holds end automatically').argParser(
-    timeArgument,
-  ),
-};
-
-/** The given values of options, by their names in the REST API. The service validates them. */
-const valuesOf = (command: Command, options: Readonly<Record<string, Option>>): object =>
-  Object.fromEntries(
-    Object.entries(options)
-      .map(([name, option]): [string, unknown] => [name, command.getOptionValue(option.attributeName())])
-      .filter(([, value]) => value !== undefined),
-  );
-
-const addAction = (bulk: Command, action: OperationAction, description: string): void => {
-  const { subject, parameter, awaitsEnds } = actionTraits[action];
-  const command = subcommand(bulk, action, description);
-  if (parameter !== undefined) command.addOption(parameterOptions[parameter]);
-  for (const [name, option] of Object.entries({
-    ...filterOptions,
-    ...(subject === 'task' && enqueueTimeOptions),
-  }))
-    if (filterNames[subject].includes(name)) command.addOption(option);
-  if (awaitsEnds === true) withVerifyOptions(command);
-  withRunOptions(command.option('--all', `all ${subject}s, without a filter`)).action(
-    withContext((context, options: RunOptions) => {
-      const filter = valuesOf(command, filterOptions);
-      return runOperation(context, { action, filter, ...valuesOf(command, parameterOptions) }, options);
-    }),
-  );
-};
-
-/** `spool bulk …` */
-export const addBulk = (program: Command): void => {
-  const bulk = subcommand(program, 'bulk', 'Change all tasks or threads that match a filter').addHelpText(
-    'after',
-    '\nExamples:\n  spool bulk cancel --queue mail --type newsletter\n  spool bulk move --queue mail --to-queue mail-slow --rate 200',
-  );
-  addAction(bulk, 'cancel', 'Cancel ENQUEUED tasks; they can be restored');
-  addAction(bulk, 'restore', 'Put cancelled tasks back in their queues, in their old positions');
-  addAction(bulk, 'purge', 'Delete ENQUEUED tasks permanently');
-  addAction(
-    bulk,
-    'erase',
-    'Delete tasks in every state permanently, with their restarts and forwarded copies',
-  );
-  addAction(bulk, 'reschedule', 'Change the scheduled time of ENQUEUED tasks');
-  addAction(
-    bulk,
-    'retry-now',
-    'End the backoff of failed tasks, so that they are retried now, in the order in which they first ran',
-  );
-  addAction(bulk, 'prioritize', 'Give ENQUEUED tasks another priority');
-  addAction(bulk, 'move', 'Move ENQUEUED tasks to another queue; threads keep their order');
-  addAction(bulk, 'hold', 'Hold the threads of the tasks that match the filter; needs --reason');
-  addAction(bulk, 'release', 'Release held threads, except threads that are held because a task died');
-  addAction(bulk, 'retry', 'Release threads that are held because a task died, and run the dead tasks first');
-  addAction(bulk, 'skip', 'Release threads that are held because a task died, and keep the dead tasks');
-  addAction(bulk, 'drop', 'Release threads that are held because a task died, and delete the dead tasks');
-};
-
-/** `spool queues purge` */
-export const addPurge = (queues: Command): void => {
-  withRunOptions(
-    subcommand(
-      queues,
-      'purge <queue>',
-      'Delete the ENQUEUED tasks of a queue permanently; tasks that arrive later stay',
-    ),
-  ).action(
-    withContext((context, queue: string, options: RunOptions) =>
-      runOperation(context, { action: 'purge', filter: { queue } }, options),
-    ),
-  );
 };

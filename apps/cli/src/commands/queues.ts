@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext } from '../context.js';
 import type { ConfirmOptions } from '../terminal.js';
-import { addPurge } from './operations.js';
+import { addPurge } from './bulk.js';
 import { addPush } from './push.js';
 import { addBreaker } from './queues-breaker.js';
 import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';

@@ -1,6 +1,7 @@
 import { SpoolProblem } from '@spool/client';
 import {
   errorSummary,
+  limits,
   taskPhase,
   taskState,
   type Cause,
@@ -406,7 +407,8 @@ const addRemovalCommands = (tasks: Command): void => {
     .option('-y, --yes', 'do not ask for confirmation')
     .action(
       withContext(async (context, ids: readonly string[], options: ConfirmOptions) => {
-        await context.output.confirm(`Delete ${formatCounted(ids.length, 'task')} for good?`, options);
+        const typed = ids.length > limits.untypedCount ? ids.length : undefined;
+        await context.output.confirm(`Delete ${formatCounted(ids.length, 'task')} for good?`, options, typed);
         const { results } = await context.client.tasks.deleteBatch(ids);
         await printResults(context, results, 'deleted');
       }),

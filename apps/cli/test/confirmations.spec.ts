@@ -1,0 +1,70 @@
+import { PassThrough } from 'node:stream';
+import { describe, expect, it } from '@jest/globals';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { commandLineOf } from './support/command-line.js';
+
+const spool = setUpSpool();
+const calls = new TaskCalls(spool.call);
+const operations = new OperationCalls(spool.call);
+const cli = commandLineOf(spool);
+
+/** Runs a command in a terminal, and answers its question after something has happened. */
+const answer = async (line, typed, meanwhile = async () => undefined) => {
+  const [stdin, stderr] = [0, 1].map(() => Object.assign(new PassThrough(), { isTTY: true }));
+  let shown = '';
+  stderr.on('data', (part) => (shown += part));
+  const ended = cli.runWith(line.split(' '), { stdin, stderr });
+  await until('the question', () => /\[y\/N\]|to confirm:/.test(shown));
+  await meanwhile();
+  stdin.write(`${typed}\n`);
+  return { code: (await ended).code, shown };
+};
+
+describe('The command line', () => {
+  it('asks for the count before it deletes everything', async () => {
+    const queue = await calls.makeQueue();
+    await makeDead(calls, queue, repeat(2));
+    expect(await answer('dead delete --all', 'y')).toEqual({
+      code: 1,
+      shown: expect.stringContaining('every dead task in all of your queues. Type 2 to confirm:'),
+    });
+    expect((await answer('dead delete --all', '2')).code).toBe(0);
+    expect(await calls.deadTasks({ queue })).toEqual([]);
+  });
+
+  it('deletes no more than its question said', async () => {
+    const queue = await calls.makeQueue();
+    const [, ...ids] = await makeDead(calls, queue, repeat(5));
+    const { id } = await operations.create({ action: 'restart', filter: { ids }, canary: 1 });
+    await operations.untilState(id, 'canary');
+
+    const { code, shown } = await answer(`dead delete --queue ${queue}`, 'y', () =>
+      operations.command(id, 'cancel'),
+    );
+
+    expect(shown).toContain(`wait for their turn in operation ${id}, a restart by`);
+    expect([code, shown]).toEqual([1, expect.stringContaining('more than the confirmed 1 task.')]);
+    expect((await cli.run(['dead', 'delete', '-q', queue, '--max-count', '3', '--yes'])).code).toBe(1);
+    expect((await cli.run(['dead', 'delete', '--search', '', '--yes'])).stderr).toContain(
+      'The search is empty',
+    );
+    expect(await calls.deadTasks({ queue })).toHaveLength(4);
+  });
+
+  it('lists, exports, restarts and deletes the matches of a search', async () => {
+    const queue = await calls.makeQueue();
+    await makeDead(calls, queue, repeat(3), { error: { message: 'Failed', stack: 'Caused by: Deadlock' } });
+    await makeDead(calls, queue, [{}]);
+    const search = ['--search', 'error:deadlock', '--search', `queue:${queue} age:<1h`];
+    expect((await cli.json('dead', 'groups', '--search', 'deadlock', '--status', 'open')).items).toHaveLength(
+      1,
+    );
+    expect((await cli.json('dead', 'list', ...search)).items).toHaveLength(3);
+    expect((await cli.run(['dead', 'export', ...search])).stderr).toContain('Exported 3 dead tasks');
+    expect(await cli.json('dead', 'restart', ...search, '--first', '1', '--yes')).toMatchObject({ done: 1 });
+    expect(await cli.json('dead', 'delete', ...search, '--yes')).toMatchObject({ done: 2 });
+  });
+});
