@@ -46,7 +46,8 @@ describe('the page of dead tasks', () => {
     const page = await stage.open('/dlq?view=tasks');
     await expectShown(page.getByRole('heading', { name: 'Nothing here yet' }));
 
-    await page.getByLabel('Thread').fill('nobody');
+    await page.getByRole('textbox', { name: 'Search dead tasks' }).fill('thread:nobody');
+    await page.keyboard.press('Enter');
 
     await expectShown(page.getByRole('heading', { name: 'Nothing matches' }));
     expect(new URL(page.url()).searchParams.get('thread')).toBe('nobody');
@@ -112,7 +113,7 @@ describe('the page of dead tasks', () => {
 
     await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
     await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));
-    await expectParameter(page, 'asOf', /./);
+    await expectShown(page.getByText('died before'));
     const affected = page.getByRole('table', { name: 'Affected threads' });
     await expectShown(page.getByText('The same is true of 37 more threads. Widen the filter'));
     await page.evaluate(`document.querySelector('table[aria-label="Affected threads"]').scrollIntoView()`);
@@ -340,10 +341,11 @@ describe('the hours of an outage', () => {
     const page = await stage.open(`/dlq?queue=${queue}`);
     await rowsOf(page, 'Errors').getByRole('link').first().click();
     await expectMatches(page, '4 dead tasks match');
+    await page.getByRole('button', { name: 'Exact times' }).click();
     const from = page.getByLabel('Died from');
 
     await from.pressSequentially('1226');
-    await page.getByLabel('Tag').focus();
+    await page.getByRole('button', { name: 'Any time' }).focus();
 
     await expectShown(page.getByText('Complete the date and the time'));
     expect(await from.getAttribute('aria-invalid')).toBe('true');
@@ -357,13 +359,13 @@ describe('the hours of an outage', () => {
     await expectMatches(page, 'Correct “Died from” first.');
     await page.getByRole('button', { name: 'Last 2 hours' }).click();
     await expectMatches(page, '2 dead tasks match');
-    await page.getByLabel('Until').fill('1950-01-01T00:00');
+    await page.getByLabel('Until (').fill('1950-01-01T00:00');
     await expectShown(page.getByText('The year must be from 1971 to 9998.'));
-    await page.getByLabel('Until').fill('2020-01-01T00:00');
+    await page.getByLabel('Until (').fill('2020-01-01T00:00');
     await expectShown(page.getByText('It must be after “Died from”.'));
     expect(await page.getByRole('button', { name: 'Restart matching…' }).isDisabled()).toBe(true);
     await page.getByRole('button', { name: 'Last 2 hours' }).click();
-    await expectValue(page.getByLabel('Until'), '');
+    await expectValue(page.getByLabel('Until ('), '');
     await page.getByRole('button', { name: 'Restart matching…' }).click();
     await expectShown(page.getByRole('button', { name: 'Restart 2 tasks' }));
   });
@@ -410,11 +412,12 @@ describe('the hours of an outage', () => {
     await page.getByRole('link', { name: 'Restart all 4' }).click();
     await expectShown(page.getByRole('button', { name: 'Restart 4 tasks' }));
     await page.getByRole('link', { name: 'Change the times or the filter' }).click();
+    await page.getByRole('button', { name: 'Exact times' }).click();
 
-    expect(await page.getByLabel('Until').inputValue()).toBe('');
+    expect(await page.getByLabel('Until (').inputValue()).toBe('');
     await page.getByLabel('Died from').fill(hoursAgo(2.5));
     await expectRowCount(page, 'Dead tasks', 3);
-    await page.getByLabel('Until').fill(hoursAgo(0.5));
+    await page.getByLabel('Until (').fill(hoursAgo(0.5));
     await expectRowCount(page, 'Dead tasks', 2);
     await page.getByRole('button', { name: 'Restart matching…' }).click();
 

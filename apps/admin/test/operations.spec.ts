@@ -7,7 +7,6 @@ import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { chooseAction, rowWith, setUpConsole } from './support/console.js';
 import {
   expectGone,
-  expectParameter,
   expectShown,
   expectSoundPage,
   expectSteadyPage,
@@ -64,7 +63,7 @@ describe('an operation', () => {
     await page.getByRole('link', { name: 'Restart all 2,500 of this error' }).click();
     const start = page.getByRole('button', { name: 'Restart 2,500 tasks' });
     await expectShown(start);
-    await expectParameter(page, 'asOf', /./);
+    await expectShown(page.getByText(/^(died|enqueued) before/));
     await makeDead(calls, 'all', repeat(100, { type: 'late' }), failure);
 
     await page.getByLabel('Canary').fill('');
@@ -186,7 +185,7 @@ describe('an operation on live tasks', () => {
     const page = await stage.open(`/tasks?q=queue:${queue}+type:charge-card`);
     await action(page, 'Change all').click();
     await page.getByRole('menuitem', { name: 'Move enqueued tasks' }).click();
-    await expectParameter(page, 'asOf', /./);
+    await expectShown(page.getByText(/^(died|enqueued) before/));
     await page.reload();
     await action(page, 'Move 3 tasks').click();
     await expectShown(page.getByText('Choose the new value.'));
@@ -261,7 +260,6 @@ describe('an erasure', () => {
     await expectShown(page.getByText('1 held thread will go on'));
     await expectShown(page.getByText('1 join will close'));
     await page.setViewportSize({ width: 390, height: 1000 });
-    await page.screenshot({ path: '/tmp/erase1.png' });
     await action(page, 'Erase 2 tasks').click();
     await expectShown(status(page).getByText('2 tasks are erased.'));
     await expectGone(action(page, 'Undo'));

@@ -1,5 +1,5 @@
 import { JsonText, SpoolProblem } from '@spool/client';
-import type { DeadTaskGroup, ItemRefusal } from '@spool/contracts';
+import type { DeadTaskGroup, DeadTaskGroupQuery, ItemRefusal } from '@spool/contracts';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useLiveList } from '../live/live-list.js';
@@ -13,9 +13,13 @@ interface DeadTaskFilter {
   readonly tag: string | undefined;
   readonly errorType: string | undefined;
   readonly group: string | undefined;
+  readonly q: string | undefined;
   readonly from: string | undefined;
   readonly to: string | undefined;
 }
+
+/** A search reads many rows, so an outage does not repeat it for every death. */
+const refreshMsOf = (q: string | undefined): number | undefined => (q === undefined ? undefined : 5_000);
 
 /** Dead tasks, newest first. While one of them holds a thread, the list also follows the tasks that wait. */
 export const useDeadTasks = (filter: DeadTaskFilter) => {
@@ -24,7 +28,10 @@ export const useDeadTasks = (filter: DeadTaskFilter) => {
     ['dead-tasks', filter],
     (page, options) => client.deadTasks.list({ ...filter, ...page }, options),
     idOf,
-    hasHolds ? { changes: ['dead-tasks', 'tasks'] } : { changes: ['dead-tasks'], queue: filter.queue },
+    {
+      ...(hasHolds ? { changes: ['dead-tasks', 'tasks'] } : { changes: ['dead-tasks'], queue: filter.queue }),
+      minIntervalMs: refreshMsOf(filter.q),
+    },
   );
   if (list.rows.some(({ holds }) => holds !== undefined) !== hasHolds) setHasHolds(!hasHolds);
   return list;
@@ -39,18 +46,21 @@ export const useDeathHistogram = (filter: DeadTaskFilter) =>
     queryKey: ['dead-histogram', filter],
     queryFn: ({ signal }) => client.deadTasks.histogram(filter, { signal }),
     placeholderData: keepPreviousData,
-    meta: { changes: ['dead-tasks'], queue: filter.queue, minIntervalMs: histogramRefreshMs },
+    meta: {
+      changes: ['dead-tasks'],
+      queue: filter.queue,
+      minIntervalMs: refreshMsOf(filter.q) ?? histogramRefreshMs,
+    },
   });
 
 const keyOfGroup = ({ group, queue }: DeadTaskGroup): string => `${group} ${queue}`;
 
-/** Error groups, the largest first. */
-export const useErrorGroupList = (queue: string | undefined) =>
+export const useErrorGroupList = (query: Pick<DeadTaskGroupQuery, 'queue' | 'q' | 'status' | 'sort'>) =>
   useLiveList(
-    ['dead-groups', queue],
-    (page, options) => client.deadTasks.groups({ queue, ...page }, options),
+    ['dead-groups', query],
+    (page, options) => client.deadTasks.groups({ ...query, ...page }, options),
     keyOfGroup,
-    { changes: ['dead-tasks'], queue },
+    { changes: ['dead-tasks'], queue: query.queue, minIntervalMs: refreshMsOf(query.q) },
   );
 
 /** The largest error groups of one queue or of all. */
@@ -79,7 +89,7 @@ export const useErrorGroup = (group: string | undefined, queue: string | undefin
     queryKey: ['dead-group', group, queue],
     enabled: group !== undefined,
     queryFn: ({ signal }) => findGroup(group ?? '', signal),
-    meta: { changes: ['dead-tasks'], queue },
+    meta: { changes: ['dead-tasks', 'operations'], queue },
   });
 
 /** Marks an error group as resolved or open. */

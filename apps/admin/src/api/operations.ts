@@ -1,5 +1,14 @@
-import type { Operation, OperationOutcome, OperationPreview, OperationTask, routes } from '@spool/contracts';
-import { hashKey, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import {
+  createConfirmed,
+  describePending,
+  selectionTimeoutMs,
+  type Operation,
+  type OperationOutcome,
+  type OperationPreview,
+  type OperationTask,
+  type routes,
+} from '@spool/contracts';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
@@ -45,25 +54,28 @@ export const useOperationTasks = (id: string, outcome: OperationOutcome | undefi
     keyOfTask,
   );
 
-/** The preview of an operation, with its threads in pages. It is not live: it describes one moment. */
-export const usePreview = (operation: NewOperation) => {
-  const { to, ...untimed } = operation.filter;
-  const keyBesideTime = ['operations', 'preview', operation.action, untimed];
-  return useInfiniteQuery({
-    queryKey: [...keyBesideTime, to],
-    queryFn: ({ pageParam, signal }) =>
-      client.operations.preview(operation, { limit: pageSize, cursor: pageParam }, { signal }),
+/**
+ * The preview of an operation, with its threads in pages. It is read at each visit. It is not live, so that no count
+ * changes under the operator's pointer.
+ */
+export const usePreview = (operation: NewOperation) =>
+  useInfiniteQuery({
+    queryKey: ['operations', 'preview', operation],
+    queryFn: ({ pageParam: cursor, signal }) =>
+      client.operations.preview(
+        operation,
+        { limit: pageSize, cursor },
+        { signal, timeoutMs: selectionTimeoutMs },
+      ),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ threads }: OperationPreview) => threads.nextCursor ?? undefined,
     staleTime: Infinity,
-    // The first preview stays while the one with its fixed time loads, so that the form keeps its input.
-    placeholderData: (before, query) =>
-      query !== undefined && hashKey(query.queryKey.slice(0, -1)) === hashKey(keyBesideTime)
-        ? before
-        : undefined,
+    gcTime: 0,
+    refetchOnMount: 'always',
+    // The last preview stays while that of another selection loads, so that the form keeps its input.
+    placeholderData: (before) => (before?.pages[0]?.action === operation.action ? before : undefined),
     meta: { isLive: false },
   });
-};
 
 /** The first page of a preview, read anew whenever it is shown. */
 export const useFreshPreview = (operation: NewOperation) =>
@@ -74,9 +86,9 @@ export const useFreshPreview = (operation: NewOperation) =>
     meta: { isLive: false },
   });
 
-/** Creates an operation. It runs on the server. */
+/** Creates an operation, which runs on the server. Resolves to null if it would select more than its `maxCount`. */
 export const useCreateOperation = () =>
-  useChange((operation: NewOperation) => client.operations.create(operation));
+  useChange((operation: NewOperation) => createConfirmed(client.operations, operation));
 
 export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 
@@ -109,11 +121,26 @@ export interface RestartResult {
   readonly newId: string | null;
 }
 
+/** A replica of 0.4.0 does not name the other operation, and only its preview tells that there is one. */
+const notRestarted = (
+  ids: readonly string[],
+  { pendingIn, total }: Pick<OperationPreview, 'pendingIn' | 'total'>,
+): Error => {
+  const isOne = ids.length === 1;
+  if (pendingIn === undefined && total === 0)
+    return new Error(isOne ? 'The task is no longer dead.' : 'These tasks are no longer dead.');
+  const others = pendingIn?.map(describePending).join(' and in ') ?? 'another operation';
+  return new Error(
+    `${isOne ? 'The task waits for its' : 'Those that are still dead wait for their'} turn in ${others}.`,
+  );
+};
+
 const restart = async (ids: readonly string[]): Promise<RestartResult> => {
   const created = await client.operations.create({ action: 'restart', filter: { ids: [...ids] } });
-  if (created.total === 0)
-    throw new Error(ids.length === 1 ? 'The task is no longer dead.' : 'These tasks are no longer dead.');
+  if (created.total === 0) throw notRestarted(ids, created);
   const operation = await pollWhile(created, ({ state }) => state === 'running');
+  if (operation.state === 'failed')
+    throw new Error(`Operation ${created.id} could not process any task. Its page says why.`);
   if (ids.length > 1) return { operation, ids, newId: null };
   const { items } = await client.operations.tasks(created.id, { limit: 1 });
   return { operation, ids, newId: items[0]?.newId ?? null };
@@ -133,6 +160,7 @@ export const useRestartTasks = () =>
         { action: 'restart', filter: { ids: [...ids] } },
         { limit: 1 },
       );
+      if (preview.eligible === 0) throw notRestarted(ids, preview);
       return (preview.earlierDead ?? preview.sideEffects) === undefined ? await restart(ids) : preview;
     }
     return await restart(earlier === 'ignore' ? ids : await withWholeThreads(ids, earlier));

@@ -17,7 +17,7 @@ import { payloadClient } from './payload-client.js';
 /** A task with payload and history. */
 export const useTask = (id: string) =>
   useRead(['tasks', 'detail', id], (options) => client.tasks.get(id, options), {
-    changes: ['tasks', 'dead-tasks'],
+    changes: ['tasks', 'dead-tasks', 'operations'],
   });
 
 /** Reads a task; null when it is deleted or no longer kept. */

@@ -1,5 +1,10 @@
 import { Button, Group, Modal } from '@mantine/core';
-import { describeSideEffects, type Operation, type OperationPreview } from '@spool/contracts';
+import {
+  describePending,
+  describeSideEffects,
+  type Operation,
+  type OperationPreview,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import {
@@ -43,7 +48,10 @@ const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
       <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
         {formatCounted(operation.done, 'task')}
       </Link>
-      {missing > 0 && `; ${missing} were no longer dead`}
+      {missing > 0 &&
+        (operation.pendingIn === undefined
+          ? `; ${missing} were no longer dead`
+          : `; ${missing} were left out. See ${operation.pendingIn.map(describePending).join(' and ')}.`)}
     </span>
   );
 };

@@ -1,4 +1,12 @@
-import { auditAction, consolePath, operationAction, taskPhase, timestampIn } from '@spool/contracts';
+import {
+  auditAction,
+  consolePath,
+  deadTaskGroupSort,
+  deadTaskGroupStatus,
+  operationAction,
+  taskPhase,
+  timestampIn,
+} from '@spool/contracts';
 import { z } from 'zod';
 import type { AuditFilter } from '../api/access.js';
 
@@ -72,25 +80,33 @@ const deadTaskSearch = z.object({
   tag: text,
   error: text,
   group: text,
+  q: text,
   from: text,
   to: text,
 });
 
 /** Dead tasks, by error or by task; `open` is the id in the panel, `tab` its tab. */
-export const dlqSearch = deadTaskSearch.extend({ ...taskSearch.shape, view: choice(['tasks']), open: text });
+export const dlqSearch = deadTaskSearch.extend({
+  ...taskSearch.shape,
+  view: choice(['tasks']),
+  open: text,
+  status: deadTaskGroupStatus.optional().catch(undefined),
+  order: deadTaskGroupSort.optional().catch(undefined),
+});
 export type DlqSearch = z.output<typeof dlqSearch>;
 
 /** The filter of dead tasks in an address, without the state of its page. */
 export const deadTaskFilterOf = (search: z.output<typeof deadTaskSearch>) => deadTaskSearch.parse(search);
 
 /** The same filter with the names of the API. */
-export const deadTaskQueryOf = ({ queue, thread, type, tag, error, group, from, to }: DlqSearch) => ({
+export const deadTaskQueryOf = ({ queue, thread, type, tag, error, group, q, from, to }: DlqSearch) => ({
   queue,
   threadId: thread,
   type,
   tag,
   errorType: error,
   group,
+  q,
   from,
   to,
 });
@@ -105,10 +121,10 @@ export const timeIssuesOf = ({ from, to }: DlqSearch) => {
 };
 
 /** Whether an address selects by more than a queue and an error group. */
-export const isNarrowed = ({ thread, type, tag, error, from, to }: DlqSearch): boolean =>
-  [thread, type, tag, error, from, to].some((filter) => filter !== undefined);
+export const isNarrowed = ({ thread, type, tag, error, q, from, to }: DlqSearch): boolean =>
+  [thread, type, tag, error, q, from, to].some((filter) => filter !== undefined);
 
-/** A bulk action; `asOf` is the time of the preview, which excludes what comes later. */
+/** A bulk action; links of 0.4.0 have the time of their preview as `asOf`, which excludes what came later. */
 export const bulkActionSearch = deadTaskSearch.extend({
   action: operationAction.optional().catch(undefined),
   phase: taskPhase.optional(),

@@ -1,22 +1,26 @@
 import { Button } from '@mantine/core';
-import type { DeadTaskHistogram } from '@spool/contracts';
+import type { DeadTask, DeadTaskHistogram } from '@spool/contracts';
 import { useState } from 'react';
 import { useDeathHistogram } from '../../api/dead-tasks.js';
-import { QueueFilter, TextFilter, TimeFilter, type Span } from '../../components/filters.js';
+import { TimeFilter, type Span } from '../../components/filters.js';
 import { PartUnknown } from '../../components/query-result.js';
 import { dayMs, formatCounted, hourMs, isoTime, minuteMs } from '../../format.js';
-import { deadTaskFilterOf, deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../routes/search.js';
+import { deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../routes/search.js';
+import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { DeathHistogram } from './death-histogram.js';
+import { searchIssuesOf } from './search-text.js';
 
 /** Tracks the fields of times. `issue` says why no action may use the filter; null when they may. */
 export const useTimeFields = (search: DlqSearch) => {
   const [isFromIncomplete, onFromIncomplete] = useState(false);
   const [isToIncomplete, onToIncomplete] = useState(false);
   const issues = timeIssuesOf(search);
-  const isFromWrong = isFromIncomplete || issues.from !== undefined;
-  const isWrong = isFromWrong || isToIncomplete || issues.to !== undefined;
+  const ofSearch = searchIssuesOf(search).length > 0 ? 'Correct the search first.' : null;
   return {
-    issue: isWrong ? `Correct “${isFromWrong ? 'Died from' : 'Until'}” first.` : null,
+    issue:
+      isFromIncomplete || isToIncomplete
+        ? `Correct “${isFromIncomplete ? 'Died from' : 'Until'}” first.`
+        : ofSearch,
     from: { issue: issues.from, onIncomplete: onFromIncomplete },
     to: { issue: issues.to, onIncomplete: onToIncomplete },
   };
@@ -43,16 +47,19 @@ const spanWithin = ({ from, to }: DlqSearch, fromMs: number, toMs: number): Span
 });
 
 const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
-  `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;
+  total === 0 && !isExact
+    ? 'No match among the newest dead tasks'
+    : `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;
 
 interface DeathTimesProps {
   readonly search: DlqSearch;
   readonly issue: string | null;
+  readonly onExact: () => void;
   readonly onSelect: (span: Span) => void;
 }
 
 /** The number of matches, and the quick ways to choose times: presets and the histogram. */
-const DeathTimes = ({ search, issue, onSelect }: DeathTimesProps) => {
+const DeathTimes = ({ search, issue, onExact, onSelect }: DeathTimesProps) => {
   const { data, error, isPlaceholderData } = useDeathHistogram(deadTaskQueryOf(search));
   const isCurrent = data !== undefined && !isPlaceholderData && error === null;
   const preset = (label: string, span: () => Span) => (
@@ -67,6 +74,9 @@ const DeathTimes = ({ search, issue, onSelect }: DeathTimesProps) => {
         <div className="death-presets">
           {presets.map(([name, durationMs]) => preset(`Last ${name}`, () => spanOfLast(durationMs)))}
           {preset('Any time', () => ({ from: undefined, to: undefined }))}
+          <Button variant="subtle" size="compact-xs" onClick={onExact}>
+            Exact times
+          </Button>
         </div>
       </div>
       <div className="death-chart">
@@ -83,37 +93,34 @@ const DeathTimes = ({ search, issue, onSelect }: DeathTimesProps) => {
   );
 };
 
-interface DeadTaskFiltersProps {
-  readonly search: DlqSearch;
+interface DeadTaskFiltersProps extends DlqViewProps {
   readonly times: ReturnType<typeof useTimeFields>;
-  readonly onChange: (change: Partial<DlqSearch>) => void;
+  readonly tasks: readonly DeadTask[];
 }
 
 /** The filter of the list of dead tasks. */
-export const DeadTaskFilters = ({ search, times, onChange }: DeadTaskFiltersProps) => {
-  const filter = deadTaskFilterOf(search);
+export const DeadTaskFilters = ({ search, times, tasks, onChange }: DeadTaskFiltersProps) => {
   // A chosen span replaces what is half typed, also in a field whose value it does not change.
   const [spanCount, setSpanCount] = useState(0);
-  const field = (name: keyof typeof filter) => ({
-    value: filter[name],
+  const [hasFields, setHasFields] = useState(false);
+  const field = (name: 'from' | 'to') => ({
+    value: search[name],
     onChange: (value: string | undefined) => onChange({ [name]: value }),
+    ...times[name],
   });
   return (
     <>
-      <search className="filters dead-task-filters" aria-label="Filter dead tasks">
-        <QueueFilter {...field('queue')} />
-        <TextFilter label="Thread" {...field('thread')} />
-        <TextFilter label="Type" {...field('type')} />
-        <TextFilter label="Tag" {...field('tag')} />
-        {(search.group === undefined || search.error !== undefined) && (
-          <TextFilter label="Error type" {...field('error')} />
-        )}
-        <TimeFilter key={`from ${spanCount}`} label="Died from" {...field('from')} {...times.from} />
-        <TimeFilter key={`to ${spanCount}`} label="Until" {...field('to')} {...times.to} />
-      </search>
+      <DeadSearchBar search={search} onChange={onChange} tasks={tasks} />
+      {hasFields && (
+        <div className="filters death-fields" key={spanCount}>
+          <TimeFilter label="Died from" {...field('from')} />
+          <TimeFilter label="Until" {...field('to')} />
+        </div>
+      )}
       <DeathTimes
         search={search}
         issue={times.issue}
+        onExact={() => setHasFields(true)}
         onSelect={(span) => {
           setSpanCount(spanCount + 1);
           onChange(span);

@@ -1,97 +1,24 @@
-import { formatFilter, type DeadTaskGroup } from '@spool/contracts';
+import { formatFilter, isPartOfGroups, parseFilter } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useDeadTasks, useErrorGroupList } from '../../api/dead-tasks.js';
+import { useDeadTasks } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
-import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
-import { QueueFilter } from '../../components/filters.js';
-import { queueColumn } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
-import { ErrorSummary } from '../../components/text.js';
-import { formatCount } from '../../format.js';
+import { FilterIssues } from '../../components/query-result.js';
 import { deadTaskFilterOf, deadTaskQueryOf, isNarrowed, type DlqSearch } from '../../routes/search.js';
-import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { useSelection } from '../../table/selection.js';
 import { PayloadSearchOffer } from '../tasks/payload-search.js';
 import { TaskPanel } from '../tasks/task-page.js';
+import type { DlqViewProps } from './dead-search-bar.js';
 import { deadTaskColumns } from './dead-task-columns.js';
 import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';
 import { ErrorGroupHeader } from './error-group-header.js';
+import { ErrorGroupList } from './error-group-list.js';
 import { ExportMenu } from './export-menu.js';
+import { searchIssuesOf, searchPartsOf } from './search-text.js';
 import { SelectionBar } from './selection-bar.js';
-import { WithQueue } from './with-queue.js';
 import './dlq.css';
-
-const groupColumns: readonly Column<DeadTaskGroup>[] = [
-  {
-    name: 'Error',
-    cell: ({ group, queue, errorType, message }) => (
-      <WithQueue queue={queue}>
-        <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
-          <ErrorSummary type={errorType} message={message} />
-        </Link>
-      </WithQueue>
-    ),
-  },
-  {
-    name: 'Status',
-    width: 98,
-    showsOnPhone: false,
-    cell: ({ status }) => <GroupStatusBadge status={status} />,
-  },
-  {
-    name: 'Dead',
-    width: 68,
-    align: 'end',
-    cell: ({ count }) => <span className={count === 0 ? 'faint' : 'dead-count'}>{formatCount(count)}</span>,
-  },
-  countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
-  { name: 'Last day', width: 112, showsOnPhone: false, cell: (group) => <DeathsSparkline group={group} /> },
-  queueColumn(112),
-  timeColumn('First seen', ({ firstSeenAt }) => firstSeenAt, { showsOnPhone: false }),
-  timeColumn('Last seen', ({ lastSeenAt }) => lastSeenAt),
-  actionsColumn(
-    94,
-    ({ group, queue, count }) =>
-      count > 0 && (
-        <Link
-          to="/dlq/plan"
-          search={{ action: 'restart', group, queue }}
-          aria-label={`Restart all ${formatCount(count)} of this error`}
-        >
-          Restart all…
-        </Link>
-      ),
-    { showsOnPhone: false },
-  ),
-];
-
-interface DlqViewProps {
-  readonly search: DlqSearch;
-  readonly onChange: (change: Partial<DlqSearch>) => void;
-}
-
-/** Dead tasks by error, the largest group first. */
-const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
-  const navigate = useNavigate();
-  return (
-    <>
-      <search className="filters" aria-label="Filter errors">
-        <QueueFilter value={search.queue} onChange={(queue) => onChange({ queue })} />
-      </search>
-      <LiveTable
-        isFullHeight
-        label="Errors"
-        columns={groupColumns}
-        list={useErrorGroupList(search.queue)}
-        isFiltered={search.queue !== undefined}
-        emptyText="No task is dead."
-        onOpen={({ group, queue }) => void navigate({ to: '/dlq', search: { group, queue } })}
-      />
-    </>
-  );
-};
 
 interface MatchActionsProps {
   readonly search: DlqSearch;
@@ -102,19 +29,20 @@ interface MatchActionsProps {
 const MatchActions = ({ search, filterIssue }: MatchActionsProps) => {
   const navigate = useNavigate();
   const disabledReason = useMissingPermission('operate') ?? filterIssue;
+  const which = searchPartsOf(search).length === 0 ? 'all' : 'matching';
   const open = (action: 'restart' | 'delete') =>
     void navigate({ to: '/dlq/plan', search: { action, ...deadTaskFilterOf(search) } });
   return (
     <PageActions>
-      {search.group === undefined && isNarrowed(search) && (
+      {search.group === undefined && showsTaskList(search) && (
         <>
           <ActionButton
-            label="Restart matching…"
+            label={`Restart ${which}…`}
             disabledReason={disabledReason}
             onClick={() => open('restart')}
           />
           <ActionButton
-            label="Delete matching…"
+            label={`Delete ${which}…`}
             isDestructive
             disabledReason={disabledReason}
             onClick={() => open('delete')}
@@ -131,12 +59,11 @@ const MatchActions = ({ search, filterIssue }: MatchActionsProps) => {
 };
 
 /** The search of tasks has no error groups and no times of death, so it may find more than this filter. */
-const tagSearchOf = ({ queue, tag }: DlqSearch): string =>
-  formatFilter(
-    Object.entries({ state: 'dead', queue, tag }).flatMap(([key, value]) =>
-      value === undefined ? [] : { key, value },
-    ),
-  ) ?? '';
+const taskSearchOf = (search: DlqSearch): string =>
+  formatFilter([
+    { key: 'state', value: 'dead' },
+    ...searchPartsOf(search).filter(({ key }) => !['state', 'age', 'from', 'until'].includes(key)),
+  ]) ?? '';
 
 /** Dead tasks, newest first, with a panel and a selection. */
 const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
@@ -145,6 +72,7 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
   const list = useDeadTasks(filter);
   const selection = useSelection(list, filter);
   const times = useTimeFields(search);
+  const issues = searchIssuesOf(search).map(({ message }) => message);
   const filtered = { search, filterIssue: times.issue };
   return (
     <Page
@@ -172,20 +100,25 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
       <DeadTaskFilters
         search={search}
         times={times}
+        tasks={list.rows}
         onChange={(change) => onChange({ view: 'tasks', ...change })}
       />
-      <LiveTable
-        isFullHeight
-        label="Dead tasks"
-        columns={deadTaskColumns(list.rows)}
-        list={list}
-        isFiltered={queue !== undefined || group !== undefined || isNarrowed(search)}
-        emptyText="No task is dead."
-        noMatchHint={<PayloadSearchOffer q={tagSearchOf(search)} />}
-        selection={selection}
-        openKey={open}
-        onOpen={({ id }) => onChange({ open: id })}
-      />
+      {issues.length > 0 ? (
+        <FilterIssues messages={issues} />
+      ) : (
+        <LiveTable
+          isFullHeight
+          label="Dead tasks"
+          columns={deadTaskColumns(list.rows)}
+          list={list}
+          isFiltered={queue !== undefined || group !== undefined || isNarrowed(search)}
+          emptyText="No task is dead."
+          noMatchHint={<PayloadSearchOffer q={taskSearchOf(search)} />}
+          selection={selection}
+          openKey={open}
+          onOpen={({ id }) => onChange({ open: id })}
+        />
+      )}
       <SelectionBar selection={selection} list={list} {...filtered} />
     </Page>
   );
@@ -193,16 +126,20 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
 
 const route = getRouteApi('/console/dlq');
 
-const showsTaskList = (search: DlqSearch): boolean =>
-  search.view === 'tasks' || search.group !== undefined || isNarrowed(search);
+const showsTaskList = ({ q = '', ...search }: DlqSearch): boolean =>
+  search.view === 'tasks' ||
+  search.group !== undefined ||
+  isNarrowed(search) ||
+  !parseFilter(q).every(isPartOfGroups);
 
 const exactMatch = { exact: true } as const;
 
 const ViewSwitch = ({ search }: { readonly search: DlqSearch }) => {
   const { queue } = search;
+  const q = formatFilter(parseFilter(search.q ?? '').filter(isPartOfGroups));
   const views = [
-    { label: 'By error', search: { queue }, isCurrent: !showsTaskList(search) },
-    { label: 'By task', search: { queue, view: 'tasks' }, isCurrent: showsTaskList(search) },
+    { label: 'By error', search: { queue, q }, isCurrent: !showsTaskList(search) },
+    { label: 'By task', search: { queue, q: search.q, view: 'tasks' }, isCurrent: showsTaskList(search) },
   ] as const;
   return (
     <nav className="view-switch" aria-label="View">
@@ -242,7 +179,12 @@ export const DlqPage = () => {
         aside={
           <>
             <ViewSwitch search={search} />
-            <MatchActions search={search} filterIssue={null} />
+            <MatchActions
+              search={search}
+              filterIssue={
+                (search.q ?? search.status) === undefined ? null : 'Open an error, or switch to “By task”.'
+              }
+            />
           </>
         }
       >

@@ -7,7 +7,9 @@ import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
 import { PageActions } from '../../components/page.js';
+import { PendingNotice } from '../../components/pending-operations.js';
 import { PartResult } from '../../components/query-result.js';
+import { SampleMessages } from '../../components/sample-messages.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
@@ -88,6 +90,8 @@ const GroupActions = ({ group, search, filterIssue }: GroupProps & FilterProps) 
   );
 };
 
+const otherMessages = 3;
+
 const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
   const { errorType, message, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
   return (
@@ -106,6 +110,11 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
         <DeathsSparkline group={group} />
         {note !== null && <IsolatedText className="faint" text={`“${note}”`} />}
       </p>
+      <SampleMessages
+        label="Other messages"
+        messages={group.messages?.filter((other) => other !== message).slice(0, otherMessages)}
+      />
+      <PendingNotice lead="Tasks of this error wait for their turn in" operations={group.pendingIn} />
       <GroupActions group={group} {...filter} />
     </>
   );

@@ -5,28 +5,29 @@ import {
   actionTraits,
   issueMessage,
   limits,
+  needsTypedCount,
   timestampIn,
   unitOf,
   type ActionTraits,
   type OperationPreview,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
-import { useController, useForm, useWatch, type Control } from 'react-hook-form';
+import { useState } from 'react';
+import { useController, useForm, useWatch, type Control, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
 import { useCreateOperation, type NewOperation } from '../../api/operations.js';
 import { useQueueNames } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
 import { Section } from '../../components/page.js';
 import { SideEffectsNotice } from '../../components/side-effects.js';
 import { priorityChoices } from '../../components/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../components/time-field.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { actionTitle } from './operation-text.js';
+import { formatCount } from '../../format.js';
+import { ExcessNotice, StartButton } from './bulk-action-start.js';
 
-const optionalInteger = (max: number) =>
+export const optionalInteger = (max: number) =>
   z
     .string()
     .trim()
@@ -123,7 +124,7 @@ const ValueField = ({ parameter, control }: ValueFieldProps) => {
   );
 };
 
-const typingPauseMs = 300;
+export const typingPauseMs = 300;
 
 /** Which tasks expire first depends on the typed time, so the preview of the page cannot say it. */
 const ExpiringTasks = ({
@@ -140,81 +141,114 @@ const ExpiringTasks = ({
 };
 
 /** An erasure without tasks still removes the quoted errors of tasks that are no longer retained. */
-const describeNoMatch = ({ action }: NewOperation, { eligible }: OperationPreview): string | null =>
-  eligible > 0 || action === 'erase'
-    ? null
-    : `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
+const describeNoMatch = ({ action }: NewOperation, { eligible, total }: OperationPreview): string | null => {
+  if (eligible > 0 || action === 'erase') return null;
+  if (total > 0) return `Every matching ${unitOf(action)} is excluded.`;
+  return `The filter matches no ${action === 'retry-now' ? 'task that waits for a retry' : actionTraits[action].subject}.`;
+};
 
-const reversibleText = 'The operation continues if you close this tab. You can pause, cancel or undo it.';
+/** The operation without the subjects that came after its preview. */
+export const asPreviewed = (
+  operation: NewOperation,
+  { takenAt, eligible }: OperationPreview,
+): NewOperation => {
+  const { to = takenAt } = operation.filter;
+  const filter = { ...operation.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt };
+  return { ...operation, filter, maxCount: eligible };
+};
+
+/** An end alone may leave nothing out, so it does not count as a filter. */
+export const withoutEnd = (operation: NewOperation): NewOperation => ({
+  ...operation,
+  filter: { ...operation.filter, to: undefined },
+});
+
+const OptionFields = ({
+  action,
+  form,
+}: Pick<NewOperation, 'action'> & { readonly form: UseFormReturn<FormValues> }) => {
+  const { parameter, awaitsEnds = false } = actionTraits[action];
+  const { register, control } = form;
+  const { errors } = form.formState;
+  return (
+    <>
+      {parameter !== undefined && <ValueField parameter={parameter} control={control} />}
+      {awaitsEnds && (
+        <TextInput
+          {...register('canary')}
+          label="Canary"
+          description="How many tasks to restart first. The rest follow once all of these have completed."
+          placeholder="none"
+          inputMode="numeric"
+          error={errors.canary?.message}
+        />
+      )}
+      <TextInput
+        {...register('ratePerSecond')}
+        label="Rate"
+        description="Per second; empty for no limit."
+        placeholder="no limit"
+        inputMode="numeric"
+        error={errors.ratePerSecond?.message}
+      />
+      <Textarea
+        {...register('reason')}
+        label="Reason"
+        description="Shown with the operation."
+        size="xs"
+        autosize
+        minRows={1}
+        error={errors.reason?.message}
+      />
+    </>
+  );
+};
 
 interface BulkActionFormProps {
   readonly operation: NewOperation;
   readonly preview: OperationPreview;
+  /** Whether the preview is not that of the selection which the page shows. */
+  readonly isOutdated: boolean;
+  readonly onPreview: () => void;
 }
 
-/** The options of a bulk action, and the button that starts it. */
-export const BulkActionForm = ({ operation, preview }: BulkActionFormProps) => {
+/** The options of a bulk action, and the button that starts it. Enter in a field starts nothing. */
+export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: BulkActionFormProps) => {
   const { action } = operation;
-  const { parameter, awaitsEnds = false, isFinal = false } = actionTraits[action];
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
   const create = useCreateOperation();
-  const { register, control, handleSubmit, formState } = useForm<FormValues>({
+  const [refused, setRefused] = useState<OperationPreview | null>(null);
+  const form = useForm<FormValues>({
     resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
     defaultValues: defaultValues(operation, preview),
   });
-  const { errors } = formState;
+  const { control } = form;
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
-  const noMatch = describeNoMatch(operation, preview);
-  const submit = handleSubmit((values) =>
-    create.run(withOptions(operation, values), {
-      onSuccess: ({ id }) => void navigate({ to: '/operations/$operationId', params: { operationId: id } }),
+  const outdated = isOutdated || refused === preview ? 'The preview is out of date.' : null;
+  const submit = form.handleSubmit((values) =>
+    create.run(withOptions(asPreviewed(operation, preview), values), {
+      onSuccess: (created) => {
+        if (created === null) setRefused(preview);
+        else void navigate({ to: '/operations/$operationId', params: { operationId: created.id } });
+      },
       notifyFailure: (error) => showFailure('The operation was not started', error),
     }),
   );
   return (
     <Section title="3. Options">
-      <form className="bulk-action-form" onSubmit={(event) => void submit(event)}>
-        {parameter !== undefined && <ValueField parameter={parameter} control={control} />}
-        {awaitsEnds && (
-          <TextInput
-            {...register('canary')}
-            label="Canary"
-            description="How many tasks to restart first. The rest follow once all of these have completed."
-            placeholder="none"
-            inputMode="numeric"
-            error={errors.canary?.message}
-          />
-        )}
-        <TextInput
-          {...register('ratePerSecond')}
-          label="Rate"
-          description="Per second; empty for no limit."
-          placeholder="no limit"
-          inputMode="numeric"
-          error={errors.ratePerSecond?.message}
+      <div className="bulk-action-form">
+        <OptionFields action={action} form={form} />
+        <StartButton
+          action={action}
+          count={preview.eligible}
+          mustType={needsTypedCount(withoutEnd(operation), preview.eligible)}
+          disabledReason={missing ?? incomplete ?? outdated ?? describeNoMatch(operation, preview)}
+          isBusy={create.isPending}
+          onStart={() => void submit()}
         />
-        <Textarea
-          {...register('reason')}
-          label="Reason"
-          description="Shown with the operation."
-          size="xs"
-          autosize
-          minRows={1}
-          error={errors.reason?.message}
-        />
-        <div className="bulk-action-start">
-          <ActionButton
-            label={actionTitle(action, formatCounted(preview.eligible, unitOf(action)))}
-            variant="filled"
-            disabledReason={missing ?? incomplete ?? noMatch}
-            isBusy={create.isPending}
-            isDestructive={isFinal}
-            onClick={() => void submit()}
-          />
-          <span className="faint">{isFinal ? 'The deletion is permanent.' : reversibleText}</span>
-        </div>
-      </form>
+      </div>
+      {refused === preview && <ExcessNotice action={action} count={preview.eligible} onPreview={onPreview} />}
       {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}
     </Section>
   );

@@ -1,39 +1,40 @@
-import { Button } from '@mantine/core';
+import { Loader } from '@mantine/core';
 import {
   actionTraits,
+  coversEverything,
   describeSideEffects,
   unitOf,
-  type OperationAction,
+  withFixedAges,
   type OperationPreview,
-  type PreviewedThread,
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
-import { useEffect } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
 import { EarlierDeadWarning } from '../../components/earlier-dead.js';
 import { ChoiceFilter } from '../../components/filters.js';
 import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
-import { ErrorNotice, FactSkeletons } from '../../components/query-result.js';
+import { PendingNotice } from '../../components/pending-operations.js';
+import { ErrorNotice } from '../../components/query-result.js';
+import { SampleMessages } from '../../components/sample-messages.js';
 import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
 import { bulkActionSearch, deadTaskFilterOf, type BulkActionSearch } from '../../routes/search.js';
 import { DataTable, type Column } from '../../table/data-table.js';
-import { BulkActionForm } from './bulk-action-form.js';
+import { AffectedThreads, Overtaken } from './affected-threads.js';
+import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
+import { useFirstTasks } from './first-tasks.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
-import { actionTitle, actionWords, doneWord } from './operation-text.js';
+import { actionTitle, actionWords, doneWord, isOnDeadTasks } from './operation-text.js';
 import './bulk-action.css';
 
 const exclusionReasons = {
   in_another_operation: 'they are in another operation',
   held_by_death: 'a dead task holds each of them, so restart, skip or drop that task',
 } as const;
-
-const isOnDeadTasks = (action: OperationAction): boolean => actionTraits[action].subject === 'dead task';
 
 const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'queues'>) => (
   <ul className="preview-queues">
@@ -77,6 +78,8 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
           {formatCount(count)} excluded: {exclusionReasons[code]}.
         </p>
       ))}
+      <PendingNotice lead="Excluded tasks wait for their turn in" operations={preview.pendingIn} />
+      <SampleMessages label="Some of their messages" messages={preview.messages} />
       {(queues.length > 1 || queues.some(({ paused }) => paused)) && (
         <PreviewQueues action={action} queues={queues} />
       )}
@@ -84,131 +87,18 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
   );
 };
 
-const maxCount = 1_000;
-const formatBounded = (count: number): string => (count >= maxCount ? '1,000+' : String(count));
-
-const BoundedCount = ({ count }: { readonly count: number }) => (
-  <span className={count === 0 ? 'faint' : undefined}>{formatBounded(count)}</span>
-);
-
-const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: PreviewedThread }) => (
-  <span className="preview-order">
-    {tasks.map(({ id }, index) => (
-      <span key={id}>
-        {index > 0 && <span className="faint"> → </span>}
-        <TaskLink id={id} />
-      </span>
-    ))}
-    {count > tasks.length && <span className="faint"> and {count - tasks.length} more</span>}
-  </span>
-);
-
-const threadColumns: readonly Column<PreviewedThread>[] = [
-  threadColumn({ width: 190 }),
-  {
-    name: 'In progress',
-    width: 100,
-    showsOnPhone: false,
-    cell: ({ inProgress }) => <TaskLink id={inProgress} />,
-  },
-  { name: 'Ahead', width: 72, align: 'end', cell: ({ ahead }) => <BoundedCount count={ahead} /> },
-  { name: 'New order', cell: (thread) => <RestartOrder thread={thread} /> },
-  {
-    name: 'Behind',
-    width: 72,
-    align: 'end',
-    showsOnPhone: false,
-    cell: ({ behind }) => <BoundedCount count={behind} />,
-  },
-  {
-    name: 'Overtaken',
-    width: 90,
-    align: 'end',
-    cell: ({ ranPast }) => (
-      <span className={ranPast === 0 ? 'faint' : 'overtaken'}>{formatBounded(ranPast)}</span>
-    ),
-  },
-];
-
-interface OvertakenProps extends Pick<AffectedThreadsProps, 'threads' | 'hasMore'> {
-  /** The time of the oldest completion that was searched; undefined when the search reached every death. */
-  readonly lookedBackTo: string | undefined;
-}
-
-/** Whether later members have already run past the tasks: above the button that starts the restart. */
-const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) => {
-  const which = hasMore ? `the first ${formatCount(threads.length)} threads` : 'these threads';
-  const overtaken = threads.filter(({ ranPast }) => ranPast > 0).length;
-  const isWhole = lookedBackTo === undefined;
-  return (
-    <p className={overtaken === 0 && isWhole ? 'section-text' : 'section-text overtaken'}>
-      {overtaken > 0 &&
-        `In ${overtaken} of ${which}, later tasks have already completed: the restarted tasks would run after them.`}
-      {overtaken === 0 &&
-        (isWhole
-          ? `No later task of ${which} has completed in the meantime.`
-          : `It is unknown whether later tasks of ${which} have completed.`)}
-      {!isWhole && (
-        <>
-          {' '}
-          Completions before <AbsoluteTime at={lookedBackTo} /> were not searched.
-        </>
-      )}
-    </p>
-  );
-};
-
-interface AffectedThreadsProps {
-  readonly threads: readonly PreviewedThread[];
-  readonly hasMore: boolean;
-  readonly isLoadingMore: boolean;
-  readonly onLoadMore: () => void;
-}
-
-const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => (
-  <Section title="Affected threads">
-    <p className="section-text faint">
-      <strong>Ahead</strong> counts the tasks of the thread that run before the restarted ones, and{' '}
-      <strong>Behind</strong> those that run after them. <strong>Overtaken</strong> counts the later tasks
-      that have already completed since the first of these tasks died.
-    </p>
-    <DataTable
-      label="Affected threads"
-      columns={threadColumns}
-      rows={threads}
-      rowKey={({ threadId, queue }) => `${queue ?? ''} ${threadId}`}
-    />
-    {hasMore && (
-      <div className="load-more">
-        <Button variant="default" loading={isLoadingMore} onClick={onLoadMore}>
-          Load more
-        </Button>
-      </div>
-    )}
-  </Section>
-);
-
-const newOperationOf = (search: BulkActionSearch): NewOperation => {
-  const { action = 'restart', ids, thread, error, priority, to, asOf, ...others } = search;
+const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation => {
+  const { action = 'restart', ids, thread, error, priority, q, to, asOf, ...others } = search;
   const isLater = to === undefined || Date.parse(to) > Date.parse(asOf ?? to);
   const filter = {
     ...others,
     to: isLater ? asOf : to,
+    q: q === undefined ? undefined : withFixedAges(q, nowMs),
     threadId: thread,
     errorType: error,
     priority: priority === undefined ? undefined : Number(priority),
   };
   return { action, filter: ids === undefined ? filter : { ...filter, ids: ids.split(',') } };
-};
-
-/** Puts the time of the first preview into the address, so that later subjects stay excluded. */
-const useFixedTime = ({ asOf }: BulkActionSearch, preview: OperationPreview | undefined): void => {
-  const navigate = useNavigate();
-  const takenAt = preview?.takenAt;
-  useEffect(() => {
-    if (asOf !== undefined || takenAt === undefined) return;
-    void navigate({ to: '.', search: (before) => ({ ...before, asOf: takenAt }), replace: true });
-  }, [asOf, takenAt, navigate]);
 };
 
 type Sample = NonNullable<OperationPreview['sample']>;
@@ -258,13 +148,25 @@ const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
   );
 };
 
-const Subjects = ({
-  operation: { action, filter },
-  search,
-}: {
+const EverythingWarning = ({ operation }: { readonly operation: NewOperation }) =>
+  operation.first === undefined &&
+  coversEverything(withoutEnd(operation).filter) && (
+    <div className="hold-notice">
+      <p>
+        <strong>
+          This covers every {actionTraits[operation.action].subject} in all of your queues, up to this time.
+        </strong>
+      </p>
+    </div>
+  );
+
+interface SubjectsProps {
   readonly operation: NewOperation;
   readonly search: BulkActionSearch;
-}) => (
+  readonly children: ReactNode;
+}
+
+const Subjects = ({ operation: { action, filter }, search, children }: SubjectsProps) => (
   <Section
     title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}
     aside={
@@ -284,6 +186,7 @@ const Subjects = ({
         : `${unitOf(action) === 'task' ? 'Tasks' : 'Threads'} that are added after this time are not included.`}{' '}
       {actionWords[action].effect}
     </p>
+    {children}
   </Section>
 );
 
@@ -294,14 +197,23 @@ const previewedAs = (operation: NewOperation): NewOperation =>
     ? { ...operation, action: 'cancel' }
     : operation;
 
+const counting = (
+  <output className="preview-wait faint">
+    <Loader size={12} aria-hidden /> Counting, and checking threads and joins.
+  </output>
+);
+
 /** A bulk action before it starts: its tasks, its preview and its options. */
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
-  const operation = newOperationOf(search);
-  const { action } = operation;
+  const [openedAtMs] = useState(Date.now);
+  const first = useFirstTasks();
+  const selected = newOperationOf(search, openedAtMs);
+  const { action } = selected;
+  const operation = action === 'restart' ? { ...selected, first: first.count } : selected;
   const query = usePreview(previewedAs(operation));
   const preview = query.data?.pages[0];
-  useFixedTime(search, preview);
+  const isLoading = query.isFetching && !query.isFetchingNextPage;
   const threads = query.data?.pages.flatMap((page) => page.threads.items) ?? [];
   const lookedBackTo = query.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
   return (
@@ -311,12 +223,18 @@ export const BulkActionPage = () => {
         isOnDeadTasks(action) ? <Link to="/dlq">Dead tasks</Link> : <Link to="/operations">Operations</Link>
       }
     >
-      <Subjects operation={operation} search={search} />
+      <Subjects
+        operation={preview === undefined ? operation : asPreviewed(operation, preview)}
+        search={search}
+      >
+        <EverythingWarning operation={operation} />
+        {action === 'restart' && first.field}
+      </Subjects>
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
-      {query.error === null && preview === undefined && <FactSkeletons />}
+      {query.error === null && preview === undefined && <Section title="2. Preview">{counting}</Section>}
       {preview !== undefined && (
         <>
-          <Section title="2. Preview">
+          <Section title="2. Preview" aside={isLoading && counting}>
             <PreviewSummary preview={{ ...preview, action }} />
             {preview.action === action && <SideEffectsWarning sentences={describeSideEffects(preview)} />}
             {preview.heldThreads !== undefined && (
@@ -329,7 +247,13 @@ export const BulkActionPage = () => {
               <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
             )}
           </Section>
-          <BulkActionForm key={action} operation={operation} preview={preview} />
+          <BulkActionForm
+            key={action}
+            operation={operation}
+            preview={preview}
+            isOutdated={isLoading || query.isPlaceholderData || !first.isApplied}
+            onPreview={() => void query.refetch()}
+          />
           <Examples sample={preview.sample} />
           {action === 'restart' && threads.length > 0 && (
             <AffectedThreads

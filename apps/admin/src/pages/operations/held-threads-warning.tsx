@@ -11,8 +11,8 @@ interface HeldThreadsWarningProps {
 }
 
 /** A drop has no such filters, so it would select more than the deletion. */
-const isDroppable = ({ type, tag, joinId, error }: BulkActionSearch): boolean =>
-  (type ?? tag ?? joinId ?? error) === undefined;
+const isDroppable = ({ type, tag, joinId, error, q }: BulkActionSearch): boolean =>
+  (type ?? tag ?? joinId ?? error ?? q) === undefined;
 
 /** Warns that a bulk deletion leaves threads held, and leads to the plan that drops their dead tasks. */
 export const HeldThreadsWarning = ({ held: { count, waiting, sample }, search }: HeldThreadsWarningProps) => {

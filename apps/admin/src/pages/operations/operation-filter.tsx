@@ -61,19 +61,23 @@ const partsOf = (filter: OperationFilterOut, event: string): Readonly<Record<str
     'limit key': filter.limitKey !== undefined && <UntrustedText text={filter.limitKey} />,
     'error type': errorType !== undefined && <UntrustedText text={errorType} />,
     error: group !== undefined && <GroupLink group={group} queue={queue} />,
+    search: filter.q !== undefined && <UntrustedText text={filter.q} />,
     [`${event} from`]: from !== undefined && <AbsoluteTime at={from} />,
     [`${event} before`]: to !== undefined && <AbsoluteTime at={to} />,
   };
 };
 
-interface OperationFilterProps extends Pick<Operation, 'action' | 'filter'> {
-  /** Undefined for an operation that is not started yet. */
-}
-
 /** The filter of an operation as a list. */
-export const OperationFilter = ({ action, filter }: OperationFilterProps) => {
+export const OperationFilter = ({
+  action,
+  filter,
+  first,
+}: Pick<Operation, 'action' | 'filter' | 'first'>) => {
   const { subject } = actionTraits[action];
-  const parts = Object.entries(partsOf(filter, events[subject])).filter(([, value]) => value !== false);
+  const parts = Object.entries({
+    ...partsOf(filter, events[subject]),
+    'only the first': first ?? false,
+  }).filter(([, value]) => value !== false);
   if (parts.length === 0) return `every ${subject}`;
   return (
     <ul className="operation-filter">

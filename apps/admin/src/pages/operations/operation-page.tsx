@@ -22,6 +22,7 @@ import { ActionButton, ConfirmedAction, CopyLink } from '../../components/button
 import { ChoiceFilter } from '../../components/filters.js';
 import { queueColumn, QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
+import { PendingNotice } from '../../components/pending-operations.js';
 import { QueryResult } from '../../components/query-result.js';
 import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
@@ -149,7 +150,7 @@ const OperationFacts = ({ operation }: OperationProps) => {
     <div className="operation-facts">
       <Facts
         facts={{
-          Filter: <OperationFilter action={operation.action} filter={filter} />,
+          Filter: <OperationFilter action={operation.action} filter={filter} first={operation.first} />,
           'New time': scheduledAt !== undefined && <AbsoluteTime at={scheduledAt} />,
           'New priority': priority !== undefined && String(priority),
           'New queue': toQueue !== undefined && <QueueLink queue={toQueue} />,
@@ -328,6 +329,10 @@ export const OperationPage = () => {
               <output className="operation-sentence" aria-label="Operation status">
                 {describeOperation(operation)}
               </output>
+              <PendingNotice
+                lead="This operation left out the tasks that were waiting in"
+                operations={operation.pendingIn}
+              />
               <ProgressBar operation={operation} />
               <OperationReport operation={operation} />
             </div>

@@ -21,6 +21,7 @@ const statusIcons: Readonly<Record<OperationStatus, TaskStatus>> = {
   running: 'running',
   canary: 'scheduled',
   paused: 'paused',
+  'nothing done': 'paused',
   verifying: 'backoff',
   verified: 'done',
   deleted: 'done',

@@ -22,7 +22,7 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
     verb: 'Erase',
     noun: 'Erasure',
     effect:
-      'Tasks in every state are deleted, also running ones, together with their restarts and forwarded copies.',
+      'Tasks in every state are deleted, also running ones, together with their restarts and forwarded copies. Copies that are made during the erasure are deleted too, although the count does not include them.',
   },
   reschedule: {
     verb: 'Reschedule',
@@ -58,6 +58,9 @@ export const actionWords: Readonly<Record<OperationAction, ActionWords>> = {
   drop: { verb: 'Drop', noun: 'Drop', effect: 'Each thread goes on, and its dead task is deleted.' },
 };
 
+export const isOnDeadTasks = (action: OperationAction): boolean =>
+  actionTraits[action].subject === 'dead task';
+
 /** Names an action on some subjects, or on all of its kind. */
 export const actionTitle = (action: OperationAction, subjects?: string): string =>
   action === 'retry-now'
@@ -71,6 +74,7 @@ export const doneWord = (action: OperationAction): string =>
 /** The status of an operation. A completed restart is `verified` once the outcome of every task is known. */
 export type OperationStatus =
   | Operation['state']
+  | 'nothing done'
   | 'verifying'
   | 'verified'
   | 'deleted'
@@ -82,9 +86,10 @@ export const awaitsEnds = ({ action }: Pick<Operation, 'action'>): boolean =>
   actionTraits[action].awaitsEnds === true;
 
 /** Returns the status of an operation. */
-export const operationStatus = ({ state, undo, action, verifiedAt }: Operation): OperationStatus => {
+export const operationStatus = ({ state, undo, action, total, verifiedAt }: Operation): OperationStatus => {
   if (undo !== null) return undo === 'running' ? 'undoing' : 'undone';
   if (state !== 'completed') return state;
+  if (total === 0 && action !== 'erase') return 'nothing done';
   if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'completed';
   return verifiedAt === null ? 'verifying' : 'verified';
 };
@@ -128,6 +133,8 @@ const describePaused = (operation: Operation): string => {
 
 const describeCompleted = (operation: Operation): string => {
   const { action, done, total, failed, verifiedAt } = operation;
+  if (total === 0 && operation.pendingIn !== undefined)
+    return `Nothing was ${doneWord(action)}: every matching task was already in another operation.`;
   if (total === 0) return `The filter matched no ${actionTraits[action].subject}.`;
   const failures = failed === 0 ? '' : ` ${formatCounted(failed, unitOf(action))} could not be processed.`;
   if (!awaitsEnds(operation))

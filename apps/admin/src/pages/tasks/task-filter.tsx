@@ -29,7 +29,7 @@ import '../../components/filters.css';
 
 interface DraftFieldProps {
   readonly label: string;
-  readonly isFirst: boolean;
+  readonly placeholder: string;
   readonly draft: string;
   readonly combobox: ComboboxStore;
   readonly onDraft: (draft: string) => void;
@@ -38,7 +38,7 @@ interface DraftFieldProps {
 }
 
 const DraftField = (props: DraftFieldProps) => {
-  const { label, isFirst, draft, combobox, onDraft, onCommit, onRemoveLast } = props;
+  const { label, placeholder, draft, combobox, onDraft, onCommit, onRemoveLast } = props;
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (event.key === 'Backspace' && draft === '') onRemoveLast();
     if (event.key === 'Escape') event.currentTarget.blur();
@@ -52,7 +52,7 @@ const DraftField = (props: DraftFieldProps) => {
       <PillsInput.Field
         data-filter-bar
         aria-label={label}
-        placeholder={isFirst ? 'An id, a word, or state:dead thread:order-*' : ''}
+        placeholder={placeholder}
         autoComplete="off"
         spellCheck={false}
         value={draft}
@@ -82,6 +82,7 @@ export interface FilterField {
 
 interface FilterBarProps {
   readonly label: string;
+  readonly placeholder: string;
   readonly value: string | undefined;
   readonly onChange: (value: string | undefined) => void;
   readonly fields: readonly FilterField[];
@@ -147,7 +148,7 @@ const useFilterDraft = ({ value = '', onChange }: Pick<FilterBarProps, 'value' |
 };
 
 /** The bar of a filter. Its parts are chips; keys and values of the next part are suggested. */
-export const FilterBar = ({ label, value, onChange, fields, issues }: FilterBarProps) => {
+export const FilterBar = ({ label, placeholder, value, onChange, fields, issues }: FilterBarProps) => {
   const { draft, setDraft, parts, commit, removeAt } = useFilterDraft({ value, onChange });
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() });
   const suggestions = suggestionsFor(draft, fields);
@@ -172,7 +173,7 @@ export const FilterBar = ({ label, value, onChange, fields, issues }: FilterBarP
               ))}
               <DraftField
                 label={label}
-                isFirst={parts.length === 0}
+                placeholder={parts.length === 0 ? placeholder : ''}
                 draft={draft}
                 combobox={combobox}
                 onDraft={setDraft}

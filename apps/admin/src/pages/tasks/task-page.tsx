@@ -12,6 +12,7 @@ import { CopyIcon, CopyText } from '../../components/buttons.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../../components/death-hold.js';
 import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, Section, SidePanel } from '../../components/page.js';
+import { PendingNotice } from '../../components/pending-operations.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
 import { isWaitingInBackoff, TaskBadge } from '../../components/task-status.js';
@@ -343,6 +344,7 @@ const TaskView = ({ task, tab, onTab, onDeleted }: TaskViewProps) => {
     <>
       <ExplanationText task={task} />
       <DeathCause task={task} />
+      <PendingNotice lead="This task waits for its turn in" operations={task.pendingIn} />
       <TaskHold task={task} onDeleted={onDeleted} />
       <TaskFacts task={task} />
       {hasChain(task) && <ChainSection key={task.id} id={task.id} />}

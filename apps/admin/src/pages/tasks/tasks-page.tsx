@@ -1,15 +1,6 @@
-import {
-  compileFilter,
-  filterStates,
-  formatFilter,
-  parseFilter,
-  type FoundTask,
-  type TaskSummary,
-} from '@spool/contracts';
+import { compileFilter, formatFilter, parseFilter, type FoundTask, type TaskSummary } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useWorkerIds } from '../../api/monitoring.js';
-import { useQueueNames } from '../../api/queues.js';
 import { useSuggestions, useTasks } from '../../api/tasks.js';
 import { ActionButton } from '../../components/buttons.js';
 import { Page, PageActions } from '../../components/page.js';
@@ -21,11 +12,12 @@ import type { LiveList } from '../../live/live-list.js';
 import type { TasksSearch } from '../../routes/search.js';
 import { LiveTable } from '../../table/live-table.js';
 import { useSelection, type Selection } from '../../table/selection.js';
-import { TaskBulkActions } from '../operations/bulk-menu.js';
 import { EnqueueTimes, useEnqueueTimes } from './enqueue-times.js';
+import { useFilterFields } from './filter-fields.js';
 import { PayloadSearchOffer } from './payload-search.js';
+import { TaskBulkActions } from './task-bulk-actions.js';
 import { hasFailed, taskColumns } from './task-columns.js';
-import { FilterBar, ViewsMenu, type FilterField } from './task-filter.js';
+import { FilterBar, ViewsMenu } from './task-filter.js';
 import { TaskPanel } from './task-page.js';
 
 const route = getRouteApi('/console/tasks');
@@ -60,32 +52,6 @@ const useOpenedById = (q: string | undefined, first: TaskSummary | undefined): v
       void navigate({ search: (before) => ({ ...before, open: before.open ?? id }), replace: true });
   }, [id, navigate]);
 };
-
-const maxTypeRows = 500;
-
-const typesOf = (tasks: readonly TaskSummary[]): string[] => {
-  const types = tasks.slice(0, maxTypeRows).flatMap(({ type }) => type ?? []);
-  return [...new Set(types)];
-};
-
-const useFilterFields = (types: readonly string[]): FilterField[] => [
-  { key: 'state', hint: 'status of the task', values: [...filterStates.keys()] },
-  { key: 'queue', hint: 'queue name', values: useQueueNames() },
-  { key: 'type', hint: 'task type', values: types },
-  { key: 'thread', hint: 'thread id; * matches any text', values: [] },
-  { key: 'worker', hint: 'worker of any attempt', values: useWorkerIds() },
-  { key: 'priority', hint: '0 (most urgent) to 9', values: [] },
-  { key: 'key', hint: 'limit key', values: [] },
-  { key: 'tag', hint: 'a whole tag', values: [] },
-  { key: 'join', hint: 'id of a join', values: [] },
-  { key: 'error', hint: 'error type or message', values: [] },
-  { key: 'payload', hint: 'exact text; newest tasks first', values: [] },
-  {
-    key: 'age',
-    hint: 'time since the enqueue',
-    values: ['>10m', '>1h', '>2h', '>24h', '<10m', '<1h', '<24h'],
-  },
-];
 
 interface SelectionBarProps {
   readonly selection: Selection;
@@ -147,7 +113,7 @@ export const TasksPage = () => {
   const { issues } = compileFilter(q ?? '');
   useOpenedById(q, list.rows[0]);
   const times = useEnqueueTimes();
-  const fields = useFilterFields(typesOf(list.rows));
+  const fields = useFilterFields(list.rows, 'enqueue');
   const show = (change: Partial<TasksSearch>, replace: boolean) =>
     void navigate({ search: (before) => ({ ...before, ...change }), replace });
   return (
@@ -155,7 +121,7 @@ export const TasksPage = () => {
       title="Tasks"
       aside={
         <PageActions>
-          <TaskBulkActions text={q ?? ''} issue={times.issue} hasBackoff={list.rows.some(hasFailed)} />
+          <TaskBulkActions text={q ?? ''} issue={times.issue} list={list} />
         </PageActions>
       }
       isFullHeight
@@ -174,6 +140,7 @@ export const TasksPage = () => {
       <div className="filter-row">
         <FilterBar
           label="Filter tasks"
+          placeholder="An id, a word, or state:dead thread:order-*"
           value={q}
           onChange={(value) => show({ q: value }, false)}
           fields={fields}

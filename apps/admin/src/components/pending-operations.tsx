@@ -1,0 +1,55 @@
+import { SpoolProblem } from '@spool/client';
+import { describePending, type PendingOperation } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { useOperation } from '../api/operations.js';
+import { IsolatedText } from './text.js';
+import './death-hold.css';
+
+interface PendingProps {
+  /** The sentence up to the operation, such as "This task waits for its turn in". */
+  readonly lead: string;
+  readonly operations: readonly PendingOperation[] | undefined;
+}
+
+const PendingSentence = ({
+  lead,
+  operation,
+}: {
+  readonly lead: string;
+  readonly operation: PendingOperation;
+}) => {
+  const { data, error } = useOperation(operation.id);
+  const name = <IsolatedText text={describePending(operation)} />;
+  const isHidden = error instanceof SpoolProblem && error.code === 'operation_not_found';
+  return (
+    <p>
+      {lead}{' '}
+      {isHidden ? (
+        name
+      ) : (
+        <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
+          {name}
+        </Link>
+      )}
+      .{data?.state === 'paused' && ' That operation is paused. Resume it, or cancel it to free its tasks.'}
+      {isHidden && (
+        <>
+          {' '}
+          You cannot open that operation, so ask <IsolatedText text={operation.createdBy} />.
+        </>
+      )}
+    </p>
+  );
+};
+
+/** Names the operations that have taken dead tasks, and their owners. */
+export const PendingNotice = ({ lead, operations }: PendingProps) =>
+  operations !== undefined && (
+    <section className="hold-notice" aria-label="Other operations">
+      <div>
+        {operations.map((operation) => (
+          <PendingSentence key={operation.id} lead={lead} operation={operation} />
+        ))}
+      </div>
+    </section>
+  );

@@ -1,0 +1,117 @@
+import { NativeSelect } from '@mantine/core';
+import { deadTaskGroupSort, deadTaskGroupStatus, type DeadTaskGroup } from '@spool/contracts';
+import { Link, useNavigate } from '@tanstack/react-router';
+import { useErrorGroupList } from '../../api/dead-tasks.js';
+import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
+import { queueColumn } from '../../components/links.js';
+import { FilterIssues } from '../../components/query-result.js';
+import { ErrorSummary } from '../../components/text.js';
+import { formatCount } from '../../format.js';
+import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
+import { LiveTable } from '../../table/live-table.js';
+import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
+import { searchIssuesOf } from './search-text.js';
+import { WithQueue } from './with-queue.js';
+
+const groupColumns: readonly Column<DeadTaskGroup>[] = [
+  {
+    name: 'Error',
+    cell: ({ group, queue, errorType, message }) => (
+      <WithQueue queue={queue}>
+        <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
+          <ErrorSummary type={errorType} message={message} />
+        </Link>
+      </WithQueue>
+    ),
+  },
+  {
+    name: 'Status',
+    width: 98,
+    showsOnPhone: false,
+    cell: ({ status }) => <GroupStatusBadge status={status} />,
+  },
+  {
+    name: 'Dead',
+    width: 68,
+    align: 'end',
+    cell: ({ count }) => <span className={count === 0 ? 'faint' : 'dead-count'}>{formatCount(count)}</span>,
+  },
+  countColumn('Threads', ({ threads }) => threads, { width: 68, showsOnPhone: false }),
+  { name: 'Last day', width: 112, showsOnPhone: false, cell: (group) => <DeathsSparkline group={group} /> },
+  queueColumn(112),
+  timeColumn('First seen', ({ firstSeenAt }) => firstSeenAt, { showsOnPhone: false }),
+  timeColumn('Last seen', ({ lastSeenAt }) => lastSeenAt),
+  actionsColumn(
+    94,
+    ({ group, queue, count }) =>
+      count > 0 && (
+        <Link
+          to="/dlq/plan"
+          search={{ action: 'restart', group, queue }}
+          aria-label={`Restart all ${formatCount(count)} of this error`}
+        >
+          Restart all…
+        </Link>
+      ),
+    { showsOnPhone: false },
+  ),
+];
+
+const statuses = [{ value: '', label: 'Any status' }, ...deadTaskGroupStatus.options];
+const sorts = [
+  { value: '', label: 'Most tasks first' },
+  { value: 'last-seen', label: 'Latest death first' },
+  { value: 'first-seen', label: 'Newest error first' },
+];
+
+export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
+  const navigate = useNavigate();
+  const { queue, q, status, order: sort } = search;
+  const list = useErrorGroupList({ queue, q, status, sort });
+  const issues = searchIssuesOf(search).map(({ message }) => message);
+  return (
+    <>
+      <DeadSearchBar search={search} onChange={onChange}>
+        <NativeSelect
+          aria-label="Status"
+          size="sm"
+          value={status ?? ''}
+          data={statuses}
+          onChange={(event) =>
+            onChange({ status: deadTaskGroupStatus.safeParse(event.currentTarget.value).data })
+          }
+        />
+        <NativeSelect
+          aria-label="Order"
+          size="sm"
+          value={sort ?? ''}
+          data={sorts}
+          onChange={(event) =>
+            onChange({ order: deadTaskGroupSort.safeParse(event.currentTarget.value).data })
+          }
+        />
+      </DeadSearchBar>
+      {q !== undefined && (
+        <p className="group-search-hint faint">
+          This list searches the newest task of each error.{' '}
+          <Link to="/dlq" search={{ queue, q, view: 'tasks' }}>
+            Search every dead task, to restart, delete or export the matches
+          </Link>
+        </p>
+      )}
+      {issues.length > 0 ? (
+        <FilterIssues messages={issues} />
+      ) : (
+        <LiveTable
+          isFullHeight
+          label="Errors"
+          columns={groupColumns}
+          list={list}
+          isFiltered={(queue ?? q ?? status) !== undefined}
+          emptyText="No task is dead."
+          onOpen={(row) => void navigate({ to: '/dlq', search: { group: row.group, queue: row.queue } })}
+        />
+      )}
+    </>
+  );
+};

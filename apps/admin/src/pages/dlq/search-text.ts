@@ -1,0 +1,41 @@
+/**
+ * The search field shows one text, but the address has a parameter for each common part, and `q` for the rest. Links of
+ * earlier releases have those parameters, and their replicas know them.
+ */
+import { compileDeadFilter, formatFilter, type FilterPart, parseFilter } from '@spool/contracts';
+import type { DlqSearch } from '../../routes/search.js';
+
+const parameters = [
+  ['queue', 'queue'],
+  ['thread', 'thread'],
+  ['type', 'type'],
+  ['tag', 'tag'],
+  ['errorType', 'error'],
+  ['from', 'from'],
+  ['until', 'to'],
+] as const;
+
+export const searchPartsOf = (search: DlqSearch): FilterPart[] => [
+  ...parameters.flatMap(([key, name]) => {
+    const value = search[name];
+    return value === undefined ? [] : { key, value };
+  }),
+  ...parseFilter(search.q ?? ''),
+];
+
+export const searchIssuesOf = (search: DlqSearch) =>
+  compileDeadFilter(formatFilter(searchPartsOf(search)) ?? '').issues;
+
+/** The address for a text. A typed `*` is a wildcard, but a `*` that came in a link is a part of the name. */
+export const addressOfText = (text: string | undefined, before: DlqSearch): Partial<DlqSearch> => {
+  let rest = parseFilter(text ?? '');
+  const address: Partial<DlqSearch> = {};
+  for (const [key, name] of parameters) {
+    const part = rest.find(
+      (one) => one.key === key && (!one.value.includes('*') || one.value === before[name]),
+    );
+    address[name] = part?.value;
+    rest = rest.filter((one) => one !== part);
+  }
+  return { ...address, q: formatFilter(rest) };
+};

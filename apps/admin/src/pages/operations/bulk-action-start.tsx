@@ -1,0 +1,74 @@
+import { TextInput } from '@mantine/core';
+import { actionTraits, describeExcess, isTypedCount, unitOf, type OperationAction } from '@spool/contracts';
+import { useState } from 'react';
+import { ActionButton } from '../../components/buttons.js';
+import { formatCount, formatCounted } from '../../format.js';
+import { actionTitle } from './operation-text.js';
+
+interface CountProps {
+  readonly action: OperationAction;
+  readonly count: number;
+}
+
+interface StartButtonProps extends CountProps {
+  readonly mustType: boolean;
+  readonly disabledReason: string | null;
+  readonly isBusy: boolean;
+  readonly onStart: () => void;
+}
+
+const reversibleText = 'The operation continues if you close this tab. You can pause, cancel or undo it.';
+
+export const StartButton = ({
+  action,
+  count,
+  mustType,
+  disabledReason,
+  isBusy,
+  onStart,
+}: StartButtonProps) => {
+  const [typed, setTyped] = useState('');
+  const { isFinal = false } = actionTraits[action];
+  const request = `Type ${formatCount(count)} to confirm`;
+  return (
+    <>
+      {mustType && (
+        <TextInput
+          className="typed-count"
+          label={request}
+          inputMode="numeric"
+          autoComplete="off"
+          value={typed}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+        />
+      )}
+      <div className="bulk-action-start">
+        <ActionButton
+          label={actionTitle(action, formatCounted(count, unitOf(action)))}
+          variant="filled"
+          disabledReason={disabledReason ?? (mustType && !isTypedCount(typed, count) ? `${request}.` : null)}
+          isBusy={isBusy}
+          isDestructive={isFinal}
+          onClick={onStart}
+        />
+        <span className="faint">{isFinal ? 'The deletion is permanent.' : reversibleText}</span>
+      </div>
+    </>
+  );
+};
+
+/** The new preview needs a click of its own. Otherwise the second half of a double click could confirm the new count. */
+export const ExcessNotice = ({
+  action,
+  count,
+  onPreview,
+}: CountProps & { readonly onPreview: () => void }) => (
+  <div className="hold-notice excess-notice" role="alert">
+    <p>
+      <strong>{describeExcess(action, count)}</strong>
+      {actionTraits[action].subject === 'enqueued task' &&
+        ' If workers keep changing the count, pause the queue first.'}
+    </p>
+    <ActionButton label="Preview again" onClick={onPreview} />
+  </div>
+);
