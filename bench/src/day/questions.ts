@@ -117,7 +117,15 @@ const byTime = (shape: DayShape): Questions => ({
   'tasks of the nightly queue': list('/v1/tasks', { queue: nightlyQueue }, newestNightlyIds(shape)),
 });
 
+const previewOfLargestGroup: Question = async (reader) => {
+  const { items } = await reader.json<{ items: { group: string; count: number }[] }>('/v1/dead-tasks/groups');
+  const request = { action: 'restart', dryRun: true, filter: { group: items[0]?.group } };
+  return whole((await reader.json<{ total: number }>('/v1/operations', {}, request)).total, items[0]?.count);
+};
+
 const byScan = (shape: DayShape): Questions => ({
+  'preview of the restart of the largest error group': previewOfLargestGroup,
+  'a text that no dead task has': list('/v1/dead-tasks', { q: 'error:nowhere' }, []),
   'a rare type': search(`type:${rareType}`, rareIds(shape, rarePositions.type)),
   'a word of a payload': search(`payload:${rareWord}`, rareIds(shape, rarePositions.word)),
 });
@@ -128,9 +136,9 @@ const filled =
     whole((await reader.json<Page>(path, query)).items.length > 0, true);
 
 const served =
-  (path: string): Question =>
+  (path: string, query?: Query): Question =>
   async (reader) =>
-    whole((await reader.text(path)).length > 0, true);
+    whole((await reader.text(path, query)).length > 0, true);
 
 const otherPages = (shape: DayShape): Questions => ({
   queues: filled('/v1/queues'),
@@ -149,6 +157,8 @@ const otherPages = (shape: DayShape): Questions => ({
   'threads of a queue': filled('/v1/threads', { queue: largeQueue }),
   'dead tasks': filled('/v1/dead-tasks'),
   'error groups': filled('/v1/dead-tasks/groups'),
+  'a search of error groups': filled('/v1/dead-tasks/groups', { q: 'timeout', sort: 'last-seen' }),
+  'the first step of a search of dead tasks': served('/v1/dead-tasks', { q: 'error:nowhere' }),
   'histogram of deaths': served('/v1/dead-tasks/histogram'),
 });
 

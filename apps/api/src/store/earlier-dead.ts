@@ -5,9 +5,10 @@ import { deadTaskSearch } from './dead-task-search.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
 import { type OperationSelection, subjectsOf } from './operation-subjects.js';
 import { isDeadTaskTaken } from './pending-operations.js';
-import type { Prepared } from './sql.js';
+import { keyList, keyTable, type Prepared } from './sql.js';
 
 const threadsInSample = 10;
+const maxListedThreads = 100_000;
 
 const joinDead =
   'STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key';
@@ -15,17 +16,33 @@ const joinDead =
 const inCoveredQueues = ({ coveredQueueIds }: OperationSelection) =>
   deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
 
+/** A select of thread keys that is cheap to repeat: its result, unless that is too long for a statement. */
+const settled = async (sql: Sql, [select, values]: Prepared): Promise<Prepared> => {
+  const rows = await sql.rows<{ thread_key: Buffer }>(
+    `${select} /* scan: every dead task of the selected threads */ LIMIT ?`,
+    [...values, maxListedThreads + 1],
+  );
+  if (rows.length > maxListedThreads) return [select, values];
+  return [
+    `SELECT UNHEX(j.hex) AS thread_key FROM ${keyTable} j`,
+    [keyList(rows.map((row) => row.thread_key.toString('hex')))],
+  ];
+};
+
 /** The `id` of the earliest task that stays dead, for each thread in which a restart passes one. */
 const passedByRestart = async (sql: Sql, selection: OperationSelection): Promise<Prepared> => {
   const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
   const covered = inCoveredQueues(selection);
   const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
   // Most threads come back whole, and cost no look at their attempts.
-  const splitThreads = `
+  const selectSplit = `
     SELECT DISTINCT t.thread_key FROM (
       SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
     ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
-  const splitValues = [...parameters, ...covered.parameters, ...parameters];
+  const [splitThreads, splitValues] = await settled(sql, [
+    selectSplit,
+    [...parameters, ...covered.parameters, ...parameters],
+  ]);
   const dead: Prepared = [
     `SELECT ${firstRunColumns}, ${isRestarted} AS is_restarted FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}`,
     [...parameters, ...splitValues, ...covered.parameters],

@@ -80,9 +80,12 @@ describe('The search of dead tasks', () => {
   ])('lists, counts, exports and previews the same tasks for %s', async (q, names) => {
     const expected = names.map((name) => ids[name]);
     const filter = { queue, q };
-    const exported = await fetch(`${spool.url}/v1/dead-tasks/export?${new URLSearchParams(filter).toString()}`, {
-      headers: { authorization: `Bearer ${spool.apiKey}` },
-    });
+    const exported = await fetch(
+      `${spool.url}/v1/dead-tasks/export?${new URLSearchParams(filter).toString()}`,
+      {
+        headers: { authorization: `Bearer ${spool.apiKey}` },
+      },
+    );
     const lines = (await exported.text()).split('\n').filter(Boolean);
     expect(lines.map((line) => JSON.parse(line).id)).toEqual(expected);
     expect(idsOf(await calls.deadTasks(filter))).toEqual(expected.toReversed());

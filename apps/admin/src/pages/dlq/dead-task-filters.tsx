@@ -1,14 +1,14 @@
 import { Button } from '@mantine/core';
-import type { DeadTask, DeadTaskHistogram } from '@spool/contracts';
+import type { DeadTask } from '@spool/contracts';
 import { useState } from 'react';
 import { useDeathHistogram } from '../../api/dead-tasks.js';
 import { TimeFilter, type Span } from '../../components/filters.js';
 import { PartUnknown } from '../../components/query-result.js';
-import { dayMs, formatCounted, hourMs, isoTime, minuteMs } from '../../format.js';
+import { dayMs, hourMs, isoTime, minuteMs } from '../../format.js';
 import { deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../routes/search.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { DeathHistogram } from './death-histogram.js';
-import { searchIssuesOf } from './search-text.js';
+import { describeMatches, searchIssuesOf } from './search-text.js';
 
 /** Tracks the fields of times. `issue` says why no action may use the filter; null when they may. */
 export const useTimeFields = (search: DlqSearch) => {
@@ -45,11 +45,6 @@ const spanWithin = ({ from, to }: DlqSearch, fromMs: number, toMs: number): Span
   from: Date.parse(from ?? '') > fromMs ? from : isoTime(fromMs),
   to: Date.parse(to ?? '') < toMs ? to : isoTime(toMs),
 });
-
-const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
-  total === 0 && !isExact
-    ? 'No match among the newest dead tasks'
-    : `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;
 
 interface DeathTimesProps {
   readonly search: DlqSearch;

@@ -2,7 +2,14 @@
  * The search field shows one text, but the address has a parameter for each common part, and `q` for the rest. Links of
  * earlier releases have those parameters, and their replicas know them.
  */
-import { compileDeadFilter, formatFilter, type FilterPart, parseFilter } from '@spool/contracts';
+import {
+  compileDeadFilter,
+  type DeadTaskHistogram,
+  formatFilter,
+  type FilterPart,
+  parseFilter,
+} from '@spool/contracts';
+import { formatCounted } from '../../format.js';
 import type { DlqSearch } from '../../routes/search.js';
 
 const parameters = [
@@ -39,3 +46,8 @@ export const addressOfText = (text: string | undefined, before: DlqSearch): Part
   }
   return { ...address, q: formatFilter(rest) };
 };
+
+export const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
+  total === 0 && !isExact
+    ? 'No match among the newest dead tasks'
+    : `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;

@@ -9,7 +9,7 @@ import {
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useState, type ReactNode } from 'react';
-import { useTopErrorGroups } from '../../api/dead-tasks.js';
+import { useDeathHistogram, useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
 import { EarlierDeadWarning } from '../../components/earlier-dead.js';
 import { ChoiceFilter } from '../../components/filters.js';
@@ -21,8 +21,14 @@ import { SampleMessages } from '../../components/sample-messages.js';
 import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { formatCount } from '../../format.js';
-import { bulkActionSearch, deadTaskFilterOf, type BulkActionSearch } from '../../routes/search.js';
+import {
+  bulkActionSearch,
+  deadTaskFilterOf,
+  deadTaskQueryOf,
+  type BulkActionSearch,
+} from '../../routes/search.js';
 import { DataTable, type Column } from '../../table/data-table.js';
+import { describeMatches } from '../dlq/search-text.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
 import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
 import { useFirstTasks } from './first-tasks.js';
@@ -203,6 +209,12 @@ const counting = (
   </output>
 );
 
+/** The preview of a large selection takes seconds, and the histogram knows its size much sooner. */
+const EarlyCount = ({ search }: { readonly search: BulkActionSearch }) => {
+  const { data } = useDeathHistogram(deadTaskQueryOf(search));
+  return data !== undefined && data.total > 0 && <p className="section-text">{describeMatches(data)}.</p>;
+};
+
 /** A bulk action before it starts: its tasks, its preview and its options. */
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
@@ -231,7 +243,14 @@ export const BulkActionPage = () => {
         {action === 'restart' && first.field}
       </Subjects>
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
-      {query.error === null && preview === undefined && <Section title="2. Preview">{counting}</Section>}
+      {query.error === null && preview === undefined && (
+        <Section title="2. Preview">
+          {counting}
+          {isOnDeadTasks(action) && (search.ids ?? search.joinId ?? search.asOf) === undefined && (
+            <EarlyCount search={search} />
+          )}
+        </Section>
+      )}
       {preview !== undefined && (
         <>
           <Section title="2. Preview" aside={isLoading && counting}>

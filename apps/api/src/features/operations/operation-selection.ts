@@ -76,7 +76,7 @@ export const selectionOf = async (
   const matching = await narrowSelection(sql, tagged);
   if (first !== undefined) return { ...matching, ids: await findFirstIds(sql, matching, first) };
   const max = limits.operationTasks;
-  const count = await countSelected(sql, matching, max + 1);
+  const count = searchedIds?.length ?? (await countSelected(sql, matching, max + 1));
   const linkedIds =
     action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
   const selection = { ...matching, linkedIds };
