@@ -85,7 +85,7 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
         </p>
       ))}
       <PendingNotice lead="Excluded tasks wait for their turn in" operations={preview.pendingIn} />
-      <SampleMessages label="Some of their messages" messages={preview.messages} />
+      <SampleMessages label="Some messages of the matching tasks" messages={preview.messages} />
       {(queues.length > 1 || queues.some(({ paused }) => paused)) && (
         <PreviewQueues action={action} queues={queues} />
       )}
