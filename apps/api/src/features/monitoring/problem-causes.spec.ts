@@ -55,3 +55,9 @@ it('A list that is too long keeps the causes, and the problems of other queues',
     { queue: 'mail' },
   ]);
 });
+
+it('A list that is too long keeps the worst problem of each queue', () => {
+  const rising = (recentDeaths: number) => problem('rising-error', { numbers: { recentDeaths } });
+  const elsewhere = { ...wait, queue: 'mail' };
+  expect(mostTelling([rising(3), rising(4), rising(90), elsewhere], 2)).toEqual([rising(90), elsewhere]);
+});

@@ -103,9 +103,24 @@ export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFac
 
 const isFolded = ({ group, folded }: HealthProblem): boolean => group !== undefined && folded === undefined;
 
-/** At most so many problems, in their order. Folded ones are left out first, so that one outage hides no other. */
+const deathsOf = ({ numbers }: HealthProblem): number => numbers['recentDeaths'] ?? 0;
+
+/** Keeps the order of urgency. Among rising errors, the one with the most deaths comes first. */
+const worstFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
+  [...groupBy(problems, ({ severity, kind }) => `${severity} ${kind}`).values()].flatMap((alike) =>
+    alike.toSorted((left, right) => deathsOf(right) - deathsOf(left)),
+  );
+
+/** The worst problem of each queue, then the second of each, and so on. */
+const inTurns = (problems: readonly HealthProblem[]): HealthProblem[] =>
+  [...groupBy(problems, ({ queue }) => queue).values()]
+    .flatMap((own) => worstFirst(own).map((problem, turn) => ({ problem, turn })))
+    .sort((left, right) => left.turn - right.turn)
+    .map(({ problem }) => problem);
+
+/** At most so many problems, in their order. Folded ones are left out first, and queues take turns, so that no queue hides another. */
 export const mostTelling = (problems: readonly HealthProblem[], limit: number): HealthProblem[] => {
-  const causesFirst = [...problems.filter((one) => !isFolded(one)), ...problems.filter(isFolded)];
+  const causesFirst = [problems.filter((one) => !isFolded(one)), problems.filter(isFolded)].flatMap(inTurns);
   const kept = new Set(causesFirst.slice(0, limit));
   return problems.filter((problem) => kept.has(problem));
 };
