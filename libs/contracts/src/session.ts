@@ -58,6 +58,12 @@ export const consolePath = z
 export const signInWays = z.object({
   local: z.boolean(),
   provider: z.object({ name: z.string() }).nullable(),
+  firstPassword: z
+    .boolean()
+    .optional()
+    .describe(
+      'True while `first-credentials.json` holds the first password. Only a caller on the machine of Spool is told.',
+    ),
 });
 export type SignInWays = z.infer<typeof signInWays>;
 

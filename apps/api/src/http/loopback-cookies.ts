@@ -21,7 +21,7 @@ const isBehindHttps = ({ headers }: FastifyRequest): boolean =>
     /https/i.test(String(value)),
   );
 
-const isLoopbackHttp = (request: FastifyRequest): boolean =>
+export const isLoopbackHttp = (request: FastifyRequest): boolean =>
   request.server.allowsLoopbackCookies && !isBehindHttps(request) && isSecureOrigin(`http://${request.host}`);
 
 /** Sets a cookie of `credentials.ts`, and its copy where that applies. */

@@ -263,6 +263,14 @@ describe('The first operator’s password', () => {
   const kept = async (directory: string): Promise<Record<string, unknown>> =>
     JSON.parse(await readFile(fileIn(directory), 'utf8'));
 
+  const waysFor = async (headers = {}) =>
+    (await spool.call('GET', '/v1/session/ways', undefined, headers)).body;
+
+  it('is mentioned to a browser on the machine, and not behind a proxy', async () => {
+    expect(await waysFor()).toEqual({ local: true, provider: null, firstPassword: true });
+    expect(await waysFor({ 'x-forwarded-proto': 'https' })).toEqual({ local: true, provider: null });
+  });
+
   it('is removed from the file when it is changed, on other replicas too', async () => {
     const before = await kept(spool.dataDirectory);
     expect(before['password']).toBe(adminPassword);
@@ -271,6 +279,7 @@ describe('The first operator’s password', () => {
     expect((await call('POST', '/v1/session/password', change)).status).toBe(204);
     const { password: _password, ...rest } = before;
     expect(await kept(spool.dataDirectory)).toEqual(rest);
+    expect(await waysFor()).not.toHaveProperty('firstPassword');
     // As if another replica had changed it: the file still has it here.
     await writeFile(fileIn(spool.dataDirectory), JSON.stringify(before));
     await until(

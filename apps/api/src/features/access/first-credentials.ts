@@ -140,6 +140,10 @@ export class FirstCredentialsFile {
     @Inject(LOGGER) private readonly logger: Logger,
   ) {}
 
+  async hasPassword(): Promise<boolean> {
+    return (await this.read())?.password !== undefined;
+  }
+
   /** Removes the password once any replica changed it or removed its operator. */
   async removeChangedPassword(): Promise<void> {
     const credentials = await this.read();

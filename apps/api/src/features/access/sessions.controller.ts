@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { type Config, CONFIG } from '../../config/config.js';
 import { isSecureOrigin } from '../../config/setting-types.js';
 import { checkOrigin } from '../../http/access-control.js';
-import { setCookie } from '../../http/loopback-cookies.js';
+import { setCookie, isLoopbackHttp } from '../../http/loopback-cookies.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
 import {
   endedSessionCookie,
@@ -16,6 +16,7 @@ import {
 } from '../../shared/credentials.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { providerSignInSeconds } from '../../store/sign-ins.js';
+import { FirstCredentialsFile } from './first-credentials.js';
 import { IdentityProvider } from './identity-provider.js';
 import { ProviderSignInService } from './provider-sign-in.service.js';
 import { SessionsService, type SignInClient, toSessionResponse } from './sessions.service.js';
@@ -103,13 +104,22 @@ export class ProviderSignInController {
   constructor(
     private readonly signIns: ProviderSignInService,
     private readonly provider: IdentityProvider,
+    private readonly credentials: FirstCredentialsFile,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   @Serves(routes.getSignInWays)
-  getWays(): ResponseOf<typeof routes.getSignInWays> {
+  async getWays({
+    request,
+  }: Call<typeof routes.getSignInWays>): Promise<ResponseOf<typeof routes.getSignInWays>> {
     const { name } = this.provider;
-    return { local: this.config.localSignIn === 'on', provider: name === null ? null : { name } };
+    const ways = { local: this.config.localSignIn === 'on', provider: name === null ? null : { name } };
+    // Strangers need not learn that the first password still works.
+    const isOnMachine =
+      isLoopbackHttp(request) && (request.address.startsWith('127.') || request.address === '::1');
+    return ways.local && isOnMachine && (await this.credentials.hasPassword())
+      ? { ...ways, firstPassword: true }
+      : ways;
   }
 
   @Serves(routes.beginProviderSignIn)
