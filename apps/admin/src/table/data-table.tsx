@@ -41,6 +41,8 @@ export interface Column<Row> {
   /** Whether the column is shown in a narrow table, such as beside a panel; as on a phone by default. */
   readonly showsWhenNarrow?: boolean;
   readonly isHeaderHidden?: boolean;
+  /** Whether a cell can have a second line. The rows are then higher at every width, so that a panel moves none. */
+  readonly hasTwoLines?: boolean;
 }
 
 /** Fits the longest relative time, `23 h 59 min ago`, in one line. */
@@ -133,6 +135,7 @@ export interface DataTableProps<Row> {
 }
 
 const rowHeightPx = 32;
+const twoLineRowHeightPx = 42;
 const phoneRowHeightPx = 44;
 /** The line above a list, and its headings. */
 const stickyHeightPx = 58;
@@ -151,10 +154,11 @@ const useScrollMargin = (scroller: HTMLElement | null, rowCount: number) => {
 };
 
 /** Computes the rows on the screen and their height, and reports them to `onVisible`. */
-const useVisibleRows = (rowCount: number, onVisible: DataTableProps<unknown>['onVisible']) => {
+const useVisibleRows = <Row,>({ rows: { length: rowCount }, columns, onVisible }: DataTableProps<Row>) => {
   const scroller = useScroller();
   const isPhone = useMediaQuery('(max-width: 640px)') ?? false;
-  const rowHeight = isPhone ? phoneRowHeightPx : rowHeightPx;
+  const deskHeight = columns.some(({ hasTwoLines }) => hasTwoLines) ? twoLineRowHeightPx : rowHeightPx;
+  const rowHeight = isPhone ? phoneRowHeightPx : deskHeight;
   const { body, margin } = useScrollMargin(scroller, rowCount);
   // oxlint-disable-next-line react/incompatible-library -- the React Compiler is not in use
   const virtualizer = useVirtualizer({
@@ -350,8 +354,8 @@ const BodyRow = <Row,>({ table, model, rowHeight, keys }: BodyRowProps<Row>) => 
  * that nothing shifts while rows are added and removed.
  */
 export const DataTable = <Row,>(props: DataTableProps<Row>) => {
-  const { label, columns, rows, rowKey, selection, onVisible } = props;
-  const { body, rowHeight, totalHeight, shown, scrollTo } = useVisibleRows(rows.length, onVisible);
+  const { label, columns, rows, rowKey, selection } = props;
+  const { body, rowHeight, totalHeight, shown, scrollTo } = useVisibleRows(props);
   const table = useTableModel(columns, rows, shown);
   const keys = useRowKeys(props, scrollTo);
   return (

@@ -39,7 +39,7 @@ const facts: readonly Column<DeadTask>[] = [
     showsOnPhone: false,
     cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
   },
-  { name: 'Error', cell: (task) => <ErrorCell task={task} /> },
+  { name: 'Error', hasTwoLines: true, cell: (task) => <ErrorCell task={task} /> },
   { name: 'Attempts', width: 80, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
 ];
 

@@ -74,12 +74,27 @@ const useChoice = ({ histogram: { from, stepMs, buckets }, onSelect }: DeathHist
   return { span: choice && spanOf(choice), cursor, handlers };
 };
 
+/** Few enough to leave the usual periods as they are. */
+const minBars = 24;
+
+/** Deaths within one second would be one block as wide as the page, so empty bars go before a short span. */
+const widened = (histogram: DeadTaskHistogram): DeadTaskHistogram => {
+  const { from, stepMs, buckets, isExact } = histogram;
+  const length = minBars - buckets.length;
+  // Before an inexact histogram, nobody has counted.
+  if (length <= 0 || !isExact) return histogram;
+  const fromMs = Date.parse(from) - length * stepMs;
+  const empty = Array.from({ length }, (_, step) => ({ at: isoTime(fromMs + step * stepMs), count: 0 }));
+  return { ...histogram, from: isoTime(fromMs), buckets: [...empty, ...buckets] };
+};
+
 /** The deaths over time as bars, from which a span is chosen. */
 export const DeathHistogram = (props: DeathHistogramProps) => {
-  const { from, to, stepMs, buckets } = props.histogram;
+  const histogram = widened(props.histogram);
+  const { from, to, stepMs, buckets } = histogram;
   const zone = zoneName(useZone());
   const hintId = useId();
-  const { span, cursor, handlers } = useChoice(props);
+  const { span, cursor, handlers } = useChoice({ ...props, histogram });
   const timeOf = (atMs: number): string =>
     formatTime(isoTime(atMs), zone).slice(5, stepMs < minuteMs ? 19 : 16);
   const isChosen = (at: string): boolean =>

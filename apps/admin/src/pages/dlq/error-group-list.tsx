@@ -16,6 +16,7 @@ import { WithQueue } from './with-queue.js';
 const groupColumns: readonly Column<DeadTaskGroup>[] = [
   {
     name: 'Error',
+    hasTwoLines: true,
     cell: ({ group, queue, errorType, message }) => (
       <WithQueue queue={queue}>
         <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>

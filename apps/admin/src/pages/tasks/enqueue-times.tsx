@@ -38,7 +38,7 @@ export const EnqueueTimes = ({ q, times, onChange }: EnqueueTimesProps) => {
     />
   );
   return (
-    <div className="filters enqueue-times">
+    <div className="filters">
       {field('from', from)}
       {field('until', to)}
     </div>
