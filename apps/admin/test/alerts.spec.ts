@@ -72,7 +72,7 @@ describe('the problems on the page of alerts', () => {
     await stage.client.queues.put('counted', { onDeath: 'hold' });
     await makeDeadTask(stage.client, 'counted', { payload: 1, threadId: 'counted' }, { message: 'Away' });
     const page = await stage.open('/');
-    await expectShown(page.getByRole('link', { name: 'counted has 1 held thread' }));
+    await expectShown(page.getByText('1 thread is held'));
     const heading = await page.getByRole('region', { name: 'Health' }).locator('h2').innerText();
 
     await page.getByRole('link', { name: 'Alerts' }).click();

@@ -1,5 +1,6 @@
 // @nightly It follows long paths in a browser.
 // @builds @spool/client
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -8,7 +9,7 @@ import type { Page } from 'playwright-core';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { inRepository, runShell } from '@spool/test-bed/support/manual.js';
 import { forAllTests } from '@spool/test-bed/support/spool.js';
-import { rowsOf, setUpConsole } from './support/console.js';
+import { setUpConsole } from './support/console.js';
 import {
   expectGone,
   expectNoBarrier,
@@ -16,6 +17,7 @@ import {
   expectSoundPage,
   expectText,
   expectValue,
+  expectCount,
 } from './support/page-checks.js';
 
 const stage = setUpConsole();
@@ -46,7 +48,7 @@ const expectNoSteps = async (): Promise<void> => {
   const page = await stage.open('/');
   await expectShown(page.getByRole('region', { name: 'Task counts' }));
   expect(await stepsOf(page).count()).toBe(0);
-  expect(calls.filter((url) => url.includes('RESTARTED'))).toEqual([]);
+  expect(calls.filter((url) => url.includes('/v1/tasks?'))).toEqual([]);
 };
 
 describe('the first steps', () => {
@@ -90,21 +92,29 @@ describe('the first steps', () => {
     await queues.delete('a');
   });
 
-  it('lead to a queue, a task, a worker that runs and a restart, and then go away', async () => {
+  it('lead to a queue, two threads, a worker that runs and a restart, and then go away', async () => {
     const page = await stage.open('/');
     await page.getByLabel('Name of the queue').fill('No good');
     await expectShown(page.locator('.step-form [aria-invalid=true]'));
     await page.getByLabel('Name of the queue').fill('mail');
     await click(page, 'Create queue');
     await expectText(page, '1 of 4 done');
-    await expectShown(page.locator('summary:focus', { hasText: 'Enqueue a task' }));
+    await expectShown(page.locator('summary:focus', { hasText: 'Enqueue two threads' }));
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await expectText(page, '2 of 4 done');
+    await stage.spool.database.write((sql) =>
+      sql.change(
+        'UPDATE tasks SET scheduled_at = scheduled_at - INTERVAL 1 MINUTE, ready_at = ready_at - INTERVAL 1 MINUTE',
+        [],
+      ),
+    );
+    await backdateEnqueues(stage.spool, 'mail');
+    await expectShown(page.getByRole('heading', { name: 'No problems and 1 note' }));
     await expectNoBarrier(page);
     const codeOf = (name: string) => page.getByRole('region', { name, exact: true }).innerText();
     await prepareClone();
-    await writeFile(path.join(folder(), 'worker.mts'), await codeOf('Worker'));
+    await writeFile(path.join(folder(), 'worker.mjs'), await codeOf('Worker'));
     const commands = await codeOf('Commands');
     // sdks/test/first-steps.spec.ts runs these two, which need more than Node.
     for (const [name, file] of [
@@ -122,17 +132,21 @@ describe('the first steps', () => {
 
     const restart = async () => {
       await expectText(page, '3 of 4 done');
-      await click(page, 'Enqueue a task that fails');
-      await page.getByRole('link', { name: 'Open the dead tasks' }).click();
-      await rowsOf(page, 'Dead tasks').first().getByText('The first try fails.').click();
-      await page.getByRole('complementary').getByRole('button', { name: 'Restart', exact: true }).click();
+      await expectShown(page.getByRole('region', { name: 'History' }).getByText('The first try fails.'));
+      await click(page, 'Restart the dead task');
     };
     const [output] = await Promise.all([
-      runShell(commands, { folder: folder(), interruptAfterLines: 2 }),
+      runShell(commands, { folder: folder(), interruptAfterLines: 6 }),
       restart(),
     ]);
 
-    expect(output).toMatch(/^Task \d+: Hello, Spool\nTask \d+: fail once\n$/);
+    expect(output.match(/\w+(?= sample-order-1)/g)).toEqual(['charge', 'pack', 'ship']);
+    expect(output).toMatch(/: ship, but fail once\n$/);
+    await expectCount(page.getByRole('region', { name: 'Sample threads' }).getByText('completed'), 6);
+    await expectText(page, '4 of 4 done');
+    await expectNoBarrier(page);
+    await stepsOf(page).getByRole('link', { name: 'Dead tasks' }).click();
+    await expectGone(stepsOf(page));
     await page.getByRole('link', { name: 'Overview' }).click();
     await expectShown(page.getByRole('region', { name: 'Task counts' }));
     await expectGone(stepsOf(page));

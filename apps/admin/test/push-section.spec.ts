@@ -5,7 +5,7 @@ import { Webhook } from 'standardwebhooks';
 import { signInNew } from '@spool/test-bed/support/callers.js';
 import { startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
-import { chooseAction, rowWith, setUpConsole, toast } from './support/console.js';
+import { chooseAction, rowWith, setUpConsole, toast, unfoldProblems } from './support/console.js';
 import {
   expectGone,
   expectNoBarrier,
@@ -37,11 +37,11 @@ const nextRequest = async (queue: string) => {
 };
 
 describe('the push of a queue', () => {
-  it('delivers the waiting task of a new user at its first attempt, to a receiver that verifies it', async () => {
+  it('delivers the waiting tasks of a new user at their first attempt, to a receiver that verifies them', async () => {
     const page = await stage.open('/');
     await page.getByLabel('Name of the queue').fill('first');
     await click(page, 'Create queue');
-    await expectShown(page.locator('summary:focus', { hasText: 'Enqueue a task' }));
+    await expectShown(page.locator('summary:focus', { hasText: 'Enqueue two threads' }));
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await expectText(page, '2 of 4 done');
@@ -59,8 +59,9 @@ describe('the push of a queue', () => {
     await page.getByLabel('URL', { exact: true }).fill(verifying.url);
     await expectNoBarrier(page);
     await click(page, 'Save');
-    await expectShown(rowWith(page, 'Last responses', '200'));
-    expect(verifying.deliveries).toHaveLength(1);
+    await expectShown(rowWith(page, 'Last responses', '200').first());
+    await expectShown(page.getByRole('link', { name: 'Completed 6' }));
+    expect(verifying.deliveries).toHaveLength(6);
     expect(await stage.client.tasks.get(verifying.deliveries[0].task.id)).toMatchObject({
       state: 'COMPLETED',
       attempt: 1,
@@ -192,6 +193,7 @@ describe('the push of a queue', () => {
       ),
     );
     const page = await stage.open('/');
+    await unfoldProblems(page, 'refused');
     await page.getByRole('link', { name: 'refused cannot push its tasks' }).click();
     await expectShown(page.getByRole('region', { name: 'Refused push' }).getByText('SPOOL_PUSH_ALLOW'));
   });

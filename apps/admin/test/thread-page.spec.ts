@@ -156,7 +156,11 @@ describe('a ledger whose task died', () => {
       await dialog.getByRole('button', { name }).click();
       await expectGone(dialog);
     };
-    await page.getByRole('link', { name: 'ledger has 1 held thread' }).click();
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: 'ledger' })
+      .getByRole('link', { name: 'Open threads' })
+      .click();
     const held = rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`);
     await expectShown(held);
     await expectSteadyPage(page);

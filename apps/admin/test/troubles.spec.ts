@@ -1,8 +1,8 @@
 // @nightly It follows long paths in a browser.
 import { expect, it } from '@jest/globals';
-import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { TaskCalls, repeat } from '@spool/test-bed/support/task-calls.js';
 import { makeTroubles } from '@spool/test-bed/support/troubles.js';
-import { rowsOf, rowWith, setUpConsole } from './support/console.js';
+import { rowsOf, rowWith, setUpConsole, unfoldProblems } from './support/console.js';
 import { expectCount, expectShown, expectSoundPage } from './support/page-checks.js';
 
 const stage = setUpConsole(({ spool }) => makeTroubles(spool));
@@ -15,6 +15,7 @@ it.each([
   const page = await stage.open(path);
   const threads = page.getByRole('link', { name: 'is blocked by task' });
   await expectSoundPage(page, text);
+  if (path === '/') await unfoldProblems(page, 'orders');
   expect(await threads.count()).toBe(0);
   await page.getByText('21 related problems: blocked thread').click();
   await expectCount(threads, 20);
@@ -22,7 +23,11 @@ it.each([
 
 it('A failing worker leads to its tasks, and is marked among the workers', async () => {
   const page = await stage.open('/');
-  await page.getByRole('link', { name: 'Worker pod-2 failed 12 of its last 12 attempts in mail' }).click();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'A worker fails 12 of 12 attempts on pod-2' })
+    .getByRole('link', { name: 'Open tasks' })
+    .click();
   await expectCount(rowsOf(page, 'Tasks'), 12);
   await stage.open('/workers');
   await expectShown(rowWith(page, 'Workers', 'pod-2').getByRole('link', { name: /failing ?12/ }));
@@ -46,4 +51,26 @@ it('“Retry now…” fits its cell, and is not offered for tasks that only wai
   expect(await cell.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   await expectShown(rowWith(page, 'Failed attempts', queue));
   expect(await page.getByRole('button', { name: `Retry now in ${queue}` }).count()).toBe(0);
+});
+
+it('The first screen shows the counts and 8 queues with 35 problems, the outage first', async () => {
+  const calls = new TaskCalls(stage.spool.call);
+  for (const [queue, errors] of Object.entries({ crm: 4, ledger: 5, media: 6, refunds: 7, search: 10 })) {
+    await calls.putQueue(queue);
+    await calls.enqueueBatch(queue, repeat(errors * 3));
+    for (const letter of 'ABCDEFGHIJ'.slice(0, errors)) {
+      const error = { type: `${letter}Error`, message: 'The receiver refused it. '.repeat(12) };
+      await calls.fail(await calls.dequeue(queue, { max: 3 }), { error, retryable: false });
+    }
+  }
+  const page = await stage.open('/');
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const health = page.getByRole('region', { name: 'Health' });
+  await expectShown(health.getByText('35 problems'));
+
+  const queues = await health.getByRole('heading', { level: 3 }).allInnerTexts();
+  expect(queues.slice(0, 6)).toEqual(['orders', 'codes', 'search', 'refunds', 'media', 'ledger']);
+  expect(queues).toHaveLength(8);
+  for (const part of [page.getByRole('region', { name: 'Task counts' }), health])
+    expect(await part.evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThan(900);
 });

@@ -72,6 +72,9 @@ export const healthProblem = z.object({
 });
 export type HealthProblem = z.infer<typeof healthProblem>;
 
+/** In the message of a problem, a task's error follows these words. */
+export const lastErrorWords = ' Last error: ';
+
 /** A problem with the others that have the same cause. */
 export interface ProblemFold {
   readonly problem: HealthProblem;

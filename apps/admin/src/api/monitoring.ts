@@ -5,6 +5,7 @@ import { useLiveList } from '../live/live-list.js';
 import { useLive, type LiveScope } from '../live/live-updates.js';
 import { client, useRead } from './client.js';
 import { maxQueues } from './queues.js';
+import { withSamplesAsNotes } from './samples.js';
 
 /** Many problems begin by the passing of time, without an event. */
 const maxIntervalMs = 4_000;
@@ -13,7 +14,8 @@ const maxIntervalMs = 4_000;
 export const useProblems = (queue?: string) =>
   useQuery({
     queryKey: ['problems', queue],
-    queryFn: ({ signal }) => client.problems.list({ queue }, { signal }),
+    queryFn: async ({ signal }) =>
+      withSamplesAsNotes(await client.problems.list({ queue }, { signal }), signal),
     refetchInterval: useLive().state === 'live' && maxIntervalMs,
     meta: { changes: ['queues', 'tasks', 'dead-tasks', 'operations'], queue, minIntervalMs: 3_000 },
   });
@@ -64,13 +66,3 @@ export const useQueueActivity = (): ReadonlyMap<string, QueueActivity> | undefin
   });
   return useMemo(() => data && new Map(data.items.map((activity) => [activity.queue, activity])), [data]);
 };
-
-/** Whether a restarted dead task is kept. It is read only while `isWanted`. */
-export const useHasRestart = (isWanted: boolean) =>
-  useQuery({
-    queryKey: ['tasks', 'any-restarted'],
-    queryFn: async ({ signal }) =>
-      (await client.tasks.list({ state: 'RESTARTED', limit: 1 }, { signal })).items.length > 0,
-    enabled: isWanted,
-    meta: { changes: ['dead-tasks'] },
-  });

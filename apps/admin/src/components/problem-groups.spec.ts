@@ -35,13 +35,26 @@ describe('The lines of a queue', () => {
   });
 });
 
-it('Queues are ordered by severity, then by size', () => {
+it('Queues are ordered by harm, then by size', () => {
   const groups = groupByQueue([
     problem('no-workers', 'critical', { ready: 2, oldestReadyAgeMs: 900_000 }, 'small'),
     problem('dead-tasks', 'warning', { deadTasks: 9_000 }, 'dead'),
     problem('no-workers', 'critical', { ready: 300, oldestReadyAgeMs: 40_000 }, 'large'),
+    problem('rising-error', 'critical', { recentDeaths: 3, deadTasks: 5_000 }, 'few'),
+    problem('rising-error', 'critical', { recentDeaths: 400 }, 'many'),
+    problem('held-threads', 'critical', { threads: 400 }, 'many'),
+    problem('failing-attempts', 'warning', { failedAttempts: 500 }, 'flaky'),
+    problem('failing-attempts', 'critical', { failedAttempts: 150 }, 'down'),
   ]);
-  expect(groups.map(({ queue }) => queue)).toEqual(['large', 'small', 'dead']);
+  expect(groups.map(({ queue }) => queue)).toEqual([
+    'large',
+    'down',
+    'small',
+    'many',
+    'flaky',
+    'few',
+    'dead',
+  ]);
 });
 
 it('An outage counts once, also with more problems than the list holds', () => {

@@ -1,4 +1,5 @@
-import { foldProblems, healthProblemSeverity, type HealthProblem, type ProblemFold } from '@spool/contracts';
+import { foldProblems, type HealthProblem, type ProblemFold } from '@spool/contracts';
+import { compareHarm } from './problem-harm.js';
 
 /** A line of a list of problems. */
 export interface ProblemLine extends ProblemFold {
@@ -12,31 +13,9 @@ export interface ProblemGroup {
   readonly lines: readonly ProblemLine[];
 }
 
-const sizeNames = [
-  'ready',
-  'backlog',
-  'unhandledTasks',
-  'waiting',
-  'deadTasks',
-  'pending',
-  'threads',
-  'leases',
-  'live',
-  'expired',
-];
-
-/** How many tasks or threads a problem concerns. */
-const sizeOf = ({ numbers }: HealthProblem): number =>
-  Math.max(0, ...sizeNames.map((name) => numbers[name] ?? 0));
-
 /** A queue that forwards its dead tasks or keeps none has the problem too, but nothing to list. */
 export const hasDeadTasks = ({ kind, numbers }: HealthProblem): boolean =>
   kind === 'dead-tasks' && numbers['deadTasks'] !== 0;
-
-const rankOf = ({ severity }: ProblemFold): number => healthProblemSeverity.options.indexOf(severity);
-
-const worstFirst = (left: ProblemFold, right: ProblemFold): number =>
-  rankOf(left) - rankOf(right) || sizeOf(right.problem) - sizeOf(left.problem);
 
 /**
  * The problems of one queue, each with its recurrences. A death can hold a thread, belong to a rising or a
@@ -51,7 +30,9 @@ const withDeathsOnce = (problems: readonly HealthProblem[]): [HealthProblem, Hea
   const hosts = new Map(
     recurring.map((one) => [one, rising.find(({ subject }) => subject.id === one.subject.id) ?? holding]),
   );
-  const errorSizes = new Map([...rising, ...recurring].map((one) => [one.subject.id, sizeOf(one)]));
+  const errorSizes = new Map(
+    [...rising, ...recurring].map((one) => [one.subject.id, one.numbers['deadTasks'] ?? 0]),
+  );
   const isDeadTold =
     holding !== undefined || [...errorSizes.values()].reduce((sum, size) => sum + size, 0) >= deadCount;
   return problems
@@ -63,7 +44,7 @@ const queuesOf = (problems: readonly HealthProblem[]): string[] => [
   ...new Set(problems.map(({ queue }) => queue)),
 ];
 
-/** One line for each cause, by severity and then by size. */
+/** One line for each cause, the most harmful first. */
 export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
   const told = new Map(
     queuesOf(problems).flatMap((queue) =>
@@ -71,7 +52,7 @@ export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
     ),
   );
   return foldProblems([...told.keys()])
-    .toSorted(worstFirst)
+    .toSorted((left, right) => compareHarm([left], [right]))
     .map((fold) => ({
       ...fold,
       related: fold.related.flatMap((one) => [one, ...(told.get(one) ?? [])]),
@@ -79,11 +60,13 @@ export const linesOf = (problems: readonly HealthProblem[]): ProblemLine[] => {
     }));
 };
 
-/** Problems by the queue of their cause. The queue with the worst problem comes first. */
+/** Problems by the queue of their cause. The queue with the most harm comes first. */
 export const groupByQueue = (problems: readonly HealthProblem[]): ProblemGroup[] => {
   const lines = linesOf(problems);
-  return queuesOf(lines.map(({ problem }) => problem)).map((queue) => ({
-    queue,
-    lines: lines.filter(({ problem }) => problem.queue === queue),
-  }));
+  return queuesOf(lines.map(({ problem }) => problem))
+    .map((queue) => ({
+      queue,
+      lines: lines.filter(({ problem }) => problem.queue === queue),
+    }))
+    .toSorted((left, right) => compareHarm(left.lines, right.lines));
 };

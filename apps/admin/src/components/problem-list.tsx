@@ -1,45 +1,12 @@
-import {
-  type FailingChannel,
-  formatFilterPart,
-  type HealthProblem,
-  type HealthProblemSeverity,
-} from '@spool/contracts';
-import { Link, type LinkProps } from '@tanstack/react-router';
+import { type FailingChannel, type HealthProblem, type HealthProblemSeverity } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { formatCounted } from '../format.js';
 import { TaskLink } from './links.js';
-import { hasDeadTasks, type ProblemLine } from './problem-groups.js';
+import { type ProblemLine } from './problem-groups.js';
+import { targetOf } from './problem-target.js';
 import { IsolatedText } from './text.js';
 import './problem-list.css';
-
-/** The page that shows what has a problem. */
-const targetOf = (problem: HealthProblem): Pick<LinkProps, 'to' | 'params' | 'search'> => {
-  const { kind, subject, queue } = problem;
-  if (kind === 'held-threads') return { to: '/threads', search: { queue, show: 'held' } };
-  if (kind === 'expired-tasks') return { to: '/tasks', search: { q: `queue:${queue} state:expired` } };
-  if (hasDeadTasks(problem)) return { to: '/dlq', search: { queue } };
-  switch (subject.type) {
-    case 'operation':
-      return { to: '/operations/$operationId', params: { operationId: subject.id } };
-    case 'queue':
-      return { to: '/queues/$queue', params: { queue } };
-    case 'thread':
-      return { to: '/threads/line', search: { threadId: subject.id, queue: subject.scope ?? undefined } };
-    case 'worker': {
-      const among = kind === 'failing-worker' ? `queue:${queue}` : 'state:running';
-      return {
-        to: '/tasks',
-        search: { q: `${among} ${formatFilterPart({ key: 'worker', value: subject.id })}` },
-      };
-    }
-    case 'schedule':
-      return { to: '/schedules/$schedule', params: { schedule: subject.id } };
-    case 'join':
-      return { to: '/joins/$joinId', params: { joinId: subject.id } };
-    case 'dead-task-group':
-      return { to: '/dlq', search: { queue, group: subject.id } };
-  }
-};
 
 const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => (
   <Link {...targetOf(problem)}>

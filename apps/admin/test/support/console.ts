@@ -52,7 +52,7 @@ const emptyConsole = `(async () => {
     root.addChildren([...root.children, new Route({ getParentRoute: () => root, path: '/no-page' })]);
     router.setRoutes(router.buildRouteTree());
   }
-  await router.navigate({ href: '/no-page' });
+  await router.navigate({ href: '/no-page', ignoreBlocker: true });
   for (const button of document.querySelectorAll('.mantine-Notification-closeButton')) button.click();
   while (document.querySelector('.app-layout, .mantine-Notification-root')) await new Promise(requestAnimationFrame);
   router.clearCache();
@@ -258,6 +258,10 @@ export const chooseAction = async (page: Page, name: string, menu = 'More action
   await page.getByRole('button', { name: menu }).click();
   await page.getByRole('menuitem', { name }).click();
 };
+
+/** Unfolds the problems of a queue on the overview. */
+export const unfoldProblems = (page: Page, queue: string): Promise<void> =>
+  page.getByRole('button', { name: new RegExp(`about ${queue}$`) }).click();
 
 /** The field of the command palette. */
 export const paletteField = (page: Page): Locator =>

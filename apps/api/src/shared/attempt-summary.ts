@@ -180,6 +180,3 @@ export const withoutQuotes = (
     responses: responses.filter((response) => !quotes.has(response)),
   };
 };
-
-/** In the message of a problem, a task's error follows these words. */
-export const lastErrorWords = ' Last error: ';

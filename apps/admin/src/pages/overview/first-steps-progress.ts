@@ -1,6 +1,6 @@
-import type { Queue } from '@spool/contracts';
+import type { Queue, TaskSummary } from '@spool/contracts';
 import { useEffect, useState } from 'react';
-import { useHasRestart } from '../../api/monitoring.js';
+import { useSamples } from '../../api/samples.js';
 import { useMissingPermission } from '../../api/session.js';
 import { dayMs } from '../../format.js';
 import { storedObservable, useObservable } from '../../observable.js';
@@ -9,8 +9,8 @@ import { storedObservable, useObservable } from '../../observable.js';
 export interface Progress {
   /** The queue that the steps use: the oldest one. */
   readonly queue: Queue | undefined;
-  readonly hasTask: boolean;
-  readonly hasCompleted: boolean;
+  readonly samples: readonly TaskSummary[];
+  readonly hasRun: boolean;
   readonly hasRestart: boolean;
 }
 
@@ -41,15 +41,19 @@ export const useFirstSteps = (queues: readonly Queue[]) => {
   const [openedAtMs] = useState(Date.now);
   const isAdministrator = useMissingPermission('admin') === null;
   const isWanted = !useObservable(isClosed) && isAdministrator && isNew(queues, openedAtMs);
-  const restart = useHasRestart(isWanted);
-  const hasRestart = restart.data === true;
-  const hasCompleted = queues.some(({ counts }) => counts.completed > 0);
-  const isDone = isWanted && hasRestart && hasCompleted;
+  const { data: samples = [], isPending } = useSamples(isWanted);
+  const hasRestart = samples.some(({ state }) => state === 'RESTARTED');
+  const isLive = samples.some(({ state }) => state === 'ENQUEUED' || state === 'IN_PROGRESS');
+  const hasRun = hasRestart || (samples.length > 0 && !isLive);
+  // Whoever finishes the steps sees their end, until they leave the page.
+  const [wasUnfinished, setWasUnfinished] = useState(false);
+  if (isWanted && !isPending && !hasRestart && !wasUnfinished) setWasUnfinished(true);
+  const isOver = isWanted && hasRestart && !wasUnfinished;
   // The tasks that prove the steps are pruned one day, and the steps must not return then.
   useEffect(() => {
-    if (isDone) setFirstStepsClosed(true);
-  }, [isDone]);
+    if (isOver) setFirstStepsClosed(true);
+  }, [isOver]);
   const [queue] = queues.toSorted((left, right) => Date.parse(left.createdAt) - Date.parse(right.createdAt));
-  const progress: Progress = { queue, hasTask: taskCountOf(queues) > 0, hasCompleted, hasRestart };
-  return { progress: isWanted && !isDone ? progress : null, isLoading: isWanted && restart.isPending };
+  const progress: Progress = { queue, samples, hasRun, hasRestart };
+  return { progress: isWanted && !isOver ? progress : null, isLoading: isWanted && isPending };
 };

@@ -1,19 +1,18 @@
 import { Button, TextInput } from '@mantine/core';
 import { queueConfiguration, queueName, type Queue } from '@spool/contracts';
-import { Link } from '@tanstack/react-router';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useCreateQueue } from '../../api/queues.js';
 import { useMissingPermission, useSession } from '../../api/session.js';
-import { useEnqueue } from '../../api/tasks.js';
 import { ActionButton } from '../../components/buttons.js';
-import { TaskLink } from '../../components/links.js';
 import { restoreFocus } from '../../components/page.js';
 import { describeError } from '../../components/query-result.js';
 import { StatusIcon } from '../../components/task-status.js';
-import { showFailure, showSuccess, showUndoable } from '../../components/toasts.js';
+import { showUndoable } from '../../components/toasts.js';
+import { FirstRestart } from './first-restart.js';
 import { setFirstStepsClosed, type Progress } from './first-steps-progress.js';
 import { FirstWorker } from './first-worker.js';
-import { failingPayload, sampleType } from './sample-workers.js';
+import { EnqueueSamplesButton, SampleThreads } from './sample-threads.js';
+import './first-steps.css';
 
 interface QueueProps {
   readonly queue: Queue;
@@ -53,71 +52,15 @@ const CreateQueue = () => {
   );
 };
 
-interface SampleButtonProps extends QueueProps {
-  readonly label: string;
-  readonly payload: string;
-}
-
-/** A sample has one attempt, so that a failure is a dead task at once. */
-const SampleButton = ({ queue, label, payload }: SampleButtonProps) => {
-  const { run, isPending } = useEnqueue(queue.name);
-  const enqueue = () =>
-    run(
-      { type: sampleType, payload: JSON.stringify(payload), maxAttempts: 1 },
-      {
-        notify: ({ id }) =>
-          showSuccess(
-            <span>
-              Enqueued task <TaskLink id={id} />
-            </span>,
-          ),
-        notifyFailure: (error) => showFailure('Nothing was enqueued', error),
-      },
-    );
-  return <ActionButton label={label} isBusy={isPending} onClick={enqueue} />;
-};
-
-const EnqueueTask = ({ queue }: QueueProps) => (
+const EnqueueThreads = ({ queue }: QueueProps) => (
   <>
     <p>
-      A task is a JSON payload with a type. This one has the type <code>{sampleType}</code>, and goes to{' '}
-      {queue.name}.
+      Tasks with the same thread id run one at a time, oldest first. Different threads run side by side. The
+      sample has a thread for each of two orders, with the tasks charge, pack and ship. One task will fail.
     </p>
-    <SampleButton queue={queue} label="Enqueue a sample task" payload="Hello, Spool" />
+    <EnqueueSamplesButton queue={queue.name} />
   </>
 );
-
-const RunTask = ({ queue }: QueueProps) => (
-  <>
-    <FirstWorker queue={queue} />
-    <p>
-      The sample worker takes only tasks of the type <code>{sampleType}</code>.
-    </p>
-    <SampleButton queue={queue} label="Enqueue another sample task" payload="Hello again" />
-  </>
-);
-
-const RestartTask = ({ queue }: QueueProps) =>
-  queue.counts.dead > 0 ? (
-    <p>
-      A task has died.{' '}
-      <Link to="/dlq" search={{ queue: queue.name, view: 'tasks' }}>
-        Open the dead tasks
-      </Link>
-      , click it to read its error, and choose Restart.
-    </p>
-  ) : (
-    <>
-      <p>
-        A task that fails its last attempt is dead, and waits for you. This one has a single attempt and the
-        payload <code>"{failingPayload}"</code>.{' '}
-        {queue.push === null
-          ? 'The worker from the previous step fails the task once, and completes it after you restart it.'
-          : 'Make your endpoint respond to this task with the status 500.'}
-      </p>
-      <SampleButton queue={queue} label="Enqueue a task that fails" payload={failingPayload} />
-    </>
-  );
 
 interface Step {
   readonly title: string;
@@ -125,15 +68,23 @@ interface Step {
   readonly guide: ReactNode;
 }
 
-const stepsOf = ({ queue, hasTask, hasCompleted, hasRestart }: Progress): Step[] => [
+const stepsOf = ({ queue, samples, hasRun, hasRestart }: Progress): Step[] => [
   { title: 'Create a queue', isDone: queue !== undefined, guide: queue === undefined && <CreateQueue /> },
-  { title: 'Enqueue a task', isDone: hasTask, guide: queue && <EnqueueTask queue={queue} /> },
   {
-    title: 'Complete it with a worker or by push',
-    isDone: hasCompleted,
-    guide: queue && <RunTask queue={queue} />,
+    title: 'Enqueue two threads',
+    isDone: samples.length > 0,
+    guide: queue && samples.length === 0 && <EnqueueThreads queue={queue} />,
   },
-  { title: 'Restart a dead task', isDone: hasRestart, guide: queue && <RestartTask queue={queue} /> },
+  {
+    title: 'Run them with a worker or by push',
+    isDone: hasRun,
+    guide: queue && <FirstWorker queue={queue} />,
+  },
+  {
+    title: 'Read the timeline, and restart the dead task',
+    isDone: hasRestart,
+    guide: queue && hasRun && <FirstRestart queue={queue} samples={samples} />,
+  },
 ];
 
 const hide = (): void => {
@@ -166,8 +117,9 @@ const useFocusOnNext = (nextTitle: string | undefined) => {
 
 /** Leads through the first steps. The next one is open, and one that is done can be opened again. */
 export const FirstSteps = ({ progress }: { readonly progress: Progress }) => {
+  const { queue, samples } = progress;
   const steps = stepsOf(progress);
-  const next = steps.find(({ isDone }) => !isDone);
+  const next = steps.find(({ isDone }) => !isDone) ?? steps.at(-1);
   const section = useFocusOnNext(next?.title);
   return (
     <section ref={section} className="first-steps" aria-label="First steps">
@@ -178,6 +130,7 @@ export const FirstSteps = ({ progress }: { readonly progress: Progress }) => {
         </output>
         <ActionButton label="Hide" name="Hide the first steps" variant="subtle" onClick={hide} />
       </div>
+      {queue !== undefined && samples.length > 0 && <SampleThreads queue={queue.name} samples={samples} />}
       <ol>
         {steps.map((step, index) => {
           const title = (

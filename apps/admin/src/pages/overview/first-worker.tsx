@@ -27,7 +27,7 @@ const WorkerGuide = ({ queue, worker: { file, sourceOf, commands }, children }: 
       Save this worker as <code>{file}</code> in the folder where you started Spool.
     </p>
     <Code label="Worker" text={sourceOf(window.location.origin, queue)} />
-    <p>Run it in a second terminal, and leave it running.</p>
+    <p>Run it in a second terminal, leave it running, and watch the two threads above.</p>
     <Code label="Commands" text={commands} />
     <p className="faint">
       The first line reads the API key that Spool saved to a file at its first start. Without that file,{' '}
@@ -74,9 +74,9 @@ export const FirstWorker = ({ queue: { name, push } }: { readonly queue: Queue }
     </Tabs.List>
     <Tabs.Panel value="typescript">
       <WorkerGuide queue={name} worker={typeScriptWorker}>
-        A clone of Spool’s repository already contains the client and the compiler. For your own project, run{' '}
-        <code>npm run package</code> in a clone. Then install <code>dist/packages/spool-*.tgz</code>,
-        TypeScript 6 or newer, and <code>@types/node</code>.
+        The worker is both TypeScript and JavaScript. A clone of Spool’s repository already contains the
+        client. For your own project, run <code>npm run package</code> in a clone, and install{' '}
+        <code>dist/packages/spool-*.tgz</code>.
       </WorkerGuide>
     </Tabs.Panel>
     <Tabs.Panel value="java">

@@ -1,3 +1,4 @@
+import { useMediaQuery } from '@mantine/hooks';
 import type {
   DeadTaskGroup,
   Operation,
@@ -28,7 +29,6 @@ import { OperationBadge, OperationLink } from '../operations/operation-progress.
 import { FirstSteps, NoQueueNotice } from './first-steps.js';
 import { useFirstSteps } from './first-steps-progress.js';
 import { HealthSummary } from './health-summary.js';
-import './overview.css';
 
 const noCounts: QueueCounts = {
   ready: 0,
@@ -165,12 +165,13 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
     activity: useActivity(initialActivity),
   };
   const { progress, isLoading } = useFirstSteps(queues);
+  // One above the other, the charts would push the problems off the first screen.
+  const areChartsStacked = useMediaQuery('(max-width: 1064px)', false, { getInitialValueInEffect: false });
   const hasQueues = queues.length > 0;
   // The whole page at once: no part moves another one.
   if (isLoading || Object.values(loads).some(({ isPending }) => isPending)) return <FactSkeletons />;
   return (
     <>
-      {hasQueues && <HealthSummary query={loads.problems} />}
       {progress !== null && <FirstSteps progress={progress} />}
       {progress === null && !hasQueues && <NoQueueNotice />}
       {hasQueues && (
@@ -180,8 +181,12 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
             shown={shownCounts}
             oldestReadyMs={oldestReadyMs(queues)}
           />
+          {!areChartsStacked && <StatisticsSection />}
+          <PartResult query={loads.problems} name="Health">
+            {(problems) => <HealthSummary problems={problems} queues={queues} />}
+          </PartResult>
+          {areChartsStacked && <StatisticsSection />}
           <RecentErrorsSection query={loads.errors} queues={queues} />
-          <StatisticsSection />
           <div className="section-columns">
             <TopErrors query={loads.groups} />
             <OldestThreads query={loads.threads} />
@@ -194,7 +199,7 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
   );
 };
 
-/** The overview: problems, task counts, statistics, errors, threads and operations. */
+/** The overview: task counts, statistics, problems, errors, threads and operations. */
 export const OverviewPage = () => (
   <Page title="Overview">
     <QueryResult query={useAllQueues()}>{({ items }) => <Overview queues={items} />}</QueryResult>

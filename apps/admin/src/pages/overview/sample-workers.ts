@@ -2,8 +2,9 @@
 export const sampleType = 'hello';
 
 /** The payload at which the worker fails. */
-export const failingPayload = 'fail once';
+export const failingPayload = 'ship, but fail once';
 
+/** Each task takes two seconds, so that a newcomer can watch the threads run. */
 export interface SampleWorker {
   readonly file: string;
   readonly sourceOf: (url: string, queue: string) => string;
@@ -14,7 +15,7 @@ export interface SampleWorker {
 const exportKey = `export SPOOL_API_KEY=$(node -p "require('./.data/first-credentials.json').apiKey")`;
 
 export const typeScriptWorker: SampleWorker = {
-  file: 'worker.mts',
+  file: 'worker.mjs',
   sourceOf: (url, queue) => `import { Worker } from 'spool/client';
 
 let hasFailed = false;
@@ -23,7 +24,8 @@ const worker = new Worker({
   apiKey: process.env.SPOOL_API_KEY,
   queue: '${queue}',
   handlers: {
-    ${sampleType}: ({ id, payload }) => {
+    ${sampleType}: async ({ id, payload }) => {
+      await new Promise((resolve) => setTimeout(resolve, 2000));
       if (payload === '${failingPayload}' && !hasFailed) {
         hasFailed = true;
         throw new Error('The first try fails.');
@@ -36,7 +38,6 @@ process.once('SIGINT', () => worker.stop());
 await worker.start();
 `,
   commands: `${exportKey}
-npx --no -- tsc --ignoreConfig --module node20 --types node --skipLibCheck worker.mts
 node worker.mjs
 `,
 };
@@ -51,6 +52,7 @@ public class Worker {
     var hasFailed = new AtomicBoolean();
     var spool = SpoolClient.builder().url("${url}").build();
     spool.worker("${queue}").handle("${sampleType}", Object.class, task -> {
+      Thread.sleep(2000);
       if ("${failingPayload}".equals(task.payload()) && !hasFailed.getAndSet(true)) {
         throw new IllegalStateException("The first try fails.");
       }
@@ -70,6 +72,7 @@ java -cp "$library/target/classes:$library/target/dependency/*" Worker.java
 export const pythonWorker: SampleWorker = {
   file: 'worker.py',
   sourceOf: (url, queue) => `from threading import Event
+from time import sleep
 from spool import Client, Task, Worker
 
 worker = Worker("${queue}", client=Client("${url}"))
@@ -77,6 +80,7 @@ has_failed = Event()
 
 @worker.handler("${sampleType}")
 def greet(task: Task[object]) -> None:
+    sleep(2)
     if task.payload == "${failingPayload}" and not has_failed.is_set():
         has_failed.set()
         raise RuntimeError("The first try fails.")

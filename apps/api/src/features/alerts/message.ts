@@ -4,9 +4,9 @@ import {
   type HealthProblem,
   type HealthProblemKind,
   type HealthProblemSeverity,
+  lastErrorWords,
   limits,
 } from '@spool/contracts';
-import { lastErrorWords } from '../../shared/attempt-summary.js';
 import { isoTime } from '../../shared/time.js';
 import type { News, NewsItem } from './news.js';
 

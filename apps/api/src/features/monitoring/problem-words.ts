@@ -1,4 +1,5 @@
-import { lastErrorWords, listedMessage, type ListedError } from '../../shared/attempt-summary.js';
+import { lastErrorWords } from '@spool/contracts';
+import { listedMessage, type ListedError } from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 
 export const formatCount = (count: number): string => count.toLocaleString('en');

@@ -1,0 +1,62 @@
+import type { Queue, TaskSummary } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
+import { TaskLink, ThreadLink } from '../../components/links.js';
+import { RestartButton } from '../../components/task-restart.js';
+import type { TimeSpan } from '../../components/time-axis.js';
+import { HistorySection } from '../threads/history-section.js';
+import { EnqueueSamplesButton } from './sample-threads.js';
+import { failingPayload } from './sample-workers.js';
+import '../threads/thread.css';
+
+/** The last step: the timeline of the thread whose task died, and the restart of that task. */
+export const FirstRestart = ({
+  queue,
+  samples,
+}: {
+  readonly queue: Queue;
+  readonly samples: readonly TaskSummary[];
+}) => {
+  const [span, setSpan] = useState<TimeSpan | null>(null);
+  const died = samples.findLast(({ state }) => state === 'DEAD' || state === 'RESTARTED');
+  if (died === undefined || died.threadId === null)
+    return (
+      <>
+        <p>
+          No sample task is dead.{' '}
+          {queue.push === null
+            ? 'Start the worker anew'
+            : `Let your endpoint respond to the payload “${failingPayload}” with the status 500`}
+          , and try again.
+        </p>
+        <EnqueueSamplesButton queue={queue.name} />
+      </>
+    );
+  const { id, threadId, state } = died;
+  return (
+    <>
+      <p>
+        The timeline of <ThreadLink threadId={threadId} queue={queue.name} /> has one bar for each run. The
+        bars of a thread never overlap.
+      </p>
+      <HistorySection
+        thread={{ threadId, queue: queue.name }}
+        isRunning={false}
+        selectedSpan={span}
+        onSelectSpan={setSpan}
+      />
+      {state === 'DEAD' ? (
+        <p>
+          Task <TaskLink id={id} /> failed its last attempt, so it is dead. Spool keeps it under{' '}
+          <Link to="/dlq">Dead tasks</Link> until you decide. Restart it, and it runs again.
+        </p>
+      ) : (
+        <p>
+          <strong>You are done.</strong> The restarted task runs in the same thread, with a new id. Your own
+          tasks that die will wait under <Link to="/dlq">Dead tasks</Link>.
+        </p>
+      )}
+      <RestartButton ids={[id]} label="Restart the dead task" variant="filled" isHidden={state !== 'DEAD'} />
+    </>
+  );
+};
