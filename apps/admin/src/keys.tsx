@@ -118,6 +118,7 @@ export const KeyHelp = () => {
 };
 
 let typed = '';
+let isEntered = false;
 
 const isText = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   key.length === 1 && !ctrlKey && !metaKey && !altKey;
@@ -125,7 +126,8 @@ const isText = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
 const keep = (event: KeyboardEvent): void => {
   if (event.key === 'Backspace') typed = typed.slice(0, -1);
   else if (isText(event)) typed += event.key;
-  else return;
+  else if (event.key !== 'Enter') return;
+  isEntered = event.key === 'Enter';
   event.preventDefault();
   event.stopPropagation();
 };
@@ -136,10 +138,10 @@ export const keepEarlyKeys = (): void => {
   globalThis.addEventListener('keydown', keep, { capture: true });
 };
 
-/** The text that was typed before the palette had the focus; keys go to the page again. */
-export const takeEarlyKeys = (): string => {
+/** The text that was typed before the palette had the focus, and whether Enter followed. Keys go to the page again. */
+export const takeEarlyKeys = () => {
   globalThis.removeEventListener('keydown', keep, { capture: true });
   const text = typed;
   typed = '';
-  return text;
+  return { text, isEntered };
 };

@@ -28,6 +28,8 @@ describe('signing in', () => {
   it('shows the form without a session, and then the requested page', async () => {
     const page = await stage.load('/dlq?queue=orders', null);
     await expectShown(page.getByRole('heading', { name: 'Sign in to Spool' }));
+    await expectShown(page.getByText('You need to sign in to open this page.'));
+    await expectShown(page.getByText('first-credentials.json'));
 
     await enterCredentials(page, 'admin', adminPassword);
 

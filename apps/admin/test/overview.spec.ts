@@ -4,7 +4,7 @@ import { signInAdmin, signInNew } from '@spool/test-bed/support/callers.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { enqueue, makeDeadBatch, makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
-import { holdRequests, paletteField, rowWith, setUpConsole } from './support/console.js';
+import { holdRequests, paletteField, rowWith, setUpConsole, unfoldProblems } from './support/console.js';
 import { expectShown, expectValue } from './support/page-checks.js';
 
 const stage = setUpConsole();
@@ -53,13 +53,14 @@ describe('the overview', () => {
     const health = page.getByRole('region', { name: 'Health' });
     await expectShown(health.getByText('4 problems'));
 
+    for (const queue of ['unserved', 'failing', 'hung']) await unfoldProblems(page, queue);
     const text = await health.innerText();
     expect(text).toContain('Critical\nunserved has 1 ready task and no worker');
     expect(text).not.toContain('failing has 3 dead tasks');
     expect(text).toContain('HTTP_503 is rising in failing');
     expect(await health.getByRole('heading', { level: 3 }).allInnerTexts()).toEqual([
-      'failing',
       'unserved',
+      'failing',
       'hung',
       'quiet',
     ]);
@@ -76,6 +77,7 @@ describe('the overview', () => {
     await enqueue(stage.client, 'idle', { payload: 1, scheduledAt: longAgo() });
     await backdateEnqueues(stage.spool, 'idle');
     const page = await stage.open('/');
+    await unfoldProblems(page, 'idle');
     await page.getByRole('link', { name: 'idle has 1 ready task and no worker' }).click();
 
     const problems = page.getByRole('region', { name: 'Problems' });
@@ -192,6 +194,25 @@ describe('the layout', () => {
     await page.keyboard.press('Enter');
 
     await expectShown(page.getByRole('heading', { name: 'Thread customer-sought-1' }));
+  });
+
+  it('holds an Enter in the palette until the results are there', async () => {
+    await stage.client.queues.put('tagged', {});
+    const id = await enqueue(stage.client, 'tagged', { payload: 1, tags: ['order:471100'] });
+    const page = await stage.load('/workers');
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
+    const release = await holdRequests(page, /palette.*\.js$/);
+    await page.keyboard.press('ControlOrMeta+k');
+    await page.keyboard.type('999999\n');
+    release();
+    await expectShown(page.getByRole('button', { name: 'Remove 999999' }));
+
+    const respond = await holdRequests(page, /suggestions/);
+    await page.keyboard.press('ControlOrMeta+k');
+    await paletteField(page).fill('471100');
+    await page.keyboard.press('Enter');
+    respond();
+    await expectShown(page.getByRole('heading', { name: `Task ${id}` }));
   });
 
   it('keeps what is typed while the palette loads, and offers the actions of the page', async () => {

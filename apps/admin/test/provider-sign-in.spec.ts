@@ -379,6 +379,22 @@ describe('The console', () => {
     );
   });
 
+  it('keeps an edit while its operator signs in again in a new tab', async () => {
+    await spool.call('PUT', '/v1/queues/edited', {});
+    const page = await signInAs('7', '/queues/edited?enqueue=yes');
+    await page.getByLabel('Payload').fill('"kept"');
+    await page.context().clearCookies();
+    await spool.call('POST', '/v1/queues/edited/pause', {});
+
+    const [other] = await Promise.all([page.context().waitForEvent('page'), providerButton(page).click()]);
+    await providerButton(other).click();
+    await continueAs(other, '7');
+
+    await expectShown(page.getByLabel('Payload'));
+    expect(await page.getByLabel('Payload').inputValue()).toBe('"kept"');
+    await other.close();
+  });
+
   it('shows that a sign-in was cancelled at the provider', async () => {
     const page = await goToProvider();
 

@@ -1,6 +1,7 @@
 import type { Permission, Session, SignInWays } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
+import { observable } from '../observable.js';
 import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
 
 const sessionStaleMs = 60_000;
@@ -10,8 +11,13 @@ export const sessionQuery = queryOptions({
   queryKey: ['session'],
   queryFn: ({ signal }) => client.session.get({ signal }),
   staleTime: sessionStaleMs,
+  // Somebody else may have signed in from another tab.
+  refetchOnWindowFocus: 'always',
   meta: { isLive: false },
 });
+
+/** How the last session of this tab ended. It is `locked` if it ended during an edit, which the tab still holds. */
+export const sessionEnd = observable<'signed-out' | 'ended' | 'locked' | null>(null);
 
 export const useSession = () => useQuery(sessionQuery);
 
@@ -88,7 +94,13 @@ const signOut = async (source: Session['source'] | undefined): Promise<string | 
 /** Signs out and clears the cache. The result is the provider's sign-out address, if any. */
 export const useSignOut = () => {
   const queryClient = useQueryClient();
-  return useAction({ mutationFn: signOut, onSuccess: () => queryClient.clear() });
+  return useAction({
+    mutationFn: signOut,
+    onSuccess: () => {
+      sessionEnd.set('signed-out');
+      queryClient.clear();
+    },
+  });
 };
 
 /** The operator's own sessions, newest first. */

@@ -4,20 +4,18 @@ import {
   CopyButton,
   Group,
   Modal,
-  TextInput,
   Tooltip,
   type ButtonProps,
   type ModalProps,
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { Children, useEffect, useState, type ReactNode } from 'react';
-import type { Action, PauseChange } from '../api/client.js';
-import { useMissingPermission } from '../api/session.js';
+import { Children, useEffect, type ReactNode } from 'react';
+import { dismissDialog, openDialog, type HostedDialog } from '../edits/dialog-host.js';
+import { guardDialogForm } from '../edits/unsaved-edits.js';
 import { useMenuEntry } from './action-menu.js';
 import { DialogContent, restoreFocus, restoreFocusAfterDialog, usePageCommand } from './page.js';
 import { visibleNode } from './text.js';
-import { showFailure, showUndoable } from './toasts.js';
 
 export interface ActionButtonProps extends Pick<ButtonProps, 'variant' | 'size'> {
   readonly label: string;
@@ -96,22 +94,22 @@ interface DialogFormProps {
   readonly isBusy: boolean;
   readonly isDisabled?: boolean;
   readonly onSubmit: () => void;
-  readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-/** A form in a dialog, with its buttons. */
+/** A form in the dialog of a {@link DialogAction}, with its buttons. */
 export const DialogForm = (props: DialogFormProps) => {
-  const { submitLabel, isBusy, isDisabled = false, onSubmit, onClose, children } = props;
+  const { submitLabel, isBusy, isDisabled = false, onSubmit, children } = props;
   return (
     <form
+      ref={guardDialogForm}
       onSubmit={(event) => {
         event.preventDefault();
         onSubmit();
       }}
     >
       {children}
-      <DialogButtons onCancel={onClose}>
+      <DialogButtons onCancel={dismissDialog}>
         <Button type="submit" loading={isBusy} disabled={isDisabled}>
           {submitLabel}
         </Button>
@@ -123,27 +121,13 @@ export const DialogForm = (props: DialogFormProps) => {
 interface DialogActionProps extends Omit<ActionButtonProps, 'onClick'> {
   readonly title: string;
   readonly dialogSize?: ModalProps['size'];
-  readonly children: (close: () => void) => ReactNode;
+  readonly children: HostedDialog['render'];
 }
 
-/** A button that opens a dialog. */
-export const DialogAction = ({ title, dialogSize = 'md', children, ...button }: DialogActionProps) => {
-  const [isOpen, dialog] = useDisclosure(false);
-  return (
-    <>
-      <ActionButton {...button} onClick={dialog.open} />
-      <Modal
-        opened={isOpen}
-        onClose={dialog.close}
-        title={visibleNode(title)}
-        size={dialogSize}
-        onExitTransitionEnd={restoreFocusAfterDialog}
-      >
-        <DialogContent>{children(dialog.close)}</DialogContent>
-      </Modal>
-    </>
-  );
-};
+/** A button that opens a dialog. The dialog stays when the button goes. */
+export const DialogAction = ({ title, dialogSize, children, ...button }: DialogActionProps) => (
+  <ActionButton {...button} onClick={() => openDialog({ title, size: dialogSize, render: children })} />
+);
 
 interface ConfirmedActionProps extends Omit<DialogActionProps, 'isBusy' | 'children'> {
   readonly confirmLabel: string;
@@ -153,26 +137,34 @@ interface ConfirmedActionProps extends Omit<DialogActionProps, 'isBusy' | 'child
   readonly children: ReactNode;
 }
 
-/** A button whose action is confirmed in a dialog. */
+/** A button whose action is confirmed in a dialog. The question goes with the button, so typed text needs a {@link DialogAction}. */
 export const ConfirmedAction = (props: ConfirmedActionProps) => {
-  const { confirmLabel, isBusy, onConfirm, children, ...action } = props;
+  const { title, dialogSize = 'md', confirmLabel, isBusy, onConfirm, children, ...button } = props;
+  const [isOpen, { open, close }] = useDisclosure(false);
   return (
-    <DialogAction {...action}>
-      {(close) => (
-        <>
+    <>
+      <ActionButton {...button} onClick={open} />
+      <Modal
+        opened={isOpen}
+        onClose={close}
+        title={visibleNode(title)}
+        size={dialogSize}
+        onExitTransitionEnd={restoreFocusAfterDialog}
+      >
+        <DialogContent>
           {Children.map(children, visibleNode)}
           <DialogButtons onCancel={close}>
             <ActionButton
               label={confirmLabel}
               variant="filled"
               isBusy={isBusy}
-              isDestructive={action.isDestructive ?? false}
+              isDestructive={button.isDestructive ?? false}
               onClick={() => onConfirm(close)}
             />
           </DialogButtons>
-        </>
-      )}
-    </DialogAction>
+        </DialogContent>
+      </Modal>
+    </>
   );
 };
 
@@ -211,89 +203,3 @@ export const CopyLink = () => (
     {({ copied, copy }) => <ActionButton label={copied ? 'Copied' : 'Copy link'} onClick={copy} />}
   </CopyButton>
 );
-
-/** The texts of the dialog that pauses a queue or a schedule. */
-interface PauseTexts {
-  readonly effect: ReactNode;
-  readonly reasonLabel: string;
-  readonly reasonCharacters: number;
-  readonly submitLabel: string;
-}
-
-interface PauseFormProps {
-  readonly texts: PauseTexts;
-  readonly isBusy: boolean;
-  readonly onPause: (reason: string) => void;
-  readonly onClose: () => void;
-}
-
-const PauseForm = ({ texts, isBusy, onPause, onClose }: PauseFormProps) => {
-  const [reason, setReason] = useState('');
-  return (
-    <DialogForm
-      submitLabel={texts.submitLabel}
-      isBusy={isBusy}
-      onSubmit={() => onPause(reason.trim())}
-      onClose={onClose}
-    >
-      <p className="dialog-text">{texts.effect}</p>
-      <TextInput
-        label={texts.reasonLabel}
-        description="Shown to every operator; optional"
-        data-autofocus
-        maxLength={texts.reasonCharacters}
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-      />
-    </DialogForm>
-  );
-};
-
-const pauseWith = (reason: string | null): PauseChange => ({ isPaused: true, ...(reason ? { reason } : {}) });
-
-interface PauseButtonProps<Data> extends Pick<ButtonProps, 'variant' | 'size'> {
-  readonly name: string;
-  readonly isPaused: boolean;
-  /** The reason of the present pause, which an undo of its end restores. */
-  readonly reason: string | null;
-  readonly action: Action<Data, PauseChange>;
-  readonly texts: PauseTexts;
-}
-
-/** Pauses a queue or a schedule with a reason, or resumes it. Both can be undone. */
-export const PauseButton = <Data,>(props: PauseButtonProps<Data>) => {
-  const { name, isPaused, reason, texts, variant = 'subtle', size = 'compact-xs' } = props;
-  const { run, runAsync, isPending } = props.action;
-  const [isOpen, dialog] = useDisclosure(false);
-  const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
-  const showChange = (message: string, undoneMessage: string, undoing: PauseChange) => () =>
-    showUndoable({ message, undo: () => runAsync(undoing).then(() => undoneMessage) });
-  const resume = () =>
-    run(
-      { isPaused: false },
-      { notifyFailure, notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(reason)) },
-    );
-  const pause = (given: string) =>
-    run(pauseWith(given), {
-      onSuccess: dialog.close,
-      notifyFailure,
-      notify: showChange(`Paused ${name}`, `Resumed ${name}`, { isPaused: false }),
-    });
-  const label = isPaused ? 'Resume' : 'Pause';
-  return (
-    <>
-      <ActionButton
-        label={label}
-        name={`${label} ${name}`}
-        variant={variant}
-        size={size}
-        disabledReason={useMissingPermission('operate')}
-        isBusy={isPending && !isOpen}
-        onClick={isPaused ? resume : dialog.open}
-      />
-      <Modal opened={isOpen} onClose={dialog.close} title={visibleNode(`Pause ${name}`)}>
-        <PauseForm texts={texts} isBusy={isPending} onPause={pause} onClose={dialog.close} />
-      </Modal>
-    </>
-  );
-};

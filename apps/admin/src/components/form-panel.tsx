@@ -4,9 +4,11 @@ import { issueMessage } from '@spool/contracts';
 import { useState, type FormEvent, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
 import { useForm, type DefaultValues, type FieldPath, type FieldValues } from 'react-hook-form';
 import type { z } from 'zod';
+import { isSignedOut } from '../api/client.js';
+import { guardPageForm } from '../edits/unsaved-edits.js';
 import { CopyText } from './buttons.js';
 import { SidePanel } from './page.js';
-import { describeError } from './query-result.js';
+import { describeError, sessionEndedText } from './query-result.js';
 import { UntrustedBlock, visibleNode } from './text.js';
 import './form-panel.css';
 
@@ -45,13 +47,13 @@ interface PanelFormProps {
   readonly children: ReactNode;
 }
 
-/** A form in a panel, with its error and its buttons. */
+/** A form in a panel, with its error and its buttons. Its call must end in `afterSave`, or the panel asks before it closes. */
 export const PanelForm = (props: PanelFormProps) => {
   const { label, submitLabel, isBusy, error, describe = describeError, onSubmit, onClose, children } = props;
-  const [isChanged, setChanged] = useState(false);
-  // Fields keep keys to themselves. Escape must not throw away what was typed.
-  const closeUnchanged = ({ key, defaultPrevented }: KeyboardEvent) => {
-    if (key === 'Escape' && !defaultPrevented && !isChanged) onClose();
+  // Fields keep keys from the panel. React also reports the keys of a dialog that the form has opened.
+  const closeOnEscape = ({ key, defaultPrevented, target, currentTarget }: KeyboardEvent) => {
+    const isInForm = target instanceof Node && currentTarget.contains(target);
+    if (key === 'Escape' && !defaultPrevented && isInForm) onClose();
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys are those of its fields
@@ -59,14 +61,14 @@ export const PanelForm = (props: PanelFormProps) => {
       className="panel-form"
       aria-label={label}
       onSubmit={onSubmit}
-      onInput={() => setChanged(true)}
-      onKeyDown={closeUnchanged}
+      ref={guardPageForm}
+      onKeyDown={closeOnEscape}
     >
       {children}
       <div className="form-footer">
         {error !== null && (
           <p className="form-failure" role="alert">
-            {describe(error)}
+            {isSignedOut(error) ? sessionEndedText : describe(error)}
           </p>
         )}
         <Group justify="flex-end" gap="xs">

@@ -15,6 +15,9 @@ export const describeError = (error: Error): string =>
       : error.message,
   );
 
+/** The service's own message is about credentials, and would be wrong after the next sign-in. */
+export const sessionEndedText = 'Your session had ended. Try again.';
+
 const RequestId = ({ error }: { readonly error: Error }) =>
   error instanceof SpoolProblem &&
   error.requestId !== null && (

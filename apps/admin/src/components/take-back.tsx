@@ -2,7 +2,7 @@ import { Radio, TextInput } from '@mantine/core';
 import { limits, type TakeBackResult, type TaskSummary } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../api/session.js';
-import { useTakeBack, useTakeBackPreview } from '../api/tasks.js';
+import { useTakeBack, useTakeBackPreview, useTask } from '../api/tasks.js';
 import { DialogAction, DialogForm, type ActionButtonProps } from './buttons.js';
 import { TaskLink } from './links.js';
 import { PartResult } from './query-result.js';
@@ -59,6 +59,9 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
   const request = { countsAttempt, leaseStartedAt: lease.startedAt };
   const preview = useTakeBackPreview(id, request);
   const takeBack = useTakeBack(id);
+  const live = useTask(id);
+  const liveLease = live.isFetchedAfterMount && live.data !== undefined ? live.data.lease : lease;
+  const isHeld = liveLease?.startedAt === lease.startedAt;
   const submit = () =>
     takeBack.run(
       { ...request, ...(reason.trim() === '' ? {} : { reason: reason.trim() }) },
@@ -68,7 +71,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
         notifyFailure: (error) => showFailure(`Task ${id} was not taken back`, error),
       },
     );
-  const effect = (
+  const effect = isHeld && (
     <PartResult query={preview} name="Effect">
       {(result) => <Effect task={task} result={result} />}
     </PartResult>
@@ -77,12 +80,18 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
     <DialogForm
       submitLabel="Take back"
       isBusy={takeBack.isPending}
-      isDisabled={preview.data === undefined}
+      isDisabled={preview.data === undefined || !isHeld}
       onSubmit={submit}
-      onClose={onClose}
     >
       <p className="dialog-text">
-        It runs on <UntrustedText text={lease.workerId} />, last heard <RelativeTime at={lease.heardAt} />.
+        {isHeld ? (
+          <>
+            It runs on <UntrustedText text={lease.workerId} />, last heard{' '}
+            <RelativeTime at={liveLease.heardAt} />.
+          </>
+        ) : (
+          <strong>This attempt has ended, so there is nothing to take back.</strong>
+        )}
       </p>
       <Radio.Group
         label="The attempt"
@@ -121,13 +130,7 @@ export const TakeBackAction = ({ task, size = 'xs' }: TakeBackActionProps) => {
       disabledReason={missing}
       isHidden={lease === undefined}
     >
-      {(close) =>
-        lease === undefined ? (
-          <p className="dialog-text">No worker holds this task any longer.</p>
-        ) : (
-          <TakeBackForm task={{ ...task, lease }} onClose={close} />
-        )
-      }
+      {(close) => lease !== undefined && <TakeBackForm task={{ ...task, lease }} onClose={close} />}
     </DialogAction>
   );
 };

@@ -1,111 +1,29 @@
-import { Button, Group, NativeSelect, Textarea } from '@mantine/core';
-import { JsonText } from '@spool/client';
+import { Button, Group, NativeSelect } from '@mantine/core';
 import { actionTraits, defaultPriority, limits, type TaskDetail } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import { useRestartWithPayload } from '../api/dead-tasks.js';
 import { useCancelOrRestore } from '../api/operations.js';
 import { useMissingPermission } from '../api/session.js';
-import { useDeleteTask, useReschedule, useSetPriority, useTask } from '../api/tasks.js';
+import { useDeleteTask, useReschedule, useSetPriority } from '../api/tasks.js';
+import { guardDialogForm } from '../edits/unsaved-edits.js';
 import { fromDateField, toDateField } from '../format.js';
 import { ActionMenu } from './action-menu.js';
-import {
-  ActionButton,
-  ConfirmedAction,
-  DialogAction,
-  DialogForm,
-  type ActionButtonProps,
-} from './buttons.js';
+import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from './buttons.js';
 import { DeletionWarning } from './death-hold.js';
-import { EarlierDeadNotice } from './earlier-dead.js';
+import { RestartWithPayloadAction } from './edit-and-restart.js';
 import { Forecast } from './forecast.js';
 import { PageActions } from './page.js';
-import { PartResult } from './query-result.js';
 import { awaitsRetry, RetryNowAction } from './retry-now.js';
 import { SideEffectsNotice } from './side-effects.js';
 import { TakeBackAction } from './take-back.js';
-import { RestartButton, RestartedTask } from './task-restart.js';
+import { RestartButton } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
 import { useNow, useZone, zoneName } from './time.js';
-import { showFailure, showRefusals, showSuccess, showUndoable } from './toasts.js';
+import { showFailure, showSuccess, showUndoable } from './toasts.js';
 
 interface TaskProps {
   readonly task: TaskDetail;
 }
-
-/** Why a payload that was typed cannot be sent. */
-export const findPayloadIssue = (text: string): string | null => {
-  try {
-    const bytes = new TextEncoder().encode(JsonText.from(new JsonText(text).parseExact()).text).length;
-    if (bytes <= limits.payloadBytes) return null;
-    return `A payload has at most ${limits.payloadBytes / 1_024} KiB; this one has ${bytes} bytes.`;
-  } catch (error) {
-    return error instanceof Error ? error.message : 'This is not JSON.';
-  }
-};
-
-const PayloadForm = ({ task: { id, payload }, onClose }: TaskProps & { readonly onClose: () => void }) => {
-  const [text, setText] = useState(() => JsonText.from(payload).format(2));
-  const restart = useRestartWithPayload(id);
-  const issue = findPayloadIssue(text);
-  const submit = () =>
-    restart.run(text, {
-      onSuccess: onClose,
-      notify: ({ results: [result] }) => {
-        if (result?.status === 'ok') showSuccess(<RestartedTask id={result.id} newId={result.newId} />);
-        else if (result !== undefined) showRefusals('not restarted', [result]);
-      },
-      notifyFailure: (error) => showFailure(`Task ${id} was not restarted`, error),
-    });
-  return (
-    <DialogForm
-      submitLabel="Restart with this payload"
-      isBusy={restart.isPending}
-      isDisabled={issue !== null}
-      onSubmit={submit}
-      onClose={onClose}
-    >
-      <Textarea
-        label="Payload"
-        description="The restarted task gets this payload. The dead task keeps its own."
-        autosize
-        minRows={8}
-        maxRows={20}
-        spellCheck={false}
-        data-autofocus
-        classNames={{ input: 'json-input' }}
-        error={issue}
-        value={text}
-        onChange={(event) => setText(event.currentTarget.value)}
-      />
-      <EarlierDeadNotice id={id} />
-      <Forecast request={{ action: 'restart', ids: [id] }} />
-    </DialogForm>
-  );
-};
-
-const LoadedPayloadForm = ({ id, onClose }: { readonly id: string; readonly onClose: () => void }) => (
-  <PartResult query={useTask(id)} name="Payload">
-    {(task) => <PayloadForm task={task} onClose={onClose} />}
-  </PartResult>
-);
-
-interface RestartWithPayloadProps extends Pick<ActionButtonProps, 'isHidden'> {
-  readonly id: string;
-}
-
-/** Restarts a dead task with another payload. */
-export const RestartWithPayloadAction = ({ id, ...button }: RestartWithPayloadProps) => (
-  <DialogAction
-    {...button}
-    label="Edit and restart"
-    title={`Edit and restart task ${id}`}
-    dialogSize="lg"
-    disabledReason={useMissingPermission('operate')}
-  >
-    {(close) => <LoadedPayloadForm id={id} onClose={close} />}
-  </DialogAction>
-);
 
 const ScheduleForm = ({
   task: { id, scheduledAt },
@@ -130,6 +48,7 @@ const ScheduleForm = ({
     });
   return (
     <form
+      ref={guardDialogForm}
       onSubmit={(event) => {
         event.preventDefault();
         if (typedAt !== null) submit(typedAt);
@@ -194,7 +113,7 @@ const PriorityForm = ({ task: { id, priority }, onClose }: TaskProps & { readonl
       notifyFailure: (error) => showFailure(`Task ${id} was not changed`, error),
     });
   return (
-    <DialogForm submitLabel="Set priority" isBusy={change.isPending} onSubmit={submit} onClose={onClose}>
+    <DialogForm submitLabel="Set priority" isBusy={change.isPending} onSubmit={submit}>
       <NativeSelect
         label="Priority"
         description="Priority orders the ready tasks of the queue. It does not change the order within a thread."

@@ -3,9 +3,9 @@ import { notifications } from '@mantine/notifications';
 import type { ItemRefusal } from '@spool/contracts';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
-import { errorOf, refreshAll } from '../api/client.js';
+import { errorOf, refreshAll, isSignedOut } from '../api/client.js';
 import { formatCounted } from '../format.js';
-import { describeError } from './query-result.js';
+import { describeError, sessionEndedText } from './query-result.js';
 import { visibleNode } from './text.js';
 
 const frame = { withBorder: true, closeButtonProps: { 'aria-label': 'Close' } };
@@ -22,7 +22,7 @@ export const showSuccess = (message: ReactNode): void => {
 export const showFailure = (title: string, error: Error): void => {
   notifications.show({
     title: visibleNode(title),
-    message: describeError(error),
+    message: isSignedOut(error) ? sessionEndedText : describeError(error),
     autoClose: false,
     ...frame,
     color: 'var(--state-dead)',

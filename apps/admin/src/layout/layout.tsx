@@ -1,121 +1,25 @@
-import {
-  ActionIcon,
-  Button,
-  SegmentedControl,
-  UnstyledButton,
-  useMantineColorScheme,
-  type SegmentedControlProps,
-} from '@mantine/core';
+import { ActionIcon, Button, UnstyledButton } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
 import { Notifications } from '@mantine/notifications';
-import {
-  IconChevronDown,
-  IconKeyboard,
-  IconLogout,
-  IconMenu2,
-  IconPlayerPause,
-  IconPlayerPlay,
-  IconSearch,
-  IconX,
-} from '@tabler/icons-react';
+import { IconMenu2, IconPlayerPause, IconPlayerPlay, IconSearch, IconX } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { Link, Outlet, useNavigate, useRouter, type ErrorComponentProps } from '@tanstack/react-router';
-import { lazy, Suspense, useEffect, useId } from 'react';
-import { z } from 'zod';
+import { Link, Outlet, useRouter, type ErrorComponentProps } from '@tanstack/react-router';
+import { lazy, Suspense, useEffect } from 'react';
 import { client, errorOf } from '../api/client.js';
-import { useSession, useSignOut } from '../api/session.js';
+import { sessionEnd } from '../api/session.js';
 import { Page } from '../components/page.js';
-import { PopoverAction, PopoverList } from '../components/popover-list.js';
 import { ErrorNotice, FactSkeletons } from '../components/query-result.js';
-import { IsolatedText } from '../components/text.js';
-import { setZone, useNow, useZone, zoneName } from '../components/time.js';
-import { showFailure } from '../components/toasts.js';
+import { useNow } from '../components/time.js';
+import { DialogHost } from '../edits/dialog-host.js';
+import { EditGuard } from '../edits/edit-guard.js';
 import { formatDuration } from '../format.js';
-import { keepEarlyKeys, KeyHelp, openKeyHelp, takeEarlyKeys, useKeyListener } from '../keys.js';
+import { keepEarlyKeys, KeyHelp, takeEarlyKeys, useKeyListener } from '../keys.js';
 import { pollIntervalMs, useLive, useLiveUpdates, type LiveState } from '../live/live-updates.js';
 import { observable, useObservable } from '../observable.js';
+import { AccountMenu } from './account-menu.js';
 import { Navigation, useNavigationKeys } from './navigation.js';
+import { SessionLock } from './session-lock.js';
 import './layout.css';
-
-const zones = z.enum(['utc', 'local']);
-const schemes = z.enum(['auto', 'light', 'dark']);
-const schemeLabels = { auto: 'System', light: 'Light', dark: 'Dark' } as const;
-
-const MenuSwitch = ({ label, ...control }: SegmentedControlProps & { readonly label: string }) => {
-  const labelId = useId();
-  return (
-    <div className="menu-row">
-      <span id={labelId}>{label}</span>
-      <SegmentedControl size="xs" aria-labelledby={labelId} {...control} />
-    </div>
-  );
-};
-
-const DisplaySwitches = () => {
-  const { colorScheme, setColorScheme } = useMantineColorScheme();
-  return (
-    <>
-      <MenuSwitch
-        label="Times in"
-        value={useZone()}
-        onChange={(value) => setZone(zones.parse(value))}
-        data={zones.options.map((value) => ({ value, label: zoneName(value) }))}
-      />
-      <MenuSwitch
-        label="Colours"
-        value={colorScheme}
-        onChange={(value) => setColorScheme(schemes.parse(value))}
-        data={schemes.options.map((value) => ({ value, label: schemeLabels[value] }))}
-      />
-    </>
-  );
-};
-
-const AccountMenu = () => {
-  const { data: session } = useSession();
-  const signOut = useSignOut();
-  const navigate = useNavigate();
-  // The sign-in page comes first: elsewhere a read without a session navigates, which cancels the redirect.
-  const showSignedOut = async (providerAddress: string | null) => {
-    await navigate({ to: '/sign-in' });
-    if (providerAddress !== null) globalThis.location.assign(providerAddress);
-  };
-  const leaveConsole = () =>
-    signOut.run(session?.source, {
-      notify: (address) => void showSignedOut(address),
-      notifyFailure: (error) => showFailure('You are still signed in', error),
-    });
-  return (
-    <PopoverList
-      renderButton={(onToggle) => (
-        <UnstyledButton className="account" onClick={onToggle}>
-          <IsolatedText className="account-name" text={session?.username ?? ''} />
-          <span className="screen-reader-only">Account and display</span>
-          <IconChevronDown size={14} aria-hidden />
-        </UnstyledButton>
-      )}
-      renderList={(onClose) => (
-        <>
-          <p className="popover-label">Signed in as {session?.role}</p>
-          <DisplaySwitches />
-          <hr className="popover-divider" />
-          <PopoverAction
-            icon={<IconKeyboard size={14} aria-hidden />}
-            onSelect={() => {
-              onClose();
-              openKeyHelp();
-            }}
-          >
-            Keyboard shortcuts
-          </PopoverAction>
-          <PopoverAction icon={<IconLogout size={14} aria-hidden />} onSelect={leaveConsole}>
-            Sign out
-          </PopoverAction>
-        </>
-      )}
-    />
-  );
-};
 
 const LazyPalette = lazy(async () => {
   try {
@@ -219,22 +123,26 @@ const TopBar = ({ isMenuOpen, onToggleMenu }: TopBarProps) => (
 /** The layout of every page for operators: top bar, navigation, page, palette and keyboard shortcuts. */
 export const AppLayout = () => {
   const [isMenuOpen, menu] = useDisclosure(false);
-  useLiveUpdates();
+  useLiveUpdates(useObservable(sessionEnd) !== 'locked');
   useKeyListener();
   useNavigationKeys();
   return (
-    <div className="app-layout" data-menu={isMenuOpen}>
-      <a className="skip-link" href="#main">
-        Skip to content
-      </a>
-      <TopBar isMenuOpen={isMenuOpen} onToggleMenu={menu.toggle} />
-      <Navigation onNavigate={menu.close} />
-      <main className="app-main" id="main" tabIndex={-1}>
-        <Outlet />
-      </main>
-      <PaletteHost />
-      <KeyHelp />
-    </div>
+    <SessionLock>
+      <div className="app-layout" data-menu={isMenuOpen}>
+        <a className="skip-link" href="#main">
+          Skip to content
+        </a>
+        <TopBar isMenuOpen={isMenuOpen} onToggleMenu={menu.toggle} />
+        <Navigation onNavigate={menu.close} />
+        <main className="app-main" id="main" tabIndex={-1}>
+          <Outlet />
+        </main>
+        <DialogHost />
+        <EditGuard />
+        <PaletteHost />
+        <KeyHelp />
+      </div>
+    </SessionLock>
   );
 };
 

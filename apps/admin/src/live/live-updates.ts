@@ -272,9 +272,9 @@ export class RefreshScheduler {
 export const LiveUpdatesContext = createContext<RefreshScheduler | null>(null);
 
 /** Keeps the screen live while the calling component is shown. */
-export const useLiveUpdates = (): void => {
+export const useLiveUpdates = (isSignedIn: boolean): void => {
   const scheduler = use(LiveUpdatesContext);
-  useEffect(() => scheduler?.start(), [scheduler]);
+  useEffect(() => (isSignedIn ? scheduler?.start() : undefined), [scheduler, isSignedIn]);
 };
 
 /** The status of the live updates, and the functions that pause and resume them. */

@@ -1,5 +1,6 @@
 import type { AlertChannel, AlertSilence } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
+import { useState } from 'react';
 import {
   useAlertChannels,
   useAlertSilences,
@@ -162,9 +163,13 @@ const Panel = ({ channels }: { readonly channels: readonly AlertChannel[] }) => 
   const { create, open, silence, kind } = route.useSearch();
   const navigate = route.useNavigate();
   const close = () => void navigate({ search: {} });
+  const stored = channels.find(({ name }) => name === open);
+  // The form of a channel stays when a colleague deletes the channel.
+  const [lastStored, setLastStored] = useState(stored);
+  if (stored !== undefined && stored !== lastStored) setLastStored(stored);
   if (silence !== undefined)
     return <SilencePanel key={`${silence} ${kind ?? ''}`} queue={silence} kind={kind} onClose={close} />;
-  const channel = channels.find(({ name }) => name === open);
+  const channel = stored ?? (lastStored?.name === open ? lastStored : undefined);
   if (channel === undefined && create === undefined) return null;
   return <ChannelPanel key={open} channel={channel} channels={channels} onClose={close} />;
 };

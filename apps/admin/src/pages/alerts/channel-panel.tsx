@@ -16,6 +16,7 @@ import { SidePanel } from '../../components/page.js';
 import { PreviousSecret, RotateSecret } from '../../components/signing-secret.js';
 import { UntrustedBlock } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { queuePatternsText, QueuesField } from '../settings/operator-settings.js';
 
 export const typeLabels: Readonly<Record<AlertChannelType, string>> = {
@@ -135,9 +136,14 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
         error={error}
         onClose={onClose}
         onSubmit={submit((values) =>
-          run(values, { onSuccess: onClose, notify: () => showSuccess(`Saved ${values.name}`) }),
+          run(values, { onSuccess: afterSave(onClose), notify: () => showSuccess(`Saved ${values.name}`) }),
         )}
       >
+        {channel !== undefined && channels.every(({ name }) => name !== channel.name) && (
+          <p className="form-note" role="alert">
+            This channel has been deleted. To create it again, enter its address and save.
+          </p>
+        )}
         {channel === undefined && <TextInput label="Name" autoComplete="off" {...field('name')} />}
         <NativeSelect
           label="Type"

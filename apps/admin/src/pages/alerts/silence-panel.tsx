@@ -5,6 +5,7 @@ import { useCreateSilence } from '../../api/alerts.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/page.js';
 import { showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { dayMs, hourMs } from '../../format.js';
 
 const silenceForm = z
@@ -46,7 +47,10 @@ export const SilencePanel = ({ queue, kind = '', onClose }: SilencePanelProps) =
         error={error}
         onClose={onClose}
         onSubmit={submit((silence) =>
-          run(silence, { onSuccess: onClose, notify: () => showSuccess('The alerts are silenced') }),
+          run(silence, {
+            onSuccess: afterSave(onClose),
+            notify: () => showSuccess('The alerts are silenced'),
+          }),
         )}
       >
         <TextInput

@@ -4,7 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useErrorGroup, useSetGroupStatus } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
+import { ActionButton, DialogAction, DialogForm } from '../../components/buttons.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
 import { PageActions } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
@@ -20,11 +20,31 @@ interface GroupProps {
   readonly group: DeadTaskGroup;
 }
 
+const notifyFailure = (error: Error) => showFailure('The status was not changed', error);
+
+const ResolveForm = ({ group, onClose }: GroupProps & { readonly onClose: () => void }) => {
+  const [note, setNote] = useState(group.note ?? '');
+  const { run, isPending } = useSetGroupStatus(group.group);
+  const resolve = () =>
+    run({ status: 'resolved', note: note.trim() || null }, { onSuccess: onClose, notifyFailure });
+  return (
+    <DialogForm submitLabel="Resolve" isBusy={isPending} onSubmit={resolve}>
+      <p className="dialog-text">If another task dies with this error, Spool marks the error as regressed.</p>
+      <Textarea
+        label="Note"
+        data-autofocus
+        autosize
+        minRows={2}
+        value={note}
+        onChange={(event) => setNote(event.currentTarget.value)}
+      />
+    </DialogForm>
+  );
+};
+
 const StatusAction = ({ group }: GroupProps) => {
   const disabledReason = useMissingPermission('operate');
-  const [note, setNote] = useState(group.note ?? '');
   const change = useSetGroupStatus(group.group);
-  const notifyFailure = (error: Error) => showFailure('The status was not changed', error);
   if (group.status === 'resolved')
     return (
       <ActionButton
@@ -35,26 +55,9 @@ const StatusAction = ({ group }: GroupProps) => {
       />
     );
   return (
-    <ConfirmedAction
-      label="Resolve…"
-      disabledReason={disabledReason}
-      title="Mark this error as resolved?"
-      confirmLabel="Resolve"
-      isBusy={change.isPending}
-      onConfirm={(close) =>
-        change.run({ status: 'resolved', note: note.trim() || null }, { onSuccess: close, notifyFailure })
-      }
-    >
-      <p className="dialog-text">If another task dies with this error, Spool marks the error as regressed.</p>
-      <Textarea
-        label="Note"
-        size="xs"
-        autosize
-        minRows={2}
-        value={note}
-        onChange={(event) => setNote(event.currentTarget.value)}
-      />
-    </ConfirmedAction>
+    <DialogAction label="Resolve…" disabledReason={disabledReason} title="Mark this error as resolved?">
+      {(close) => <ResolveForm group={group} onClose={close} />}
+    </DialogAction>
   );
 };
 

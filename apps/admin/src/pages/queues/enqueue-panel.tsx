@@ -17,10 +17,12 @@ import { useEnqueue, useTask } from '../../api/tasks.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { TaskLink } from '../../components/links.js';
 import { SidePanel } from '../../components/page.js';
+import { findPayloadIssue } from '../../components/payload-issue.js';
 import { QueryResult } from '../../components/query-result.js';
-import { findPayloadIssue, priorityChoices } from '../../components/task-actions.js';
+import { priorityChoices } from '../../components/task-actions.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { formatCount, formatExactDuration } from '../../format.js';
 import { optionalDuration } from './queue-form-values.js';
 
@@ -159,7 +161,7 @@ const EnqueueForm = ({ queue, copied, onClose }: EnqueueFormProps) => {
   const enqueue = useEnqueue(name);
   const save = submit((task) =>
     enqueue.run(task, {
-      onSuccess: onClose,
+      onSuccess: afterSave(onClose),
       notify: ({ id, deduplicated = false }) =>
         showSuccess(
           <span>

@@ -8,6 +8,7 @@ import { CopyText } from '../../components/buttons.js';
 import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
 import { SidePanel } from '../../components/page.js';
 import { showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { fieldErrorOf, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
 import { describeRefusal } from './queue-form.js';
 
@@ -55,7 +56,7 @@ export const PushPanel = ({ queue, onClose }: PushPanelProps) => {
   const configure = useConfigurePush(name, version, push);
   const save = submit((changed) =>
     configure.run(changed, {
-      onSuccess: onClose,
+      onSuccess: afterSave(onClose),
       notify: () => showSuccess(`${name} pushes its tasks`),
       onError: (error) => {
         for (const { name: at, message } of fieldErrorsOf(error).toReversed())

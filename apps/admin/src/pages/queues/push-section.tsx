@@ -133,7 +133,7 @@ export const PushSection = ({ queue, push, onConfigure }: PushSectionProps) => {
             dialogSize="lg"
             disabledReason={disabledReason}
           >
-            {(close) => <PushTestForm queue={queue} onClose={close} />}
+            {() => <PushTestForm queue={queue} />}
           </DialogAction>
           <ActionMenu name="More push actions">
             {configure}

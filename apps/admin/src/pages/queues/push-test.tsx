@@ -5,6 +5,7 @@ import { useTestPush } from '../../api/push.js';
 import { DialogForm } from '../../components/buttons.js';
 import { describeError } from '../../components/query-result.js';
 import { ErrorText, UntrustedBlock } from '../../components/text.js';
+import { releaseEdits } from '../../edits/unsaved-edits.js';
 import { formatCount } from '../../format.js';
 
 const isJson = (text: string): boolean => {
@@ -31,13 +32,8 @@ const TestResult = ({
   </>
 );
 
-interface PushTestFormProps {
-  readonly queue: string;
-  readonly onClose: () => void;
-}
-
 /** Sends test requests to the receiver of a queue, and shows the latest response. */
-export const PushTestForm = ({ queue, onClose }: PushTestFormProps) => {
+export const PushTestForm = ({ queue }: { readonly queue: string }) => {
   const [payload, setPayload] = useState('{}');
   const { run, isPending, data, error } = useTestPush(queue);
   const isValid = isJson(payload);
@@ -46,8 +42,7 @@ export const PushTestForm = ({ queue, onClose }: PushTestFormProps) => {
       submitLabel="Send"
       isBusy={isPending}
       isDisabled={!isValid}
-      onSubmit={() => run(payload)}
-      onClose={onClose}
+      onSubmit={() => run(payload, { onSuccess: () => releaseEdits('dialog') })}
     >
       <p className="dialog-text">
         The receiver gets a signed task of the type <code>spool.test</code>. Nothing is enqueued.

@@ -10,6 +10,7 @@ import { SidePanel } from '../../components/page.js';
 import { describeError } from '../../components/query-result.js';
 import { showSuccess } from '../../components/toasts.js';
 import { keepUnshown } from '../../components/unshown-settings.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { ConfigurationFields, type Field } from './queue-fields.js';
 import {
   configurationForm,
@@ -53,7 +54,7 @@ export const ConfigurePanel = ({ queue, onClose }: ConfigurePanelProps) => {
   const configure = useConfigureQueue(name, openedVersion);
   const save = submit((configuration) =>
     configure.run(keepUnshown(configuration, stored, fields), {
-      onSuccess: onClose,
+      onSuccess: afterSave(onClose),
       notify: () => showSuccess(`Changed ${name}`),
       onError: (error) =>
         fieldErrorsOf(error).forEach(({ name: field, message }) => form.setError(field, { message })),
@@ -97,7 +98,7 @@ export const CreatePanel = ({ onClose, onCreated }: CreatePanelProps) => {
     if (!parsedName.success) return;
     create.run(
       { name: parsedName.data, configuration },
-      { onSuccess: () => onCreated(name), notify: () => showSuccess(`Created ${name}`) },
+      { onSuccess: afterSave(() => onCreated(name)), notify: () => showSuccess(`Created ${name}`) },
     );
   });
   return (

@@ -19,10 +19,11 @@ import { usePushResponses } from '../../api/push.js';
 import { useBacklog, useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
-import { ActionButton, ConfirmedAction, PauseButton } from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { ErrorGroupTable } from '../../components/error-groups.js';
 import { NextTasksAction } from '../../components/forecast.js';
 import { Page, PageActions, Section } from '../../components/page.js';
+import { PauseButton } from '../../components/pause-button.js';
 import { FactSkeletons, PartResult, QueryResult } from '../../components/query-result.js';
 import { RecentErrorsSection } from '../../components/recent-errors.js';
 import { QueueStatistics, TaskCountTiles } from '../../components/statistics.js';
@@ -322,7 +323,7 @@ interface QueuePanelProps extends QueueProps {
 }
 
 const QueuePanel = ({ queue, search: { edit, enqueue }, onClose }: QueuePanelProps) => {
-  if (edit === 'push') return <PushPanel key={queue.name} queue={queue} onClose={onClose} />;
+  if (edit === 'push') return <PushPanel queue={queue} onClose={onClose} />;
   if (edit !== undefined) return <ConfigurePanel queue={queue} onClose={onClose} />;
   if (enqueue === undefined) return null;
   const copyOf = taskId.safeParse(enqueue).data ?? null;
@@ -351,7 +352,7 @@ export const QueuePage = () => {
           />
         )
       }
-      panel={queue !== undefined && <QueuePanel queue={queue} search={search} onClose={close} />}
+      panel={queue !== undefined && <QueuePanel key={name} queue={queue} search={search} onClose={close} />}
     >
       <QueryResult query={query}>
         {(loaded) => (

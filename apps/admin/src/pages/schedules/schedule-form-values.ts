@@ -2,7 +2,7 @@ import { JsonText } from '@spool/client';
 import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } from '@spool/contracts';
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
-import { findPayloadIssue } from '../../components/task-actions.js';
+import { findPayloadIssue } from '../../components/payload-issue.js';
 import { keepUnshown } from '../../components/unshown-settings.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
 import { duration, number, optionalDuration } from '../queues/queue-form-values.js';

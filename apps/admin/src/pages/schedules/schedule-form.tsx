@@ -11,6 +11,7 @@ import { describeError } from '../../components/query-result.js';
 import { priorityChoices } from '../../components/task-actions.js';
 import { useZone, zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import { newValues, scheduleForm, valuesOf, type ScheduleValues } from './schedule-form-values.js';
 import { catchUpWords, overlapWords } from './schedule-text.js';
 import { TimesFields } from './times-fields.js';
@@ -167,7 +168,7 @@ export const SchedulePanel = ({ schedule, onSaved, onClose }: SchedulePanelProps
   const saving = useSaveSchedule(stored?.version);
   const save = submit((request) =>
     saving.run(request, {
-      onSuccess: () => onSaved(request.name),
+      onSuccess: afterSave(() => onSaved(request.name)),
       notify: () => showSuccess(`${isNew ? 'Created' : 'Changed'} ${request.name}`),
       onError: (error) => {
         for (const [index, { name, message }] of issuesOf(error, isNew).entries())

@@ -14,15 +14,10 @@ import {
 } from '../../api/schedules.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
-import {
-  ActionButton,
-  ConfirmedAction,
-  DialogAction,
-  DialogForm,
-  PauseButton,
-} from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../components/buttons.js';
 import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
+import { PauseButton } from '../../components/pause-button.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { BelowProblems } from '../../components/subject-problems.js';
 import { StatusBadge } from '../../components/task-status.js';
@@ -103,7 +98,6 @@ const BackfillForm = ({ schedule: { name }, onClose }: ScheduleProps & { readonl
       submitLabel={planned === undefined ? 'Show times' : 'Enqueue'}
       isBusy={preview.isPending || backfill.isPending}
       onSubmit={submit}
-      onClose={onClose}
     >
       <TextInput
         label="From"

@@ -26,6 +26,7 @@ import { QueryResult } from '../../components/query-result.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { IsolatedText } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
+import { afterSave } from '../../edits/unsaved-edits.js';
 import type { SettingsSearch } from '../../routes/search.js';
 import type { Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
@@ -229,6 +230,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
   const { run, isPending, error } = useChangeOperator(operator.id);
   const save = submit(({ role, queues }) =>
     run(isLocal ? { role, queues } : { queues }, {
+      onSuccess: afterSave(),
       notify: () => showSuccess(`Changed ${operator.username}`),
     }),
   );

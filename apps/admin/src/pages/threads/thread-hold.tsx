@@ -5,10 +5,10 @@ import { useMissingPermission } from '../../api/session.js';
 import { useEmptyThreadHold, useHold, type ThreadKey } from '../../api/threads.js';
 import { DialogAction, DialogForm } from '../../components/buttons.js';
 import { EndHoldAction } from '../../components/death-hold.js';
+import { RestartWithPayloadAction } from '../../components/edit-and-restart.js';
 import { Forecast } from '../../components/forecast.js';
 import { TaskLink } from '../../components/links.js';
 import { PartUnknown } from '../../components/query-result.js';
-import { RestartWithPayloadAction } from '../../components/task-actions.js';
 import { IsolatedText } from '../../components/text.js';
 import { TimeField, type TypedTime } from '../../components/time-field.js';
 import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
@@ -37,7 +37,6 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
       isBusy={hold.isPending}
       isDisabled={until === null}
       onSubmit={submit}
-      onClose={onClose}
     >
       <p className="dialog-text">
         A running task continues. No other task of the thread starts until the hold ends.
