@@ -70,7 +70,7 @@ describe('The guides on queues', () => {
       },
       'bulk-changes.md': {
         check: [
-          '[total, progress, await spool.operations.get(id)]',
+          '[eligible, progress, await spool.operations.get(id)]',
           [7, { total: 7, canary: 5, ratePerSecond: 50 }, { total: 1, undo: expect.any(String) }],
         ],
       },

@@ -70,6 +70,8 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Number of due times in the range of one backfill': ['backfillRuns'],
   'Number of upcoming times that the preview of a schedule lists': ['previewTimes'],
   'Number of tasks in one bulk operation': ['operationTasks'],
+  'Number of tasks in a bulk operation with `first` or with a search by text': ['pickedTasks'],
+  'Number of tasks that you can delete without typing their count': ['untypedCount'],
   '`ratePerSecond` of a bulk operation': ['operationRatePerSecond'],
   '`canary` of a bulk restart, which is the number of tasks to try first': ['operationCanary'],
 
@@ -140,6 +142,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   "Number of samples of a queue's depth over the last hour": ['activityDepths'],
   'Number of hours for which an error group shows its deaths per hour': ['groupHours'],
   'Number of buckets in the histogram of dead tasks over time': ['histogramBuckets'],
+  'Number of dead tasks that Spool reads for the histogram of a search by text': ['histogramTextTasks'],
   'Number of dead tasks that Spool reads for the histogram of dead tasks, newest first': ['histogramTasks'],
   'Number of tasks that the chain of a task lists': ['chainSteps'],
   'Number of steps that the chain of a task follows in each direction': ['chainDepth'],

@@ -215,6 +215,15 @@ const EarlyCount = ({ search }: { readonly search: BulkActionSearch }) => {
   return data !== undefined && data.total > 0 && <p className="section-text">{describeMatches(data)}.</p>;
 };
 
+const AwaitedPreview = ({ search }: { readonly search: BulkActionSearch & Pick<NewOperation, 'action'> }) => (
+  <Section title="2. Preview">
+    {counting}
+    {isOnDeadTasks(search.action) && (search.ids ?? search.joinId ?? search.asOf) === undefined && (
+      <EarlyCount search={search} />
+    )}
+  </Section>
+);
+
 /** A bulk action before it starts: its tasks, its preview and its options. */
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
@@ -243,14 +252,7 @@ export const BulkActionPage = () => {
         {action === 'restart' && first.field}
       </Subjects>
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
-      {query.error === null && preview === undefined && (
-        <Section title="2. Preview">
-          {counting}
-          {isOnDeadTasks(action) && (search.ids ?? search.joinId ?? search.asOf) === undefined && (
-            <EarlyCount search={search} />
-          )}
-        </Section>
-      )}
+      {query.error === null && preview === undefined && <AwaitedPreview search={{ ...search, action }} />}
       {preview !== undefined && (
         <>
           <Section title="2. Preview" aside={isLoading && counting}>

@@ -72,7 +72,7 @@ describe('the status of an operation', () => {
       '1,800 tasks are dead again; 13 had already started and are unchanged. Of these, 1 has not finished.',
     ],
     [{ action: 'delete', state: 'completed', total: 2, done: 2 }, 'deleted', '2 tasks are deleted.'],
-    [{ state: 'completed', total: 0 }, 'verifying', 'The filter matched no dead task.'],
+    [{ state: 'completed', total: 0 }, 'nothing done', 'The filter matched no dead task.'],
   ])('of %j is %s', (change, status, text) => {
     expect([operationStatus(operation(change)), describeOperation(operation(change))]).toEqual([
       status,
