@@ -15,7 +15,7 @@ export interface AttemptMark {
 
 /** The failures with one error. Its task, time and text are those of the latest. */
 export interface ErrorTally extends AttemptMark, ListedError {
-  /** Equal for errors that differ only in ids and numbers. */
+  /** Equal for errors that differ only in values, such as ids and names. */
   readonly key: string;
   readonly count: number;
   readonly firstAtMs: number;

@@ -1,29 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { limits } from '@spool/contracts';
-import { type ErrorTraits, fingerprintOf, normalisedMessage } from './error-fingerprint.js';
+import { limits, shortenStack } from '@spool/contracts';
+import { type ErrorTraits, fingerprintOf } from './error-fingerprint.js';
 import { startProcessorClock } from '../../test/support/timing.js';
 
 const groupOf = (traits: Partial<ErrorTraits>): string =>
   fingerprintOf({ queue: 'orders', type: 'Error', message: 'broken', stack: null, ...traits });
 
-describe('A normalised message', () => {
-  it.each([
-    ['Order 17 has 3 items', 'Order # has # items'],
-    ['took 1,234.5 ms at 10:02:11', 'took # at #'],
-    ['No user 0b9c1b4e-7a51-4f0e-9f5e-0123456789AB', 'No user #'],
-    ['Fault at 0x7ffe12 near 0xab', 'Fault at # near #'],
-    ['Object 507f1f77bcf86cd799439011 is gone', 'Object # is gone'],
-    ['No customer cus_9s6XKzkNRiz8i3', 'No customer cus_#'],
-    ['No column "name" in `users`', 'No column # in #'],
-    ["Can't open file '/tmp/a b' for 'x'", "Can't open file # for #"],
-    ['HTTP503 from shard7', 'HTTP# from shard#'],
-    ['the facade was defaced', 'the facade was defaced'],
-    ['broken\nat noon', 'broken'],
-    ['', ''],
-  ])('of %j is %j', (message, normalised) => {
-    expect(normalisedMessage(message)).toBe(normalised);
-  });
+const groupOfMessage = (message: string): string => groupOf({ message });
 
+describe('The group of a message', () => {
   it.each([
     ['(request req_f67073490922, after 22099 ms)', '(request req_a92fa808fb17, after 9072 ms)'],
     ['No order ord_12345678', 'No order ord_87654321'],
@@ -51,9 +37,21 @@ describe('A normalised message', () => {
     ['GET /v1/users/17/keys/a81kd0x failed', 'GET /v1/users/4/keys/9f3e12c failed'],
     ['no file /tmp/upload-a8Kd92/in.txt', 'no file /tmp/upload-0Zk1q7/in.txt'],
     ['no mail to alice@example.com', 'no mail to b.o-b+7@mail.example.co.uk'],
-    ['no field "a b"', 'no field “c”', 'no field «d»', 'no field `e`', "no field 'f'"],
+    ['no entry "a b"', 'no entry “c”', 'no entry «d»', 'no entry `e`', "no entry 'f'"],
+    ['Order 17 has 3 items', 'Order 404 has 1 item'],
+    ['Order 404 not found', 'Order 500 not found'],
+    ['Bad postal code 10115', 'Bad postal code 429'],
+    ['took 1,234.5 ms at 10:02:11', 'took 500 ms at 11:00:00'],
+    ["Can't open file '/tmp/a b' for 'x'", "Can't open file 'c' for 'O'Brien'"],
+    ['HTTP503 from shard7', 'HTTP503 from shard12'],
+    ['broken\nat noon', 'broken'],
+    ['Unknown tenant: acme', 'Unknown tenant: blue-sky', 'Unknown tenant: Acme Payment Services'],
+    ['Globex has no address', 'Ana de la Cruz has no address', '田中 has no address'],
+    ['getaddrinfo ENOTFOUND acme.example.com', 'getaddrinfo ENOTFOUND globex'],
+    ['{"error":"locked","owner":"ana"}', '{"error":"locked","owner":"bo"}'],
+    ['订单17不存在', '订单18不存在'],
   ])('is the same for %j and its like', (first, ...others) => {
-    expect(others.map(normalisedMessage)).toEqual(others.map(() => normalisedMessage(first)));
+    expect(others.map(groupOfMessage)).toEqual(others.map(() => groupOfMessage(first)));
   });
 
   it.each([
@@ -65,8 +63,17 @@ describe('A normalised message', () => {
     ['lodash@4.17.21 is gone', 'express@4.17.21 is gone'],
     ['may not read', 'may not write'],
     ['12 items', '12 rows'],
+    ['The request failed with 404.', 'The request failed with 429.'],
+    ['HTTP503 from shard7', 'HTTP500 from shard7'],
+    ['SQLSTATE[40001]', 'SQLSTATE[23000]'],
+    ['connect ECONNREFUSED 10.0.0.1:80', 'connect ETIMEDOUT 10.0.0.1:80'],
+    ['No column "name" in `users`', 'No column "age" in `users`'],
+    ['{"error":"card_declined"}', '{"error":"expired_card"}'],
+    ['Invoice not found', 'Warehouse not found'],
+    ['Die Rechnung fehlt', 'Die Anschrift fehlt'],
+    ['库存不足', '余额不足'],
   ])('distinguishes %j from %j', (left, right) => {
-    expect(normalisedMessage(left)).not.toBe(normalisedMessage(right));
+    expect(groupOfMessage(left)).not.toBe(groupOfMessage(right));
   });
 
   const longest = limits.errorMessageBytes;
@@ -90,6 +97,11 @@ describe('A normalised message', () => {
     ['prefixes', 'a_'.repeat(longest / 2)],
     ['beginnings of dates', 'Mon, 1 '.repeat(longest / 7)],
     ['letters of another script', '你'.repeat(longest / 3)],
+    ['causes', 'Caused by: a\n'.repeat(longest / 13)],
+    ['inner errors', ' ---> AException'.repeat(longest / 16)],
+    ['the start of a frame', ` at ${'lambda$.<'.repeat(longest / 9)}()`],
+    ['margins of Python', `Traceback\n${'  +-+-\n    | A\n'.repeat(longest / 15)}`],
+    ['files of Go', '\ta.go:1\n'.repeat(longest / 8)],
     ['halves of characters', '\ud800'.repeat(longest / 3)],
   ])('of nothing but %s is found at once', (_, message) => {
     const usedMs = startProcessorClock();
@@ -126,5 +138,71 @@ describe('The group of errors alike', () => {
     const stack = (inner: string) =>
       `Traceback:\n  File "main.py", line 3, in main\n  File "${inner}", line 9, in f`;
     expect(groupOf({ stack: stack('a.py') })).not.toBe(groupOf({ stack: stack('b.py') }));
+  });
+});
+
+describe('The group of a trace', () => {
+  const node = (heading: string, ...calls: string[]) =>
+    [heading, ...calls.map((call) => `    at ${call}`)].join('\n');
+  const groupsOf = (stacks: string[], traits = {}) =>
+    new Set(stacks.map((stack) => groupOf({ stack, ...traits }))).size;
+
+  it('does not differ by the names and hashes of a minified build', () => {
+    const calls = ['t (/releases/7/main-4f9a01bc.js:1:20)', 'Xe (/releases/8/main-BqkZw_aa.js:1:99)'];
+    expect(groupsOf(calls.map((call) => node('Error', call)))).toBe(1);
+  });
+
+  it('does not differ by the order of aggregated errors', () => {
+    const all = (first: string, second: string) =>
+      `AggregateError\nError 1 of 2: ${first}\nError 2 of 2: ${second}`;
+    expect(groupsOf([all('TypeError', 'RangeError'), all('RangeError', 'TypeError')])).toBe(1);
+  });
+
+  it('does not differ by the point at which a recursion overflows', () => {
+    const cycle = Array.from({ length: 9 }, (_, index) => `${index % 2 ? 'visit' : 'walk'} (tree.js:1:2)`);
+    const stacks = [cycle, cycle.slice(1), ['label (tree.js:9:2)', ...cycle]].map((calls) =>
+      node('RangeError', ...calls),
+    );
+    expect(groupsOf(stacks, { type: 'RangeError', message: 'Maximum call stack size exceeded' })).toBe(1);
+  });
+
+  it("differs by the application's function behind an unknown library", () => {
+    const library = ['read', 'send', 'retry', 'call'].map((name) => `net.rare.Client.${name}(Client.java:1)`);
+    expect(
+      groupsOf(
+        ['pay', 'ship'].map((name) => node('Timeout', ...library, `com.acme.Shop.${name}(Shop.java:1)`)),
+      ),
+    ).toBe(2);
+  });
+});
+
+/** Each file has errors that programs threw with common libraries, with fewer library frames. Those of one cause differ in data and in build. */
+describe.each(['java', 'python', 'node', 'dotnet', 'go'])('The recorded errors of %s', (language) => {
+  const errors: (ErrorTraits & { cause: string })[] = readFileSync(
+    new URL(`../../test/support/errors/${language}.jsonl`, import.meta.url),
+    'utf8',
+  )
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+  it('have exactly one group for each cause', () => {
+    const causeByGroup = new Map(errors.map((error) => [groupOf(error), error.cause]));
+    expect([...causeByGroup.values()]).toEqual([...new Set(errors.map(({ cause }) => cause))]);
+    expect(errors.filter((error) => causeByGroup.get(groupOf(error)) !== error.cause)).toEqual([]);
+  });
+
+  it('keep their groups when long traces are cut', () => {
+    const libraryFrame =
+      /^(?:\s+at (?:java|org|System|.*node[:_]).*|.*File ".*\/lib\/.*\n.*|runtime.*\n.*)\n/gm;
+    for (const { cause, stack: recorded, ...error } of errors) {
+      const stack =
+        recorded?.replaceAll(libraryFrame, (frame) => frame.repeat(Math.ceil(250_000 / recorded.length))) ??
+        '';
+      expect([cause, groupOf({ ...error, stack: shortenStack(stack) })]).toEqual([
+        cause,
+        groupOf({ ...error, stack }),
+      ]);
+    }
   });
 });

@@ -1,5 +1,15 @@
 import { createHash } from 'node:crypto';
-import { errorSummary, topFrameOf } from '@spool/contracts';
+import {
+  applicationFramesOf,
+  type CauseChain,
+  parseTrace,
+  rootCauseOf,
+  type TraceFrame,
+  withoutPackage,
+} from '@spool/contracts';
+import { groupBy } from './collections.js';
+import { causeCodesOf } from './fingerprint/cause-codes.js';
+import { gistOf, wordingOf } from './fingerprint/message-wording.js';
 
 /** The properties by which errors are grouped. */
 export interface ErrorTraits {
@@ -11,85 +21,65 @@ export interface ErrorTraits {
 }
 
 const fingerprintBytes = 8;
-const fingerprintedCharacters = 2_000;
-const frameCharacters = 500;
-const shortestIdentifier = 6;
-const shortestPrefixed = 8;
-const shortestScrambled = 12;
+/** Enough to get past a helper for requests and a helper for retries. */
+const callerCount = 3;
+const wrappersWithCodes = 3;
 
-/**
- * The parts of a message that vary. An alternative starts where the last one ended or at the beginning of its own run of
- * characters, and backtracks over that run only: linear for any text.
- */
-const wordEnd = String.raw`(?![\p{L}\p{N}_])`;
-const uuid = '[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}';
-const quoted = String.raw`"[^"]*"|${'`[^`]*`'}|“[^”]*”|«[^»]*»|(?<![\p{L}\p{N}])'[^']*'(?![\p{L}\p{N}])`;
-const email = String.raw`(?<![\p{L}\p{N}._%+-])[\p{L}\p{N}._%+-]+@(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}`;
-const clock = String.raw`\d{2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?: ?(?:Z|[+-]\d{2}:?\d{2})${wordEnd})?`;
-const isoDate = String.raw`\d{4}-\d{2}-\d{2}(?:[T ]${clock})?${wordEnd}`;
-const month = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)';
-const weekday = '(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? ';
-const dayFirst = String.raw`(?:${weekday})?\d{1,2}[ /-]${month}[ /-]\d{4}(?:[ :]${clock})?`;
-const monthFirst = String.raw`${weekday}${month} \d{1,2} \d{4}(?: ${clock})?`;
-/** IPv6 and hardware addresses. */
-const address = String.raw`(?<![\p{L}\p{N}_:])(?=[0-9a-fA-F:]*\d)(?:[0-9a-fA-F]{0,4}:){2,7}(?:\d+(?:\.\d+){3}|[0-9a-fA-F]{0,4})(?![\p{L}\p{N}_:]|\.\d)`;
-/** 21 characters with hyphens, as nanoid makes them. */
-const shortId = String.raw`(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[a-z])(?=[\w-]*[A-Z])[\w-]{21}(?![\w-])`;
-const digits = String.raw`\d+(?:[.,:]\d+)*`;
-const unit = String.raw`(?:[nuµμm]?s|secs?|seconds?|m|mins?|minutes?|hr?s?|hours?|d|days?|bytes?|[kKMGTP]?i?B|st|nd|rd|th)`;
-/** A number, with its unit: a duration can be in seconds once and in milliseconds the next time. */
-const quantity = String.raw`(?:${digits}${unit})+${wordEnd}|${digits} ${unit}${wordEnd}|${digits}${wordEnd}`;
-const word = String.raw`([\p{L}\p{N}_]+)`;
-const varyingParts = new RegExp(
-  [uuid, quoted, email, isoDate, dayFirst, monthFirst, address, shortId, quantity, word].join('|'),
-  'gu',
-);
-const framePart = new RegExp(`${uuid}|${word}`, 'gu');
+const overflow = /^(?:StackOverflow|RecursionError|RangeError Maximum call stack)/;
+/** A `raise` with its whole text in the line. */
+const literalRaise = /^raise [\w.]+\(f?["'][^"'].*\)(?: from \w+)?$/;
+/** A variable that passes on the words of another error. */
+const passedReason =
+  /(?:[{.[_]|[%+,] )["'(]?(?:str\()?(?:e|ex|exc|err|errors?|reason|cause|code|status|msg|message|detail|text|body|stderr|field)["']?[\]})!,]/;
+const bundleHash = /[-.](?=[a-z]{0,20}[\dA-Z])\w{6,64}$/;
 
-const isHex = /^(?:0x)?[0-9a-f]+$/i;
-/** The prefix of an identifier says what it identifies: `req_`, `sk_live_`. */
-const prefixed = /^((?:[a-z]+_)+)(.+)$/;
+const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];
 
-/** Whether the case changes at more than two of five characters, which is the sign of a random id. */
-const isScrambled = (text: string): boolean =>
-  (text.match(/(?<=[a-z])[A-Z]|(?<=[A-Z])[a-z]/g) ?? []).length * 5 > text.length * 2;
-
-const isIdentifier = (text: string): boolean =>
-  (isHex.test(text) && (text.length >= shortestIdentifier || text.startsWith('0x'))) ||
-  (text.length >= shortestIdentifier && (text.match(/\d+/g) ?? []).length > 1) ||
-  (text.length >= shortestScrambled && isScrambled(text));
-
-/** After a prefix, a mix of digits and letters is an id. */
-const isPrefixedIdentifier = (text: string): boolean =>
-  text.length >= shortestPrefixed && (/\d[^\d]/.test(text) || isScrambled(text));
-
-/** A word without its varying parts: an id is replaced, and a name and the prefix of an id keep their letters. */
-const plainWord = (text: string): string => {
-  const [, prefix = '', rest = text] = prefixed.exec(text) ?? [];
-  if (prefix !== '' && isPrefixedIdentifier(rest)) return `${prefix}#`;
-  if (!/\d/.test(text)) return text;
-  return isIdentifier(rest) ? `${prefix}#` : text.replaceAll(/\d+/g, '#');
+/** A function with its file, but without the hash of a bundle, and without a name that a minifier has chosen. */
+const functionOf = ({ name, place }: TraceFrame): string => {
+  const file = /^(.*)\.(?:[cm]?[jt]sx?|py)\b/.exec(place)?.[1] ?? '';
+  return `${file.replace(bundleHash, '')} ${name.length > 2 ? name : ''}`;
 };
 
-const plainPart = (_part: string, found: string | undefined): string =>
-  found === undefined ? '#' : plainWord(found);
+/** Counted for each owner, so that a library that Spool does not know cannot hide the application's functions. */
+const innermostFunctions = (frames: readonly TraceFrame[], count: number): string[] =>
+  [...groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
+    distinct(own.map(functionOf)).slice(0, count),
+  );
 
-/** A message's first line without ids, numbers, times, addresses and quoted values. */
-export const normalisedMessage = (message: string): string =>
-  (message.slice(0, fingerprintedCharacters).split('\n', 1)[0] ?? '')
-    .trim()
-    .replaceAll(varyingParts, plainPart);
+/** A stack overflows at any point of its cycle. */
+const cycleOf = (frames: readonly TraceFrame[]): string[] => {
+  const cycle = [...groupBy(frames, functionOf)].filter(([, calls]) => calls.length > 1);
+  return cycle.length === 0 ? innermostFunctions(frames, 1) : cycle.map(([name]) => name).sort();
+};
 
-const topFrame = (stack: string | null): string =>
-  topFrameOf(stack ?? '')
-    .slice(0, frameCharacters)
-    .trimEnd()
-    .replaceAll(framePart, plainPart);
+const signatureOf = (error: ErrorTraits, chain: CauseChain, printedCodes: readonly string[]): unknown[] => {
+  const root = rootCauseOf(error, chain);
+  const type = root.type && withoutPackage(root.type);
+  const frames = applicationFramesOf(chain);
+  if (overflow.test(`${type} ${root.message}`)) return [type, cycleOf(frames)];
 
-/** The group of an error, by queue, type, normalised message and innermost frame: 16 hexadecimal digits. */
-export const fingerprintOf = ({ queue, type, message, stack }: ErrorTraits): string =>
-  createHash('sha256')
-    .update(JSON.stringify([queue, type, normalisedMessage(errorSummary(message)), topFrame(stack)]))
+  const messages = [root, ...chain.slice(1, 1 + wrappersWithCodes)].map(({ message }) => gistOf(message));
+  const codes = distinct([...printedCodes, ...messages.flatMap(causeCodesOf)]).sort();
+  const [thrower] = chain[0].frames;
+  const [frame] = frames;
+  if (frame === undefined) return [type, codes, wordingOf(root.message), thrower?.name];
+
+  // The application's own mistake is the same for every caller. When a call to the outside fails, the caller tells which.
+  const isOwn = frame === thrower;
+  const functions = innermostFunctions(frames, isOwn && codes.length === 0 ? 1 : callerCount);
+  const isTextInSource = isOwn && literalRaise.test(frame.source) && !passedReason.test(frame.source);
+  const wording = isTextInSource ? '' : wordingOf(root.message, frame);
+  return [type, codes, wording, functions, frame.source.replaceAll(/[\s\d"']/g, '')];
+};
+
+/** The group of an error, by its queue and its root causes: 16 hexadecimal digits. */
+export const fingerprintOf = (error: ErrorTraits): string => {
+  const { chains, codes } = parseTrace(error.stack ?? '');
+  const signatures = chains.map((chain) => JSON.stringify(signatureOf(error, chain, [...codes.keys()])));
+  return createHash('sha256')
+    .update(JSON.stringify([error.queue, distinct(signatures).sort()]))
     .digest()
     .subarray(0, fingerprintBytes)
     .toString('hex');
+};

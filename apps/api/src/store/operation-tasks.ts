@@ -193,7 +193,11 @@ export class CoveredTask {
 export type SubjectOutcome = Pick<
   CoveredTask,
   'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
-> & { readonly previous?: PreviousValue };
+> & {
+  readonly previous?: PreviousValue;
+  /** Replaces the group of the first death, which an earlier release chose by other rules. */
+  readonly regroupedAs?: string;
+};
 
 const coveredRows = new EntityRows(CoveredTask);
 const columns = coveredRows.select('o');
@@ -227,13 +231,14 @@ const outcomeColumns = {
   code: 'INT',
   new_id: 'BIGINT',
   new_group: 'CHAR(16) CHARACTER SET ascii',
+  regrouped_as: 'CHAR(16) CHARACTER SET ascii',
   previous: 'TEXT CHARACTER SET utf8mb4',
 } as const;
 const updateOutcomes = `
   UPDATE ${rowTable(outcomeColumns)} j
   STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
   SET o.outcome = j.outcome, o.code = j.code, o.new_id = j.new_id, o.new_group = UNHEX(j.new_group),
-    o.previous = j.previous`;
+    o.previous = j.previous, o.error_group = COALESCE(UNHEX(j.regrouped_as), o.error_group)`;
 
 const readCovered = async (
   sql: Sql,
@@ -340,13 +345,14 @@ export const storeOutcomes = (sql: Sql, outcomes: readonly SubjectOutcome[]): vo
     .toSorted(
       (left, right) => compareTaskIds(left.operationId, right.operationId) || left.place - right.place,
     )
-    .map(({ operationId, place, outcome, code, newId, newGroup, previous }) => ({
+    .map(({ operationId, place, outcome, code, newId, newGroup, regroupedAs, previous }) => ({
       operation: operationId,
       place,
       outcome: outcomeNumber[outcome],
       code: code === null ? null : failureNumber[code],
       new_id: newId,
       new_group: newGroup,
+      regrouped_as: regroupedAs ?? null,
       previous: previous === undefined ? null : JSON.stringify(previous),
     }));
   sql.defer(updateOutcomes, [JSON.stringify(rows)]);

@@ -4,6 +4,7 @@ import { deadTaskGroup, type DeadTaskGroup, pageOf } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { setUpReplicas, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
@@ -16,11 +17,13 @@ beforeEach(async () => {
   queue = await here.makeQueue({ maxAttempts: 1 });
 });
 
+const refusal = (message: string) => ({ message, type: 'Refused', stack: 'Refused\n    at pay (a.js:1:2)' });
+
 /** Lets a task die of an error; its id. */
 const die = async (message: string, threadId: string | null = null, calls = here): Promise<string> => {
   await calls.enqueue(queue, { threadId });
   const task = await calls.takeOne(queue);
-  await calls.fail([task], { error: { message, type: 'Refused', stack: 'Refused\n    at pay (a.js:1:2)' } });
+  await calls.fail([task], { error: refusal(message) });
   return task.id;
 };
 
@@ -200,6 +203,28 @@ describe('The status of a group', () => {
     expect(forbidden).toMatchObject({ status: 403, body: { code: 'forbidden' } });
     expect((await reader<{ items: unknown[] }>('GET', '/v1/dead-tasks/groups')).body.items).toHaveLength(1);
     expect(await onlyGroup()).toMatchObject({ status: 'open' });
+  });
+});
+
+describe('A group that an earlier release has stored', () => {
+  it('keeps its id, and its error is not new when a restarted task dies of it again', async () => {
+    await die('Order 1');
+    const { group: today } = await onlyGroup();
+    const group = '0123456789abcdef';
+    await spool.database.write(async (sql) => {
+      for (const table of ['dead_tasks', 'error_groups', 'error_group_hours'])
+        await sql.change(`UPDATE ${table} SET error_group = UNHEX(?) WHERE error_group = UNHEX(?)`, [
+          group,
+          today,
+        ]);
+    });
+    expect(await onlyGroup()).toMatchObject({ group, count: 1 });
+
+    const operations = new OperationCalls(here.call);
+    const { id } = await operations.run({ action: 'restart', filter: { queue, group } });
+    await here.fail([await here.takeOne(queue)], { error: refusal('Order 1') });
+    expect((await operations.get(id)).failedAgain).toMatchObject([{ group: today, isNew: false }]);
+    await expectConsistent(spool);
   });
 });
 

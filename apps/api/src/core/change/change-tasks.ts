@@ -27,13 +27,13 @@ import {
 } from './changes.js';
 import { countChanges, noteLimits, recordStats, recordSteps } from './count-changes.js';
 import { noteDeleted } from './note-deleted.js';
+import { recordRestartEnds } from './restart-ends.js';
 import {
   deleteEnded,
   insertCompletions,
   insertDeaths,
   insertFailures,
   keepAwaited,
-  recordRestartEnds,
 } from './write-endings.js';
 import { writeThreads } from './write-threads.js';
 

@@ -12,19 +12,12 @@ import {
   insertCompletedWithoutResult,
   insertFinished,
 } from '../../store/finished-tasks.js';
-import {
-  type CountKind,
-  readRestartedFrom,
-  storeOutcomes,
-  type SubjectOutcome,
-} from '../../store/operation-tasks.js';
 import { storeLapses } from '../../store/suspects.js';
 import { deleteTags } from '../../store/task-tags.js';
 import { readPayloads } from '../../store/tasks.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import {
   type ChangeTo,
-  type FinalChange,
   isCancellation,
   isFinal,
   isForgotten,
@@ -221,45 +214,4 @@ export const insertFailures = ({ transaction, locked, changes }: Work): void => 
           ],
     ),
   );
-};
-
-interface RestartEnd {
-  readonly outcome: 'passed' | 'failed_again' | 'removed';
-  readonly kind: CountKind;
-  readonly newGroup: string | null;
-}
-
-const restartEndOf = (change: FinalChange, groupBefore: string | null): RestartEnd => {
-  switch (change.kind) {
-    case 'completed':
-      return { outcome: 'passed', kind: 'passed', newGroup: null };
-    case 'deleted':
-      return { outcome: 'removed', kind: 'removed', newGroup: null };
-    case 'dead': {
-      const { group } = change.failure;
-      const kind = group === groupBefore ? 'failedAgainAlike' : 'failedAgainAnew';
-      return { outcome: 'failed_again', kind, newGroup: group };
-    }
-  }
-};
-
-/** Records the ends of restarted tasks for the operations that restarted them. Other tasks cost nothing here. */
-export const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> => {
-  const ended = changes.filter(isFinal).filter(({ task }) => task.restartedFrom !== null);
-  if (ended.length === 0) return;
-  const restarted = await readRestartedFrom(
-    transaction.sql,
-    ended.flatMap(({ task }) => task.restartedFrom ?? []),
-  );
-  const outcomes: SubjectOutcome[] = [];
-  for (const change of ended) {
-    const covered = restarted.get(change.id);
-    if (covered === undefined) continue;
-    const { operationId, place } = covered;
-    const { outcome, kind, newGroup } = restartEndOf(change, covered.group);
-    const code = isCancellation(change) ? 'task_cancelled' : null;
-    outcomes.push({ operationId, place, outcome, code, newId: change.id, newGroup });
-    transaction.operationCounts.add({ operationId, kind, group: newGroup, sampleId: change.id });
-  }
-  storeOutcomes(transaction.sql, outcomes);
 };

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { limits } from './limits.js';
-import { shortenStack, topFrameOf } from './stack-trace.js';
-import { utf8Bytes } from './utf8.js';
+import { limits } from '../limits.js';
+import { parseTrace, topFrameOf } from './parse-trace.js';
+import { shortenStack } from './shorten-stack.js';
+import { utf8Bytes } from '../utf8.js';
 
 const mark = '[... part of the stack trace is left out ...]';
 const limit = limits.errorStackBytes;
@@ -41,6 +42,23 @@ describe('A stack trace', () => {
         }
     },
   );
+
+  it("keeps a root cause and the application's frame that are far from both ends", () => {
+    const library = lines((index) => `\tat org.h2.Engine.step${index}(Engine.java:7)`);
+    const own = '\tat shop.Ledger.book(Ledger.java:9)';
+    const short = shortenStack([java('no'), library, own, library].join('\n'));
+    expect(parseTrace(short).chains[0].map(({ type }) => type)).toEqual(['SQLException', 'ShopException']);
+    expect(short).toContain(`${mark}\n${own}\n${mark}`);
+    expect(utf8Bytes(short)).toBeLessThanOrEqual(limit);
+  });
+
+  it('keeps the root of more causes than fit', () => {
+    const short = shortenStack(
+      `Error\n${'Caused by: Error: again\n'.repeat(10_000)}${java('no')}\n${lines(() => '\tat a.B.c(B.java:1)')}`,
+    );
+    expect(parseTrace(short).chains[0][0].type).toBe('SQLException');
+    expect(utf8Bytes(short)).toBeLessThanOrEqual(limit);
+  });
 
   it('gets no frame from a cut within a line', () => {
     for (const end of ['', '.', '..', '...'])

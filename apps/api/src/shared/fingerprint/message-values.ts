@@ -1,0 +1,70 @@
+/** Removes the values that a message marks by their form: quotes, URLs, dates, and `key=value`. */
+
+/** Stands for a value. It has a digit, like the values that remain in the text. */
+const mark = ' 0 ';
+
+/** Keys whose value says what went wrong. */
+const causeKey =
+  /^(?:\w*error\w*|err|(?:decline_?|status_?)?code|type|reason|cause|message|msg|detail|desc|description|title|status|path|field)$/i;
+const jsonMember =
+  /[{,]\s*(["'])(\w{1,40})\1: ?(?:\[\s*)?(?:"((?:[^"\\]|\\.){0,300})"|'([^']{0,300})'|[\w.-]+)?/g;
+const assignment =
+  /\b(\w{1,40})=("[^"]{0,300}"|'[^']{0,300}'|\{[^{}]*\}|[^\s,;)\]]+(?: [A-Z][a-z]+\b(?!=))*)/g;
+
+/** An apostrophe within a word neither opens nor closes a quote. */
+const quoted =
+  /"[^"]*"|`[^`]*`|“[^“”]*”|«[^«»]*»|‘[^‘’]*’|(?<![\p{L}\p{N}])b?'(?:[^']|(?<=\p{L})'(?=\p{L}))*'/gu;
+/** A quote beside these words is a part of the program or its schema, and no data. */
+const beforeSymbol =
+  /\b(?:reading|setting|attribute|property|field|column|constraint|for key|relation|table|module|module named|invoke|because|argument|parameter|variable|of type):? $/i;
+const afterSymbol = /^ (?:object|is (?:a )?required|is not defined|must)\b/;
+const contextCharacters = 20;
+
+const url = /\b[a-z]{2,12}:\/\/\S*/g;
+const hostAndPort = /(?<![\w-])[a-z][\w-]*:\d{2,5}\b/g;
+const date = /\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun),? (?:\d{1,2} )?[A-Z][a-z]{2}\b|\bMay(?= \d)|(?<=\d )May\b/g;
+const unit =
+  /(?<=\d) (?:[nuµμm]?s|(?:milli)?sec(?:ond)?s?|min(?:ute)?s?|h|hours?|days?|bytes?|[kKMGTP]?i?B)\b/g;
+const hexAddress = /(?<![\w:])(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}\b/gi;
+const sqliteColumn = /(?<=constraint failed: )[\w.]+/g;
+/** PostgreSQL prints `Key (name)=(value)`. */
+const keyValue = /=\([^()]*\)/g;
+
+/** As one word with an underscore, which no later step takes for a name. A schema in front can be a tenant's. */
+const symbolOf = (quote: string): string =>
+  ` _${quote
+    .replace(/^[\w-]+\./, '')
+    .replaceAll(/\P{L}/gu, '')
+    .toLowerCase()} `;
+
+const memberOf = (key: string, value: string): string =>
+  causeKey.test(key) ? `: ${value.replaceAll('\\"', '"')}, ` : mark;
+
+/** `source` is the line of code that failed, if it is known. A quote that it contains is no data. */
+export const withoutValues = (message: string, source: string): string =>
+  message
+    // Spring puts a response's body between quotes without escaping it.
+    .replaceAll(/["'](?=\{")|(?<=\})["']/g, '')
+    .replaceAll(jsonMember, (...[, , key = '', double, single]: (string | undefined)[]) =>
+      memberOf(key, double ?? single ?? ''),
+    )
+    .replaceAll(sqliteColumn, symbolOf)
+    .replaceAll(keyValue, mark)
+    .replaceAll(assignment, (_all, key: string, value: string) =>
+      memberOf(key, value.replaceAll(/^["']|["']$/g, '')),
+    )
+    .replaceAll(quoted, (quote: string, at: number, text: string) => {
+      const inside = quote.slice(1, -1);
+      const after = at + quote.length;
+      const isSymbol =
+        beforeSymbol.test(text.slice(Math.max(0, at - contextCharacters), at)) ||
+        afterSymbol.test(text.slice(after, after + contextCharacters)) ||
+        source.includes(`"${inside}"`) ||
+        source.includes(`'${inside}'`);
+      return isSymbol && !inside.includes('/') ? symbolOf(inside) : mark;
+    })
+    .replaceAll(url, mark)
+    .replaceAll(date, mark)
+    .replaceAll(unit, '')
+    .replaceAll(hexAddress, mark)
+    .replaceAll(hostAndPort, mark);

@@ -1,0 +1,29 @@
+import { z } from 'zod';
+import { applicationFramesOf, type CauseChain } from './parse-trace.js';
+
+/** The innermost error of a stack trace, and where the application met it. */
+export const rootCause = z.object({
+  type: z.string().nullable(),
+  message: z.string(),
+  function: z.string().optional().describe("The innermost of the application's own functions in the trace."),
+  place: z.string().optional().describe('The file and the line of that function.'),
+});
+export type RootCause = z.infer<typeof rootCause>;
+
+/** An error without a cause is its own root cause. Its reported type and message are more exact than the printed ones. */
+export const rootCauseOf = (reported: Pick<RootCause, 'type' | 'message'>, chain: CauseChain): RootCause => {
+  const [root] = chain;
+  const [frame] = applicationFramesOf(chain);
+  const { name = '', place = '' } = frame ?? {};
+  const isWrapped = chain.length > 1;
+  return {
+    type: isWrapped ? root.type : reported.type,
+    message: isWrapped ? root.message : reported.message || root.message,
+    ...(name === '' ? {} : { function: name }),
+    ...(place === '' ? {} : { place }),
+  };
+};
+
+/** A class or a method without its package. `card.declined` and `sqlite3.Error` would say too little, and stay whole. */
+export const withoutPackage = (name: string): string =>
+  name.replace(/^(?:[a-z_]\w*\.)+(?=[A-Z])(?!Error$)|^(?:\w+\.)+(?=\w+Exception$)/, '');
