@@ -1,6 +1,6 @@
-import { limits, shortenStack, utf8Bytes } from '@spool/contracts';
+import { limits } from '@spool/contracts';
 import { brand, type SpoolProblemCode } from '../errors.js';
-import { builtInClassOf } from '../json.js';
+import { isError, stackOf, textOf, typeOf } from './error-text.js';
 
 /**
  * Throw this in a handler when a retry would fail too. The task dies at once, even if it has attempts left.
@@ -140,58 +140,11 @@ export interface Failure {
   readonly retryAfterMs?: number;
 }
 
-/** The class name of an error that sets no name of its own. */
-const typeOf = (error: Error): string => {
-  const name = error.name === 'Error' ? error.constructor.name : textOf(error.name);
-  return name === '' ? 'Error' : name.slice(0, limits.labelCharacters);
-};
-
-const textOf = (thrown: unknown): string => {
-  try {
-    return typeof thrown === 'string' ? thrown : (JSON.stringify(thrown) ?? String(thrown));
-  } catch {
-    return 'Something was thrown that has no text.';
-  }
-};
-
-/** Includes errors of other realms, such as a sandbox of a handler. */
-const isError = (thrown: unknown): thrown is Error =>
-  thrown instanceof Error || builtInClassOf(thrown) === 'Error';
-
 /** A thrown value as an Error. Any other value becomes the `cause` of an error named `NOT_AN_ERROR`. */
 export const errorOf = (thrown: unknown): Error =>
   isError(thrown)
     ? thrown
     : Object.assign(new Error(textOf(thrown), { cause: thrown }), { name: 'NOT_AN_ERROR' });
-
-const maxCauseDepth = 5;
-const maxCauses = 10;
-const causeBytes = 2_000;
-
-const traceOf = (thrown: unknown): string => {
-  if (!isError(thrown)) return textOf(thrown);
-  return typeof thrown.stack === 'string' ? thrown.stack : `${typeOf(thrown)}: ${textOf(thrown.message)}`;
-};
-
-/** The `cause` of an error and the `errors` of an AggregateError, and theirs in turn, each once. */
-function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator<string, void, undefined> {
-  if (!isError(error)) return;
-  const members: unknown[] = 'errors' in error && Array.isArray(error.errors) ? error.errors : [];
-  for (const [index, cause] of [error.cause, ...members].entries()) {
-    if (cause === undefined || seen.has(cause)) continue;
-    if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
-    seen.add(cause);
-    const label = index === 0 ? 'Caused by' : `Error ${index} of ${members.length}`;
-    yield `\n${label}: ${shortenStack(traceOf(cause), causeBytes)}`;
-    yield* causesOf(cause, seen, depth + 1);
-  }
-}
-
-/** The stack of an error, followed by those of its causes. */
-const stackOf = (error: Error): string => {
-  const causes = [...causesOf(error, new Set([error]), 1)].join('');
-  return shortenStack(traceOf(error), limits.errorStackBytes - utf8Bytes(causes)) + causes;
-};
 
 /** The failure to send for a value that a handler threw. */
 export const failureOf = (thrown: unknown): Failure => {

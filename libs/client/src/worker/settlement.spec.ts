@@ -137,10 +137,24 @@ describe('The failure of a thrown value', () => {
     ]);
   });
 
+  it('has the codes of an error and of its cause in the stack', () => {
+    const cause = Object.assign(new Error('Locked.'), { code: 'ER_LOCK_DEADLOCK', sqlState: '40001' });
+    const error = Object.assign(new Error('Not sent.', { cause }), {
+      code: 'a + b',
+      response: { status: 429 },
+    });
+    expect(failureOf(error).error.stack?.match(/(?<=^ {2})\S.*/gm)).toEqual([
+      'status: 429',
+      'code: ER_LOCK_DEADLOCK',
+      'sqlState: 40001',
+    ]);
+  });
+
   it('has at most 10 causes of 2,000 bytes, 5 levels deep', () => {
     const texts = Array.from({ length: 50 }, (_, index) => String(index).padEnd(5_000, 'x'));
     const deep = texts.reduce((cause) => new Error('Again.', { cause }), new Error('First.'));
     expect(failureOf(deep).error.stack?.match(/^Caused by/gm)).toHaveLength(5);
+    expect(failureOf(deep).error.stack).toContain('left out.\nCaused by: Error: First.');
     const wide = failureOf(new AggregateError(texts)).error.stack;
     expect(wide?.match(/^Error \d+ of 50: .{976}\n.*left out.*\n.{976}$/gm)).toHaveLength(10);
     expect(wide).toMatch(/left out\.$/);

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import traceback
 from dataclasses import dataclass
 
 from .._errors import InvalidPayloadError, NonRetryableError, RetryAfterError
 from .._json import Fields, present
+from .error_text import shorten, stack_of
 
 _MAX_CAUSES = 20
 
@@ -28,8 +28,8 @@ class Ending:
             message = ""
         error = {
             "type": "INVALID_PAYLOAD" if kind is InvalidPayloadError else kind.__name__,
-            "message": _shorten(message, 32_768),
-            "stack": _shorten("".join(traceback.format_exception(raised)), 131_072),
+            "message": shorten(message, 32_768),
+            "stack": stack_of(raised),
         }
         item = present(
             error=error,
@@ -75,8 +75,3 @@ def _deciding(raised: BaseException) -> BaseException:
             case _:
                 cause = getattr(cause, "__cause__", None)
     return raised
-
-
-def _shorten(text: str, most: int) -> str:
-    """Bounds the size of a request. Spool makes the final cut."""
-    return text if len(text) <= most else f"{text[: most // 2]}\n...\n{text[-most // 2 :]}"

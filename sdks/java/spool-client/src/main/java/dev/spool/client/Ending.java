@@ -1,22 +1,16 @@
 package dev.spool.client;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a worker reports for an attempt: an item of an exchange, without the id and the token. */
 record Ending(Json item, @Nullable Throwable thrown) {
-  private static final int MAX_CAUSES = 20;
-
   static Ending failure(Throwable thrown) {
     var item = new Json();
     Throwable named = thrown;
     // Futures and proxies wrap the exception with which a handler chose its retry.
-    for (Throwable cause :
-        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList()) {
+    for (Throwable cause : ErrorText.chainOf(thrown)) {
       if (cause instanceof NonRetryableException) {
         item.put("retryable", false);
       } else if (cause instanceof RetryAfterException retry) {
@@ -27,26 +21,17 @@ record Ending(Json item, @Nullable Throwable thrown) {
       named = cause;
       break;
     }
-    var stack = new StringWriter();
-    thrown.printStackTrace(new PrintWriter(stack));
     String type =
         named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();
     var error =
         error(type, Objects.toString(named.getMessage(), ""))
-            .put("stack", shorten(stack.toString(), 131_072));
+            .put("stack", ErrorText.stackOf(thrown));
     return new Ending(item.put("error", error), thrown);
   }
 
   static Ending followUpRefused(String why) {
     return new Ending(
         new Json().put("retryable", false).put("error", error("FOLLOW_UP_REFUSED", why)), null);
-  }
-
-  /** Bounds the size of a request. Spool makes the final cut. */
-  static String shorten(String text, int max) {
-    return text.length() <= max
-        ? text
-        : text.substring(0, max / 2) + "\n...\n" + text.substring(text.length() - max / 2);
   }
 
   boolean isFailure() {
@@ -77,6 +62,6 @@ record Ending(Json item, @Nullable Throwable thrown) {
   }
 
   private static Json error(String type, String message) {
-    return new Json().put("type", type).put("message", shorten(message, 32_768));
+    return new Json().put("type", type).put("message", ErrorText.shorten(message, 32_768));
   }
 }

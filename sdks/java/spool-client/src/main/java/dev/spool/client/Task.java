@@ -66,7 +66,7 @@ public final class Task<P> extends TaskView<P> {
     attempt.log.accept(
         new Json()
             .put("level", name)
-            .put("message", Ending.shorten(String.valueOf(message), 8_192)));
+            .put("message", ErrorText.shorten(String.valueOf(message), 8_192)));
   }
 
   /**
