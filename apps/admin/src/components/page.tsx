@@ -157,9 +157,18 @@ export const SidePanel = ({ title, label, aside, onClose, children }: SidePanelP
     },
     [opener],
   );
+  const panel = useRef<HTMLElement>(null);
+  const focusedLabel = useRef<string>(null);
+  useEffect(() => {
+    if (focusedLabel.current === label) return;
+    focusedLabel.current = label;
+    // A form may have put the focus into one of its fields.
+    if (panel.current?.contains(document.activeElement) === false)
+      panel.current.focus({ preventScroll: true });
+  }, [label]);
   useKeyCommands('Panel', [{ keys: 'Escape', description: 'Close the panel', run: close }]);
   return (
-    <aside className="side-panel" aria-label={label}>
+    <aside className="side-panel" aria-label={label} ref={panel} tabIndex={-1}>
       <header className="side-panel-head">
         <h2>{visibleNode(title)}</h2>
         {aside}

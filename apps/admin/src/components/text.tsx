@@ -1,4 +1,4 @@
-import { errorSummary, type TaskError } from '@spool/contracts';
+import { errorSummary, type RootCause, type TaskError, withoutPackage } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { formatCount } from '../format.js';
 import './text.css';
@@ -87,19 +87,26 @@ export const UntrustedBlock = ({ label, text }: { readonly label: string; readon
 interface ErrorSummaryProps {
   readonly type: string | null;
   readonly message: string;
+  /** Shown in place of the reported error, whose wrapper is the same for many causes. */
+  readonly rootCause?: RootCause | undefined;
 }
 
 /** The type, if any, and the message of an error in one line. An HTML page is shown by its title. */
-export const ErrorSummary = ({ type, message }: ErrorSummaryProps) => (
-  <>
-    {type !== null && (
-      <>
-        <UntrustedText text={type} />{' '}
-      </>
-    )}
-    <IsolatedText className="faint" title={errorSummary(message)} text={errorSummary(message)} />
-  </>
-);
+export const ErrorSummary = ({ rootCause, ...reported }: ErrorSummaryProps) => {
+  const { type, message } = rootCause ?? reported;
+  const where = rootCause?.function === undefined ? rootCause?.place : withoutPackage(rootCause.function);
+  const text = [errorSummary(message), where].filter(Boolean).join(' · ');
+  return (
+    <>
+      {type !== null && (
+        <>
+          <IsolatedText className="untrusted error-type" title={type} text={withoutPackage(type)} />{' '}
+        </>
+      )}
+      <IsolatedText className="faint" title={text} text={text} />
+    </>
+  );
+};
 
 /** The type, if any, and the message of an error as a paragraph. */
 export const ErrorText = ({ error: { type, message } }: { readonly error: TaskError }) => (

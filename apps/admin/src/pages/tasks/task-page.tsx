@@ -1,29 +1,22 @@
 import { Tabs } from '@mantine/core';
-import { useMediaQuery } from '@mantine/hooks';
 import { JsonText, SpoolProblem } from '@spool/client';
-import type { TaskAttempt, TaskDetail, TaskError, TaskLog } from '@spool/contracts';
+import type { TaskAttempt, TaskDetail, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useAudit } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
 import { hasChain, useExplanation, useTaskLog, useTaskWithChain } from '../../api/tasks.js';
-import { CopyIcon, CopyText } from '../../components/buttons.js';
+import { CopyText } from '../../components/buttons.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../../components/death-hold.js';
-import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../../components/links.js';
-import { Facts, Page, Section, SidePanel } from '../../components/page.js';
+import { TaskLink } from '../../components/links.js';
+import { Page, Section, SidePanel } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
 import { isWaitingInBackoff, TaskBadge } from '../../components/task-status.js';
-import {
-  ErrorSummary,
-  ErrorText,
-  IsolatedText,
-  UntrustedBlock,
-  UntrustedText,
-} from '../../components/text.js';
-import { AbsoluteTime, RelativeTime, useNow } from '../../components/time.js';
+import { ErrorSummary, IsolatedText, UntrustedBlock, UntrustedText } from '../../components/text.js';
+import { useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
 import type { TaskTab } from '../../routes/search.js';
 import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
@@ -32,92 +25,10 @@ import { auditColumns } from '../audit/audit-columns.js';
 import { describeExpiry, describeExplanation, describeNextStep, describeOwnBackoff } from './explanation.js';
 import { JsonView } from './json-view.js';
 import { ChainSection, ChainSummary } from './task-chain.js';
+import { DeathCause, ErrorTab, lastErrorOf } from './task-error.js';
+import { TaskFacts } from './task-facts.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
 import './tasks.css';
-
-/** A time to the millisecond, and how long ago that is. */
-const PreciseTime = ({ at }: { readonly at: string }) => (
-  <span className="precise-time">
-    <AbsoluteTime at={at} />
-    <RelativeTime at={at} />
-  </span>
-);
-
-interface CopiedIdProps {
-  /** The kind of id, such as `thread`. */
-  readonly label: string;
-  readonly text: string;
-  readonly children?: ReactNode;
-}
-
-/** An id, and the button that copies it. */
-const CopiedId = ({ label, text, children }: CopiedIdProps) => (
-  <span className="copied-id">
-    {children ?? <UntrustedText text={text} />}
-    <CopyIcon text={text} label={`Copy the ${label}`} />
-  </span>
-);
-
-/** The facts of a task. */
-export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
-  const { lease, restartedFrom, restartedAs, forwardedAs, deadLetter, traceId, traceUrl } = task;
-  const diedAt =
-    task.state === 'DEAD' && task.expired !== true ? (task.history.at(-1)?.endedAt ?? null) : null;
-  return (
-    <Facts
-      facts={{
-        Died: diedAt !== null && <PreciseTime at={diedAt} />,
-        Queue: <QueueLink queue={task.queue} />,
-        Thread: task.threadId !== null && (
-          <CopiedId label="thread" text={task.threadId}>
-            <ThreadLink threadId={task.threadId} queue={task.queue} />
-          </CopiedId>
-        ),
-        Type: task.type !== null && <UntrustedText text={task.type} />,
-        Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
-        Attempt: `${task.attempt} of ${task.maxAttempts}`,
-        'Refunded attempts': task.refundedAttempts,
-        Priority: task.priority,
-        'Limit key': task.limitKey !== undefined && <UntrustedText text={task.limitKey} />,
-        Scheduled: <PreciseTime at={task.scheduledAt} />,
-        Expiry: task.expiresAt !== undefined && (
-          <>
-            <PreciseTime at={task.expiresAt} />
-            {task.expiresBeforeDue === true && ' (before it is due, so it will not run)'}
-          </>
-        ),
-        Enqueued: <PreciseTime at={task.enqueuedAt} />,
-        Finished: task.finishedAt !== undefined && <PreciseTime at={task.finishedAt} />,
-        Worker: lease !== undefined && <CopiedId label="worker" text={lease.workerId} />,
-        Started: lease !== undefined && <PreciseTime at={lease.startedAt} />,
-        'Last heard': lease !== undefined && <PreciseTime at={lease.heardAt} />,
-        'Lease lapses': lease !== undefined && <PreciseTime at={lease.expiresAt} />,
-        Join: task.joinId !== undefined && <JoinLink id={task.joinId} />,
-        'Final task of join': task.join !== undefined && <JoinLink id={task.join.id} />,
-        'Follows from': task.followsFrom !== undefined && <TaskLink id={task.followsFrom} />,
-        'Restarted from': restartedFrom !== undefined && <TaskLink id={restartedFrom} />,
-        'Restarted as': restartedAs !== undefined && <TaskLink id={restartedAs} />,
-        'Forwarded as': forwardedAs !== undefined && <TaskLink id={forwardedAs} />,
-        'Forwarded from': deadLetter !== undefined && <TaskLink id={deadLetter.taskId} />,
-        Trace: traceId !== undefined && (
-          <CopiedId label="trace id" text={traceId}>
-            {traceUrl === undefined ? null : (
-              <a href={traceUrl} target="_blank" rel="noreferrer" title={traceId}>
-                Open the trace
-              </a>
-            )}
-          </CopiedId>
-        ),
-      }}
-    />
-  );
-};
-
-/** Returns the last error of a task. Only the history contains the stack, but an expiry is no attempt. */
-export const lastErrorOf = (task: TaskDetail): TaskError | undefined =>
-  task.expired === true && task.error !== undefined
-    ? task.error
-    : (task.history.findLast((attempt) => attempt.error !== undefined)?.error ?? task.error);
 
 const attemptDuration = ({ startedAt, endedAt }: TaskAttempt): string =>
   endedAt === null ? '–' : formatPreciseDuration(Date.parse(endedAt) - Date.parse(startedAt));
@@ -214,19 +125,6 @@ const WaterfallChart = ({ task }: TaskProps) => {
   );
 };
 
-const errorAsText = ({ type, message, stack }: TaskError): string =>
-  [type === null ? message : `${type}: ${message}`, stack ?? ''].join('\n').trim();
-
-const ErrorTab = ({ error }: { readonly error: TaskError }) => (
-  <>
-    <div className="error-head">
-      <ErrorText error={error} />
-      <CopyText text={errorAsText(error)} label="Copy error" />
-    </div>
-    {error.stack !== undefined && <UntrustedBlock label="Stack" text={error.stack} />}
-  </>
-);
-
 const PayloadTab = ({ task }: TaskProps) => (
   <JsonView
     label="Payload"
@@ -308,16 +206,6 @@ interface TaskViewProps extends TaskProps {
   readonly onDeleted: () => void;
 }
 
-/** On a phone the tab with the error is below the first screen. */
-const DeathCause = ({ task: { state, error } }: TaskProps) =>
-  useMediaQuery('(max-width: 640px)', false, { getInitialValueInEffect: false }) &&
-  state === 'DEAD' &&
-  error !== undefined && (
-    <p className="death-cause">
-      <ErrorSummary type={error.type} message={error.message} />
-    </p>
-  );
-
 /** The thread that a dead task holds. Its restart is among the actions of the task. */
 const TaskHold = ({ task: { id, holds }, onDeleted }: Pick<TaskViewProps, 'task' | 'onDeleted'>) =>
   holds !== undefined && (
@@ -336,16 +224,46 @@ const TaskHold = ({ task: { id, holds }, onDeleted }: Pick<TaskViewProps, 'task'
     </HoldNotice>
   );
 
-/** One task: its explanation, facts and waterfall, and tabs with its error, data, attempts and audit entries. */
-const TaskView = ({ task, tab, onTab, onDeleted }: TaskViewProps) => {
+const TaskTabs = ({ task, tab, onTab }: Omit<TaskViewProps, 'onDeleted'>) => {
   const tabs = tabsOf(task);
   const open = tabs.find((candidate) => candidate.tab === tab) ?? tabs[0];
   return (
+    <Tabs
+      className="page-tabs task-tabs"
+      value={open?.tab ?? null}
+      onChange={(value) => {
+        const selected = tabs.find((candidate) => candidate.tab === value);
+        if (selected !== undefined) onTab(selected.tab);
+      }}
+      keepMounted={false}
+    >
+      <Tabs.List>
+        {tabs.map(({ tab: name, label }) => (
+          <Tabs.Tab key={name} value={name}>
+            {label}
+          </Tabs.Tab>
+        ))}
+      </Tabs.List>
+      {tabs.map(({ tab: name, body }) => (
+        <Tabs.Panel key={name} value={name}>
+          {body}
+        </Tabs.Panel>
+      ))}
+    </Tabs>
+  );
+};
+
+/** One task. A dead task begins with its error, and any other task with what it waits for. */
+const TaskView = ({ task, onDeleted, ...choice }: TaskViewProps) => {
+  const isDead = task.state === 'DEAD';
+  const tabs = <TaskTabs task={task} {...choice} />;
+  return (
     <>
+      {isDead && <DeathCause task={task} />}
       <ExplanationText task={task} />
-      <DeathCause task={task} />
       <PendingNotice lead="This task waits for its turn in" operations={task.pendingIn} />
       <TaskHold task={task} onDeleted={onDeleted} />
+      {isDead && tabs}
       <TaskFacts task={task} />
       {hasChain(task) && <ChainSection key={task.id} id={task.id} />}
       {(task.history.length > 0 || task.state === 'ENQUEUED') && (
@@ -353,28 +271,7 @@ const TaskView = ({ task, tab, onTab, onDeleted }: TaskViewProps) => {
           <WaterfallChart task={task} />
         </Section>
       )}
-      <Tabs
-        className="page-tabs task-tabs"
-        value={open?.tab ?? null}
-        onChange={(value) => {
-          const selected = tabs.find((candidate) => candidate.tab === value);
-          if (selected !== undefined) onTab(selected.tab);
-        }}
-        keepMounted={false}
-      >
-        <Tabs.List>
-          {tabs.map(({ tab: name, label }) => (
-            <Tabs.Tab key={name} value={name}>
-              {label}
-            </Tabs.Tab>
-          ))}
-        </Tabs.List>
-        {tabs.map(({ tab: name, body }) => (
-          <Tabs.Panel key={name} value={name}>
-            {body}
-          </Tabs.Panel>
-        ))}
-      </Tabs>
+      {!isDead && tabs}
     </>
   );
 };

@@ -1,0 +1,73 @@
+// @slow It opens several pages in a browser.
+import { describe, expect, it } from '@jest/globals';
+import { makeDeadTask } from '@spool/test-bed/support/picture.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { rowsOf, setUpConsole } from './support/console.js';
+import { expectGone, expectNoBarrier, expectShown } from './support/page-checks.js';
+
+const stage = setUpConsole();
+
+const wrapped = (cause: string, message = 'Booking failed') => ({
+  type: 'java.lang.IllegalStateException',
+  message,
+  stack: [
+    `java.lang.IllegalStateException: ${message}`,
+    '\tat com.acme.Orders.pay(Orders.java:12)',
+    `Caused by: ${cause}`,
+    ...Array.from({ length: 50 }, (_, index) => `\tat org.h2.Engine.step${index}(Engine.java:7)`),
+    '\tat com.acme.Ledger.book(Ledger.java:41)',
+  ].join('\n'),
+});
+const deadlock = 'java.sql.SQLException: Deadlock';
+
+const die = async (error = wrapped(deadlock), queue = freshName('errors')) => {
+  await stage.client.queues.put(queue, {});
+  const payload = { order: 17, note: 'long '.repeat(500) };
+  return { queue, id: await makeDeadTask(stage.client, queue, { payload }, error) };
+};
+
+describe('a dead task', () => {
+  it.each([
+    { width: 1440, height: 900 },
+    { width: 390, height: 664 },
+  ])('has its root cause, frame and payload on a first screen of $width pixels', async (viewport) => {
+    const long = ' and more'.repeat(500);
+    const { queue, id } = await die(wrapped(deadlock + long, long));
+    for (const address of [`/tasks/${id}`, `/dlq?view=tasks&queue=${queue}&open=${id}`]) {
+      const page = await stage.open(address);
+      await page.setViewportSize(viewport);
+      const cause = page.getByRole('region', { name: 'Root cause' });
+      expect(await cause.innerText()).toMatch(
+        /\nSQLException Deadlock.*Ledger.book · Ledger.java:41.*"order":17/s,
+      );
+      const box = await cause.boundingBox();
+      expect(box && box.y + box.height).toBeLessThan(viewport.height);
+    }
+  });
+
+  it('shows its trace as text, with the cause marked and library frames folded', async () => {
+    const { id } = await die(wrapped(`${deadlock} <img src=x>\u202E`));
+    const page = await stage.open(`/tasks/${id}`);
+    const stack = page.getByRole('region', { name: 'Stack' });
+    expect(await stack.innerText()).toContain(`Root cause\nCaused by: ${deadlock} <img src=x>U+202E`);
+    expect(await stack.innerText()).not.toContain('step49');
+    await stack.getByText('50 library frames').click();
+    expect(await stack.innerText()).toContain('step49');
+    await expectNoBarrier(page);
+  });
+
+  it('takes the focus into its panel, and returns it to its row', async () => {
+    const { queue, id } = await die();
+    await die(undefined, queue);
+    const page = await stage.open(`/dlq?view=tasks&queue=${queue}`);
+    const focused = page.locator(':focus');
+    const rows = rowsOf(page, 'Dead tasks');
+    await rows.first().press('Enter');
+    await expectShown(page.getByRole('complementary').and(focused));
+    await page.keyboard.press('j');
+    await expectShown(page.getByRole('complementary', { name: `Dead task ${id}` }).and(focused));
+    await page.keyboard.press('Escape');
+    await expectGone(page.getByRole('complementary'));
+    await expectShown(rows.last().and(focused));
+  });
+});
