@@ -56,6 +56,14 @@ describe('a dead task', () => {
     await expectNoBarrier(page);
   });
 
+  it('is listed by its root cause, without the package', async () => {
+    const { queue } = await die();
+    for (const address of [`/dlq?queue=${queue}`, `/dlq?view=tasks&queue=${queue}`]) {
+      const page = await stage.open(address);
+      await expectShown(page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book/ }));
+    }
+  });
+
   it('takes the focus into its panel, and returns it to its row', async () => {
     const { queue, id } = await die();
     await die(undefined, queue);

@@ -9,6 +9,7 @@ import { queueName, tag, taskId, taskType, threadId } from './scalars.js';
 import { deleteResult, resultsOf, taskIds } from './batch-results.js';
 import { deathHold, taskAttempt, taskError, taskSummary } from './task.js';
 import { timeRange, timestampIn, timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 /** A dead task, with its last error and its error group. */
 export const deadTask = z.object({
@@ -16,6 +17,9 @@ export const deadTask = z.object({
   diedAt: timestampOut,
   error: taskError.omit({ stack: true }),
   group: z.string(),
+  rootCause: rootCause
+    .optional()
+    .describe('Present if the stack trace has a cause, or a frame of the application.'),
   holds: deathHold.optional(),
 });
 export type DeadTask = z.infer<typeof deadTask>;
@@ -92,7 +96,7 @@ export type DeadTaskExportQuery = z.output<typeof deadTaskExportQuery>;
 
 /** A line of an export. `redacted` tells whether values of its payload are hidden. */
 export const exportedTask = z.object({
-  ...deadTask.omit({ holds: true }).shape,
+  ...deadTask.omit({ holds: true, rootCause: true }).shape,
   redacted: z.boolean(),
   payload: z.unknown(),
   history: z.array(taskAttempt),
@@ -126,7 +130,7 @@ export type ExportColumn = (typeof exportColumns)[number];
 export const deadTaskGroupStatus = z.enum(['open', 'resolved', 'regressed']);
 export type DeadTaskGroupStatus = z.infer<typeof deadTaskGroupStatus>;
 
-/** An error group: the dead tasks of a queue with one error type, normalised message and top stack frame. */
+/** An error group: the dead tasks of a queue with one root cause. */
 export const deadTaskGroup = z.object({
   group: z.string(),
   queue: queueName,
@@ -141,6 +145,9 @@ export const deadTaskGroup = z.object({
   firstSeenAt: timestampOut,
   lastSeenAt: timestampOut,
   sampleTaskId: taskId,
+  rootCause: rootCause
+    .optional()
+    .describe('That of the sample task. A group from release 0.4.0 or earlier has none.'),
   deathsPerHour: z
     .array(z.int())
     .length(limits.groupHours)

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { formatCount } from '../format.js';
 import { countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
 import { StatusBadge, type TaskStatus } from './task-status.js';
-import { IsolatedText, UntrustedText } from './text.js';
+import { ErrorSummary } from './text.js';
 import './charts.css';
 
 const widthPx = 84;
@@ -60,9 +60,9 @@ export const GroupStatusBadge = ({ status }: { readonly status: DeadTaskGroupSta
 const columns: readonly Column<DeadTaskGroup>[] = [
   {
     name: 'Error',
-    cell: ({ errorType, message, queue, group }) => (
+    cell: ({ errorType, message, rootCause, queue, group }) => (
       <Link to="/dlq" search={{ queue, group }} title={message}>
-        <UntrustedText text={errorType ?? 'Error'} /> <IsolatedText className="faint" text={message} />
+        <ErrorSummary type={errorType ?? 'Error'} message={message} rootCause={rootCause} />
       </Link>
     ),
   },

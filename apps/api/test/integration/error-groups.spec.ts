@@ -70,6 +70,23 @@ describe('The groups of dead tasks', () => {
     expect(small).toMatchObject({ count: 1, threads: 0, sampleTaskId: other });
   });
 
+  it('have their root causes, as their tasks do', async () => {
+    const error = refusal('Not booked');
+    for (const cause of ['RangeError: Too far', 'SqlError: Deadlock']) {
+      await here.enqueue(queue, {});
+      await here.fail([await here.takeOne(queue)], {
+        error: { ...error, stack: `${error.stack}\nCaused by: ${cause}` },
+      });
+    }
+    const frame = { function: 'pay', place: 'a.js:1' };
+    const causes = new Set([
+      { type: 'SqlError', message: 'Deadlock', ...frame },
+      { type: 'RangeError', message: 'Too far', ...frame },
+    ]);
+    for (const items of [await here.deadGroups(queue), await here.deadTasks({ queue })])
+      expect(new Set(items.map(({ rootCause }) => rootCause))).toEqual(causes);
+  });
+
   it('lose restarted, deleted and pruned tasks, and end with their last task', async () => {
     const threadId = freshName('thread');
     const [a, b, c, d] = [
@@ -219,6 +236,7 @@ describe('A group that an earlier release has stored', () => {
         ]);
     });
     expect(await onlyGroup()).toMatchObject({ group, count: 1 });
+    expect(await onlyGroup()).not.toHaveProperty('rootCause');
 
     const operations = new OperationCalls(here.call);
     const { id } = await operations.run({ action: 'restart', filter: { queue, group } });

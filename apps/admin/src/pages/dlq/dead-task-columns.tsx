@@ -14,7 +14,7 @@ const OpenLink = ({ id }: { readonly id: string }) => (
   </Link>
 );
 
-const ErrorCell = ({ task: { error, holds, queue } }: { readonly task: DeadTask }) => (
+const ErrorCell = ({ task: { error, rootCause, holds, queue } }: { readonly task: DeadTask }) => (
   <WithQueue queue={queue}>
     {holds !== undefined && (
       <span
@@ -24,7 +24,7 @@ const ErrorCell = ({ task: { error, holds, queue } }: { readonly task: DeadTask 
         Holds thread, {formatCount(holds.waiting)} waiting.{' '}
       </span>
     )}
-    <ErrorSummary {...error} />
+    <ErrorSummary {...error} rootCause={rootCause} />
   </WithQueue>
 );
 

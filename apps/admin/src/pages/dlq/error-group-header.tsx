@@ -10,7 +10,7 @@ import { PageActions } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { PartResult } from '../../components/query-result.js';
 import { SampleMessages } from '../../components/sample-messages.js';
-import { IsolatedText, UntrustedText } from '../../components/text.js';
+import { ErrorSummary, IsolatedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
@@ -96,11 +96,11 @@ const GroupActions = ({ group, search, filterIssue }: GroupProps & FilterProps) 
 const otherMessages = 3;
 
 const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
-  const { errorType, message, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
+  const { errorType, message, rootCause, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
   return (
     <>
       <p className="group-error">
-        {errorType !== null && <UntrustedText text={errorType} />} <IsolatedText text={message} />
+        <ErrorSummary type={errorType} message={message} rootCause={rootCause} />
       </p>
       <p className="group-facts">
         <GroupStatusBadge status={status} />

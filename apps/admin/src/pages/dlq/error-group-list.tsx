@@ -17,10 +17,10 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   {
     name: 'Error',
     hasTwoLines: true,
-    cell: ({ group, queue, errorType, message }) => (
+    cell: ({ group, queue, errorType, message, rootCause }) => (
       <WithQueue queue={queue}>
         <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
-          <ErrorSummary type={errorType} message={message} />
+          <ErrorSummary type={errorType} message={message} rootCause={rootCause} />
         </Link>
       </WithQueue>
     ),

@@ -29,6 +29,7 @@ import { readDeathHolds } from '../../store/death-holds.js';
 import { readVisibleQueues } from '../../store/queues.js';
 import { readHolds } from '../../store/thread-holds.js';
 import { threadKeyOf } from '../../store/threads.js';
+import { tasksWithRootCauses } from './root-causes.js';
 
 /** Lists, restarts and deletes dead tasks. */
 @Injectable()
@@ -53,11 +54,12 @@ export class DeadTasksService {
         rows: page.rows,
       });
       const holds = await readDeathHolds(sql, rows);
-      const found = page.of(
+      const listed = page.of(
         rows,
         (task) => toDeadTaskResponse(task, holds.get(task.id)),
         ({ endedAtMs, id }) => [endedAtMs ?? 0, id],
       );
+      const found = { ...listed, items: await tasksWithRootCauses(sql, listed.items) };
       if (searchedUpTo === null) return found;
       const { diedAtMs, id } = searchedUpTo;
       return {

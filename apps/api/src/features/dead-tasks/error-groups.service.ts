@@ -27,6 +27,7 @@ import {
   storeGroupStatus,
 } from '../../store/error-groups.js';
 import { readClock } from '../../store/sql.js';
+import { groupsWithRootCauses } from './root-causes.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */
 @Injectable()
@@ -118,7 +119,7 @@ const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]):
     records.map(({ group }) => group),
     firstHourMs,
   );
-  return records.map((record) => ({
+  const groups = records.map((record) => ({
     group: record.group,
     queue: record.queue,
     errorType: record.errorType,
@@ -136,4 +137,5 @@ const toGroupResponses = async (sql: Sql, records: readonly ErrorGroupRecord[]):
     statusChangedAt: isoTimeOrNull(record.changedAtMs),
     note: record.note,
   }));
+  return await groupsWithRootCauses(sql, groups);
 };

@@ -1,0 +1,33 @@
+/** Adds root causes to lists. They are read from the stored traces, so a deleted task leaves no copy of its text. */
+import { type DeadTask, type DeadTaskGroup, parseTrace, type RootCause, rootCauseOf } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { listedMessage } from '../../shared/attempt-summary.js';
+import { idsOf } from '../../shared/collections.js';
+import { fingerprintOf } from '../../shared/error-fingerprint.js';
+import { type DeathError, readDeathErrors } from '../../store/death-errors.js';
+
+/** Undefined where the trace adds nothing to the reported error. */
+const listedCauseOf = (error: DeathError): RootCause | undefined => {
+  const [chain] = parseTrace(error.stack ?? '').chains;
+  const cause = rootCauseOf(error, chain);
+  if (chain.length === 1 && (cause.function ?? cause.place) === undefined) return undefined;
+  return { ...cause, message: listedMessage(cause.message) };
+};
+
+export const tasksWithRootCauses = async (sql: Sql, tasks: readonly DeadTask[]): Promise<DeadTask[]> => {
+  const causes = new Map<string, RootCause | undefined>();
+  for await (const error of readDeathErrors(sql, idsOf(tasks))) causes.set(error.id, listedCauseOf(error));
+  return tasks.map((task) => ({ ...task, rootCause: causes.get(task.id) }));
+};
+
+/** A group of an earlier release can mix causes, so that of its sample would mislead. Its id is not today's fingerprint. */
+export const groupsWithRootCauses = async (
+  sql: Sql,
+  groups: readonly DeadTaskGroup[],
+): Promise<DeadTaskGroup[]> => {
+  const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
+  const causes = new Map<string, RootCause | undefined>();
+  for await (const error of readDeathErrors(sql, sampleIds))
+    causes.set(`${fingerprintOf(error)} ${error.id}`, listedCauseOf(error));
+  return groups.map((group) => ({ ...group, rootCause: causes.get(`${group.group} ${group.sampleTaskId}`) }));
+};
