@@ -60,7 +60,9 @@ describe('a dead task', () => {
     const { queue } = await die();
     for (const address of [`/dlq?queue=${queue}`, `/dlq?view=tasks&queue=${queue}`]) {
       const page = await stage.open(address);
-      await expectShown(page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book/ }));
+      await expectShown(
+        page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book from Orders.pay/ }),
+      );
     }
   });
 

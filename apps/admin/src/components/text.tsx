@@ -84,6 +84,8 @@ export const UntrustedBlock = ({ label, text }: { readonly label: string; readon
   </section>
 );
 
+const phoneTypeCharacters = 12;
+
 interface ErrorSummaryProps {
   readonly type: string | null;
   readonly message: string;
@@ -94,13 +96,22 @@ interface ErrorSummaryProps {
 /** The type, if any, and the message of an error in one line. An HTML page is shown by its title. */
 export const ErrorSummary = ({ rootCause, ...reported }: ErrorSummaryProps) => {
   const { type, message } = rootCause ?? reported;
-  const where = rootCause?.function === undefined ? rootCause?.place : withoutPackage(rootCause.function);
+  const functions = [rootCause?.function, rootCause?.caller].flatMap((name) =>
+    name === undefined ? [] : withoutPackage(name),
+  );
+  const where = functions.join(' from ') || rootCause?.place;
+  const shortType = withoutPackage(type ?? '');
+  const isLong = shortType.length > phoneTypeCharacters && message !== '';
   const text = [errorSummary(message), where].filter(Boolean).join(' · ');
   return (
     <>
       {type !== null && (
         <>
-          <IsolatedText className="untrusted error-type" title={type} text={withoutPackage(type)} />{' '}
+          <IsolatedText
+            className={isLong ? 'untrusted long-error-type' : 'untrusted'}
+            title={type}
+            text={shortType}
+          />{' '}
         </>
       )}
       <IsolatedText className="faint" title={text} text={text} />

@@ -7,20 +7,27 @@ export const rootCause = z.object({
   message: z.string(),
   function: z.string().optional().describe("The innermost of the application's own functions in the trace."),
   place: z.string().optional().describe('The file and the line of that function.'),
+  caller: z
+    .string()
+    .optional()
+    .describe("The application's function that called it, if a library threw the error."),
 });
 export type RootCause = z.infer<typeof rootCause>;
 
 /** An error without a cause is its own root cause. Its reported type and message are more exact than the printed ones. */
 export const rootCauseOf = (reported: Pick<RootCause, 'type' | 'message'>, chain: CauseChain): RootCause => {
   const [root] = chain;
-  const [frame] = applicationFramesOf(chain);
+  const [frame, ...outer] = applicationFramesOf(chain);
   const { name = '', place = '' } = frame ?? {};
+  const caller =
+    frame === root.frames[0] ? undefined : outer.find((other) => ![name, ''].includes(other.name))?.name;
   const isWrapped = chain.length > 1;
   return {
     type: isWrapped ? root.type : reported.type,
     message: isWrapped ? root.message : reported.message || root.message,
     ...(name === '' ? {} : { function: name }),
     ...(place === '' ? {} : { place }),
+    ...(caller === undefined ? {} : { caller }),
   };
 };
 
