@@ -486,7 +486,7 @@ describe('a selection', () => {
     const fillOf = (row: string) =>
       page.evaluate(`getComputedStyle(document.querySelector('${row}')).backgroundColor`);
     expect(await fillOf('tr[data-open=true]')).not.toBe(await fillOf('tr[aria-selected=true]'));
-    expect(await panel(page, opened).getByRole('term').first().innerText()).toBe('Died');
+    expect(await panel(page, opened).locator('.facts').getByRole('term').first().innerText()).toBe('Died');
     await expectShown(bar(page).getByText('2 tasks selected'));
 
     await stage.client.deadTasks.restart({ ids: [gone] });

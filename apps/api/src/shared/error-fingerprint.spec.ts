@@ -69,6 +69,8 @@ describe('The group of a message', () => {
     ['connect ECONNREFUSED 10.0.0.1:80', 'connect ETIMEDOUT 10.0.0.1:80'],
     ['No column "name" in `users`', 'No column "age" in `users`'],
     ['{"error":"card_declined"}', '{"error":"expired_card"}'],
+    ['Delivery bounced (550)', 'Delivery bounced (421)'],
+    ['The bank said "card expired"', 'The bank said "no funds"'],
     ['Invoice not found', 'Warehouse not found'],
     ['Die Rechnung fehlt', 'Die Anschrift fehlt'],
     ['库存不足', '余额不足'],

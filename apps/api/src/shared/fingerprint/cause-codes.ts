@@ -13,11 +13,14 @@ const labels = [
   '(?<![a-z] )code',
 ].join('|');
 const statusVerbs =
-  'returned|responded|response|replied|answered|got|gave|said|received|failed|rejected|error|with';
+  'returned|responded|response|replied|answered|got|gave|said|received|failed|rejected|refused|bounced|sent|error|with';
 
 const patterns = [
   new RegExp(String.raw`\b(?:${labels})(?: is| was)?${between}(-?[A-Z]{0,2}\d[\dA-Z]{0,5})${end}`, 'gi'),
-  new RegExp(String.raw`(?:\b(?:${statusVerbs})(?: a)?|success|[-=]>|→)${between}${status}`, 'gi'),
+  new RegExp(
+    String.raw`(?:\b(?:${statusVerbs})(?: a)?|success|api|crm|upstream|gateway|[-=]>|→)${between}${status}`,
+    'gi',
+  ),
   new RegExp(String.raw`\b(?:(?:GET|POST|PUT|PATCH|DELETE) |https?://)\S{1,300} \(?${status}`, 'g'),
   new RegExp(String.raw`(?<![\w./-])${status}[ :,(-]{1,3}(?:${reasons}|Client Error|Server Error)`, 'g'),
   new RegExp(String.raw`^[(\[]?${status}`, 'g'),

@@ -16,7 +16,7 @@ const saidOfName =
 
 /** The words around a field, a state or an action. */
 const beforeCause = wordSet(
-  'bad column constraint declined error field invalid missing property reason rejected state status',
+  'bad column constraint declined error field invalid missing property reason refused rejected state status',
 );
 const beforeSmallCause =
   /(?:^| )(?:an?|no|is|was|be|been|not|cannot|already|required|unknown|unsupported|(?:failed|unable) to)$/i;

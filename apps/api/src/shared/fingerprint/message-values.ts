@@ -18,6 +18,7 @@ const quoted =
 const beforeSymbol =
   /\b(?:reading|setting|attribute|property|field|column|constraint|for key|relation|table|module|module named|invoke|because|argument|parameter|variable|of type):? $/i;
 const afterSymbol = /^ (?:object|is (?:a )?required|is not defined|must)\b/;
+const quotedReason = /\b(said|replied|responded|reason|declined|with error):? (["'])([^"']{1,300})\2/g;
 const contextCharacters = 20;
 
 const url = /\b[a-z]{2,12}:\/\/\S*/g;
@@ -48,6 +49,7 @@ export const withoutValues = (message: string, source: string): string =>
     .replaceAll(jsonMember, (...[, , key = '', double, single]: (string | undefined)[]) =>
       memberOf(key, double ?? single ?? ''),
     )
+    .replaceAll(quotedReason, '$1: $3,')
     .replaceAll(sqliteColumn, symbolOf)
     .replaceAll(keyValue, mark)
     .replaceAll(assignment, (_all, key: string, value: string) =>
