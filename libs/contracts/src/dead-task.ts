@@ -158,7 +158,7 @@ export const deadTaskGroup = z.object({
   messages: z
     .array(z.string())
     .optional()
-    .describe('A few different messages of the dead tasks. A list of groups does not have this field.'),
+    .describe('A few different messages of the root causes. A list of groups does not have this field.'),
   pendingIn: pendingOperations.describe(
     'The operations in which some of the newest or oldest tasks wait for their turn. A list of groups does not have this field.',
   ),

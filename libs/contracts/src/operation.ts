@@ -393,7 +393,7 @@ export const operationPreview = z.object({
   messages: z
     .array(z.string())
     .optional()
-    .describe('A few different error messages of the selected dead tasks.'),
+    .describe('A few different messages of the root causes of the matching dead tasks.'),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
   withoutThread: count,
   threadCount: count.describe(

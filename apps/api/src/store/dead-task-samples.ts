@@ -1,16 +1,17 @@
 /** What the newest and the oldest tasks of a selection tell about it, at a cost that does not grow with its size. */
-import { errorSummary, type PendingOperation } from '@spool/contracts';
+import { parseTrace, type PendingOperation, rootCauseOf } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { indexBy } from '../shared/collections.js';
+import { listedMessage } from '../shared/attempt-summary.js';
+import { idsOf, indexBy } from '../shared/collections.js';
 import { deadTaskSearch, type DeadTaskSelection } from './dead-task-search.js';
+import { readDeathErrors } from './death-errors.js';
 import { findPendingOperations } from './pending-operations.js';
 import type { Prepared } from './sql.js';
 
 type Selection = Omit<DeadTaskSelection, 'rows' | 'before'>;
 
-const tasksPerEnd = { messages: 250, operations: 5_000 } as const;
+const tasksPerEnd = { messages: 50, operations: 5_000 } as const;
 const maxMessages = 4;
-const messageCharacters = 500;
 
 const bothEnds = (selection: Selection, tasks: number): Prepared => {
   const { ids } = selection;
@@ -25,16 +26,19 @@ const bothEnds = (selection: Selection, tasks: number): Prepared => {
   return [`(${end('DESC')} UNION ${end('ASC')}) t`, [...parameters, ...parameters]];
 };
 
-/** Messages that differ in more than their numbers and ids come first. */
+/** The messages of root causes. Those that differ in more than their numbers and ids come first. */
 export const readSomeMessages = async (sql: Sql, selection: Selection): Promise<string[]> => {
   if (selection.queueIds?.length === 0) return [];
   const [table, parameters] = bothEnds(selection, tasksPerEnd.messages);
-  const rows = await sql.rows<{ message: string }>(
-    `SELECT /* scan: until the limits */ LEFT(d.error_message, ${messageCharacters}) AS message FROM ${table}
-     STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = t.id ORDER BY d.id DESC`,
+  const rows = await sql.rows<{ id: string }>(
+    `SELECT /* scan: until the limits */ t.id FROM ${table}`,
     parameters,
   );
-  const messages = rows.map(({ message }) => errorSummary(message)).filter((message) => message !== '');
+  const messages: string[] = [];
+  for await (const error of readDeathErrors(sql, idsOf(rows))) {
+    const { message } = rootCauseOf(error, parseTrace(error.stack ?? '').chains[0]);
+    if (message !== '') messages.push(listedMessage(message));
+  }
   const unlike = indexBy(messages, (message) =>
     message.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word)),
   );

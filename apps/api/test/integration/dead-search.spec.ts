@@ -117,6 +117,14 @@ describe('The search of dead tasks', () => {
     expect([status, body.detail]).toEqual([400, expect.stringContaining(text)]);
   });
 
+  it('previews the messages of root causes', async () => {
+    const { messages } = await operations.preview({
+      action: 'delete',
+      filter: { ids: [ids.java, ids.retried] },
+    });
+    expect(messages).toEqual(['Deadlock found', '404 Not Found']);
+  });
+
   it('finds nothing in the queues of others', async () => {
     const outsider = await callerForQueues(spool, [await calls.makeQueue()]);
     const request = { action: 'delete', filter: { q: 'queue:* error:deadlock' } };

@@ -112,7 +112,7 @@ const deadColumns: readonly Column<DeadTask>[] = [
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'TRIES', value: ({ attempt }) => attempt, align: 'right' },
   { title: 'GROUP', value: ({ group }) => group },
-  { title: 'ERROR', value: ({ error }) => formatError(error.type, error.message) },
+  { title: 'ERROR', value: ({ error, rootCause = error }) => formatError(rootCause.type, rootCause.message) },
 ];
 
 /** Only the last column may be long: any other one pads every row to its longest text. */
@@ -127,7 +127,11 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
   { title: 'STATUS', value: ({ status }) => status },
   { title: 'NOTE', value: ({ note }) => truncate(note ?? '', noteColumns) },
-  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
+  {
+    title: 'ERROR',
+    value: ({ errorType: type, message, rootCause = { type, message } }) =>
+      formatError(rootCause.type, rootCause.message),
+  },
 ];
 
 type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery, 'status' | 'sort'>;

@@ -115,7 +115,9 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
       </p>
       <SampleMessages
         label="Other messages"
-        messages={group.messages?.filter((other) => other !== message).slice(0, otherMessages)}
+        messages={group.messages
+          ?.filter((other) => other !== (rootCause ?? group).message)
+          .slice(0, otherMessages)}
       />
       <PendingNotice lead="Tasks of this error wait for their turn in" operations={group.pendingIn} />
       <GroupActions group={group} {...filter} />

@@ -144,7 +144,7 @@ const GroupChoice = ({ queue, group }: NewOperation['filter']) => {
         value={group}
         choices={groups.map((one) => ({
           value: one.group,
-          label: `${one.queue}: ${one.errorType ?? ''} ${one.message}`,
+          label: `${one.queue}: ${one.rootCause?.type ?? one.errorType ?? ''} ${(one.rootCause ?? one).message}`,
         }))}
         onChange={(value) =>
           void navigate({ to: '.', search: (before) => ({ ...before, group: value }), replace: true })

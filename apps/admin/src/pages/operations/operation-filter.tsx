@@ -8,7 +8,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useErrorGroup } from '../../api/dead-tasks.js';
 import { JoinLink, QueueLink, ThreadLink } from '../../components/links.js';
-import { IsolatedText, UntrustedText } from '../../components/text.js';
+import { ErrorSummary, UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import './operations.css';
 
@@ -22,10 +22,7 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
   return (
     <Link to="/dlq" search={{ group, queue }} title={`Error group ${group}`}>
       {error && (error.errorType !== null || error.message !== '') ? (
-        <>
-          {error.errorType !== null && <UntrustedText text={error.errorType} />}{' '}
-          <IsolatedText text={error.message} />
-        </>
+        <ErrorSummary type={error.errorType} message={error.message} rootCause={error.rootCause} />
       ) : (
         <>
           {error === null || error?.count === 0 ? 'of tasks that are no longer kept, group' : 'group'}{' '}
