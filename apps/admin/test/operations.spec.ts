@@ -285,6 +285,7 @@ describe('the side effects of a change', () => {
     await task.getByLabel('Run at').fill('2100-01-01T00:00');
     await expectShown(warning(task, '1 task will expire before the new time'));
     await task.keyboard.press('Escape');
+    await task.getByRole('button', { name: 'Discard' }).click();
     await action(task, 'Cancel task').click();
     await expectShown(warning(task, '1 join will close'));
 

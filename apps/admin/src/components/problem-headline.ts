@@ -1,4 +1,4 @@
-import { lastErrorWords, type HealthProblem, type HealthProblemKind } from '@spool/contracts';
+import { lastErrorWords, type HealthProblem, type HealthProblemKind, withoutPackage } from '@spool/contracts';
 import { formatCount, formatCounted, formatDuration } from '../format.js';
 
 /** What is wrong in a few words, and its most telling facts. */
@@ -72,6 +72,6 @@ export const headlineOf = (problem: HealthProblem) => {
   // A newer replica can report a kind that this console does not know.
   if (!Object.hasOwn(writers, problem.kind)) return { title: 'Problem', detail: problem.message };
   const [title, facts] = writers[problem.kind]((name) => problem.numbers[name] ?? 0, problem);
-  const detail = [facts, lastErrorOf(problem)].filter((part) => part !== '').join(' · ');
+  const detail = [facts, withoutPackage(lastErrorOf(problem))].filter((part) => part !== '').join(' · ');
   return { title, detail: detail || problem.message };
 };

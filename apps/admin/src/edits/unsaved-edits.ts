@@ -5,21 +5,22 @@ export type FormPlace = 'dialog' | 'page';
 
 interface OpenForm {
   readonly place: FormPlace;
-  readonly element: HTMLFormElement;
+  readonly element: HTMLElement;
   savedValues: string;
 }
 
 export const openForms = observable<readonly OpenForm[]>([]);
 
 /** The fields themselves are compared, so a form may keep its state as it likes. A half-typed time has no value. */
-const valuesOf = (form: HTMLFormElement): string =>
+const valuesOf = (form: HTMLElement): string =>
   JSON.stringify(
     [...form.querySelectorAll<HTMLInputElement>('input, textarea, select')].map(
       ({ value, checked, validity }) => [value, checked, validity.badInput],
     ),
   );
 
-const guardIn = (place: FormPlace) => (element: HTMLFormElement) => {
+const guardIn = (place: FormPlace) => (element: HTMLElement | null) => {
+  if (element === null) return undefined;
   const form = { place, element, savedValues: valuesOf(element) };
   openForms.set([...openForms.get(), form]);
   return () => openForms.set(openForms.get().filter((other) => other !== form));
