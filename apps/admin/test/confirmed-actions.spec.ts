@@ -4,7 +4,7 @@ import { signInNew } from '@spool/test-bed/support/callers.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { rowsOf, setUpConsole, toast } from './support/console.js';
-import { expectParameter, expectRowCount, expectShown } from './support/page-checks.js';
+import { expectParameter, expectRowCount, expectShown, expectValue } from './support/page-checks.js';
 
 const stage = setUpConsole();
 const calls = new TaskCalls(stage.spool.call);
@@ -97,6 +97,20 @@ describe('A bulk action', () => {
   });
 });
 
+it('The deletion of ticked tasks warns of a join that closes, and of the restart of a colleague', async () => {
+  const queue = await calls.makeQueue();
+  await stage.client.tasks.enqueueJoin(queue, [{ payload: 1 }], { waitForDead: true, task: { payload: 2 } });
+  await calls.fail([await calls.takeOne(queue)], { retryable: false });
+  const other = await takeTasks(await makeDead(calls, queue, repeat(2)));
+  const page = await stage.open(`/dlq?view=tasks&queue=${queue}`);
+
+  await page.getByRole('checkbox', { name: 'Select all loaded' }).check();
+  await button(page, 'Delete selected').click();
+
+  await expectShown(page.getByRole('dialog').getByText('1 join will close'));
+  await expectShown(page.getByRole('dialog').getByRole('link', { name: `operation ${other.id}` }));
+});
+
 describe('The search of dead tasks', () => {
   it('finds a cause among the errors and the tasks, and restarts the first matches', async () => {
     const queue = await calls.makeQueue();
@@ -122,6 +136,8 @@ describe('The search of dead tasks', () => {
 
     await expectShown(page.getByRole('heading', { name: /^Restart of 3 tasks/ }));
     await expectShown(page.getByText('search error:deadlock'));
+    await page.goBack();
+    await expectValue(page.getByLabel('Only the first'), '3');
   });
 
   it('keeps the exact values of an address of 0.4.0', async () => {

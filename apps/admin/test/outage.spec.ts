@@ -161,9 +161,10 @@ describe('the restart of a task while an earlier one of its thread is dead', () 
     await expectShown(page.getByRole('dialog').getByText(`Task ${create} ran earlier in thread asked.`));
     await movePointerAway(page);
     await expectNoBarrier(page);
-    await button(page, 'Restart all in order').click();
+    await button(page, 'Restart all in order…').click();
+    await button(page, 'Restart 2 tasks').click();
 
-    await expectShown(toast(page, 'Restarted 2 tasks'));
+    await expectShown(page.getByText('All are restarted'));
     expect([await runAll('asked'), await runAll('apart')]).toEqual([['create', 'pay'], []]);
   });
 

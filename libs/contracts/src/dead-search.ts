@@ -32,7 +32,7 @@ export const isPartOfGroups = ({ key }: FilterPart): boolean =>
 
 /** An empty variable in a script must not select every dead task. */
 export const deadFilterText = filterTextOf(compileDeadFilter)
-  .regex(/\S/, 'The search is empty. To select all dead tasks, leave it out.')
+  .regex(/\S/, 'The search is empty. Give a word, or a part such as error:timeout.')
   .meta({
     description: 'A search of dead tasks: words and `key:value` parts.',
     examples: ['error:deadlock attempts:>1'],

@@ -12,7 +12,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
-import { findEarlierDead, withWholeThreads, type EarlierDead } from './earlier-dead.js';
+import { findEarlierDead } from './earlier-dead.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
@@ -146,10 +146,10 @@ const restart = async (ids: readonly string[]): Promise<RestartResult> => {
   return { operation, ids, newId: items[0]?.newId ?? null };
 };
 
-/** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, ignore them or add them. */
+/** The tasks of a restart, and what to do when earlier tasks of their threads are dead: ask, or ignore them. */
 export interface RestartRequest {
   readonly ids: readonly string[];
-  readonly earlier: 'ask' | 'ignore' | EarlierDead;
+  readonly earlier: 'ask' | 'ignore';
 }
 
 /** Restarts selected dead tasks as new arrivals (R9). When there is something to ask, nothing is restarted. */
@@ -163,7 +163,7 @@ export const useRestartTasks = () =>
       if (preview.eligible === 0) throw notRestarted(ids, preview);
       return (preview.earlierDead ?? preview.sideEffects) === undefined ? await restart(ids) : preview;
     }
-    return await restart(earlier === 'ignore' ? ids : await withWholeThreads(ids, earlier));
+    return await restart(ids);
   });
 
 /** Undoes an operation for the tasks that have not changed since; resolves when that is done. */

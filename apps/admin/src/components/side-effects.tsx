@@ -1,5 +1,6 @@
 import { describeSideEffects } from '@spool/contracts';
 import { useFreshPreview, type NewOperation } from '../api/operations.js';
+import { PendingNotice } from './pending-operations.js';
 import { PartResult } from './query-result.js';
 import './death-hold.css';
 
@@ -19,5 +20,17 @@ export const SideEffectsWarning = ({ sentences }: { readonly sentences: readonly
 export const SideEffectsNotice = ({ operation }: { readonly operation: NewOperation }) => (
   <PartResult query={useFreshPreview(operation)} name="Side effects">
     {(preview) => <SideEffectsWarning sentences={describeSideEffects(preview)} />}
+  </PartResult>
+);
+
+/** The warnings for dead tasks that are deleted by their ids, which no other operation prevents. */
+export const DeadDeletionNotice = ({ ids }: { readonly ids: readonly string[] }) => (
+  <PartResult query={useFreshPreview({ action: 'delete', filter: { ids: [...ids] } })} name="Side effects">
+    {(preview) => (
+      <>
+        <SideEffectsWarning sentences={describeSideEffects(preview)} />
+        <PendingNotice lead="This deletes tasks that wait for their turn in" operations={preview.pendingIn} />
+      </>
+    )}
   </PartResult>
 );

@@ -14,7 +14,7 @@ import { RestartWithPayloadAction } from './edit-and-restart.js';
 import { Forecast } from './forecast.js';
 import { PageActions } from './page.js';
 import { awaitsRetry, RetryNowAction } from './retry-now.js';
-import { SideEffectsNotice } from './side-effects.js';
+import { DeadDeletionNotice, SideEffectsNotice } from './side-effects.js';
 import { TakeBackAction } from './take-back.js';
 import { RestartButton } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
@@ -169,6 +169,7 @@ const DeleteAction = ({ task: { id, state, holds }, onDeleted }: TaskActionsProp
       {state === 'IN_PROGRESS'
         ? 'Its worker loses the lease at once, and the next task of its thread may run.'
         : 'It is deleted permanently.'}
+      {state === 'DEAD' && <DeadDeletionNotice ids={[id]} />}
       {holds === undefined ? (
         <Forecast request={{ action: 'delete', ids: [id] }} />
       ) : (

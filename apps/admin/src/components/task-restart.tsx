@@ -5,8 +5,10 @@ import {
   type Operation,
   type OperationPreview,
 } from '@spool/contracts';
-import { Link } from '@tanstack/react-router';
+import { Link, useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useAction } from '../api/client.js';
+import { withWholeThreads, type EarlierDead } from '../api/earlier-dead.js';
 import {
   undoOperation,
   useRestartTasks,
@@ -63,15 +65,36 @@ const showRestart = (restart: RestartResult): void =>
     undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
   });
 
+/** The other dead tasks can be many, expired or in other queues, so the operator sees their preview first. */
+const PlanWholeThreads = ({
+  ids,
+  earlier,
+}: Pick<RestartRequest, 'ids'> & { readonly earlier: EarlierDead }) => {
+  const navigate = useNavigate();
+  const search = useAction({ mutationFn: () => withWholeThreads(ids, earlier) });
+  const plan = () =>
+    search.run(undefined, {
+      onSuccess: (all) =>
+        void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: all.join(',') } }),
+      notifyFailure: (error) => showFailure('The tasks were not restarted', error),
+    });
+  return (
+    <Button loading={search.isPending} onClick={plan}>
+      Restart all in order…
+    </Button>
+  );
+};
+
 interface RestartQuestionProps {
   readonly preview: OperationPreview;
   readonly subject: string;
   readonly isBusy: boolean;
-  readonly onChoose: (choice: RestartRequest['earlier']) => void;
+  readonly ids: readonly string[];
+  readonly onRestart: () => void;
   readonly onClose: () => void;
 }
 
-const RestartQuestion = ({ preview, subject, isBusy, onChoose, onClose }: RestartQuestionProps) => {
+const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: RestartQuestionProps) => {
   const { earlierDead: earlier } = preview;
   return (
     <>
@@ -80,7 +103,7 @@ const RestartQuestion = ({ preview, subject, isBusy, onChoose, onClose }: Restar
         <>
           <EarlierDeadWarning earlier={earlier} hasLinks={false} />
           <p className="dialog-text">
-            “Restart all in order” restarts every dead task of{' '}
+            “Restart all in order” previews the restart of every dead task of{' '}
             {earlier.threadCount === 1 ? 'that thread' : 'those threads'}, in the order in which they first
             ran.
           </p>
@@ -90,14 +113,10 @@ const RestartQuestion = ({ preview, subject, isBusy, onChoose, onClose }: Restar
         <Button variant="default" onClick={onClose}>
           Cancel
         </Button>
-        {earlier !== undefined && (
-          <Button variant="default" disabled={isBusy} onClick={() => onChoose('ignore')}>
-            Restart only {subject}
-          </Button>
-        )}
-        <Button loading={isBusy} onClick={() => onChoose(earlier ?? 'ignore')}>
-          {earlier === undefined ? 'Restart anyway' : 'Restart all in order'}
+        <Button variant={earlier === undefined ? 'filled' : 'default'} loading={isBusy} onClick={onRestart}>
+          {earlier === undefined ? 'Restart anyway' : `Restart only ${subject}`}
         </Button>
+        {earlier !== undefined && <PlanWholeThreads ids={ids} earlier={earlier} />}
       </Group>
     </>
   );
@@ -153,7 +172,8 @@ export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProp
             preview={preview}
             subject={subject}
             isBusy={restart.isPending}
-            onChoose={run}
+            ids={ids}
+            onRestart={() => run('ignore')}
             onClose={close}
           />
         )}

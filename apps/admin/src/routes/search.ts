@@ -133,6 +133,7 @@ export const bulkActionSearch = deadTaskSearch.extend({
   joinId: text,
   /** Ids of selected tasks, separated by commas. */
   ids: text,
+  first: text,
   asOf: text,
 });
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;

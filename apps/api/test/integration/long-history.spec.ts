@@ -216,14 +216,15 @@ describe('A search that scans', () => {
     expect(ids).toEqual(await idsWhere("id BETWEEN 2000 AND 9000 AND type = 'rare'"));
   });
 
-  it('finds what a plain statement finds, by each combination of ways through the tables', async () => {
-    const some = [queueIds['mail'] ?? 0, queueIds['orders'] ?? 0];
-    const filters: [Partial<TaskSelection>, string][] = [
-      [{ queueIds: some }, `queue_id IN (${some.join(', ')})`],
-      [{ threadKeys: [threadKeyOf(0, 'hot')] }, `thread_key = 0x${threadKeyOf(0, 'hot')}`],
-      [{ from: Date.parse(timeOf(9_000)), to: Date.parse(timeOf(41_000)) }, enqueuedIn(9_000, 41_000)],
-    ];
-    for (let mask = 0; mask < 2 ** filters.length; mask += 1)
+  it.each([0, 1, 2, 3, 4, 5, 6, 7])(
+    'finds what a plain statement finds, by combination %d of the ways',
+    async (mask) => {
+      const some = [queueIds['mail'] ?? 0, queueIds['orders'] ?? 0];
+      const filters: [Partial<TaskSelection>, string][] = [
+        [{ queueIds: some }, `queue_id IN (${some.join(', ')})`],
+        [{ threadKeys: [threadKeyOf(0, 'hot')] }, `thread_key = 0x${threadKeyOf(0, 'hot')}`],
+        [{ from: Date.parse(timeOf(9_000)), to: Date.parse(timeOf(41_000)) }, enqueuedIn(9_000, 41_000)],
+      ];
       for (const state of [undefined, 'CANCELLED'] as const) {
         const chosen = filters.filter((_, bit) => (mask >> bit) % 2 === 1);
         const selection = { queueIds: null, threadKeys: null, type: 'rare', rows: 30, state };
@@ -245,7 +246,8 @@ describe('A search that scans', () => {
         ];
         expect([conditions, found]).toEqual([conditions, await idsWhere(conditions.join(' AND '))]);
       }
-  });
+    },
+  );
 
   it('says in whole minutes how far back it has looked when its time is over', async () => {
     const selection = { queueIds: null, threadKeys: null, type: 'none', rows: 9, budgetMs: 0 };

@@ -19,7 +19,12 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
     hasTwoLines: true,
     cell: ({ group, queue, errorType, message, rootCause }) => (
       <WithQueue queue={queue}>
-        <Link to="/dlq" search={{ group, queue }} className="error-name" title={message}>
+        <Link
+          to="/dlq"
+          search={{ group, queue }}
+          className="error-name"
+          title={rootCause?.message ?? message}
+        >
           <ErrorSummary type={errorType} message={message} rootCause={rootCause} />
         </Link>
       </WithQueue>

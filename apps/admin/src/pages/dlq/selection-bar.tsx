@@ -4,6 +4,7 @@ import { useDeathHistogram, useDeleteDeadTasks } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { DeletionWarning } from '../../components/death-hold.js';
+import { DeadDeletionNotice } from '../../components/side-effects.js';
 import { RestartButton } from '../../components/task-restart.js';
 import { showFailure, showRefusals, showSuccess } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
@@ -56,7 +57,8 @@ const DeleteSelected = ({ selection, list }: Pick<SelectionBarProps, 'selection'
         })
       }
     >
-      They are deleted permanently and cannot be restarted.
+      The deletion is permanent.
+      <DeadDeletionNotice ids={keys} />
       <DeletionWarning
         tasks={list.rows.flatMap(({ id, holds }) =>
           holds !== undefined && selection.has(id) ? { id, holds } : [],

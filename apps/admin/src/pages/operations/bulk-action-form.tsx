@@ -24,6 +24,7 @@ import { priorityChoices } from '../../components/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../components/time-field.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
+import { guardPageForm, releaseEdits } from '../../edits/unsaved-edits.js';
 import { formatCount } from '../../format.js';
 import { ExcessNotice, StartButton } from './bulk-action-start.js';
 
@@ -229,15 +230,16 @@ export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: Bu
   const submit = form.handleSubmit((values) =>
     create.run(withOptions(asPreviewed(operation, preview), values), {
       onSuccess: (created) => {
-        if (created === null) setRefused(preview);
-        else void navigate({ to: '/operations/$operationId', params: { operationId: created.id } });
+        if (created === null) return setRefused(preview);
+        releaseEdits('page');
+        void navigate({ to: '/operations/$operationId', params: { operationId: created.id } });
       },
       notifyFailure: (error) => showFailure('The operation was not started', error),
     }),
   );
   return (
     <Section title="3. Options">
-      <div className="bulk-action-form">
+      <form className="bulk-action-form" ref={guardPageForm} onSubmit={(event) => event.preventDefault()}>
         <OptionFields action={action} form={form} />
         <StartButton
           action={action}
@@ -247,7 +249,7 @@ export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: Bu
           isBusy={create.isPending}
           onStart={() => void submit()}
         />
-      </div>
+      </form>
       {refused === preview && <ExcessNotice action={action} count={preview.eligible} onPreview={onPreview} />}
       {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}
     </Section>

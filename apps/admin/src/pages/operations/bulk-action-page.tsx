@@ -94,7 +94,7 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
 };
 
 const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation => {
-  const { action = 'restart', ids, thread, error, priority, q, to, asOf, ...others } = search;
+  const { action = 'restart', ids, thread, error, priority, q, to, asOf, first: _first, ...others } = search;
   const isLater = to === undefined || Date.parse(to) > Date.parse(asOf ?? to);
   const filter = {
     ...others,
@@ -191,6 +191,8 @@ const Subjects = ({ operation: { action, filter }, search, children }: SubjectsP
         ? 'Tasks that die after this time are not included.'
         : `${unitOf(action) === 'task' ? 'Tasks' : 'Threads'} that are added after this time are not included.`}{' '}
       {actionWords[action].effect}
+      {filter.q !== undefined &&
+        'The search looks at the error of which a task died, and not at its earlier errors.'}
     </p>
     {children}
   </Section>
@@ -228,7 +230,7 @@ const AwaitedPreview = ({ search }: { readonly search: BulkActionSearch & Pick<N
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
   const [openedAtMs] = useState(Date.now);
-  const first = useFirstTasks();
+  const first = useFirstTasks(search.first);
   const selected = newOperationOf(search, openedAtMs);
   const { action } = selected;
   const operation = action === 'restart' ? { ...selected, first: first.count } : selected;

@@ -1,14 +1,21 @@
 import { TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { limits } from '@spool/contracts';
+import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { optionalInteger, typingPauseMs } from './bulk-action-form.js';
 
 const schema = optionalInteger(limits.pickedTasks);
 
 /** The limit of a restart. Nothing may start unless `isApplied`, because `count` is then not what the field shows. */
-export const useFirstTasks = () => {
-  const [text, setText] = useState('');
+export const useFirstTasks = (ofAddress = '') => {
+  const navigate = useNavigate();
+  const [text, setText] = useState(ofAddress);
+  // The address keeps the limit, so that Back does not offer all the tasks instead.
+  const change = (typed: string): void => {
+    setText(typed);
+    void navigate({ to: '.', search: (before) => ({ ...before, first: typed || undefined }), replace: true });
+  };
   const [settled] = useDebouncedValue(text, typingPauseMs);
   const error = schema.safeParse(text).error?.issues[0]?.message;
   const digits = schema.safeParse(settled).data ?? '';
@@ -24,7 +31,7 @@ export const useFirstTasks = () => {
         inputMode="numeric"
         value={text}
         error={error}
-        onChange={(event) => setText(event.currentTarget.value)}
+        onChange={(event) => change(event.currentTarget.value)}
       />
     ),
   };

@@ -24,6 +24,7 @@ const statusIcons: Readonly<Record<OperationStatus, TaskStatus>> = {
   'nothing done': 'paused',
   verifying: 'backoff',
   verified: 'done',
+  'failed again': 'dead',
   deleted: 'done',
   completed: 'done',
   cancelled: 'paused',

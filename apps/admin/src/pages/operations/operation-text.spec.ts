@@ -72,6 +72,15 @@ describe('the status of an operation', () => {
       '1,800 tasks are dead again; 13 had already started and are unchanged. Of these, 1 has not finished.',
     ],
     [{ action: 'delete', state: 'completed', total: 2, done: 2 }, 'deleted', '2 tasks are deleted.'],
+    [
+      {
+        state: 'completed',
+        verifiedAt: '2026-01-01T00:00:00.000Z',
+        verified: { ...nothing, failedAgain: 3 },
+      },
+      'failed again',
+      'The restart did not help: 0 completed and 3 failed again.',
+    ],
     [{ state: 'completed', total: 0 }, 'nothing done', 'The filter matched no dead task.'],
   ])('of %j is %s', (change, status, text) => {
     expect([operationStatus(operation(change)), describeOperation(operation(change))]).toEqual([

@@ -77,6 +77,7 @@ export type OperationStatus =
   | 'nothing done'
   | 'verifying'
   | 'verified'
+  | 'failed again'
   | 'deleted'
   | 'undoing'
   | 'undone';
@@ -85,13 +86,24 @@ export type OperationStatus =
 export const awaitsEnds = ({ action }: Pick<Operation, 'action'>): boolean =>
   actionTraits[action].awaitsEnds === true;
 
+const haveAllFailed = ({ passed, failedAgain }: Operation['verified']): boolean =>
+  passed === 0 && failedAgain > 0;
+
 /** Returns the status of an operation. */
-export const operationStatus = ({ state, undo, action, total, verifiedAt }: Operation): OperationStatus => {
+export const operationStatus = ({
+  state,
+  undo,
+  action,
+  total,
+  verified,
+  verifiedAt,
+}: Operation): OperationStatus => {
   if (undo !== null) return undo === 'running' ? 'undoing' : 'undone';
   if (state !== 'completed') return state;
   if (total === 0 && action !== 'erase') return 'nothing done';
   if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'completed';
-  return verifiedAt === null ? 'verifying' : 'verified';
+  if (verifiedAt === null) return 'verifying';
+  return haveAllFailed(verified) ? 'failed again' : 'verified';
 };
 
 /** Returns the number of tasks that are not processed yet. */
@@ -141,7 +153,7 @@ const describeCompleted = (operation: Operation): string => {
     return `${formatCounted(done, unitOf(action))} ${done === 1 ? 'is' : 'are'} ${doneWord(action)}.${failures}`;
   return verifiedAt === null
     ? `All are restarted, and verification is in progress: ${describeResults(operation)}.${failures}`
-    : `Verified: ${describeResults(operation)}.${failures}`;
+    : `${haveAllFailed(operation.verified) ? 'The restart did not help' : 'Verified'}: ${describeResults(operation)}.${failures}`;
 };
 
 const describeCancelled = (operation: Operation): string => {

@@ -45,6 +45,7 @@ const DraftField = (props: DraftFieldProps) => {
     const isChoosing = combobox.getSelectedOptionIndex() >= 0;
     if (event.key !== 'Enter' || isChoosing) return;
     event.preventDefault();
+    combobox.closeDropdown();
     onCommit();
   };
   return (
