@@ -279,6 +279,8 @@ describe('the side effects of a change', () => {
     await plan.getByLabel('Run at').fill('2100-01-01T00:00');
     await expectShown(warning(plan, '1 task will expire before the new time'));
     await expectGone(warning(plan, 'join'));
+    await plan.getByRole('main').getByRole('link', { name: queue }).first().click();
+    await plan.getByRole('button', { name: 'Discard' }).click();
 
     const task = await stage.open(`/tasks/${tasks[0]?.id}`);
     await action(task, 'Reschedule').click();
