@@ -42,6 +42,9 @@ describe('alerts', () => {
     await expectNoBarrier(page);
     status = 200;
     await panel.getByLabel('Send alerts for').selectOption('critical');
+    await stage.client.alerts.putChannel('pager', { type: 'webhook', url: receiver.url, queues: ['orders'] });
+    await panel.getByRole('button', { name: 'Save channel' }).click();
+    await expectShown(panel.getByText(/Someone else has changed this.* the queues orders/));
     await panel.getByRole('button', { name: 'Save channel' }).click();
     await expectShown(rowsOf(page, 'Channels').getByText('critical'));
     await page.getByRole('button', { name: 'Test pager' }).click();

@@ -82,6 +82,10 @@ describe('the page of dead tasks', () => {
 
     await head.getByRole('button', { name: 'Resolve…' }).click();
     await page.getByRole('dialog').getByLabel('Note').fill('a larger disk');
+    const { items } = await stage.client.deadTasks.groups({ queue: 'resolved' });
+    await stage.client.deadTasks.updateGroup(items[0].group, { status: 'open', note: 'ordered' });
+    await page.getByRole('dialog').getByRole('button', { name: 'Resolve' }).click();
+    await expectShown(toast(page, 'The note is now “ordered”.'));
     await page.getByRole('dialog').getByRole('button', { name: 'Resolve' }).click();
 
     await expectShown(head.getByText('“a larger disk”'));

@@ -54,11 +54,13 @@ it('the fields of times filter the list, and a bulk change keeps them', async ()
   await expectShown(rowWith(page, 'Tasks', id));
   await page.getByLabel(/^Until/).fill('2021-06-15T12:00');
   await expectText(page, 'Nothing matches');
+  await page.getByLabel(/^Until/).fill('2121-06-15T12:00');
+  await expectShown(rowWith(page, 'Tasks', id));
 
   await page.getByRole('button', { name: 'Change all' }).click();
   await page.getByRole('menuitem', { name: /^Cancel/ }).click();
   await expectParameter(page, 'from', /^2020-06-15T/);
-  await expectParameter(page, 'to', /^2021-06-15T/);
+  await expectParameter(page, 'to', /^2121-06-15T/);
 });
 
 it('the palette opens a finished thread of a queue with its own threads', async () => {

@@ -160,3 +160,17 @@ describe('The end of a session', () => {
     await expectText(page, 'Your session has ended. Sign in again to return to your page.');
   });
 });
+
+it('The rights that a colleague has saved meanwhile are replaced only by a second save', async () => {
+  const { id } = (await signInNew(stage.spool)).operator;
+  const page = await stage.open(`/settings?part=operators&open=${id}`);
+  await field(page, 'Queues').fill('mail');
+  await stage.client.operators.update(id, { queues: ['orders'] });
+
+  await click(page, 'Save');
+  await expectText(page, 'the role viewer and the queues orders');
+  await click(page, 'Save');
+
+  await expectShown(toast(page, /^Changed/));
+  expect((await stage.client.operators.get(id)).queues).toEqual(['mail']);
+});

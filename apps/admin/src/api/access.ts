@@ -1,6 +1,7 @@
-import type { AuditAction } from '@spool/contracts';
+import type { AuditAction, Operator } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
+import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
 
 /** API keys, without their secrets. */
@@ -28,6 +29,15 @@ export const useCreateOperator = () =>
 
 export const useChangeOperator = (id: string) =>
   useChange((patch: Parameters<typeof client.operators.update>[1]) => client.operators.update(id, patch));
+
+export const useChangeRights = (shown: Operator) =>
+  useCheckedChange({
+    shown,
+    read: () => client.operators.get(shown.id),
+    describe: ({ role, queues }) =>
+      `The operator now has the role ${role} and the queues ${queues.join(', ')}.`,
+    save: (patch: Parameters<typeof client.operators.update>[1]) => client.operators.update(shown.id, patch),
+  });
 
 export const useDeleteOperator = (id: string) => useChange(() => client.operators.delete(id));
 

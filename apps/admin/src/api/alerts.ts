@@ -1,5 +1,6 @@
-import type { AlertChannelConfiguration, NewAlertSilence } from '@spool/contracts';
+import type { AlertChannel, AlertChannelConfiguration, NewAlertSilence } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
+import { useCheckedChange } from './checked-change.js';
 import { client, useAction, useChange } from './client.js';
 
 /** A channel begins to fail, and a silence ends, without an event. */
@@ -13,10 +14,15 @@ export const useAlertChannels = () =>
     meta: { changes: [] },
   });
 
-export const usePutChannel = () =>
-  useChange(({ name, channel }: { readonly name: string; readonly channel: AlertChannelConfiguration }) =>
-    client.alerts.putChannel(name, channel),
-  );
+export const usePutChannel = (shown: AlertChannel | undefined) =>
+  useCheckedChange<AlertChannel, { readonly name: string; readonly channel: AlertChannelConfiguration }>({
+    shown,
+    read: async ({ name }) => (await client.alerts.listChannels()).items.find((one) => one.name === name),
+    describe: ({ type, minSeverity, queues, from, to }) =>
+      `The channel now has the type ${type}, the severity ${minSeverity} and the queues ${queues.join(', ')}.` +
+      (from === null ? '' : ` It sends from ${from} to ${to.join(', ')}.`),
+    save: ({ name, channel }) => client.alerts.putChannel(name, channel),
+  });
 
 export const useDeleteChannel = (name: string) => useChange(() => client.alerts.deleteChannel(name));
 

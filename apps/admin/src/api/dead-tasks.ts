@@ -3,6 +3,7 @@ import type { DeadTaskGroup, DeadTaskGroupQuery, ItemRefusal } from '@spool/cont
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useLiveList } from '../live/live-list.js';
+import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { payloadClient } from './payload-client.js';
 
@@ -92,11 +93,16 @@ export const useErrorGroup = (group: string | undefined, queue: string | undefin
     meta: { changes: ['dead-tasks', 'operations'], queue },
   });
 
-/** Marks an error group as resolved or open. */
-export const useSetGroupStatus = (group: string) =>
-  useChange((patch: { readonly status: 'open' | 'resolved'; readonly note?: string | null }) =>
-    client.deadTasks.updateGroup(group, patch),
-  );
+export const useResolveGroup = (shown: DeadTaskGroup) =>
+  useCheckedChange({
+    shown,
+    read: () => client.deadTasks.getGroup(shown.group),
+    describe: ({ note }) => (note === null ? 'The note is gone.' : `The note is now “${note}”.`),
+    save: (note: string | null) => client.deadTasks.updateGroup(shown.group, { status: 'resolved', note }),
+  });
+
+export const useReopenGroup = (group: string) =>
+  useChange(() => client.deadTasks.updateGroup(group, { status: 'open' }));
 
 /** Restarts a dead task with another payload, as its JSON text. */
 export const useRestartWithPayload = (id: string) =>

@@ -126,7 +126,7 @@ export const ChannelPanel = ({ channel, channels, onClose }: ChannelPanelProps) 
   const takenNames = channel === undefined ? channels.map(({ name }) => name) : [];
   const { form, field, submit } = useSchemaForm(formOf(takenNames), valuesOf(channel));
   const type = useWatch({ control: form.control, name: 'type' });
-  const { run, isPending, error } = usePutChannel();
+  const { run, isPending, error } = usePutChannel(channel);
   const title = channel === undefined ? 'Add a channel' : `Channel ${channel.name}`;
   return (
     <SidePanel label={title} title={title} onClose={onClose}>

@@ -2,7 +2,7 @@ import { Textarea } from '@mantine/core';
 import type { DeadTaskGroup } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
-import { useErrorGroup, useSetGroupStatus } from '../../api/dead-tasks.js';
+import { useErrorGroup, useReopenGroup, useResolveGroup } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, DialogAction, DialogForm } from '../../components/buttons.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
@@ -24,9 +24,8 @@ const notifyFailure = (error: Error) => showFailure('The status was not changed'
 
 const ResolveForm = ({ group, onClose }: GroupProps & { readonly onClose: () => void }) => {
   const [note, setNote] = useState(group.note ?? '');
-  const { run, isPending } = useSetGroupStatus(group.group);
-  const resolve = () =>
-    run({ status: 'resolved', note: note.trim() || null }, { onSuccess: onClose, notifyFailure });
+  const { run, isPending } = useResolveGroup(group);
+  const resolve = () => run(note.trim() || null, { onSuccess: onClose, notifyFailure });
   return (
     <DialogForm submitLabel="Resolve" isBusy={isPending} onSubmit={resolve}>
       <p className="dialog-text">If another task dies with this error, Spool marks the error as regressed.</p>
@@ -44,14 +43,14 @@ const ResolveForm = ({ group, onClose }: GroupProps & { readonly onClose: () => 
 
 const StatusAction = ({ group }: GroupProps) => {
   const disabledReason = useMissingPermission('operate');
-  const change = useSetGroupStatus(group.group);
+  const change = useReopenGroup(group.group);
   if (group.status === 'resolved')
     return (
       <ActionButton
         label="Reopen"
         disabledReason={disabledReason}
         isBusy={change.isPending}
-        onClick={() => change.run({ status: 'open' }, { notifyFailure })}
+        onClick={() => change.run(undefined, { notifyFailure })}
       />
     );
   return (

@@ -13,6 +13,7 @@ import type { UseFormRegisterReturn } from 'react-hook-form';
 import { z } from 'zod';
 import {
   useChangeOperator,
+  useChangeRights,
   useCreateOperator,
   useDeleteOperator,
   useOperator,
@@ -227,7 +228,7 @@ const RightsForm = ({ operator, onClose }: OperatorProps & { readonly onClose: (
     role: operator.role,
     queues: operator.queues.join(', '),
   });
-  const { run, isPending, error } = useChangeOperator(operator.id);
+  const { run, isPending, error } = useChangeRights(operator);
   const save = submit(({ role, queues }) =>
     run(isLocal ? { role, queues } : { queues }, {
       onSuccess: afterSave(),
