@@ -263,7 +263,8 @@ export const findFirstIds = async (
     [`SELECT t.* FROM ${table} WHERE NOT ${isExcluded}`, parameters],
     [],
   );
-  const statement = `SELECT c.id FROM (${select}) c ORDER BY ${byFirstRun('c')} LIMIT ?`;
+  const [order] = orderOf('restart', {});
+  const statement = `SELECT c.id FROM (${select}) c ORDER BY ${order} LIMIT ?`;
   return idsOf(await sql.rows<{ id: string }>(statement, [...values, count]));
 };
 
