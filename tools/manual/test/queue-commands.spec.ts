@@ -110,7 +110,7 @@ describe('The commands of the guide on hot threads', () => {
 });
 
 describe('The commands of the guide on retries', () => {
-  const run = (place: number) => terminal.run(blocksOf('retries-and-dead-tasks.md', 'sh', 2)[place] ?? '');
+  const run = (place: number) => terminal.run(blocksOf('retries-and-dead-tasks.md', 'sh', 3)[place] ?? '');
   const ofAnn = (payload: string) => ({ threadId: 'ann', payload });
 
   it('run the dead, the failed and the new tasks of a thread in their order', async () => {
@@ -118,7 +118,7 @@ describe('The commands of the guide on retries', () => {
     await makeDead(here, 'webhooks', [ofAnn('dead')]);
     await here.enqueueBatch('webhooks', [ofAnn('in backoff'), ofAnn('new')]);
     await here.fail(await here.dequeue('webhooks'), { retryAfterMs: hourMs });
-    await run(0);
+    await run(1);
     for (const payload of ['dead', 'in backoff', 'new']) {
       const tasks = await here.dequeue('webhooks');
       expect(tasks).toMatchObject([{ payload }]);
@@ -130,11 +130,26 @@ describe('The commands of the guide on retries', () => {
     await here.putQueue('webhooks');
     await makeDead(here, 'webhooks', [{ ...ofAnn('=1'), type: 'notify', priority: 2 }]);
     await here.enqueue('webhooks', ofAnn('in production'));
-    await run(1);
+    await run(2);
     expect(await here.dequeue('webhooks-test')).toMatchObject([
       { ...ofAnn('=1'), type: 'notify', priority: 2 },
     ]);
     expect(await here.dequeue('webhooks')).toMatchObject([ofAnn('in production')]);
+  });
+
+  it('restart the first ten dead tasks of a search', async () => {
+    await here.putQueue('webhooks');
+    const error = { message: 'Deadlock found' };
+    await makeDead(here, 'webhooks', [{ payload: 'one attempt' }], { error });
+    await here.enqueueBatch(
+      'webhooks',
+      Array.from({ length: 12 }, (_, payload) => ({ payload })),
+    );
+    await here.fail(await here.dequeue('webhooks', { max: 20 }), { retryAfterMs: 0 });
+    await here.fail(await here.dequeue('webhooks', { max: 20 }), { error, retryable: false });
+    expect(await run(0)).toContain(error.message);
+    const restarted = await here.dequeue('webhooks', { max: 20 });
+    expect(restarted.map(({ payload }) => payload)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
   });
 });
 

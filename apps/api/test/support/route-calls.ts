@@ -40,6 +40,7 @@ const deadFilter = {
   errorType: 'Broken',
   tag: 'order:4711',
   group: '0123456789abcdef',
+  q: 'error:broken attempts:>1',
   ...span,
 };
 const error = { message: 'broken', type: 'Broken', stack: 'at work' };
@@ -208,7 +209,9 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   listDeadTasks: { query: { ...deadFilter, ...paged } },
   getDeadTaskHistogram: { query: deadFilter },
   exportDeadTasks: { query: { ...deadFilter, ids: '999999', format: 'csv' } },
-  listDeadTaskGroups: { query: { queue: 'orders', ...paged } },
+  listDeadTaskGroups: {
+    query: { queue: 'orders', q: 'broken', status: 'resolved', sort: 'last-seen', ...paged },
+  },
   getDeadTaskGroup: { params: { group: '0123456789abcdef' } },
   updateDeadTaskGroup: {
     params: { group: '0123456789abcdef' },
