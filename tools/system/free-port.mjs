@@ -1,11 +1,23 @@
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 
-/** @returns {Promise<number>} a loopback port that is free now. Another process may take it before its use. */
+/** Below the ports that the system gives to outgoing connections, any of which could take a free port. */
+const [firstPort, lastPort] = [15_000, 29_999];
+const maxTries = 100;
+
+/** @returns {Promise<number>} a loopback port that is free now. Another server may take it before its use. */
 export async function findFreePort() {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
-  await once(probe.close(), 'close');
-  return port;
+  for (let tries = 1; ; tries += 1) {
+    const port = randomInt(firstPort, lastPort + 1);
+    const probe = createServer().listen(port, '127.0.0.1');
+    try {
+      await once(probe, 'listening');
+    } catch (error) {
+      if (tries < maxTries) continue;
+      throw error;
+    }
+    await once(probe.close(), 'close');
+    return port;
+  }
 }
