@@ -124,6 +124,7 @@ export const holdOpen = async (
 
 /** A proxy to the test server that resets some connections as soon as the client has sent its first statements. */
 export class ResettingProxy {
+  hasReset = false;
   private accepted = 0;
   private readonly sockets = new Set<Socket>();
 
@@ -170,8 +171,9 @@ export class ResettingProxy {
     client.on('data', (bytes: Buffer) => {
       packets += 1;
       // The first packet signs in.
-      if (isReset && packets > 1) client.resetAndDestroy();
-      else toServer.write(bytes);
+      if (!isReset || packets === 1) return void toServer.write(bytes);
+      this.hasReset = true;
+      client.resetAndDestroy();
     });
     toServer.on('data', (bytes: Buffer) => void client.write(bytes));
     for (const [socket, other] of [[client, toServer] as const, [toServer, client] as const]) {

@@ -48,15 +48,16 @@ describe('A start', () => {
   };
 
   it('survives the reset of any one of its connections', async () => {
-    const untouched = await ResettingProxy.start(database().url, () => false);
-    await startThrough(untouched);
-    untouched.close();
-    expect(untouched.connections).toBeGreaterThanOrEqual(4);
-    for (let reset = 1; reset <= untouched.connections; reset += 1) {
-      const proxy = await ResettingProxy.start(database().url, (connection) => connection === reset);
+    // Timing decides how many connections the pool opens, and whether it replaces a lost one or uses an idle one.
+    let reset = 1;
+    for (; ; reset += 1) {
+      const chosen = reset;
+      const proxy = await ResettingProxy.start(database().url, (connection) => connection === chosen);
       await startThrough(proxy);
       proxy.close();
-      expect(proxy.connections).toBeGreaterThan(reset);
+      if (proxy.connections < reset) break;
+      expect(proxy.hasReset).toBe(true);
     }
+    expect(reset).toBeGreaterThan(4);
   });
 });
