@@ -57,17 +57,20 @@ const flushOn = async (driver: OutboxDriver<unknown>) => {
 
 const codesOf = (rows: { refusal: string }[]) => rows.map(({ refusal }) => refusal.split(':')[0]);
 
-it('does not fall back to plain text on a MariaDB without TLS', async () => {
+it.each([
+  ['REQUIRED', /^[^\n]*outbox database: Server does not support secure connection\n$/],
+  ['PREFERRED', /^Warning: .* is not encrypted.*\n.*spool_outbox' doesn't exist/],
+])('follows the mode %s on a MariaDB without TLS', async (mode, message) => {
   const server = await DatabaseServer.start('mariadb', undefined, ['--skip-ssl']);
   const { stderr } = await commandLine({
     SPOOL_URL: spool.url,
     SPOOL_API_KEY: spool.apiKey,
-    SPOOL_OUTBOX_DATABASE_URL: `${server.url}?ssl-mode=REQUIRED`,
+    SPOOL_OUTBOX_DATABASE_URL: `${server.url}?ssl-mode=${mode}`,
   })
     .run(['relay', 'refused'])
     .finally(() => server.close());
 
-  expect(stderr).toContain('does not support secure connection');
+  expect(stderr).toMatch(message);
 });
 
 describe.each(shopKinds)('The relay on %s', (kind) => {
@@ -309,9 +312,39 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
     expect(await typesIn(queue)).toEqual(['behind']);
   });
 
+  it('sends rows over a Unix socket, with the URL of SQLAlchemy, also after a crash of the database', async () => {
+    await sql(`CREATE USER nearby ${isMysql ? 'IDENTIFIED BY' : 'PASSWORD'} '${password}'`);
+    await sql('GRANT SELECT, UPDATE, DELETE ON spool_outbox TO nearby');
+    const [{ place }] = await sql(
+      `SELECT ${isMysql ? '@@socket' : "current_setting('unix_socket_directories')"} AS place`,
+    );
+    const { pathname, port } = new URL(shop().url);
+    start([], {
+      SPOOL_OUTBOX_DATABASE_URL: isMysql
+        ? `mysql+pymysql://nearby@${pathname}?unix_socket=${place}&charset=latin1`
+        : `postgresql+psycopg://nearby@${pathname}?host=${place}&port=${port}&sslmode=prefer`,
+      SPOOL_OUTBOX_DATABASE_TLS: '',
+      SPOOL_OUTBOX_DATABASE_TLS_CA: '',
+    });
+    const send = async (payload: string) => {
+      const connection = await shop().connect();
+      await outbox().enqueue(connection, queue, { payload });
+      connection.release();
+      await untilPending(0);
+      expect(JSON.parse(await takePayload(queue))).toBe(payload);
+    };
+    await send('Zoë 🧵');
+    await shop().crash();
+    await shop().restart();
+    await send('again');
+  });
+
   it('verifies the certificate as far as the mode says, and prints no password', async () => {
     const byAddress = shop().url.replace('localhost', '127.0.0.1');
     const withPassword = shop().url.replace('@', `:${encodeURIComponent(password)}@`);
+    const authority = isMysql ? 'ssl_ca' : 'sslmode=require&sslrootcert';
+    const stranger = `${folder()}/stranger.pem`;
+    await writeFile(stranger, rootCertificates[0]);
     for (const [settings, message] of [
       [{ TLS_CA: '' }, /self.signed/],
       [{ TLS_CA: '', TLS: 'verify-ca' }, /self.signed/],
@@ -321,6 +354,9 @@ describe.each(shopKinds)('The relay on %s', (kind) => {
       [{ URL: byAddress, TLS: 'verify-ca' }, /There are none/],
       [{ URL: `${withPassword}?sslmode=verify-full`, TLS: '', PASSWORD: '' }, /There are none/],
       [{ PASSWORD: `${password}x` }, /Access denied|authentication failed/],
+      [{ URL: `${shop().url}?sslmode=prefer`, TLS: '', TLS_CA: '' }, /^There are none/],
+      [{ URL: `${shop().url}?${authority}=${shop().certificate}`, TLS: '', TLS_CA: '' }, /^There are none/],
+      [{ URL: `${shop().url}?${authority}=${stranger}`, TLS: '', TLS_CA: '' }, /self.signed/],
       [{ PASSWORD: '' }, /Access denied|asks for a password/],
     ] as const) {
       const variables = Object.entries(settings).map(([name, value]) => [

@@ -59,7 +59,7 @@ const startPostgres = async (folder: string, options: { cwd: string }): Promise<
   );
   await writeFile(
     `${folder}/data/pg_hba.conf`,
-    'host all root 127.0.0.1/32 trust\nhostssl all relay 127.0.0.1/32 scram-sha-256\n',
+    'host all root 127.0.0.1/32 trust\nhostssl all relay 127.0.0.1/32 scram-sha-256\nlocal all all scram-sha-256\n',
   );
   // An option of the command would win over a test's ALTER SYSTEM.
   await appendFile(`${folder}/data/postgresql.conf`, 'ssl = on\n');
@@ -69,10 +69,14 @@ const startPostgres = async (folder: string, options: { cwd: string }): Promise<
   );
   const settings = ['--ssl_cert_file=../server.crt', '--ssl_key_file=../server.key', '--fsync=off'];
   const start = async () => {
-    const child = spawn(postgres, ['-D', 'data', '-h', '127.0.0.1', '-p', `${port}`, '-k', '', ...settings], {
-      ...options,
-      stdio: 'ignore',
-    });
+    const child = spawn(
+      postgres,
+      ['-D', 'data', '-h', '127.0.0.1', '-p', `${port}`, '-k', folder, ...settings],
+      {
+        ...options,
+        stdio: 'ignore',
+      },
+    );
     const exit = once(child, 'exit');
     await until('PostgreSQL', () =>
       pool.query('SELECT 1').then(

@@ -3,7 +3,7 @@ import type { Dialect, OutboxDriver } from '@spool/client/outbox';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { responseTimeoutSeconds, type Connection } from './connection.js';
 import { readDatabaseSettings } from './settings.js';
-import type { Warn } from './tls.js';
+import { prefix, type Warn } from './tls.js';
 
 const drivers = { mysql: () => import('./mysql.js'), postgres: () => import('./postgres.js') };
 const goodbyeMs = 1_000;
@@ -23,8 +23,9 @@ const reasonOf = (error: unknown): string =>
   error instanceof AggregateError ? error.errors.map(messageOf).join(', ') : messageOf(error);
 
 /** PostgreSQL has a code for each error, and 28000 is that of a kind of connection that it does not allow. */
-const mayConcernTls = (error: unknown): boolean => {
+const mayConcernTls = (error: unknown, dialect: Dialect): boolean => {
   if (!(error instanceof Error) || error instanceof AggregateError) return false;
+  if (dialect === 'mysql') return 'code' in error && error.code === 'HANDSHAKE_NO_SSL_SUPPORT';
   if ('severity' in error && 'code' in error) return error.code === '28000';
   return !('syscall' in error && (error.syscall === 'connect' || error.syscall === 'getaddrinfo'));
 };
@@ -96,14 +97,15 @@ export class Database implements OutboxDriver<never> {
     try {
       return await connect(settings, holder.socket);
     } catch (error) {
-      if (settings.tls?.isOptional !== true || !mayConcernTls(error) || holder.socket === null) throw error;
+      if (settings.tls?.isOptional !== true || !mayConcernTls(error, this.dialect) || holder.socket === null)
+        throw error;
       holder.socket.destroy();
       holder.socket = new Socket();
       const connection = await connect({ ...settings, tls: null }, holder.socket).catch((second: unknown) =>
         Promise.reject(new AggregateError([error, second])),
       );
       this.warn(
-        `The connection to the outbox database is not encrypted. Set PGSSLMODE=require to forbid that. TLS failed with: ${reasonOf(error)}`,
+        `The connection to the outbox database is not encrypted. Set ${prefix}_TLS=required to forbid that. TLS failed with: ${reasonOf(error)}`,
       );
       return connection;
     }

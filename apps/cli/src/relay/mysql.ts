@@ -1,14 +1,17 @@
 import { createConnection } from 'mysql2/promise';
 import { serverTimeoutSeconds, type Connect } from './connection.js';
 
-export const connect: Connect = async ({ host, port, user, password, database, tls }, socket) => {
+export const connect: Connect = async ({ host, port, socketPath, user, password, database, tls }, socket) => {
   const connection = await createConnection({
     host,
     port,
     user,
     password,
     database,
-    stream: socket.connect(port, host).setNoDelay(),
+    // On a socket, MySQL expects another exchange of the password, so the driver must know of the path.
+    ...(socketPath === undefined
+      ? { stream: socket.connect(port, host).setNoDelay() }
+      : { stream: socket.connect(socketPath), socketPath }),
     ...(tls !== null && { ssl: tls }),
   });
   connection.on('error', () => socket.destroy());

@@ -1,13 +1,15 @@
+import path from 'node:path';
 import { Client } from 'pg';
 import { serverTimeoutSeconds, type Connect } from './connection.js';
 
 /** These last for one message. Behind a pooler, the settings of a session would reach the application. */
 const preamble = `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = '${serverTimeoutSeconds}s';`;
 
-export const connect: Connect = async ({ host, port, user, password, database, tls }, socket) => {
+export const connect: Connect = async ({ host, port, socketPath, user, password, database, tls }, socket) => {
   const client = new Client({
-    host,
-    port,
+    // The driver makes the name of the socket from its folder and a port.
+    host: socketPath === undefined ? host : path.dirname(socketPath),
+    port: socketPath === undefined ? port : Number(path.extname(socketPath).slice(1)),
     user,
     database,
     password: () => {

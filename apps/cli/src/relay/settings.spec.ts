@@ -1,3 +1,4 @@
+import { userInfo } from 'node:os';
 import { expect, it } from '@jest/globals';
 import { readDatabaseSettings } from './settings.js';
 
@@ -30,13 +31,55 @@ it.each([
   [{ URL: 'mysql://a:secret%@db/shop' }, 'must look like'],
   [{ URL: 'mysql://a:secret@db' }, 'must look like'],
   [{ URL: 'mysql://a:secret@db/shop?useSSL=true' }, 'only the parameter'],
-  [{ URL: 'postgres://a:secret@db/shop?sslmode=prefer' }, 'must be one of'],
+  [{ URL: 'postgres://a:secret@db/shop?sslmode=perhaps' }, 'must be one of'],
+  [{ URL: 'postgres://a:secret@db/shop?sslmode=require&options=-csearch_path%3Dx' }, 'parameter number 2'],
+  [{ URL: 'mysql://a:secret@db/shop?sslrootcert=ca.pem' }, 'parameter number 1'],
+  [{ URL: 'postgres://a:secret@/shop?host=a&host=b' }, 'one host or socket'],
+  [{ URL: 'postgres://a:secret@a,b/shop' }, 'one host or socket'],
+  [{ URL: 'postgres://a:secret@/shop?host=/run&port=secret' }, 'must look like'],
+  [{ URL: 'postgres://a:secret@/var/run/postgresql:5432/shop' }, 'host=/var/run/postgresql'],
+  [{ URL: 'postgres://db/shop' }, 'must look like'],
+  [{ URL: 'sqlite+pysqlite:///shop' }, 'must look like'],
+  [{ URL: 'mysql+pymysql://a:secret@/shop' }, 'needs a host'],
+  [{ URL: 'mysql://a:secret@/shop?unix_socket=mysql.sock' }, 'begins with a slash'],
   [{ URL: 'postgres://a@db/shop', TLS_CA: 'ca.pem' }, 'has no effect'],
   [{ URL: 'postgres://a@db/shop', PASSWORD: 'secret', PASSWORD_FILE: 'file' }, 'not both'],
 ])('refuses %j without repeating the password', async (settings, message) => {
   const error = await read(settings).catch((thrown) => thrown);
   expect(error).toMatchObject({ exitCode: 2, message: expect.stringContaining(message) });
   expect(error.message).not.toContain('secret');
+});
+
+it.each([
+  ['postgresql+psycopg://a:b@db/shop', { dialect: 'postgres', host: 'db', port: 5432, password: 'b' }],
+  ['postgresql+psycopg_async://a@db:6432/shop?application_name=x&connect_timeout=3', { port: 6432 }],
+  ['postgresql+asyncpg://a@db/shop?ssl=require', { tls: { rejectUnauthorized: false } }],
+  ['postgis://a@db/shop?sslmode=prefer', { tls: { isOptional: true } }],
+  ['postgres://a@db/shop?sslrootcert=system', { tls: { verifyIdentity: true } }],
+  [' MySQL+pymysql://a@db/shop?charset=utf8mb4\r\n', { dialect: 'mysql', host: 'db', port: 3306 }],
+  ['mariadb+mariadbconnector://a@db/shop?ssl_mode=PREFERRED', { tls: { isOptional: true } }],
+  ['postgresql://a:b@c@/shop?host=db&port=6432', { host: 'db', port: 6432, password: 'b@c' }],
+  ['postgresql+psycopg2://a:b@/shop?host=/sql/p:eu:db/', { socketPath: '/sql/p:eu:db/.s.PGSQL.5432' }],
+  [
+    'postgresql://a@unused:5433/shop?host=/run&sslmode=require',
+    { socketPath: '/run/.s.PGSQL.5433', tls: null },
+  ],
+  ['postgresql://a@:5433/shop?host=/run', { socketPath: '/run/.s.PGSQL.5433' }],
+  ['postgresql+pg8000://a@/shop?unix_sock=/run/.s.PGSQL.5433', { socketPath: '/run/.s.PGSQL.5433' }],
+  ['postgres://a@%2FRun%2Fp%3Adb/shop', { socketPath: '/Run/p:db/.s.PGSQL.5432' }],
+  ['postgres:///shop', { user: userInfo().username, socketPath: expect.stringMatching(/PGSQL.5432$/) }],
+  ['mysql+pymysql://a@localhost/shop?unix_socket=/run/my.sock', { socketPath: '/run/my.sock' }],
+  ['mysql://a@%2Frun%2Fmy.sock/shop?ssl-mode=PREFERRED', { socketPath: '/run/my.sock', tls: null }],
+])('reads %j', async (URL, settings) => {
+  expect(await read({ URL })).toMatchObject({ user: 'a', database: 'shop', ...settings });
+});
+
+it.each([
+  ['postgres:///shop', { host: 'other', port: 6432, user: 'b' }],
+  ['postgres://a@db/shop', { host: 'db', port: 5432, user: 'a' }],
+])('fills only a missing host or user of %s from the variables of PostgreSQL', async (url, settings) => {
+  const variables = { SPOOL_OUTBOX_DATABASE_URL: url, PGHOST: 'other', PGPORT: '6432', PGUSER: 'b' };
+  expect(await readDatabaseSettings(variables)).toMatchObject(settings);
 });
 
 const tlsWith = async (variables: Record<string, string>, url = 'postgres://a@db/shop') => {

@@ -9,23 +9,38 @@ export const prefix = 'SPOOL_OUTBOX_DATABASE';
 const tlsModes = ['off', 'preferred', 'required', 'verify-ca', 'verify-identity'] as const;
 type TlsMode = (typeof tlsModes)[number];
 
-/** Only PostgreSQL's variables can leave the choice to the server. */
-const ownModes = tlsModes.filter((mode) => mode !== 'preferred');
-
-/** The names of PostgreSQL and MySQL. */
+/** The names of PostgreSQL and MySQL. `no-verify` is from the driver pg. */
 const otherModeNames = new Map<string, TlsMode>([
   ['disable', 'off'],
   ['disabled', 'off'],
+  ['allow', 'preferred'],
+  ['prefer', 'preferred'],
   ['require', 'required'],
+  ['no-verify', 'required'],
   ['verify-full', 'verify-identity'],
 ]);
 
-/** `no-verify` is from the driver pg. */
-const postgresModeNames = new Map<string, TlsMode>([
-  ['allow', 'preferred'],
-  ['prefer', 'preferred'],
-  ['no-verify', 'required'],
-]);
+/** `ssl` is from asyncpg. */
+const modeParameter = /^ssl([-_]?mode)?$/i;
+
+/** The other parameters of a URL, with the variables that they override. */
+const variablesOfParameters = {
+  postgres: new Map([
+    ['sslrootcert', 'PGSSLROOTCERT'],
+    ['sslcert', 'PGSSLCERT'],
+    ['sslkey', 'PGSSLKEY'],
+    ['sslcrl', 'PGSSLCRL'],
+    ['channel_binding', 'PGCHANNELBINDING'],
+  ]),
+  mysql: new Map([
+    ['ssl_ca', `${prefix}_TLS_CA`],
+    ['ssl_cert', `${prefix}_TLS_CERT`],
+    ['ssl_key', `${prefix}_TLS_KEY`],
+  ]),
+};
+
+export const isTlsParameter = (name: string, dialect: Dialect): boolean =>
+  modeParameter.test(name) || variablesOfParameters[dialect].has(name);
 
 /** With these values, PostgreSQL's own client refuses plain text. */
 const postgresDemands: readonly (readonly [name: string, value: string, mode: TlsMode])[] = [
@@ -57,30 +72,27 @@ export interface Tls extends Readonly<Files> {
 
 export type Warn = (message: string) => void;
 
-const tlsModeOf = (text: string, origin: string, names = ownModes.join(', ')): TlsMode => {
+const tlsModeOf = (text: string, origin: string, names = tlsModes.join(', ')): TlsMode => {
   const name = text.toLowerCase().replace('_', '-');
-  const mode = otherModeNames.get(name) ?? ownModes.find((known) => known === name);
+  const mode = otherModeNames.get(name) ?? tlsModes.find((known) => known === name);
   if (mode === undefined) throw usageError(`${origin} must be one of ${names}.`);
   return mode;
 };
 
-const ownModesOf = (environment: NodeJS.ProcessEnv, url: URL): TlsMode[] => [
-  tlsModeOf(environment[`${prefix}_TLS`] || 'off', `${prefix}_TLS`),
-  ...[...url.searchParams].map(([name, value]) => {
-    // A parameter that is ignored may be the one that asks for encryption.
-    if (!/^ssl-?mode$/i.test(name))
-      throw usageError(`${prefix}_URL can have only the parameter sslmode or ssl-mode: remove the others.`);
-    return tlsModeOf(value, `The parameter ${name} of ${prefix}_URL`);
-  }),
-];
+const urlModesOf = (parameters: URLSearchParams): TlsMode[] => {
+  const modes = [...parameters]
+    .filter(([name]) => modeParameter.test(name))
+    .map(([name, value]) => tlsModeOf(value, `The parameter ${name} of ${prefix}_URL`));
+  // An authority makes PyMySQL check the name, and makes PostgreSQL's client verify under `require`.
+  if (modes.length === 0 && parameters.has('ssl_ca')) return ['verify-identity'];
+  return modes.includes('required') && parameters.has('sslrootcert') ? [...modes, 'verify-ca'] : modes;
+};
 
 const postgresModesOf = (variables: NodeJS.ProcessEnv): TlsMode[] => {
   const hasTlsSetting = Object.entries(variables).some(([name, value]) => name.startsWith('PGSSL') && value);
   // As for PostgreSQL's own client, a certificate without a mode means prefer.
   const text = variables['PGSSLMODE'] || (hasTlsSetting ? 'prefer' : 'disable');
-  const mode =
-    postgresModeNames.get(text.toLowerCase()) ??
-    tlsModeOf(text, 'PGSSLMODE', 'disable, allow, prefer, require, verify-ca, verify-full');
+  const mode = tlsModeOf(text, 'PGSSLMODE', 'disable, allow, prefer, require, verify-ca, verify-full');
   const rootFile = variables[postgresFiles.ca] ?? '';
   return [
     // It also verifies the certificate whenever it has the file of an authority.
@@ -138,13 +150,20 @@ const withPostgresFiles = async (
 
 /** Takes the strictest of the modes that the settings ask for. Null means plain text. Throws a usage error. */
 export const readTls = async (
-  environment: NodeJS.ProcessEnv,
-  url: URL,
+  variables: NodeJS.ProcessEnv,
+  parameters: URLSearchParams,
   dialect: Dialect,
   warn: Warn,
 ): Promise<Tls | null> => {
+  const environment = { ...variables };
+  for (const [parameter, name] of variablesOfParameters[dialect])
+    environment[name] = parameters.get(parameter) || variables[name];
   const postgres = dialect === 'postgres' ? environment : {};
-  const modes = [...ownModesOf(environment, url), ...postgresModesOf(postgres)];
+  const modes = [
+    tlsModeOf(environment[`${prefix}_TLS`] || 'off', `${prefix}_TLS`),
+    ...urlModesOf(parameters),
+    ...postgresModesOf(postgres),
+  ];
   const mode = tlsModes.findLast((known) => modes.includes(known)) ?? 'off';
   for (const [name, value] of Object.entries(environment))
     if (
