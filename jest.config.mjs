@@ -105,7 +105,7 @@ export default {
     ...['helm', 'compose', 'workflow', 'kubernetes'].map((name) => ({
       ...shared,
       displayName: `deployment ${name}`,
-      testMatch: [`<rootDir>/tools/deployment/${name}.spec.ts`],
+      testMatch: [`<rootDir>/tools/deployment/${name}*.spec.ts`],
     })),
     ...onServers('integration', { kinds: withInnodb, setup: 'servers' }, [
       '<rootDir>/apps/api/test/integration/**/*.spec.ts',

@@ -27,6 +27,11 @@ services:
     environment:
       DATABASE_URL: mysql://root@database:2881/spool
 
+  relay:
+    extends:
+      file: compose.yaml
+      service: relay
+
 volumes:
   database:
   spool:

@@ -52,6 +52,13 @@ services:
     stop_grace_period: 90s
     restart: unless-stopped
 
+  relay:
+    extends:
+      file: compose.yaml
+      service: relay
+    environment:
+      SPOOL_URL: http://proxy:8080
+
 networks:
   default:
     ipam:

@@ -64,6 +64,29 @@ services:
     stop_grace_period: 40s
     restart: unless-stopped
 
+  # docker compose -f docker/compose.yaml --profile relay up: moves the tasks of an application's outbox to Spool.
+  # First set SPOOL_OUTBOX_DATABASE_URL, and SPOOL_RELAY_API_KEY to a key with the scope `enqueue`.
+  relay:
+    profiles: [relay]
+    image: spool
+    pull_policy: never
+    command: [spool, relay, --host, 0.0.0.0, --port, '9464', --table, '${SPOOL_OUTBOX_TABLE:-spool_outbox}']
+    init: true
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ['no-new-privileges:true']
+    environment:
+      # The image's health check calls this port.
+      PORT: '9464'
+      SPOOL_URL: http://spool:3000
+      # Compose would demand a required variable also while the profile is off, so the relay reports a missing one.
+      SPOOL_API_KEY: ${SPOOL_RELAY_API_KEY:-}
+      SPOOL_OUTBOX_DATABASE_URL: ${SPOOL_OUTBOX_DATABASE_URL:-}
+      SPOOL_OUTBOX_DATABASE_PASSWORD: ${SPOOL_OUTBOX_DATABASE_PASSWORD:-}
+      SPOOL_OUTBOX_DATABASE_TLS: ${SPOOL_OUTBOX_DATABASE_TLS:-}
+    extra_hosts: ['host.docker.internal:host-gateway']
+    restart: unless-stopped
+
   # docker compose -f docker/compose.yaml --profile monitoring up: Prometheus on http://localhost:9090 and Grafana on
   # http://localhost:3001. First put a key with the permission `read` into the file docker/metrics-key, readable by all.
   prometheus:

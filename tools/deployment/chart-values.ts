@@ -25,7 +25,8 @@ networkPolicy:
 serviceMonitor: { enabled: true, labels: { release: prometheus } }
 `;
 
-export const everything = `${releasedValues}
+/** All values of the replicas and the migration. */
+export const serverValues = `${releasedValues}
 fullnameOverride: queue
 service: { type: NodePort, annotations: { example.com/timeout: 60 } }
 ingress:
@@ -63,10 +64,29 @@ extraInitContainers:
 extraContainers: [{ name: logs, image: logs, securityContext: *restricted }]
 `;
 
+export const everything = `${serverValues}
+relays:
+  shop: { existingSecret: shop-relay }
+  billing:
+    existingSecret: billing-relay
+    replicas: 0
+    extraArgs: [--table, 2027]
+    resources: { limits: { memory: 256Mi } }
+    databasePort: 6432
+    podLabels: { team: billing }
+    podAnnotations: { example.com/port: 9464 }
+    serviceAccount: { name: billing, automount: true }
+    extraEnv: [{ name: PGSSLMODE, value: require }]
+    extraEnvFrom: [{ configMapRef: { name: billing } }]
+    extraVolumes: [{ name: billing, emptyDir: {} }]
+    extraVolumeMounts: [{ name: billing, mountPath: /billing }]
+    extraInitContainers: [{ name: billing-proxy, image: proxy, restartPolicy: Always, securityContext: *restricted }]
+`;
+
 /** The packaged chart of each release, with values that set all that the release has. */
 export const releasedCharts = [
   { source: 'tools/deployment/releases/spool-0.3.0.tgz', values: releasedValues },
-  { source: 'tools/deployment/releases/spool-0.4.0.tgz', values: everything },
+  { source: 'tools/deployment/releases/spool-0.4.0.tgz', values: serverValues },
 ];
 
 export const page = read('docs/running/kubernetes.md');

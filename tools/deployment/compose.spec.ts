@@ -9,8 +9,8 @@ const compose = runnerOf('compose');
 const password = String.raw`p@ss/w:o?r#d 100% it's "\n" $HOME`;
 
 /** The services of a file as Compose starts them. Its output doubles every dollar sign. */
-const servicesOf = (file: string): Record<string, unknown> => {
-  const env = { ...process.env, SPOOL_DATABASE_PASSWORD: password };
+const servicesOf = (file: string, variables = {}): Record<string, unknown> => {
+  const env = { ...process.env, SPOOL_DATABASE_PASSWORD: password, ...variables };
   const output = compose(['--file', `docker/${file}`, 'config', '--format', 'json'], { env });
   return (JSON.parse(output.replaceAll('$$', '$')) as { services: Record<string, unknown> }).services;
 };
@@ -73,6 +73,29 @@ describe('docker/compose.oceanbase.yaml', () => {
       image: 'spool',
       environment: { DATABASE_URL: 'mysql://root@database:2881/spool', SPOOL_DATABASE_PASSWORD: password },
     });
+  });
+});
+
+describe.each([
+  ['compose.yaml', 'http://spool:3000'],
+  ['compose.replicas.yaml', 'http://proxy:8080'],
+  ['compose.oceanbase.yaml', 'http://spool:3000'],
+])('The relay of docker/%s', (file, url) => {
+  it('is off by default', () => {
+    expect(servicesOf(file)).not.toHaveProperty('relay');
+  });
+
+  it('gets its settings unchanged, and listens where the health check calls', () => {
+    const outbox = {
+      SPOOL_OUTBOX_DATABASE_URL: 'postgresql+psycopg://relay@db.example/shop?sslmode=prefer',
+      SPOOL_OUTBOX_DATABASE_PASSWORD: password,
+    };
+    const { relay } = servicesOf(file, { COMPOSE_PROFILES: 'relay', SPOOL_RELAY_API_KEY: 'key', ...outbox });
+    expect(relay).toMatchObject({
+      command: 'spool relay --host 0.0.0.0 --port 9464 --table spool_outbox'.split(' '),
+      environment: { SPOOL_URL: url, SPOOL_API_KEY: 'key', PORT: '9464', ...outbox },
+    });
+    expect(relay).not.toHaveProperty('ports');
   });
 });
 

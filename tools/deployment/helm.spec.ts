@@ -3,7 +3,15 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
-import { chart, everything, examples, page, releasedCharts, releasedValues } from './chart-values.js';
+import {
+  chart,
+  everything,
+  examples,
+  page,
+  releasedCharts,
+  releasedValues,
+  serverValues,
+} from './chart-values.js';
 import { at, documentedSettings, read, runnerOf } from './support.js';
 
 const helm = runnerOf('helm');
@@ -29,7 +37,7 @@ const envOf = (manifest: unknown): Record<string, unknown> =>
 
 const defaults = render();
 const full = render(releasedValues);
-const fitted = render(everything);
+const fitted = render(serverValues);
 
 describe('The chart', () => {
   it.each(['', everything])('passes the lint of Helm (%#)', (values) => {

@@ -122,6 +122,9 @@ describe('Helm', () => {
     const { deploy, helm, list, pendingPod } = await createRestrictedNamespace();
     expect(at(await deploy(chart, everything), 'spec.serviceAccountName')).toBe('queue-migrate');
     expect(at(await pendingPod(replicas), 'spec.serviceAccountName')).toBe('queue');
+    expect(at(await pendingPod('app.kubernetes.io/component=relay-shop'), 'spec.serviceAccountName')).toBe(
+      'default',
+    );
     const own = '-l app.kubernetes.io/name=spool';
     const uid = at(await list(`serviceaccounts ${own}`), '0.metadata.uid');
 

@@ -111,6 +111,28 @@ migrations:
   podLabels: {}
   podAnnotations: {}
 
+# One deployment of `spool relay` per outbox table (docs/guides/outbox.md), by a name of your choice.
+relays: {}
+#  shop:
+#    # A secret of yours with SPOOL_OUTBOX_DATABASE_URL, and a SPOOL_API_KEY with the scope enqueue.
+#    existingSecret: shop-relay
+#    replicas: 1
+#    # Options of the command, such as [--table, shop_outbox].
+#    extraArgs: []
+#    resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 512Mi } }
+#    # For the network policy. Unless set, the relay may connect to the ports 3306 and 5432.
+#    databasePort: null
+#    # These are added to the labels and annotations above.
+#    podLabels: {}
+#    podAnnotations: {}
+#    # A relay does not get the values above that have these names.
+#    serviceAccount: { name: '', automount: false }
+#    extraEnv: []
+#    extraEnvFrom: []
+#    extraVolumes: []
+#    extraVolumeMounts: []
+#    extraInitContainers: []
+
 # A number or a percentage. Unless set, it is 2, or one less than the replicas when they are fewer than three.
 disruptionBudget:
   minAvailable: null

@@ -1,4 +1,4 @@
-{{/* What the pods of the replicas and of the migration share. */}}
+{{/* What the pods of the replicas, the migration and the relays share. */}}
 
 {{/* Takes the root, the name of the component, and the values that apply to that component alone. */}}
 {{- define "spool.podMetadata" -}}

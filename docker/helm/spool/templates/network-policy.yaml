@@ -19,6 +19,17 @@ spec:
       ports:
         - port: 3000
     {{- end }}
+    {{- range $key, $relay := .Values.relays }}
+    {{- if $relay }}
+    - from:
+        - podSelector:
+            matchLabels:
+              {{- include "spool.labels" $ | nindent 14 }}
+              app.kubernetes.io/component: relay-{{ $key }}
+      ports:
+        - port: 3000
+    {{- end }}
+    {{- end }}
   egress:
     {{- range compact (concat (list $policy.databasePort $policy.providerPort $policy.collectorPort) ($policy.pushPorts | default list)) }}
     - ports:
