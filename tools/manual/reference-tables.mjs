@@ -1,5 +1,5 @@
 /**
- * `npm run docs:reference`: writes the tables of fields, queue settings and calls in docs/reference from the built
+ * `npm run docs:reference`: writes the tables of fields and queue settings in docs/reference from the built
  * contracts. A table stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes nothing, and prints
  * the tables that are not current.
  *
@@ -176,22 +176,6 @@ const settingsTable = () =>
     ),
   );
 
-/** @type {(route: contracts.Route) => string} */
-const scopesOf = ({ permission }) => {
-  if (permission === 'public') return 'none';
-  return permission === 'signed-in' ? 'any' : permission.map(code).join(' or ');
-};
-
-const callsTable = () =>
-  markdownTable(
-    ['call', 'what it does', 'scope'],
-    Object.values(contracts.routes).map((route) => [
-      code(`${route.method} ${route.path.replaceAll(/:(\w+)/g, '{$1}')}`),
-      route.summary,
-      scopesOf(route),
-    ]),
-  );
-
 const addedByGet = z.object(
   Object.fromEntries(
     Object.entries(contracts.taskDetail.shape).filter(([name]) => !(name in contracts.task.shape)),
@@ -208,7 +192,6 @@ const pages = {
     leased: responseTable(contracts.leasedTask),
   },
   'queue-settings.md': { settings: settingsTable() },
-  'rest.md': { calls: callsTable() },
 };
 
 /**

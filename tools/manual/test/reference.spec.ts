@@ -65,10 +65,9 @@ describe('docs/reference/rest.md', () => {
 });
 
 describe('docs/reference/client.md', () => {
-  const rows = rowsIn(read('docs/reference/client.md')).map(([signature = '', , calls = '']) => ({
-    name: signature.replace(/\(.*/, ''),
-    calls: calls.split(', '),
-  }));
+  const rows = rowsIn(read('docs/reference/client.md')).flatMap(([call = '', , , signatures = '']) =>
+    (signatures.match(/\w+\.\w+(?=\()/g) ?? []).map((name) => ({ name, calls: [call] })),
+  );
   const methods = new Map(
     Object.entries(new SpoolClient({ url: '' })).flatMap(([group, resource]) =>
       Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(resource)))
@@ -81,7 +80,7 @@ describe('docs/reference/client.md', () => {
       .filter(([name]) => new RegExp(`routes\\.${name}\\b`).test(source))
       .map(([, { method, path }]) => `${method} ${path.replaceAll(/:(\w+)/g, '{$1}')}`);
 
-  it('has one row for each method of the client', () => {
+  it('lists each method of the client once', () => {
     expect(rows.map(({ name }) => name).toSorted()).toEqual([...methods.keys()].toSorted());
   });
 
@@ -92,8 +91,8 @@ describe('docs/reference/client.md', () => {
     });
     // These reach their routes through other functions.
     expect(others).toEqual([
+      { name: 'tasks.enqueueAndWait', calls: routesIn('routes.enqueueTask') },
       { name: 'tasks.waitFor', calls: routesIn('routes.getTask') },
-      { name: 'tasks.enqueueAndWait', calls: routesIn('routes.enqueueTask routes.getTask') },
       { name: 'events.follow', calls: routesIn('routes.streamEvents') },
     ]);
   });
