@@ -76,8 +76,8 @@ export const keywords = {
     'docker compose image systemd nginx reverse proxy load balancer high availability ha cluster health ' +
     'check readiness liveness log format https certificate tls expose remote',
   'docs/running/kubernetes.md': 'k8s helm values pod hpa keda autoscale openshift',
-  'docs/running/upgrade-and-back-up.md':
-    'update version zero downtime rolling schema migration downgrade rollback backup disaster recovery',
+  'docs/running/upgrade.md': 'update version zero downtime rolling schema migration downgrade rollback',
+  'docs/running/back-up-and-restore.md': 'backup disaster recovery dump snapshot',
   'docs/running/databases-and-scale.md':
     'mysql mariadb postgres redis aurora rds version scaling horizontal capacity hardware failover ha ' +
     'shard goes down outage max_connections managed cloud',
@@ -95,12 +95,12 @@ export const keywords = {
     'connections reset admin password',
   'docs/reference/guarantees.md': 'semantics consistency durability states lifecycle retention',
   'docs/reference/rest.md':
-    'openapi swagger endpoints routes http status pagination error codes 400 401 403 404 409 unauthorized forbidden',
+    'openapi swagger http status pagination error codes 400 401 403 404 409 unauthorized forbidden',
   'docs/reference/http-examples.md':
     'curl rest post request ack nack receive long polling status get task by id',
   'docs/reference/task-fields.md': 'job options properties metadata tags',
   'docs/reference/queue-settings.md': 'configure options retention keep completed removeOnComplete cleanup',
-  'docs/reference/client.md': 'api reference functions list count',
+  'docs/reference/client.md': 'api reference endpoints routes client methods functions list count',
   'docs/reference/worker-protocol.md':
     'go golang rust ruby php csharp dotnet net custom long polling heartbeat extend',
   'docs/reference/settings.md': 'env configuration config port host log level pool',

@@ -17,7 +17,7 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { runWithServer, tableOf } from './support/running-pages.js';
 import { setUpTerminal } from './support/terminal.js';
 
-const page = 'upgrade-and-back-up.md';
+const page = 'back-up-and-restore.md';
 const apiKey = writeApiKey(generateApiKey());
 // These commands call the database, not a service.
 const terminal = setUpTerminal({ url: '', apiKey });
@@ -131,7 +131,7 @@ beforeAll(async () => {
   });
 });
 
-describe('The page on upgrades and backups', () => {
+describe('The pages on upgrades and backups', () => {
   it('restores into the private database, and moves that to another server', async () => {
     const list = 'spool tasks --queue orders --json';
     await mkdir(inFolder('.data/database'), { recursive: true });
@@ -190,7 +190,7 @@ describe('The page on upgrades and backups', () => {
     const code = await readFile(inRepository('apps/api/src/store/schema-floor.ts'), 'utf8');
     const floors = code.match(/\d(_\d{3}){4}/g)?.map((time) => time.replaceAll('_', '')) ?? [];
     const names = migrations.map((migration) => new migration().name);
-    expect(tableOf(page, 'Features that prevent going back').map((cells) => cells.at(-1))).toEqual(
+    expect(tableOf('upgrade.md', 'Features that prevent going back').map((cells) => cells.at(-1))).toEqual(
       floors.map((time) => names.find((name) => name.endsWith(time))?.replace(time, '')),
     );
     expect(floors).not.toEqual([]);

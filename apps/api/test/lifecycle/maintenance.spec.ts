@@ -59,7 +59,7 @@ const runClient = async (
   }
 };
 
-/** Dumps a database under load, as in docs/running/upgrade-and-back-up.md. */
+/** Dumps a database under load, as in docs/running/back-up-and-restore.md. */
 const dumpDatabase = (databaseUrl: string, file: string): Promise<void> =>
   runClient('mariadb-dump', ['--single-transaction', '--quick', ...connectionOptions(databaseUrl)], {
     path: file,
@@ -259,7 +259,7 @@ describe('A dump taken under load and read into another server', () => {
     const database = new Database(dataSource);
     await expectConsistent({ database }, { acceptedIds });
     const connection = await createConnection({ uri: other().url, multipleStatements: true });
-    await connection.query(blockWith('upgrade-and-back-up.md', 'sql', 'AUTO_INCREMENT'));
+    await connection.query(blockWith('back-up-and-restore.md', 'sql', 'AUTO_INCREMENT'));
     await connection.end();
 
     const replica = await createApplication({ ...spool.config, databaseUrl: other().url });
