@@ -179,9 +179,12 @@ describe('The pages on upgrades and backups', () => {
     expect(await waitingPayloads(source().url)).toEqual(['before the backups']);
     await expectIdsToGrowAfterRaise(source().url);
 
-    const output = await terminal.run(shellWith('spool migrate up') + shellWith('spool check'), {
-      environment: { DATABASE_URL: source().url },
-    });
+    const output = await terminal.run(
+      blockWith('upgrade.md', 'sh', 'spool migrate up') + shellWith('spool check'),
+      {
+        environment: { DATABASE_URL: source().url },
+      },
+    );
     expect(output).toContain('The schema is current.');
     expect(output).toContain('No inconsistencies.');
   });
