@@ -1,3 +1,6 @@
 import os
+from tempfile import TemporaryDirectory
 
-os.environ["DATABASE_URL"] = "sqlite://"
+# A database in memory would be a different one in each thread of the server.
+folder = TemporaryDirectory()
+os.environ["DATABASE_URL"] = f"sqlite:///{folder.name}/shop.db"

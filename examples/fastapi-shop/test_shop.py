@@ -1,20 +1,14 @@
-import json
-from decimal import Decimal
-
-from spool import NewTask
+from fastapi.testclient import TestClient
 from spool.testing import FakeClient
 
 import shop
 
 
 def test_charges_a_placed_order() -> None:
-    shop.metadata.create_all(shop.engine)
-    shop.place(shop.Order(id=7, customer="ann", total=Decimal("19.90")))
-    with shop.engine.connect() as db:
-        row = db.execute(shop.outbox.table.select()).one()
-    task = json.loads(row.task, parse_float=Decimal)
+    fake = FakeClient(outbox=shop.outbox.rows(shop.engine))
+    with shop.worker.using(fake), TestClient(shop.app) as web:
+        web.post("/orders", json={"id": 7, "customer": "ann", "total": "19.90"})
 
-    run = FakeClient().run(shop.worker, NewTask(task["payload"], type=task["type"]))
-
-    assert (row.queue, row.thread_id) == ("orders", "ann")
-    assert run.result == "Charged 19.90"
+    [task] = fake.outbox_rows(shop.Order)
+    assert (task.queue, task.thread_id) == ("orders", "ann")
+    assert fake.run(shop.worker, task).result == "Charged 19.90"

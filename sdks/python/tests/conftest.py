@@ -2,6 +2,8 @@
 
 import os
 import threading
+import time
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from uuid import uuid4
 
@@ -61,3 +63,57 @@ def server():
         threading.Thread(target=server.serve_forever, args=[0.01]).start()
         yield server
         server.shutdown()
+
+
+@pytest.fixture
+def key(rest):
+    """Creates a key with the given scopes."""
+
+    def create(*scopes):
+        created = rest.post("/api-keys", json={"name": uuid4().hex, "scopes": scopes}).json()
+        return next(value for value in created.values() if str(value).startswith("spool_"))
+
+    return create
+
+
+@pytest.fixture
+def lossy(access):
+    """A client behind a proxy, which drops the next response that contains the text `lose`."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def forward(self):
+            body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            with suppress(httpx.HTTPError, ConnectionError):
+                response = http.request(
+                    self.command, self.path, content=body, headers=dict(self.headers)
+                )
+                if client.lose is not None and client.lose in response.text:
+                    client.lose = None
+                    return client.meanwhile()
+                self.send_response_only(response.status_code)
+                self.end_headers()
+                self.wfile.write(response.content)
+
+    for method in ("GET", "POST", "PUT", "PATCH", "DELETE"):
+        setattr(Handler, f"do_{method}", Handler.forward)
+    with (
+        httpx.Client(base_url=access["url"], trust_env=False, timeout=30) as http,
+        ThreadingHTTPServer(("127.0.0.1", 0), Handler) as proxy,
+        Client(f"http://127.0.0.1:{proxy.server_port}", access["api_key"]) as client,
+    ):
+        client.lose, client.meanwhile = None, lambda: None
+        threading.Thread(target=proxy.serve_forever, args=[0.01]).start()
+        yield client
+        proxy.shutdown()
+
+
+@pytest.fixture
+def until():
+    def wait(read):
+        deadline = time.monotonic() + 60
+        while not (value := read()):
+            assert time.monotonic() < deadline
+            time.sleep(0.05)
+        return value
+
+    return wait

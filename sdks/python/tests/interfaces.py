@@ -18,7 +18,13 @@ Member = griffe.Object | griffe.Alias
 Annotation = str | griffe.Expr | None
 
 # Only the library creates instances of these classes.
-INTERNAL = {"Task.__init__", "TaskView.__init__", "Run.__init__"}
+INTERNAL = {
+    "Task.__init__",
+    "TaskView.__init__",
+    "Run.__init__",
+    "TaskDetail.__init__",
+    "OutboxRows.__init__",
+}
 
 
 def load(root: Path) -> Member:

@@ -108,3 +108,47 @@ def test_a_mistake_in_a_handler_shows_before_the_first_task():
         worker.handler(charge)
     with pytest.raises(ValueError, match="already has a handler"):
         worker.handler("plain")(charge)
+
+
+def count(task: Task[int]):
+    for done in range(task.payload):
+        task.progress(done / 2)
+        task.raise_if_cancelled()
+    return task.attempt
+
+
+async def count_async(task: Task[int]):
+    for done in range(task.payload):
+        task.progress(done / 2)
+        await asyncio.sleep(0)
+    return task.attempt
+
+
+@pytest.mark.parametrize("handler", [count, count_async])
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({"attempt": 7}, (7, False, [0, 0.5, 1])),
+        ({"cancel_at_progress": 2}, (None, True, [0, 0.5])),
+        ({"cancel_after": 0}, (None, True, [0])),
+    ],
+)
+def test_sets_the_attempt_cancels_and_shows_progress(handler, options, expected):
+    for run in (
+        FakeClient().run(handler, NewTask(3), **options),
+        asyncio.run(AsyncFakeClient().run(handler, NewTask(3), **options)),
+    ):
+        assert (run.result, run.cancelled, run.progress) == expected
+
+
+def test_cancels_a_handler_that_waits():
+    assert FakeClient().run(lambda task: task.sleep(600), NewTask(0), cancel_after=0.01).cancelled
+
+
+def test_refuses_what_it_cannot_do():
+    with pytest.raises(NotImplementedError, match="GET /v1/queues"):
+        FakeClient().request("GET", "/v1/queues")
+    with pytest.raises(RuntimeError, match="no outbox"):
+        FakeClient().outbox_rows()
+    with pytest.raises(ValueError, match="attempts"):
+        FakeClient().run(count, NewTask(0), attempts=2)

@@ -22,10 +22,11 @@ from django.db.migrations.state import ProjectState
 from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 from sqlalchemy.orm import Session, scoped_session, sessionmaker
 
-from spool import AsyncClient, Client, JsonCodec, NewTask, Task, Worker
+from spool import AsyncClient, Client, JsonCodec, NewTask, Task, TaskDefinition, Worker
 from spool.outbox import NoTransactionError, Outbox, create_table_sql
 from spool.outbox.django import CreateOutboxTable, DjangoOutbox
 from spool.outbox.sqlalchemy import SQLAlchemyOutbox
+from spool.testing import FakeClient
 
 URL = sa.make_url(os.environ["DATABASE_URL"])
 DIALECT = URL.get_backend_name()
@@ -256,3 +257,47 @@ def test_an_old_django_connection_stays_while_another_async_handler_uses_it() ->
         first, during = client.enqueue_and_wait("django", NewTask(True), list, timeout=60)
         [after] = client.enqueue_and_wait("django", NewTask(False), list, timeout=60)
     assert first == during != after
+
+
+def test_a_fake_reads_and_relays_the_rows_of_each_writer() -> None:
+    defined = TaskDefinition("a", "count", int)
+    by_alchemy = SQLAlchemyOutbox(sa.MetaData(), table="for_fake")
+    by_alchemy.table.create(engine)
+    by_django, by_dbapi = DjangoOutbox(table="for_fake"), Outbox(table="for_fake")
+    with closing(engine.raw_connection()) as own:
+        for rows in (by_alchemy.rows(engine), by_django.rows(), by_dbapi.rows(own)):
+            with engine.begin() as connection:
+                by_alchemy.enqueue(connection, defined.task(1))
+                by_dbapi.enqueue(connection.connection, defined.task(2))
+            with transaction.atomic():
+                by_django.enqueue(defined.task(3))
+            fake = FakeClient(outbox=rows)
+            assert [row.payload for row in fake.outbox_rows()] == [1, 2, 3]
+            fake.relay()
+            assert (fake.outbox_rows(), len(fake.enqueued("a"))) == ([], 3)
+
+
+@pytest.mark.parametrize("kind", ["plain", *THREADS])
+def test_a_stopped_worker_leaves_no_django_connection_open(kind: str, until) -> None:
+    async def in_thread(_: Task[None]) -> int:
+        return await THREADS[kind]()
+
+    def is_closed() -> bool:
+        sessions = (
+            "pid FROM pg_stat_activity" if IS_POSTGRES else "id FROM information_schema.processlist"
+        )
+        with engine.connect() as admin:
+            return used not in admin.exec_driver_sql(f"SELECT {sessions}").scalars().all()
+
+    # The references keep the garbage collector from closing the connections.
+    kept = []
+    worker = Worker("django")
+    worker.default_handler(
+        (lambda _: kept.append(connections["default"]) or connection_id())
+        if kind == "plain"
+        else in_thread
+    )
+    with Client() as client, worker:
+        used = client.enqueue_and_wait("django", NewTask(None), int, timeout=60)
+        assert not is_closed()
+    until(is_closed)

@@ -13,6 +13,8 @@ import { inVenv, pythonEnvironment } from './venv.js';
 import { copySources } from '../support/clone.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });
+// The other tests leave tasks that have no handler, and so never drain.
+const testSpool = setUpSpool({ atEnd: expectConsistent });
 const clone = setUpFolder();
 const project = setUpFolder();
 const start = setUpProcesses();
@@ -45,10 +47,14 @@ describe('The guide to Python', () => {
   it('has programs that run with only the wheel installed', async () => {
     const program = [
       ...['__main__', 'enqueue_join', 'def buy', 'def pack', 'def label'].map(shown),
+      ...['def remind', 'paid.add', 'client.declare'].map(shown),
       `import asyncio, importlib.resources, spool.outbox
 assert "/.venv/" in spool.__file__
 assert importlib.resources.files("spool").joinpath("py.typed").is_file()
+assert not client.delete_task(reminder.id)
+assert client.delete_schedule(NIGHTLY.name)
 with worker:
+    assert client.enqueue_and_wait(REMIND.queue, REMIND.task(order), timeout=30) == "Already paid"
     print(asyncio.run(buy(AsyncClient(), order)))
     for step in steps:
         client.enqueue_and_wait("orders", step, timeout=30)`,
@@ -58,8 +64,14 @@ with worker:
   });
 
   it('has tests that pass without a server', async () => {
-    await writeFile(`${project()}/test_orders.py`, shown('FakeClient'));
+    await writeFile(`${project()}/test_orders.py`, shown('FakeClient()'));
     expect(await run(project(), [inVenv('pytest')])).toContain('2 passed');
+  });
+
+  it('has a test that passes with a real Spool', async () => {
+    await writeFile(`${project()}/real.py`, shown('RealSpool'));
+    const access = { TEST_SPOOL_URL: testSpool.url, TEST_SPOOL_KEY: testSpool.apiKey };
+    expect(await run(project(), [inVenv('pytest'), 'real.py'], access)).toContain('1 passed');
   });
 
   it(

@@ -2,6 +2,8 @@
 
 from ._client import AsyncClient, Client
 from ._codec import Codec, JsonCodec
+from ._declarations import Declarations
+from ._definition import DefinedTask, TaskDefinition
 from ._errors import (
     InvalidPayloadError,
     NonRetryableError,
@@ -12,7 +14,11 @@ from ._errors import (
 from ._new_task import Backoff, NewTask
 from ._producer import Enqueued, EnqueuedJoin
 from ._push import verify_push
-from ._task import EndedJoin, Task, TaskView
+from ._queue_settings import QueueSettings
+from ._schedule import Schedule
+from ._stored_task import TaskDetail, TaskError, TaskSummary
+from ._task import Task, TaskView
+from ._task_fields import EndedJoin, ScheduledBy
 from ._worker import Worker
 
 __all__ = [
@@ -20,6 +26,8 @@ __all__ = [
     "Backoff",
     "Client",
     "Codec",
+    "Declarations",
+    "DefinedTask",
     "EndedJoin",
     "Enqueued",
     "EnqueuedJoin",
@@ -27,10 +35,17 @@ __all__ = [
     "JsonCodec",
     "NewTask",
     "NonRetryableError",
+    "QueueSettings",
     "RetryAfterError",
+    "Schedule",
+    "ScheduledBy",
     "SpoolError",
     "Task",
+    "TaskDefinition",
+    "TaskDetail",
+    "TaskError",
     "TaskFailedError",
+    "TaskSummary",
     "TaskView",
     "Worker",
     "verify_push",

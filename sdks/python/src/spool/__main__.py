@@ -2,12 +2,11 @@
 
 import argparse
 import importlib
-import logging
 import os
 import sys
 
-from ._runtime.background import logger
-from ._worker import Worker, run_until_signal
+from ._command.serve import StartError, add_options, serve
+from ._worker import Worker
 
 
 def main() -> None:
@@ -17,23 +16,13 @@ def main() -> None:
         epilog="A worker without a client reads SPOOL_URL and SPOOL_API_KEY.",
     )
     parser.add_argument("workers", nargs="+", metavar="module:name", help="such as shop:worker")
-    targets = dict.fromkeys(parser.parse_args().workers)
+    add_options(parser)
+    options = parser.parse_args()
     sys.path.insert(0, os.getcwd())
-    workers = [_load(target, parser) for target in targets]
-    # After the imports, so that the application's own configuration wins.
-    if not logger.hasHandlers():
-        logging.basicConfig(
-            level=logging.INFO, format="%(asctime)s %(levelname)s %(name)s: %(message)s"
-        )
     try:
-        clean = run_until_signal(workers)
-    except (TypeError, ValueError) as error:
-        parser.error(str(error))
-    if not clean:
-        # A normal exit would wait for the threads that a stuck handler has started.
-        logging.shutdown()
-        sys.stdout.flush()
-        os._exit(1)
+        serve(lambda: [_load(target, parser) for target in options.workers], options)
+    except StartError as error:
+        parser.exit(2, f"{parser.prog}: error: {error}\n")
 
 
 def _load(target: str, parser: argparse.ArgumentParser) -> Worker:

@@ -13,7 +13,7 @@ BATCH_ITEMS = 1_000
 DAY = 86_400
 MAX_DELAY = 400 * DAY
 
-_QUEUE = re.compile(r"(?!\.\.?$)[A-Za-z0-9._-]{1,100}")
+_NAME = re.compile(r"(?!\.\.?$)[A-Za-z0-9._-]{1,100}")
 _NOT_PLAIN = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
 _EARLIEST = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _LATEST = datetime.max.replace(tzinfo=timezone.utc)
@@ -62,11 +62,25 @@ def choice(name: str, value: str, allowed: tuple[str, ...]) -> str:
     return value
 
 
+def task_id(text: str) -> str:
+    if not re.fullmatch(r"[1-9][0-9]{0,18}", instance("task_id", text, str)):
+        raise ValueError(f"{text!r} is not a task id.")
+    return text
+
+
 def queue(name: str) -> str:
-    match = _QUEUE.fullmatch(instance("queue", name, str))
+    return _name("queue", name)
+
+
+def schedule(name: str) -> str:
+    return _name("schedule", name)
+
+
+def _name(kind: str, name: str) -> str:
+    match = _NAME.fullmatch(instance(kind, name, str))
     if not match:
         raise ValueError(
-            f"{name!r} is not a queue name. "
+            f"{name!r} is not a {kind} name. "
             "Use 1 to 100 of A-Z, a-z, 0-9, dot, underscore and hyphen."
         )
     # A plain str, because a member of a str enum would put its own name into a path.

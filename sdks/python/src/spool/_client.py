@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import datetime
 from ssl import SSLContext
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, overload
 
+from . import _calls
 from ._codec import Codec
+from ._declarations import Declarations, apply
+from ._definition import DefinedTask, addressed
 from ._endpoint import Endpoint
 from ._new_task import NewTask
 from ._producer import Enqueued, EnqueuedJoin, Producer
+from ._schedule import Schedule
+from ._stored_task import TaskDetail, TaskSummary
 from ._transport import AsyncTransport, BlockingTransport, Transport, run_blocking
 from ._types import Duration, T
 
@@ -57,13 +63,17 @@ class Client(BaseClient):
     def put_queue(self, queue: str, settings: Mapping[str, object] | None = None) -> None:
         """Creates a queue, or replaces all its settings.
 
-        The names are those of the REST API. A timedelta can stand for milliseconds.
+        Pass a `QueueSettings`, so that a type checker sees a wrong setting.
         """
         run_blocking(self._producer.put_queue(queue, settings))
 
-    def enqueue(self, queue: str, task: NewTask) -> Enqueued:
+    @overload
+    def enqueue(self, queue: str, task: NewTask) -> Enqueued: ...
+    @overload
+    def enqueue(self, task: DefinedTask, /) -> Enqueued: ...
+    def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> Enqueued:
         """Enqueues a task."""
-        return run_blocking(self._producer.enqueue(queue, task))
+        return run_blocking(self._producer.enqueue(*addressed(queue, task)))
 
     def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> list[Enqueued]:
         """Enqueues up to 1,000 tasks. Spool stores either all of them or none."""
@@ -105,6 +115,81 @@ class Client(BaseClient):
         """
         return run_blocking(self._producer.wait_for(task_id, result_type, timeout))
 
+    def get_task(self, task_id: str, result_type: type[T] | None = None) -> TaskDetail[T]:
+        """Reads a task with its state, progress and result.
+
+        Raises `task_not_found` if the task was deleted or has passed its retention.
+        """
+        return run_blocking(_calls.get_task(self._producer, task_id, result_type))
+
+    def find_tasks(
+        self,
+        *,
+        tag: str | None = None,
+        thread_id: str | None = None,
+        queue: str | None = None,
+        state: str | Sequence[str] | None = None,
+        limit: int | None = None,
+    ) -> list[TaskSummary]:
+        """Returns the tasks with a tag or of a thread, newest first.
+
+        Without `state` and `limit`, that includes every finished task that Spool still keeps.
+        """
+        return run_blocking(
+            _calls.find_tasks(
+                self._producer, _calls.task_filter(tag, thread_id, queue, state), limit
+            )
+        )
+
+    def delete_task(self, task_id: str) -> bool:
+        """Deletes a task in any state. Returns False if there is no such task."""
+        return run_blocking(_calls.delete_task(self._producer, task_id))
+
+    def reschedule_task(self, task_id: str, scheduled_at: datetime) -> None:
+        """Changes when a task is due. Raises `task_not_enqueued` if it is running or has ended."""
+        run_blocking(_calls.reschedule_task(self._producer, task_id, scheduled_at))
+
+    def restart_dead_task(self, task_id: str) -> str:
+        """Restarts a dead task once, and returns the new id.
+
+        A second call returns the same id. Raises `task_not_found` if the task is not dead.
+        """
+        return run_blocking(_calls.restart_dead_task(self._producer, task_id))
+
+    def put_schedule(self, schedule: Schedule) -> None:
+        """Creates a schedule, or replaces all its settings. A paused schedule stays paused."""
+        run_blocking(_calls.put_schedule(self._producer, schedule))
+
+    def delete_schedule(self, name: str) -> bool:
+        """Deletes a schedule, but not its tasks. Returns False if there is no such schedule."""
+        return run_blocking(_calls.delete_schedule(self._producer, name))
+
+    def declare(self, declarations: Declarations) -> None:
+        """Creates missing queues and schedules, and changes only the named settings of others."""
+        run_blocking(apply(self._producer, declarations))
+
+    def request(
+        self,
+        method: str,
+        path: str,
+        body: object = None,
+        *,
+        query: Mapping[str, object] | None = None,
+        headers: Mapping[str, str] | None = None,
+        response_type: type[T] | None = None,
+    ) -> T:
+        """Calls any route, such as `/v1/queues/orders/pause`.
+
+        Returns the JSON of the response, or the text of an export. The codec is not used. A POST,
+        a PATCH or a conditional PUT that may have taken effect is repeated only if it has the
+        header `Idempotency-Key`.
+        """
+        return run_blocking(
+            _calls.request(
+                self._producer, _calls.any_call(method, path, body, query, headers), response_type
+            )
+        )
+
     def close(self) -> None:
         """Closes the idle connections. A later call opens a new one."""
         run_blocking(self._producer.transport.close())
@@ -125,9 +210,13 @@ class AsyncClient(BaseClient):
         """Creates a queue, or replaces all its settings. See `Client.put_queue`."""
         await self._producer.put_queue(queue, settings)
 
-    async def enqueue(self, queue: str, task: NewTask) -> Enqueued:
+    @overload
+    async def enqueue(self, queue: str, task: NewTask) -> Enqueued: ...
+    @overload
+    async def enqueue(self, task: DefinedTask, /) -> Enqueued: ...
+    async def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> Enqueued:
         """Enqueues a task. A cancelled call may have taken effect."""
-        return await self._producer.enqueue(queue, task)
+        return await self._producer.enqueue(*addressed(queue, task))
 
     async def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> list[Enqueued]:
         """Enqueues up to 1,000 tasks. Spool stores either all of them or none."""
@@ -159,6 +248,63 @@ class AsyncClient(BaseClient):
     ) -> T:
         """Waits for the result of a task. See `Client.wait_for`."""
         return await self._producer.wait_for(task_id, result_type, timeout)
+
+    async def get_task(self, task_id: str, result_type: type[T] | None = None) -> TaskDetail[T]:
+        """Reads a task with its state, progress and result. See `Client.get_task`."""
+        return await _calls.get_task(self._producer, task_id, result_type)
+
+    async def find_tasks(
+        self,
+        *,
+        tag: str | None = None,
+        thread_id: str | None = None,
+        queue: str | None = None,
+        state: str | Sequence[str] | None = None,
+        limit: int | None = None,
+    ) -> list[TaskSummary]:
+        """Returns the tasks with a tag or of a thread, newest first. See `Client.find_tasks`."""
+        return await _calls.find_tasks(
+            self._producer, _calls.task_filter(tag, thread_id, queue, state), limit
+        )
+
+    async def delete_task(self, task_id: str) -> bool:
+        """Deletes a task in any state. Returns False if there is no such task."""
+        return await _calls.delete_task(self._producer, task_id)
+
+    async def reschedule_task(self, task_id: str, scheduled_at: datetime) -> None:
+        """Changes when a task is due. Raises `task_not_enqueued` if it is running or has ended."""
+        await _calls.reschedule_task(self._producer, task_id, scheduled_at)
+
+    async def restart_dead_task(self, task_id: str) -> str:
+        """Restarts a dead task once, and returns the new id. See `Client.restart_dead_task`."""
+        return await _calls.restart_dead_task(self._producer, task_id)
+
+    async def put_schedule(self, schedule: Schedule) -> None:
+        """Creates a schedule, or replaces all its settings. A paused schedule stays paused."""
+        await _calls.put_schedule(self._producer, schedule)
+
+    async def delete_schedule(self, name: str) -> bool:
+        """Deletes a schedule, but not its tasks. Returns False if there is no such schedule."""
+        return await _calls.delete_schedule(self._producer, name)
+
+    async def declare(self, declarations: Declarations) -> None:
+        """Creates missing queues and schedules, and changes only the named settings of others."""
+        await apply(self._producer, declarations)
+
+    async def request(
+        self,
+        method: str,
+        path: str,
+        body: object = None,
+        *,
+        query: Mapping[str, object] | None = None,
+        headers: Mapping[str, str] | None = None,
+        response_type: type[T] | None = None,
+    ) -> T:
+        """Calls any route, such as `/v1/queues/orders/pause`. See `Client.request`."""
+        return await _calls.request(
+            self._producer, _calls.any_call(method, path, body, query, headers), response_type
+        )
 
     async def aclose(self) -> None:
         """Closes the idle connections of the current event loop. A later call opens a new one."""

@@ -18,11 +18,13 @@ from ._json import Fields
 from ._types import T
 
 _CONNECT_SECONDS = 5
+_TEXT = re.compile(r"text/(plain|csv)|application/(jsonl|openmetrics-text)")
 
 
 @dataclass
 class Call(Generic[T]):
     path: str
+    """Below /v1/, unless it begins with a slash."""
     body: object
     read: Callable[[Fields], T]
     """Raises ValueError if the body is not what the call returns."""
@@ -30,6 +32,12 @@ class Call(Generic[T]):
     headers: Mapping[str, str] = field(default_factory=dict)
     takes_turns: bool = False
     """For calls that can come by the thousand, which must not use up the file descriptors."""
+    read_text: Callable[[str], T] | None = None
+    """For a response that is not JSON, such as an export."""
+    repeatable: bool = True
+    """Whether the call may be sent again while it is in doubt."""
+    in_doubt: bool = False
+    """Set once a failed try may have taken effect."""
 
 
 class Endpoint:
@@ -40,7 +48,7 @@ class Endpoint:
         ssl_context: ssl.SSLContext | None = None,
     ) -> None:
         self._url = _setting(url, "url", "SPOOL_URL").rstrip("/")
-        address = _address(self._url)
+        address = check_address(self._url)
         key = _setting(api_key, "api_key", "SPOOL_API_KEY")
         # The error for an invalid header would show the key.
         if not re.fullmatch(r"[!-~]+", key):
@@ -64,15 +72,17 @@ class Endpoint:
         limits = httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS))
         return httpx.Request(
             call.method,
-            f"{self._url}/v1/{call.path}",
+            self._url_of(call.path),
             headers={**self._headers, **call.headers},
             content=None if call.body is None else _json.write(call.body),
             extensions={"timeout": limits.as_dict()},
         )
 
     def read(self, call: Call[T], response: httpx.Response, content: bytes) -> T:
-        url, status, headers = f"{self._url}/v1/{call.path}", response.status_code, response.headers
+        url, status, headers = self._url_of(call.path), response.status_code, response.headers
         try:
+            if call.read_text and status == 200 and _TEXT.match(headers.get("Content-Type", "")):
+                return call.read_text(content.decode())
             body = Fields({} if status == 204 else _json.parse(content.decode()))
             if status < 300:
                 return call.read(body)
@@ -94,6 +104,9 @@ class Endpoint:
             failure.retry_after = float(headers["Retry-After"])
         raise failure
 
+    def _url_of(self, path: str) -> str:
+        return f"{self._url}{path}" if path[0] == "/" else f"{self._url}/v1/{path}"
+
     def timed_out(self, timeout: float) -> SpoolError:
         return SpoolError(
             "timeout", f"Spool at {self._url} did not respond within {timeout:.1f} s."
@@ -112,6 +125,12 @@ def may_have_taken_effect(failure: SpoolError) -> bool:
     )
 
 
+def was_turned_away(failure: SpoolError) -> bool:
+    return failure.status == 429 or (
+        failure.code == "unavailable" and "may have taken effect" not in str(failure)
+    )
+
+
 def pause_after(failures: int, last: SpoolError) -> float:
     longest = min(2, 0.05 * (1 << min(failures, 6)))
     # The shared generator belongs to the application, which may have seeded it.
@@ -125,7 +144,7 @@ def _setting(given: str | None, name: str, variable: str) -> str:
     return value
 
 
-def _address(url: str) -> httpx.URL:
+def check_address(url: str) -> httpx.URL:
     if not re.fullmatch(r"(?i)https?://[^\s@?#]+", url):
         raise ValueError(
             "The address of Spool must begin with http:// or https://, "

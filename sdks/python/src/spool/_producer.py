@@ -1,20 +1,20 @@
 """The calls of a producer, and when they are repeated. Both clients and both fakes use them."""
 
-import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from time import monotonic
 from typing import cast
 from uuid import uuid4
 
 from . import _checks
 from ._codec import Codec, JsonCodec
-from ._convert import name_of
-from ._endpoint import Call, pause_after
+from ._definition import DefinedTask, queue_of
+from ._endpoint import Call, may_have_taken_effect, pause_after, was_turned_away
 from ._errors import SpoolError, TaskFailedError
-from ._json import Fields, Raw, present, write
+from ._json import Fields, present
 from ._new_task import NewTask, encode_task
+from ._queue_settings import encode_whole
+from ._stored_task import read_result
 from ._transport import Transport
 from ._types import Duration, T
 
@@ -42,20 +42,20 @@ class Producer:
     def __init__(self, transport: Transport, codec: Codec | None, timeout: Duration = 30) -> None:
         self.transport = transport
         self.codec = codec or JsonCodec()
-        self._timeout = _checks.seconds("timeout", timeout, 0.001, 3600)
+        self.timeout = _checks.seconds("timeout", timeout, 0.001, 3600)
 
     async def put_queue(self, queue: str, settings: Mapping[str, object] | None) -> None:
-        body = Raw(write(settings or {}, _setting))
-        await self._repeat(
+        body = encode_whole(settings or {})
+        await self.repeat(
             Call(f"queues/{_checks.queue(queue)}", body, lambda r: r.get("name", str), "PUT")
         )
 
     async def enqueue(self, queue: str, task: NewTask) -> Enqueued:
-        return await self._store(queue, "tasks", encode_task(task, self.codec), _enqueued)
+        return await self._store(queue, "tasks", self._encode(queue, task), _enqueued)
 
     async def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> list[Enqueued]:
         _checks.queue(queue)
-        batch = self._batch(tasks, least=0)
+        batch = self._batch(queue, tasks, least=0)
         if not batch:
             return []
         return await self._store(
@@ -71,12 +71,12 @@ class Producer:
         name: str | None,
         wait_for_dead: bool,
     ) -> EnqueuedJoin:
-        batch = self._batch(tasks, least=1)
+        batch = self._batch(queue, tasks, least=1)
         last = encode_task(final, self.codec)
         if any(option.startswith(("dedup", "awaited")) for option in last):
             raise ValueError("The final task of a join cannot have dedup options or be awaited.")
-        if final_queue is not None:
-            last["queue"] = _checks.queue(final_queue)
+        if target := queue_of(final, final_queue):
+            last["queue"] = target
         join = present(
             task=last,
             name=None if name is None else _checks.label("name", name),
@@ -97,8 +97,7 @@ class Producer:
         return await self.wait_for((await self.enqueue(queue, awaited)).id, result_type, timeout)
 
     async def wait_for(self, task_id: str, result_type: type[T] | None, timeout: Duration) -> T:
-        if not re.fullmatch(r"[1-9][0-9]{0,18}", _checks.instance("task_id", task_id, str)):
-            raise ValueError(f"{task_id!r} is not a task id.")
+        _checks.task_id(task_id)
         try:
             task = await self._await_end(task_id, _checks.seconds("timeout", timeout))
             return cast(T, self._result(task_id, task, result_type or object))
@@ -114,16 +113,7 @@ class Producer:
                 state=state,
                 error_type=error.find("type", str),
             )
-        # No codec has written a missing result.
-        codec = self.codec if "result" in task else JsonCodec()
-        try:
-            return codec.decode(task.text("result"), annotation)
-        except Exception as cause:
-            raise SpoolError(
-                "invalid_result",
-                f"Task {task_id} has completed, "
-                f"but its result does not fit {name_of(annotation)}: {cause}",
-            ) from cause
+        return read_result(self.codec, task_id, task, annotation)
 
     async def _await_end(self, task_id: str, timeout: float) -> Fields:
         deadline = monotonic() + timeout
@@ -147,13 +137,18 @@ class Producer:
                 why = outage or f"To see why, run: spool tasks explain {task_id}"
                 raise SpoolError("wait_timeout", f"{message} {why}") from outage
 
-    def _batch(self, tasks: Iterable[NewTask], least: int) -> list[dict[str, object]]:
-        batch = [encode_task(task, self.codec) for task in tasks]
+    def _encode(self, queue: str, task: NewTask) -> dict[str, object]:
+        if isinstance(task, DefinedTask):
+            queue_of(task, queue)
+        return encode_task(task, self.codec)
+
+    def _batch(self, queue: str, tasks: Iterable[NewTask], least: int) -> list[dict[str, object]]:
+        batch = [self._encode(queue, task) for task in tasks]
         _checks.integer("The number of tasks", len(batch), least, _checks.BATCH_ITEMS)
         return batch
 
     async def _store(self, queue: str, path: str, body: object, read: Callable[[Fields], T]) -> T:
-        return await self._repeat(
+        return await self.repeat(
             Call(
                 f"queues/{_checks.queue(queue)}/{path}",
                 body,
@@ -163,8 +158,8 @@ class Producer:
             )
         )
 
-    async def _repeat(self, call: Call[T]) -> T:
-        deadline = monotonic() + self._timeout
+    async def repeat(self, call: Call[T]) -> T:
+        deadline = monotonic() + self.timeout
         tries = 0
         while True:
             tries += 1
@@ -173,17 +168,14 @@ class Producer:
                     call, max(0.001, min(_TRY_SECONDS * tries, deadline - monotonic()))
                 )
             except SpoolError as failure:
+                call.in_doubt |= may_have_taken_effect(failure) and not was_turned_away(failure)
+                if call.in_doubt and not call.repeatable:
+                    raise
                 pause = pause_after(tries, failure)
                 # A last try without time to finish would hide the cause behind a timeout.
                 if not failure.transient or monotonic() + pause + 0.25 >= deadline:
                     raise
             await self.transport.sleep(pause)
-
-
-def _setting(value: object) -> int:
-    if not isinstance(value, timedelta):
-        raise TypeError(f"A setting must be JSON or a timedelta, not {type(value).__name__}.")
-    return round(value.total_seconds() * 1000)
 
 
 def _enqueued(task: Fields) -> Enqueued:

@@ -5,48 +5,32 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Callable
-from dataclasses import dataclass
-from datetime import datetime
-from typing import TYPE_CHECKING, Generic, Literal, cast, get_args
+from datetime import datetime, timedelta
+from typing import Generic, Literal, cast, get_args
 
 from . import _checks
 from ._codec import Codec, encode_checked
 from ._convert import name_of
+from ._definition import queue_of
 from ._errors import InvalidPayloadError
 from ._json import Fields
 from ._new_task import NewTask, encode_task
+from ._runtime.attempt_state import AttemptState
 from ._runtime.background import logger
+from ._task_fields import TaskFields
 from ._types import Duration, P_co
-
-if TYPE_CHECKING:
-    from ._runtime.attempt import Attempt
 
 _Level = Literal["debug", "info", "warn", "error"]
 _UNREAD = object()
 
 
-@dataclass(frozen=True, kw_only=True)
-class EndedJoin:
-    """How the tasks of a join ended. `removed` counts those that were deleted or cancelled."""
-
-    id: str
-    name: str | None
-    completed: int
-    dead: int
-    removed: int
-
-
-class TaskView(Generic[P_co]):
+class TaskView(TaskFields, Generic[P_co]):
     """The fields of a task. Only the library creates instances."""
 
     def __init__(self, fields: Fields, codec: Codec, annotation: object) -> None:
-        self._fields = fields
-        self._codec = codec
+        super().__init__(fields, codec)
         self._annotation = annotation
         self._payload = _UNREAD
-
-    def __repr__(self) -> str:
-        return f"<task {self.id} of queue {self.queue}>"
 
     @property
     def payload(self) -> P_co:
@@ -61,69 +45,9 @@ class TaskView(Generic[P_co]):
         return cast(P_co, self._payload)
 
     @property
-    def id(self) -> str:
-        """The id, which is the same in every attempt."""
-        return self._fields.get("id", str)
-
-    @property
-    def queue(self) -> str:
-        """The name of the queue."""
-        return self._fields.get("queue", str)
-
-    @property
-    def type(self) -> str | None:
-        """The kind of work."""
-        return self._fields.find("type", str)
-
-    @property
-    def thread_id(self) -> str | None:
-        """The thread, whose tasks run one at a time."""
-        return self._fields.find("threadId", str)
-
-    @property
-    def attempt(self) -> int:
-        """The number of this attempt, starting at 1."""
-        return self._fields.get("attempt", int)
-
-    @property
-    def max_attempts(self) -> int:
-        """How many attempts the task gets in total."""
-        return self._fields.get("maxAttempts", int)
-
-    @property
-    def priority(self) -> int:
-        """From 0 (most urgent) to 9."""
-        return self._fields.get("priority", int, 5)
-
-    @property
-    def limit_key(self) -> str | None:
-        """The key for the per-key limits of the queue."""
-        return self._fields.find("limitKey", str)
-
-    @property
-    def tags(self) -> list[str]:
-        """The labels of the task."""
-        return list(self._fields.find("tags", list) or ())
-
-    @property
     def lease_token(self) -> int:
         """The token for fencing. Each later lease in the same thread has a greater token."""
         return int(self._fields.get("leaseToken", str))
-
-    @property
-    def enqueued_at(self) -> datetime:
-        """When Spool stored the task."""
-        return self._fields.time("enqueuedAt")
-
-    @property
-    def scheduled_at(self) -> datetime:
-        """When this attempt became due."""
-        return self._fields.time("scheduledAt")
-
-    @property
-    def expires_at(self) -> datetime | None:
-        """The time from which no attempt starts."""
-        return self._fields.time("expiresAt") if "expiresAt" in self._fields else None
 
     @property
     def traceparent(self) -> str | None:
@@ -131,25 +55,22 @@ class TaskView(Generic[P_co]):
         return self._fields.find("traceparent", str)
 
     @property
-    def join(self) -> EndedJoin | None:
-        """Present if this is the final task of a join."""
-        if "join" not in self._fields:
-            return None
-        join = self._fields.child("join")
-        counts = join.child("counts")
-        return EndedJoin(
-            id=join.get("id", str),
-            name=join.find("name", str),
-            completed=counts.get("completed", int, 0),
-            dead=counts.get("dead", int, 0),
-            removed=counts.get("removed", int, 0),
-        )
+    def lease_expires_at(self) -> datetime:
+        """When the lease would have ended without a keepalive, by the clock of the database."""
+        return self._fields.time("leaseExpiresAt")
+
+    @property
+    def keepalive_timeout(self) -> timedelta | None:
+        """How long the lease lasts without a keepalive, if the queue has decided that."""
+        return timedelta(seconds=self._fields.seconds("keepaliveTimeoutMs", 0)) or None
 
 
 class Task(TaskView[P_co]):
     """A task as a handler gets it. Any thread can call its methods, and none waits for Spool."""
 
-    def __init__(self, fields: Fields, codec: Codec, annotation: object, attempt: Attempt) -> None:
+    def __init__(
+        self, fields: Fields, codec: Codec, annotation: object, attempt: AttemptState
+    ) -> None:
         super().__init__(fields, codec, annotation)
         self._attempt = attempt
 
@@ -185,7 +106,7 @@ class Task(TaskView[P_co]):
     def progress(self, value: object) -> None:
         """Reports any value of up to 8 KiB. The worker sends the latest about once a second."""
         try:
-            self._attempt.progress.append(
+            self._attempt.report_progress(
                 encode_checked(self._codec, "progress", value, _checks.PROGRESS_BYTES)
             )
         except (TypeError, ValueError) as error:
@@ -200,5 +121,5 @@ class Task(TaskView[P_co]):
         encoded = encode_task(task, self._codec)
         if encoded.pop("dedupMode", "keep") != "keep":
             raise ValueError("A follow-up cannot replace or debounce a task.")
-        encoded["queue"] = self.queue if queue is None else _checks.queue(queue)
+        encoded["queue"] = queue_of(task, queue) or self.queue
         self._attempt.add_follow_up(encoded)

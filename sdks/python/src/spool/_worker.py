@@ -5,20 +5,28 @@ from __future__ import annotations
 import asyncio
 import os
 import signal
-from collections.abc import Callable, Sequence
+import time
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Literal, TypeVar, overload
 
 from . import _checks
 from ._client import AsyncClient, Client
 from ._codec import JsonCodec
+from ._declarations import Declarations, apply
+from ._definition import TaskDefinition
+from ._endpoint import Call
 from ._errors import SpoolError
+from ._producer import Producer
+from ._runtime.background import logger
+from ._runtime.middleware import Middleware, MiddlewareFunction
 from ._runtime.routes import Route, Routes
 from ._runtime.session import Session, current_session
 from ._runtime.settings import Settings
 from ._task import Task
+from ._transport import BlockingTransport, run_blocking
 from ._types import Duration
 
 if TYPE_CHECKING:
@@ -26,6 +34,12 @@ if TYPE_CHECKING:
 
 P = TypeVar("P")
 R = TypeVar("R")
+M = TypeVar("M", bound=MiddlewareFunction)
+
+Phase = Literal["starting", "running", "stopping"]
+
+# A signal is noticed only between two tries.
+_DECLARE_SECONDS = 5
 
 
 class Worker:
@@ -43,6 +57,8 @@ class Worker:
         worker_id: The name that the console shows. By default, that of the process.
         keepalive_timeout: How long a lease lasts without a keepalive. The default is the queue's.
         stop_timeout: How long handlers may go on when the worker stops.
+        declare: Queues and schedules that the worker applies before it starts. If Spool refuses
+            them, or the key lacks the scope `admin`, `read` or `work`, the start raises.
     """
 
     def __init__(
@@ -54,6 +70,7 @@ class Worker:
         worker_id: str | None = None,
         keepalive_timeout: Duration | None = None,
         stop_timeout: Duration = 25,
+        declare: Declarations | None = None,
     ) -> None:
         self._settings = Settings(
             queue=_checks.queue(queue),
@@ -65,25 +82,46 @@ class Worker:
             routes=Routes(),
         )
         self._client = client
+        self._declarations = (
+            None if declare is None else _checks.instance("declare", declare, Declarations)
+        )
         self._stop_timeout = _checks.seconds("stop_timeout", stop_timeout)
+        self._has_declared = False
+        """Set by `run_until_signal`, which declares for all workers before it starts one."""
         self._session: Session | None = None
 
+    @overload
     def handler(
         self, type: str | None
+    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]: ...
+    @overload
+    def handler(
+        self, type: TaskDefinition[P]
+    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]: ...
+    def handler(
+        self, type: str | TaskDefinition[P] | None
     ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
-        """Decorates the handler of a type, or with None that of the tasks without a type.
+        """Decorates the handler of a definition or a type. None stands for tasks without a type.
 
         The handler takes a `Task[YourPayload]`, and what it returns becomes the result. Tasks that
         have no handler stay in the queue.
         """
         if callable(type):
             raise TypeError('Name the type of the tasks, as in @worker.handler("send-invoice").')
-        if type is not None:
-            _checks.label("type", type)
+        kind, payload_type = None, None
+        if isinstance(type, TaskDefinition):
+            if type.queue != self._settings.queue:
+                raise ValueError(
+                    f"The type {type.type} is defined for the queue {type.queue}, "
+                    f"but this worker has the queue {self._settings.queue}."
+                )
+            kind, payload_type = type.type, type.payload_type
+        elif type is not None:
+            kind = _checks.label("type", type)
 
         def register(function: Callable[[Task[P]], R]) -> Callable[[Task[P]], R]:
             self._check_not_running()
-            self._settings.routes.add(type, Route(function))
+            self._settings.routes.add(kind, Route(function, payload_type))
             return function
 
         return register
@@ -93,6 +131,26 @@ class Worker:
         self._check_not_running()
         self._settings.routes.add_default(Route(function))
         return function
+
+    def middleware(self, function: M) -> M:
+        """Decorates a generator that takes the task. Each attempt runs at its `yield`.
+
+        The `yield` raises what the handler raises. If the generator swallows that exception, the
+        task completes. The first middleware is the outermost.
+        """
+        self._check_not_running()
+        self._settings.routes.middleware.append(Middleware(function))
+        return function
+
+    @contextmanager
+    def using(self, client: Client | AsyncClient) -> Iterator[None]:
+        """Gives the worker another client in a `with` block. With a fake, it takes no tasks."""
+        self._check_not_running()
+        own, self._client = self._client, client
+        try:
+            yield
+        finally:
+            self._client = own
 
     @property
     def problem(self) -> SpoolError | None:
@@ -113,8 +171,12 @@ class Worker:
     def start(self) -> None:
         """Starts the worker in the background. Call `stop` before your process exits.
 
-        If Spool is away or refuses the worker, the worker logs the cause and keeps trying.
+        If Spool is away or refuses the worker, the worker logs the cause and keeps trying. Only
+        a worker with `declare` raises `SpoolError` instead, in an outage after the timeout.
         """
+        self._check()
+        if not self._has_declared:
+            self._declare()
         self._start(None)
 
     def stop(self, timeout: Duration | None = None) -> bool:
@@ -145,6 +207,9 @@ class Worker:
         self.stop()
 
     async def __aenter__(self) -> Self:
+        self._check()
+        if self._declarations:
+            await asyncio.to_thread(self._declare)
         self._start(asyncio.get_running_loop())
         return self
 
@@ -155,9 +220,29 @@ class Worker:
         if self._session and self._session.is_running():
             raise RuntimeError(f"The worker of queue {self._settings.queue} is already running.")
 
-    def _start(self, loop: asyncio.AbstractEventLoop | None) -> None:
+    def _check(self) -> None:
         self._check_not_running()
         self._settings.routes.check(self._client._producer.codec if self._client else JsonCodec())
+
+    def _declare(self, timeout: float | None = None) -> None:
+        if self._declarations is None:
+            return
+        client = self._client or Client()
+        producer = client._producer
+        if client._endpoint is None:
+            return run_blocking(apply(producer, self._declarations))
+        transport = BlockingTransport(client._endpoint)
+        producer = Producer(transport, producer.codec, timeout or producer.timeout)
+        try:
+            run_blocking(apply(producer, self._declarations))
+            # This call changes nothing, and needs the scope `work`.
+            no_lease = {"items": [{"id": str(2**63 - 1), "leaseToken": "1"}]}
+            run_blocking(producer.repeat(Call("tasks/check-leases", no_lease, lambda _: None)))
+        finally:
+            run_blocking(transport.close())
+
+    def _start(self, loop: asyncio.AbstractEventLoop | None) -> None:
+        self._check_not_running()
         client = self._client or Client()
         if client._endpoint:
             self._session = Session(self._settings, client._endpoint, client._producer.codec, loop)
@@ -176,8 +261,13 @@ class Worker:
         return at_once if current_session.get() is session else session.stopped
 
 
-def run_until_signal(workers: Sequence[Worker]) -> bool:
-    """Runs workers until a signal arrives or one of them stops."""
+def run_until_signal(
+    workers: Sequence[Worker], watch: Callable[[Phase, int], int] = lambda _, signals: signals
+) -> bool:
+    """Runs workers until a signal arrives or one of them stops.
+
+    `watch` regularly gets the phase and the number of signals, and returns the number that counts.
+    """
     # Unlike an Event, this queue is safe in a signal handler.
     events: SimpleQueue[object] = SimpleQueue()
     pid = os.getpid()
@@ -194,15 +284,42 @@ def run_until_signal(workers: Sequence[Worker]) -> bool:
         for number in (signal.SIGTERM, signal.SIGINT):
             stack.callback(signal.signal, number, signal.signal(number, on_signal))
         for worker in workers:
+            if not _declare_patiently(worker, lambda: watch("starting", events.qsize()) > 0):
+                return True
+            worker._has_declared = True
+            stack.callback(setattr, worker, "_has_declared", False)
+        # The very first task can end the process, which must not look like a failed start.
+        watch("running", 0)
+        for worker in workers:
             stack.enter_context(worker)
         ends = [worker._session.stopped for worker in workers if worker._session]
         for end in ends:
             end.add_done_callback(events.put)
-        signals = 0
+        signals, stopping = 0, False
         while not all(end.done() for end in ends):
+            counted = watch("stopping" if stopping else "running", signals)
+            if stopping := stopping or counted > 0:
+                for worker in workers:
+                    worker._begin_stop(0 if counted > 1 else None)
             # A signal that reaches another thread does not end the wait.
             with suppress(Empty):
                 signals += isinstance(events.get(timeout=0.2), int)
-                for worker in workers:
-                    worker._begin_stop(0 if signals > 1 else None)
+                stopping = True
         return all(end.result() for end in ends)
+
+
+def _declare_patiently(worker: Worker, must_stop: Callable[[], bool]) -> bool:
+    """Waits through an outage, because a restart of the process would not end it."""
+    tries = 0
+    while not must_stop():
+        try:
+            worker._declare(_DECLARE_SECONDS)
+            return not must_stop()
+        except SpoolError as failure:
+            if not failure.transient:
+                raise
+            if tries % 12 == 0:
+                logger.warning("The worker cannot start yet, and keeps trying. %s", failure)
+        tries += 1
+        time.sleep(1)
+    return False

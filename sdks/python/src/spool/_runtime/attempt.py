@@ -2,92 +2,133 @@
 
 import asyncio
 import inspect
-from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
 from concurrent.futures import Future
+from contextlib import AsyncExitStack, ExitStack
+from contextvars import Context, copy_context
 
 from .. import _checks, _traces
 from .._codec import Codec, encode_checked
-from .._json import Fields, Raw, present
+from .._json import Fields, present
 from .._task import Task
+from .attempt_state import AttemptState
 from .background import logger
-from .cancellation import Cancellation
 from .ending import Ending
+from .failure_log import log_failure
+from .middleware import with_built_in
 from .routes import Route
 from .thread_calls import ThreadCalls
 
-_MAX_LINES = 1_000
-_MAX_LINE_LENGTH = 4_096
+_OnLoop = Callable[[Coroutine[object, None, Ending]], Ending]
 
 
-class Attempt:
+class Attempt(AttemptState):
     """Catches even SystemExit, which must fail one task and not end a thread or an event loop."""
 
     def __init__(self, fields: Fields, route: Route, codec: Codec) -> None:
+        super().__init__()
         self.route = route
-        self.cancellation = Cancellation()
-        self.progress: deque[Raw] = deque(maxlen=1)
-        self.lines: deque[dict[str, str]] = deque(maxlen=_MAX_LINES)
         self._fields = fields
         self._codec = codec
-        self._follow_ups: list[dict[str, object]] = []
+        self._context: Context | None = None
 
-    def log(self, message: str, level: str) -> None:
-        self.lines.append({"level": level, "message": message[:_MAX_LINE_LENGTH]})
-
-    def add_follow_up(self, task: dict[str, object]) -> None:
-        if self.cancellation.closed:
-            raise RuntimeError("The handler has returned, so it is too late for a follow-up.")
-        self._follow_ups.append(task)
-
-    def run(self, on_loop: Callable[[Coroutine[object, None, Ending]], Ending]) -> Ending:
+    def run(self, on_loop: _OnLoop) -> Ending:
+        result = None
         try:
             with _traces.within(self._fields.find("traceparent", str)):
-                result = self._call()
-                # As when a plain decorator wraps an async function, the work is not done yet.
-                if inspect.isawaitable(result):
-                    return on_loop(self.run_async(result))
-                if isinstance(result, Future):
-                    result = result.result()
+                task = self._task()
+                if layers := with_built_in(self.route.middleware):
+                    with ExitStack() as stack:
+                        for layer in layers:
+                            layer.enter(stack, task)
+                            stack.callback(self._keep_context)
+                        result = self._call_plain(task, on_loop)
+                else:
+                    result = self._call_plain(task, on_loop)
         except BaseException as error:
             return self._fail(error)
         return self._complete(result)
 
-    async def run_async(self, begun: Awaitable[object] | None = None) -> Ending:
+    async def run_async(self) -> Ending:
         self.cancellation.bind_current_task()
         thread_calls = ThreadCalls()
+        result = None
         try:
             with _traces.within(self._fields.find("traceparent", str)):
-                result = begun or self._call()
-                while inspect.isawaitable(result):
-                    result = await result
+                task = self._task()
+                if layers := with_built_in(self.route.middleware):
+                    async with AsyncExitStack() as stack:
+                        for layer in layers:
+                            await layer.enter_async(stack, task)
+                            stack.callback(self._keep_context)
+                        result = await self._resolve(self._call(task))
+                else:
+                    result = await self._resolve(self._call(task))
         except BaseException as error:
-            ending = self._fail(error)
+            return self._fail(error)
         else:
-            ending = self._complete(result)
-        if self.cancellation.reason:
-            await thread_calls.wait_for_abandoned()
-        thread_calls.django.ended = True
-        return ending
+            return self._complete(result)
+        finally:
+            if self.cancellation.reason:
+                await thread_calls.wait_for_abandoned()
+            thread_calls.close()
 
-    def _call(self) -> object:
-        task: Task[object] = Task(self._fields, self._codec, self.route.annotation, self)
+    def _task(self) -> Task[object]:
+        return Task(self._fields, self._codec, self.route.annotation, self)
+
+    def _call(self, task: Task[object]) -> object:
         _ = task.payload
         task.raise_if_cancelled()
         return self.route.handler(task)
 
+    def _call_plain(self, task: Task[object], on_loop: _OnLoop) -> object:
+        try:
+            result = self._call(task)
+            # As when a plain decorator wraps an async function, the work is not done yet.
+            if inspect.isawaitable(result):
+                rest = on_loop(self._finish_on_loop(result))
+                if rest.raised is not None:
+                    raise rest.raised
+                return rest.returned
+            return result.result() if isinstance(result, Future) else result
+        except BaseException:
+            self._keep_context()
+            raise
+
+    async def _finish_on_loop(self, begun: Awaitable[object]) -> Ending:
+        self.cancellation.bind_current_task()
+        thread_calls = ThreadCalls()
+        try:
+            return Ending({}, returned=await self._resolve(begun))
+        except BaseException as error:
+            return Ending({}, raised=error)
+        finally:
+            self.cancellation.close()
+            if self.cancellation.reason:
+                await thread_calls.wait_for_abandoned()
+            thread_calls.close()
+
+    async def _resolve(self, result: object) -> object:
+        try:
+            while inspect.isawaitable(result):
+                result = await result
+        except BaseException:
+            self._keep_context()
+            raise
+        return result
+
+    def _keep_context(self) -> None:
+        """Keeps the innermost context for the log, before middleware resets its variables."""
+        if self._context is None:
+            self._context = copy_context()
+
     def _fail(self, error: BaseException) -> Ending:
         self.cancellation.close()
+        ending = Ending.failure(error)
+        ending.context = self._context
         if self.cancellation.reason is None:
-            task = self._fields.members
-            logger.warning(
-                "Attempt %s of task %s in queue %s failed.",
-                task["attempt"],
-                task["id"],
-                task["queue"],
-                exc_info=error,
-            )
-        return Ending.failure(error)
+            log_failure(self._fields, ending)
+        return ending
 
     def _complete(self, result: object) -> Ending:
         self.cancellation.close()
@@ -105,5 +146,5 @@ class Attempt:
                 "The result of task %s is dropped. %s", self._fields.get("id", str), error
             )
             self.log(f"The result is dropped. {error}", "warn")
-            return Ending(item)
-        return Ending(item, returned=result)
+            return Ending(item, context=self._context)
+        return Ending(item, returned=result, context=self._context)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextvars import Context
 from dataclasses import dataclass
 
 from .._errors import InvalidPayloadError, NonRetryableError, RetryAfterError
@@ -17,6 +18,7 @@ class Ending:
     """An item of an exchange, without the id and the token."""
     returned: object = None
     raised: BaseException | None = None
+    context: Context | None = None
 
     @classmethod
     def failure(cls, raised: BaseException) -> Ending:

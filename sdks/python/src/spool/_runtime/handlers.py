@@ -2,6 +2,7 @@
 
 import asyncio
 import contextvars
+import sys
 import threading
 from collections import deque
 from collections.abc import Callable, Coroutine
@@ -14,6 +15,8 @@ from .attempt import Attempt
 from .background import shared_loop
 from .ending import Ending
 from .lease import Lease
+
+_CLOSE_SECONDS = 1
 
 
 class _Mailbox:
@@ -46,6 +49,7 @@ class Handlers:
         self._work: SimpleQueue[Callable[[], None] | None] = SimpleQueue()
         self._threads = 0
         self._busy = 0
+        self._ended_threads = threading.Semaphore(0)
         # An event loop keeps only weak references to its tasks.
         self._tasks: set[asyncio.Task[Ending | None]] = set()
 
@@ -64,9 +68,18 @@ class Handlers:
             ended.set_result(Ending.failure(error))
         return ended
 
-    def close(self) -> None:
+    async def close(self) -> None:
         for _ in range(self._threads):
             self._work.put(None)
+        if "django.db" in sys.modules:
+            # A test database cannot be dropped while a connection to it is open.
+            await asyncio.to_thread(self._wait_for_connections, self._threads - self._busy)
+
+    def _wait_for_connections(self, idle_threads: int) -> None:
+        deadline = monotonic() + _CLOSE_SECONDS
+        django_connections.close_shared(_CLOSE_SECONDS)
+        for _ in range(idle_threads):
+            self._ended_threads.acquire(timeout=max(0, deadline - monotonic()))
 
     def _reserve_thread(self) -> None:
         if self._busy == self._threads:
@@ -81,6 +94,8 @@ class Handlers:
     def _serve(self) -> None:
         while work := self._work.get():
             work()
+        django_connections.close()
+        self._ended_threads.release()
 
     def _run(self, lease: Lease, attempt: Attempt, ended: asyncio.Future[Ending | None]) -> None:
         django_connections.refresh()

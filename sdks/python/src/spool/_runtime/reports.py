@@ -10,9 +10,10 @@ from time import monotonic
 from .._endpoint import pause_after
 from .._errors import SpoolError
 from .._json import Fields, Raw, write
-from .background import Jobs, log
+from .background import Jobs, log, shared_loop
 from .claims import CALL_SECONDS, MAX_TASKS, Claims
 from .ending import Ending
+from .failure_log import log_death
 from .lease import Lease
 
 # How long outcomes wait for handlers that have just started, to share one exchange.
@@ -63,6 +64,7 @@ class Reports:
             else _after_result(report, answer)
         )
         while less:
+            less.raised, less.context = ending.raised, ending.context
             less = await self._resend(_Report(lease, less), None)
 
     async def send_batches(self) -> None:
@@ -183,6 +185,8 @@ class Reports:
 def _after_result(report: _Report, result: Fields) -> Ending | None:
     code = result.members.get("code")
     if code in (None, "already_settled"):
+        if result.members.get("outcome") == "dead" and report.ending.failed:
+            shared_loop("log").call_soon_threadsafe(log_death, report.lease.task, report.ending)
         return None
     why = f"{result.members.get('detail', '')} ({code})"
     refused = code in _FOLLOW_UP_REFUSALS and "followUps" in report.ending.item

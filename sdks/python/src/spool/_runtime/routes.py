@@ -12,12 +12,15 @@ from .._convert import check_readable
 from .._task import Task, TaskView
 from .._types import T
 from .background import logger
+from .middleware import Middleware
 
 _MAX_TYPES = 200
 
 
 class Route:
-    def __init__(self, handler: Callable[[Task[T]], object]) -> None:
+    def __init__(self, handler: Callable[[Task[T]], object], payload_type: object = None) -> None:
+        self.middleware: list[Middleware] = []
+        self._payload_type = payload_type
         self.handler = cast(Callable[[Task[object]], object], handler)
         self.is_async = inspect.iscoroutinefunction(handler)
         self._name = getattr(handler, "__qualname__", repr(handler))
@@ -34,6 +37,17 @@ class Route:
     @cached_property
     def annotation(self) -> object:
         """Resolved late, because the class of a payload can be defined below its handler."""
+        if self._payload_type is None:
+            return self._annotated()
+        try:
+            self._annotated()
+        except TypeError as error:
+            # With a definition, the class in the annotation need not exist at run time.
+            if not isinstance(error.__cause__, NameError):
+                raise
+        return self._payload_type
+
+    def _annotated(self) -> object:
         first = next(iter(inspect.signature(self.handler).parameters.values()), None)
         if first is None or first.annotation is first.empty:
             return object
@@ -61,8 +75,17 @@ class Route:
             )
         return next(iter(get_args(hint)), object)
 
+    def check_middleware(self) -> None:
+        for layer in self.middleware:
+            if layer.is_async and not self.is_async:
+                raise TypeError(
+                    f"The async middleware {layer.name} cannot wrap the plain handler "
+                    f"{self._name}. Plain middleware fits both kinds of handler."
+                )
+
     def check(self, codec: Codec) -> None:
         """Only logs a payload that cannot be read, because the other handlers can work."""
+        self.check_middleware()
         annotation = self.annotation
         try:
             # Another codec may know more classes.
@@ -78,20 +101,27 @@ class Route:
 
 class Routes:
     def __init__(self) -> None:
+        self.middleware: list[Middleware] = []
         self._by_type: dict[str | None, Route] = {}
         self._default: Route | None = None
 
     def add(self, kind: str | None, route: Route) -> None:
         if self._by_type.setdefault(kind, route) is not route:
             raise ValueError(f"The type {kind!r} already has a handler.")
+        route.middleware = self.middleware
 
     def add_default(self, route: Route) -> None:
         if self._default:
             raise ValueError("The worker already has a default handler.")
         self._default = route
+        route.middleware = self.middleware
 
     def find(self, kind: str | None) -> Route | None:
         return self._by_type.get(kind, self._default)
+
+    def of_handler(self, handler: object, kind: str | None) -> Route | None:
+        routes = [self.find(kind), *self._by_type.values(), self._default]
+        return next((route for route in routes if route and route.handler == handler), None)
 
     def types(self) -> list[str | None] | None:
         return None if self._default else list(self._by_type)

@@ -110,7 +110,7 @@ class Session:
             if self._leases:
                 log("The worker of queue %s leaves unfinished tasks. Their leases expire.", queue)
             await self._jobs.cancel()
-            self._handlers.close()
+            await self._handlers.close()
             await self._transport.close()
             await flush_log()
         finally:

@@ -4,7 +4,8 @@
 """
 
 from spool.outbox._dbapi import Outbox
+from spool.outbox._rows import OutboxRows
 from spool.outbox._table import create_table_sql
 from spool.outbox._transaction import NoTransactionError
 
-__all__ = ["NoTransactionError", "Outbox", "create_table_sql"]
+__all__ = ["NoTransactionError", "Outbox", "OutboxRows", "create_table_sql"]

@@ -1,11 +1,17 @@
 """The outbox for Django. It needs no entry in INSTALLED_APPS."""
 
+from collections.abc import Sequence
+from typing import overload
+
+from django.apps import apps
 from django.db import DEFAULT_DB_ALIAS, connections, router, transaction
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
 from spool import Codec, JsonCodec, NewTask
+from spool._definition import DefinedTask, addressed
+from spool.outbox._rows import OutboxRows
 from spool.outbox._table import DEFAULT_TABLE, check_table, create_table_sql, insert_sql, make_row
 from spool.outbox._transaction import NoTransactionError
 
@@ -23,13 +29,18 @@ class DjangoOutbox:
         codec: Codec | None = None,
     ) -> None:
         self._using = using
+        self._table = table
         self._insert = insert_sql(table)
         self._codec = codec or JsonCodec()
 
-    def enqueue(self, queue: str, task: NewTask) -> None:
+    @overload
+    def enqueue(self, queue: str, task: NewTask) -> None: ...
+    @overload
+    def enqueue(self, task: DefinedTask, /) -> None: ...
+    def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> None:
         """Check the task, and insert it in the current `atomic` block."""
-        row = make_row(queue, task, self._codec)
-        if transaction.get_autocommit(self._using):
+        row = make_row(*addressed(queue, task), self._codec)
+        if transaction.get_autocommit(self._using) or self._is_only_in_test_case():
             raise NoTransactionError(
                 f"Call the outbox inside transaction.atomic(using={self._using!r}), "
                 "and not from on_commit."
@@ -40,6 +51,25 @@ class DjangoOutbox:
             connections[self._using].cursor() as cursor,
         ):
             cursor.execute(self._insert, tuple(row))
+
+    def rows(self) -> OutboxRows:
+        """For `spool.testing`."""
+
+        def execute(statement: str) -> list[Sequence[object]]:
+            with connections[self._using].cursor() as cursor:
+                cursor.execute(statement)
+                return list(cursor.fetchall()) if cursor.description else []
+
+        return OutboxRows(self._table, execute)
+
+    def _is_only_in_test_case(self) -> bool:
+        """Django marks the blocks of a TestCase. Projects without the app may rely on them."""
+        blocks = getattr(connections[self._using], "atomic_blocks", None)
+        return bool(
+            blocks
+            and getattr(blocks[-1], "_from_testcase", False)
+            and apps.is_installed("spool.django")
+        )
 
 
 class CreateOutboxTable(Operation):

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypeVar
+from collections.abc import Sequence
+from contextlib import ExitStack
+from typing import TYPE_CHECKING, TypeVar, overload
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.mysql import MEDIUMTEXT
 from sqlalchemy.orm import Session, scoped_session
 
 from spool import Codec, JsonCodec, NewTask
+from spool._definition import DefinedTask, addressed
+from spool.outbox._rows import OutboxRows
 from spool.outbox._table import DEFAULT_TABLE, check_table, make_row
 from spool.outbox._transaction import require_transaction
 
@@ -53,8 +57,19 @@ class SQLAlchemyOutbox:
             mariadb_charset="utf8mb4",
         )
 
+    @overload
     def enqueue(
         self, session: Session | scoped_session[_S] | sa.Connection, queue: str, task: NewTask
+    ) -> None: ...
+    @overload
+    def enqueue(
+        self, session: Session | scoped_session[_S] | sa.Connection, task: DefinedTask, /
+    ) -> None: ...
+    def enqueue(
+        self,
+        session: Session | scoped_session[_S] | sa.Connection,
+        queue: str | DefinedTask,
+        task: NewTask | None = None,
     ) -> None:
         """Check the task, and insert it in the current transaction. The caller commits."""
         if not isinstance(session, Session | scoped_session | sa.Connection):
@@ -62,7 +77,7 @@ class SQLAlchemyOutbox:
                 f"enqueue needs a Session or a Connection, not {type(session).__name__}. "
                 "For the async ones, await enqueue_async."
             )
-        row = make_row(queue, task, self._codec)
+        row = make_row(*addressed(queue, task), self._codec)
         # The binary column of MySQL would refuse a str.
         values = row._asdict() | {"thread_id": sa.literal(row.thread_id, sa.Text)}
         # Returning the id would need the privilege SELECT.
@@ -75,8 +90,19 @@ class SQLAlchemyOutbox:
         require_transaction(connection.connection.dbapi_connection)
         session.execute(insert)
 
+    @overload
     async def enqueue_async(
         self, session: AsyncSession | AsyncConnection, queue: str, task: NewTask
+    ) -> None: ...
+    @overload
+    async def enqueue_async(
+        self, session: AsyncSession | AsyncConnection, task: DefinedTask, /
+    ) -> None: ...
+    async def enqueue_async(
+        self,
+        session: AsyncSession | AsyncConnection,
+        queue: str | DefinedTask,
+        task: NewTask | None = None,
     ) -> None:
         """Do the same as `enqueue`, on an async session or connection."""
         if not hasattr(session, "run_sync"):
@@ -84,4 +110,23 @@ class SQLAlchemyOutbox:
                 "enqueue_async needs an AsyncSession or an AsyncConnection, "
                 f"not {type(session).__name__}."
             )
-        await session.run_sync(self.enqueue, queue, task)
+        name, new = addressed(queue, task)
+        await session.run_sync(lambda plain: self.enqueue(plain, name, new))
+
+    def rows(self, database: sa.Engine | sa.Connection | Session) -> OutboxRows:
+        """For `spool.testing`. Only with an engine are the relayed rows deleted with a commit."""
+        if not isinstance(database, sa.Engine | sa.Connection | Session):
+            raise TypeError("rows needs a synchronous Engine, Connection or Session.")
+
+        def execute(statement: str) -> list[Sequence[object]]:
+            with ExitStack() as stack:
+                if isinstance(database, sa.Engine):
+                    connection = stack.enter_context(database.begin())
+                else:
+                    connection = (
+                        database.connection() if isinstance(database, Session) else database
+                    )
+                result = connection.exec_driver_sql(statement)
+                return list(result) if result.returns_rows else []
+
+        return OutboxRows(self.table.fullname, execute)

@@ -1,0 +1,1 @@
+"""What `spool-worker` and the management command of Django share."""

@@ -1,0 +1,39 @@
+"""Logs failures in the context of their attempt, where filters and error trackers look."""
+
+import logging
+from contextvars import copy_context
+
+from .._json import Fields
+from .background import logger
+from .ending import Ending
+
+_ATTRIBUTES = {
+    "spool_task_id": "id",
+    "spool_queue": "queue",
+    "spool_type": "type",
+    "spool_thread_id": "threadId",
+    "spool_attempt": "attempt",
+    "spool_max_attempts": "maxAttempts",
+    "spool_tags": "tags",
+}
+
+
+def log_failure(task: Fields, ending: Ending) -> None:
+    values = [task.members.get(name) for name in ("attempt", "id", "queue")]
+    _log(task, ending, logging.WARNING, "Attempt %s of task %s in queue %s failed.", *values)
+
+
+def log_death(task: Fields, ending: Ending) -> None:
+    values = [task.members.get(name) for name in ("id", "type", "queue", "attempt")]
+    error = Fields(ending.item).child("error")
+    cause = error.get("type", str)
+    if ending.raised is None:
+        cause += f": {error.get('message', str)}"
+    message = "Task %s of type %s in queue %s died in attempt %s: %s"
+    _log(task, ending, logging.ERROR, message, *values, cause)
+
+
+def _log(task: Fields, ending: Ending, level: int, message: str, *values: object) -> None:
+    extra = {attribute: task.members.get(name) for attribute, name in _ATTRIBUTES.items()}
+    context = copy_context() if ending.context is None else ending.context
+    context.run(logger.log, level, message, *values, exc_info=ending.raised, extra=extra)

@@ -1,0 +1,150 @@
+"""The fixture for tests with a running Spool."""
+
+from __future__ import annotations
+
+from contextlib import ExitStack
+from datetime import datetime, timedelta, timezone
+from time import sleep
+from typing import TYPE_CHECKING
+
+from .. import _calls, _checks
+from .._client import Client
+from .._declarations import Declarations
+from .._endpoint import Call
+from .._json import Fields, Raw, present
+from .._stored_task import TaskSummary
+from .._transport import run_blocking
+from .._types import Duration
+from .._worker import Worker
+from ..outbox import OutboxRows
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+_SHOWN_TASKS = 10
+
+
+class RealSpool:
+    """Connects workers to the Spool of `client` in a `with` block. Use a Spool that is for tests.
+
+    The block begins by applying the workers' declarations and creating their queues. It ends by
+    deleting the tasks that those queues have gained. The key needs all scopes.
+    """
+
+    def __init__(self, client: Client, *workers: Worker, outbox: OutboxRows | None = None) -> None:
+        self.client = _checks.instance("client", client, Client)
+        if not workers:
+            raise ValueError("RealSpool needs the workers whose queues it should drain.")
+        self._workers = workers
+        self._outbox = outbox
+        self._stack: ExitStack | None = None
+
+    def __enter__(self) -> Self:
+        with ExitStack() as stack:
+            stack.enter_context(self.client)
+            queues = {worker._settings.queue for worker in self._workers}
+            self.client.declare(Declarations(queues={queue: {} for queue in queues}))
+            for worker in self._workers:
+                stack.enter_context(worker.using(self.client))
+                if worker._declarations:
+                    self.client.declare(worker._declarations)
+                    queues.update(worker._declarations.queues)
+            for queue in queues:
+                stack.callback(self._delete_others, queue, {task.id for task in self._tasks(queue)})
+            self._stack = stack.pop_all()
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        stack, self._stack = self._stack, None
+        if stack:
+            stack.close()
+
+    def relay(self) -> None:
+        """Sends the rows of the outbox to Spool. Raises `SpoolError` if Spool refuses a row."""
+
+        def send(queue: str, task: Raw) -> None:
+            call = Call(f"queues/{_checks.queue(queue)}/tasks", task, lambda _: None)
+            run_blocking(self.client._producer.repeat(call))
+
+        if self._outbox:
+            self._outbox._relay(send)
+
+    def drain(self, timeout: Duration = 30) -> None:
+        """Relays the outbox and runs the workers, until their queues have no work left.
+
+        It waits for retries, but not for a task that is first due after the timeout.
+
+        Raises:
+            TimeoutError: Its message lists the tasks that are left.
+        """
+        if self._stack is None:
+            raise RuntimeError("Call drain inside the block `with RealSpool(...)`.")
+        seconds = _checks.seconds("timeout", timeout, 0, _checks.DAY)
+        end = datetime.now(timezone.utc) + timedelta(seconds=seconds)
+        # A running worker can move work to a place that one look has already passed.
+        quiet_looks = 0
+        while quiet_looks < 2:
+            self.relay()
+            if left := self._left(end):
+                self._work(left, end)
+            quiet_looks = 0 if left else quiet_looks + 1
+
+    def _work(self, left: list[str], end: datetime) -> None:
+        with ExitStack() as stack:
+            for worker in self._workers:
+                if not (worker._session and worker._session.is_running()):
+                    worker._check()
+                    worker._start(None)
+                    stack.callback(worker.stop, 0)
+            while left:
+                if datetime.now(timezone.utc) >= end:
+                    lines = left[:_SHOWN_TASKS]
+                    lines += [str(worker.problem) for worker in self._workers if worker.problem]
+                    raise TimeoutError(
+                        "\n".join([f"{len(left)} task(s) did not end in time.", *lines])
+                    )
+                sleep(0.05)
+                left = self._left(end) or self._left(end)
+
+    def _left(self, end: datetime) -> list[str]:
+        left = []
+        for queue in {worker._settings.queue for worker in self._workers}:
+            live = self._tasks(queue, "ENQUEUED,IN_PROGRESS")
+            left += [_describe(task) for task in live if task.attempt or task.scheduled_at <= end]
+            # Spool enqueues a final task a moment after the last task of its join has ended.
+            joins = self.client.request("GET", "/v1/joins", query={"queue": queue, "state": "open"})
+            for join in Fields(joins).children("items"):
+                counts = join.child("counts")
+                is_blocked = join.find("waitForDead", bool) and counts.get("dead", int)
+                if not counts.get("live", int) and not is_blocked:
+                    left.append(f"The final task of join {join.get('id', str)}.")
+        return left
+
+    def _tasks(self, queue: str, state: str | None = None) -> list[TaskSummary]:
+        query = {"queue": queue, "state": state}
+        return run_blocking(_calls.find_tasks(self.client._producer, query, None))
+
+    def _delete_others(self, queue: str, kept: set[str]) -> None:
+        tasks = [task for task in self._tasks(queue) if task.id not in kept]
+        for task in tasks:
+            if task.state == "DEAD" and task.thread_id is not None:
+                self._end_hold(task.id)
+        ids = [task.id for task in tasks]
+        for start in range(0, len(ids), _checks.BATCH_ITEMS):
+            batch = ids[start : start + _checks.BATCH_ITEMS]
+            self.client.request("POST", "/v1/tasks/delete", {"ids": batch})
+
+    def _end_hold(self, task_id: str) -> None:
+        """A hold would outlast its dead task, and stop the thread in the next test."""
+        hold = Fields(self.client.request("GET", f"/v1/tasks/{task_id}")).child("holds")
+        if "threadId" in hold:
+            thread = present(threadId=hold.get("threadId", str), queue=hold.find("queue", str))
+            self.client.request("POST", "/v1/thread-holds/release", thread)
+
+
+def _describe(task: TaskSummary) -> str:
+    error = f" {task.error.type}: {task.error.message}" if task.error else ""
+    return (
+        f"Task {task.id} of type {task.type} in queue {task.queue}: "
+        f"{task.phase or task.state} after {task.attempt} attempt(s).{error}"
+    )

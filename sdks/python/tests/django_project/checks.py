@@ -1,0 +1,113 @@
+"""Tests that `manage.py test checks` runs in examples/django-shop. See django.spec.ts."""
+
+import os
+
+import pytest
+from django.apps import apps
+from django.core.exceptions import ImproperlyConfigured
+from django.core.management import CommandError, call_command
+from django.db import connection, transaction
+from django.test import TestCase, TransactionTestCase
+from shop.models import Order
+from shop.orders import pay, place
+from shop.tasks import REPORT, worker
+
+from spool import NewTask
+from spool.django import async_client, client, outbox
+from spool.django.models import OutboxRow
+from spool.django.testing import fake_spool, real_spool
+from spool.outbox import NoTransactionError, create_table_sql
+
+ACCESS = os.environ["TEST_SPOOL_URL"], os.environ["TEST_SPOOL_KEY"]
+
+worker.handler("place")(lambda task: place(task.payload))
+
+
+@worker.handler("count")
+async def count(task):
+    await async_client.enqueue(REPORT.task(None))
+    return await Order.objects.acount()
+
+
+class InTransaction(TestCase):
+    def test_a_forgotten_atomic_fails(self):
+        with pytest.raises(NoTransactionError):
+            outbox.enqueue(REPORT.task(None))
+
+    def test_an_async_handler_shares_the_transaction_and_the_fake(self):
+        with fake_spool() as spool:
+            place("ann")
+            assert spool.run(worker, NewTask(0, type="count")).result == 1
+            assert [task.type for task in spool.enqueued("shop")] == ["report"]
+
+    def test_the_view_shows_progress(self):
+        def halfway(task):
+            task.progress(0.5)
+            return self.client.get(f"/reports/{task.id}").json()
+
+        with fake_spool() as spool:
+            self.client.post("/reports")
+            shown = spool.run(halfway, spool.enqueued("shop")[0]).result
+            assert shown == {"state": "IN_PROGRESS", "progress": 0.5, "result": None}
+            assert self.client.get("/reports/99").status_code == 404
+
+    def test_real_spool_refuses_to_run(self):
+        with pytest.raises(RuntimeError, match="TransactionTestCase"), real_spool(*ACCESS):
+            pass
+
+    def test_a_wrong_setting_is_named(self):
+        wrong = {
+            "ULR": "",
+            "URL": "a",
+            "API_KEY": 1,
+            "TIMEOUT": 0,
+            "WORKERS": "a.b",
+            "CODEC": "a.b",
+            "DATABASE": "a",
+            "OUTBOX_TABLE": "a b",
+            "SSL_CONTEXT": "a",
+        }
+        for name, value in wrong.items():
+            with (
+                self.settings(SPOOL={name: value}),
+                pytest.raises(ImproperlyConfigured, match=f'"{name}"'),
+            ):
+                apps.get_app_config("spool").ready()
+        for workers in ([], ["shop.tasks.missing"], ["shop.tasks.REPORT"]):
+            with (
+                self.settings(SPOOL={"WORKERS": workers}),
+                pytest.raises(CommandError, match="WORKERS"),
+            ):
+                call_command("spool_worker")
+        with pytest.raises(CommandError, match="no worker for other"):
+            call_command("spool_worker", "other")
+
+
+class WithCommits(TransactionTestCase):
+    def setUp(self):
+        assert not OutboxRow.objects.exists()
+
+    def test_adopts_a_table_with_rows(self):
+        call_command("migrate", "spool", "zero", verbosity=0)
+        with connection.cursor() as cursor:
+            cursor.execute("DROP TABLE spool_outbox")
+            cursor.execute(create_table_sql(connection.vendor))
+        with transaction.atomic():
+            outbox.enqueue(REPORT.task(None, thread_id="Zoë 🧵"))
+        for target in ("0001", "zero", "0001"):
+            call_command("migrate", "spool", target, verbosity=0)
+            assert OutboxRow.objects.get(thread_id="Zoë 🧵").thread_id == "Zoë 🧵"
+        call_command("makemigrations", check=True, dry_run=True)
+
+    def test_handlers_write_to_the_outbox(self):
+        with real_spool(*ACCESS) as spool:
+            tasks = client.enqueue_batch("shop", [NewTask("ann", type="place")] * 20)
+            spool.drain()
+            assert {client.get_task(task.id).attempt for task in tasks} == {1}
+            counted = client.enqueue("shop", NewTask(0, type="count"))
+            spool.drain()
+            assert client.get_task(counted.id).result == 20
+            order_id = client.get_task(tasks[0].id).result
+            assert client.find_tasks(tag=f"reminder-{order_id}")
+            pay(order_id)
+            assert not client.find_tasks(tag=f"reminder-{order_id}")
