@@ -12,6 +12,11 @@ export const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 
 const root = inRepository('sdks/java');
 
+/** The oldest and the newest supported release of Spring Boot. */
+export const bootVersions = ['spool-spring-boot-starter', 'spring-boot-4-tests'].map((module) =>
+  String(/<spring-boot.version>(.*?)</.exec(readFileSync(path.join(root, module, 'pom.xml'), 'utf8'))?.[1]),
+);
+
 /** Returns a program's standard output. Rejects with the end of all its output. */
 export const run = (
   cwd: string,

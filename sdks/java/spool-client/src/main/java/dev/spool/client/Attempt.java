@@ -1,5 +1,7 @@
 package dev.spool.client;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,18 +19,32 @@ final class Attempt {
   final Cancellation cancellation = new Cancellation();
   final AtomicReference<Json.@Nullable Raw> progress = new AtomicReference<>();
   final Consumer<Json> log;
+  final WorkerSettings.Hooks hooks;
   private final List<Json> followUps = new ArrayList<>();
   private final boolean stopsAtOnce;
+  private final Consumer<Json.Raw> onProgress;
   private boolean ended;
+  private volatile @Nullable ThreadContext atFailure;
 
-  Attempt(Consumer<Json> log) {
-    this(log, false);
+  Attempt(WorkerSettings.Hooks hooks, Consumer<Json> log) {
+    this(hooks, log, value -> {}, false);
   }
 
   /** With {@code stopsAtOnce}, the handler is called although it is cancelled from the start. */
-  Attempt(Consumer<Json> log, boolean stopsAtOnce) {
+  Attempt(
+      WorkerSettings.Hooks hooks,
+      Consumer<Json> log,
+      Consumer<Json.Raw> onProgress,
+      boolean stopsAtOnce) {
+    this.hooks = hooks;
+    this.onProgress = onProgress;
     this.log = log;
     this.stopsAtOnce = stopsAtOnce;
+  }
+
+  void report(Json.Raw value) {
+    progress.set(value);
+    onProgress.accept(value);
   }
 
   synchronized void addFollowUp(Json task) {
@@ -39,20 +55,26 @@ final class Attempt {
     followUps.add(task);
   }
 
-  <P> Ending run(
-      Json fields, WorkerSettings.Route<P> route, Codec codec, List<WorkerListener> listeners) {
-    var task = new Task<P>(fields, codec, route.payloadType(), this);
+  <P> Ending run(Json fields, WorkerSettings.Route<P> route) {
+    // The next task gets the same Java thread.
+    try (var ignored = ThreadContext.capture().enter()) {
+      return runWithListeners(
+          new Task<P>(fields, hooks.codec(), route.payloadType(), this), route.handler());
+    }
+  }
+
+  private <P> Ending runWithListeners(Task<P> task, Handler<P> handler) {
+    List<WorkerListener> listeners = hooks.listeners();
     tell(listeners, listener -> listener.onStart(task));
     long start = System.nanoTime();
-    Ending ending = call(task, route.handler());
+    Ending ending = call(task, handler);
     var duration = Duration.ofNanos(System.nanoTime() - start);
     var outcome =
         task.isCancelled()
             ? WorkerListener.Outcome.CANCELLED
             : ending.isFailure() ? WorkerListener.Outcome.FAILED : WorkerListener.Outcome.COMPLETED;
     if (outcome == WorkerListener.Outcome.FAILED) {
-      Log.write(
-          Level.WARNING, "Attempt " + task.attempt() + " of " + task + " failed.", ending.thrown());
+      FailureLog.attemptFailed(task, ending);
     }
     tell(listeners, listener -> listener.onEnd(task, outcome, duration));
     return ending;
@@ -62,26 +84,9 @@ final class Attempt {
     Object result;
     cancellation.enter();
     try {
-      task.payload();
-      task.throwIfCancelled();
-      if (stopsAtOnce) {
-        cancellation.cancel("The test has interrupted the thread.");
-        cancellation.deliver();
-      }
-      result = Traces.within(task.traceparent().orElse(null), () -> handler.handle(task));
-      // An interrupt during the wait below does not reach the work behind a future.
-      boolean unfinished = cancellation.isStillInterrupted();
-      // Completing now would start the next task of the thread beside the unfinished work.
-      if (result instanceof CompletionStage<?> stage) {
-        result = stage.toCompletableFuture().join();
-      } else if (result instanceof Future<?> future) {
-        result = outlast(future);
-      }
-      if (unfinished) {
-        throw new CancellationException("The handler has returned with its interrupt flag set.");
-      }
+      result = Traces.within(task.traceparent().orElse(null), () -> proceed(task, handler, 0));
     } catch (Throwable e) {
-      return Ending.failure(e);
+      return Ending.failure(e, requireNonNullElse(atFailure, ThreadContext.EMPTY));
     } finally {
       synchronized (this) {
         ended = true;
@@ -100,7 +105,45 @@ final class Attempt {
       Log.warn("The result of " + task + " is dropped.", e);
       task.log(Level.WARNING, "The result is dropped. " + e.getMessage());
     }
-    return new Ending(item, null);
+    return new Ending(item);
+  }
+
+  private <P> @Nullable Object proceed(Task<P> task, Handler<P> handler, int index)
+      throws Exception {
+    List<Middleware> middleware = hooks.middleware();
+    try {
+      return index == middleware.size()
+          ? handle(task, handler)
+          : middleware.get(index).around(task, () -> proceed(task, handler, index + 1));
+    } catch (Throwable e) {
+      // The outer middleware is about to remove the tenant or trace id that the log should have.
+      if (atFailure == null) {
+        atFailure = ThreadContext.capture();
+      }
+      throw e;
+    }
+  }
+
+  private <P> @Nullable Object handle(Task<P> task, Handler<P> handler) throws Exception {
+    task.payload();
+    task.throwIfCancelled();
+    if (stopsAtOnce) {
+      cancellation.cancel("The test has cancelled the handler.");
+      cancellation.deliver();
+    }
+    Object result = handler.handle(task);
+    // An interrupt during the wait below does not reach the work behind a future.
+    boolean unfinished = cancellation.isStillInterrupted();
+    // Completing now would start the next task of the thread beside the unfinished work.
+    if (result instanceof CompletionStage<?> stage) {
+      result = stage.toCompletableFuture().join();
+    } else if (result instanceof Future<?> future) {
+      result = outlast(future);
+    }
+    if (unfinished) {
+      throw new CancellationException("The handler has returned with its interrupt flag set.");
+    }
+    return result;
   }
 
   /** Ignores interrupts, because the work behind the future would go on. */

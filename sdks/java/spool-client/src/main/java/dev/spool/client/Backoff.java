@@ -1,12 +1,13 @@
 package dev.spool.client;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The delays between the attempts of a task. Immutable. */
 public final class Backoff {
   final Json json;
 
-  private Backoff(Json json) {
+  Backoff(Json json) {
     this.json = json;
   }
 
@@ -29,6 +30,16 @@ public final class Backoff {
   /** The share of each delay that is random, from 0 to 1. */
   public Backoff withJitter(double jitter) {
     return new Backoff(json.copy().put("jitter", Checks.range("jitter", jitter, 0.0, 1.0)));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Backoff backoff && json.equals(backoff.json);
+  }
+
+  @Override
+  public int hashCode() {
+    return json.hashCode();
   }
 
   private static Json startingAt(Duration delay) {

@@ -17,7 +17,8 @@ final class Checks {
   static final int BATCH_ITEMS = 1_000;
   static final Duration MAX_DELAY = Duration.ofDays(400);
 
-  private static final Pattern QUEUE = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
+  private static final Pattern NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TASK_ID = Pattern.compile("[1-9][0-9]{0,18}");
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999Z");
 
   private Checks() {}
@@ -42,11 +43,21 @@ final class Checks {
   }
 
   static String queue(String name) {
+    return name("queue", name);
+  }
+
+  static String name(String kind, String name) {
     require(
-        QUEUE.matcher(requireNonNull(name, "queue")).matches(),
-        "\"%s\" is not a queue name. Use 1 to 100 of A-Z, a-z, 0-9, dot, underscore and hyphen.",
-        name);
+        NAME.matcher(requireNonNull(name, kind)).matches(),
+        "\"%s\" is not a %s name. Use 1 to 100 of A-Z, a-z, 0-9, dot, underscore and hyphen.",
+        name,
+        kind);
     return name;
+  }
+
+  static String taskId(String id) {
+    require(TASK_ID.matcher(id).matches(), "\"%s\" is not a task id.", id);
+    return id;
   }
 
   static Instant time(String name, Instant time) {

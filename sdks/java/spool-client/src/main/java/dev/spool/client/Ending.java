@@ -5,8 +5,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a worker reports for an attempt: an item of an exchange, without the id and the token. */
-record Ending(Json item, @Nullable Throwable thrown) {
-  static Ending failure(Throwable thrown) {
+record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
+  Ending(Json item) {
+    this(item, null, ThreadContext.EMPTY);
+  }
+
+  static Ending failure(Throwable thrown, ThreadContext context) {
     var item = new Json();
     Throwable named = thrown;
     // Futures and proxies wrap the exception with which a handler chose its retry.
@@ -26,12 +30,12 @@ record Ending(Json item, @Nullable Throwable thrown) {
     var error =
         error(type, Objects.toString(named.getMessage(), ""))
             .put("stack", ErrorText.stackOf(thrown));
-    return new Ending(item.put("error", error), thrown);
+    return new Ending(item.put("error", error), thrown, context);
   }
 
   static Ending followUpRefused(String why) {
     return new Ending(
-        new Json().put("retryable", false).put("error", error("FOLLOW_UP_REFUSED", why)), null);
+        new Json().put("retryable", false).put("error", error("FOLLOW_UP_REFUSED", why)));
   }
 
   boolean isFailure() {
@@ -58,7 +62,7 @@ record Ending(Json item, @Nullable Throwable thrown) {
     } else {
       return item.has("followUps") ? Optional.of(followUpRefused(why)) : Optional.empty();
     }
-    return Optional.of(new Ending(less, thrown));
+    return Optional.of(new Ending(less, thrown, context));
   }
 
   private static Json error(String type, String message) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
  */
 public final class FakeSpool extends SpoolClient {
-  private final List<Json> tasks = new CopyOnWriteArrayList<>();
+  final FakeTasks tasks = new FakeTasks();
+  private final EnqueueObserver observer;
   private final List<SpoolWorker> workers = new CopyOnWriteArrayList<>();
-  private final Map<String, Run> awaited = new ConcurrentHashMap<>();
-  private final AtomicLong ids = new AtomicLong();
+  private final Map<String, ScheduleSettings> schedules = new ConcurrentHashMap<>();
 
   /** Uses the default codec. */
   public FakeSpool() {
@@ -34,35 +34,148 @@ public final class FakeSpool extends SpoolClient {
 
   /** Uses your codec. */
   public FakeSpool(Codec codec) {
+    this(codec, EnqueueObserver.NONE);
+  }
+
+  /** Uses your codec and observer. */
+  public FakeSpool(Codec codec, EnqueueObserver observer) {
     super(codec);
+    this.observer = observer;
   }
 
   /**
-   * The tasks that were enqueued into a queue, in order. The final task of a join follows its
-   * batch.
+   * The tasks that were enqueued into a queue and not deleted, in order. The final task of a join
+   * follows its batch.
    */
   public <P> List<TaskView<P>> enqueued(String queue, Class<P> payloadType) {
-    return viewsOf(
-        tasks.stream().filter(task -> task.string("queue").equals(queue)).toList(), payloadType);
+    return viewsOf(inQueue(tasks.all(), queue), payloadType);
   }
 
-  /** Forgets the enqueued tasks. The handlers stay. */
+  /** The enqueued tasks of one definition. */
+  public <P> List<TaskView<P>> enqueued(TaskDefinition<P> definition) {
+    return viewsOf(tasks.all(), definition);
+  }
+
+  /**
+   * The tasks that Spring's outbox has written, in transactions that are open or have committed.
+   */
+  public <P> List<TaskView<P>> outboxRows(String queue, Class<P> payloadType) {
+    return viewsOf(inQueue(tasks.outboxRows, queue), payloadType);
+  }
+
+  /** The outbox rows of one definition. */
+  public <P> List<TaskView<P>> outboxRows(TaskDefinition<P> definition) {
+    return viewsOf(tasks.outboxRows, definition);
+  }
+
+  /** The schedules that were put or declared, by name. They never become due. */
+  public Map<String, ScheduleSettings> schedules() {
+    return Map.copyOf(schedules);
+  }
+
+  /** Forgets the tasks and outbox rows. The handlers and schedules stay. */
   public void clear() {
     tasks.clear();
-    awaited.clear();
+  }
+
+  /** Runs a task of a {@link TaskDefinition} with the handler that a worker of this fake has. */
+  public Run run(NewTask task) {
+    return prepare(task.queue(), task).run();
   }
 
   /** Runs a task with the handler that a worker of this fake has for it. */
   public Run run(String queue, NewTask task) {
-    return dispatch(stored(Checks.queue(queue), task.encode(codec())));
+    return prepare(queue, task).run();
   }
 
-  /** Runs a task with this handler, in a queue named {@code test}. */
+  /**
+   * Runs a task with this handler. A task without a definition is in a queue named {@code test}.
+   */
   public <P> Run run(NewTask task, Class<P> payloadType, Handler<P> handler) {
-    return new Run(
-        stored("test", task.encode(codec())),
-        new WorkerSettings.Route<>(payloadType, handler),
-        List.of());
+    return prepare(task).run(payloadType, handler);
+  }
+
+  /** Sets up an attempt. A task without a definition is in a queue named {@code test}. */
+  public FakeAttempt prepare(NewTask task) {
+    return prepare(task.queueOr("test"), task);
+  }
+
+  /** Sets up an attempt of a task that the fake does not store. */
+  public FakeAttempt prepare(String queue, NewTask task) {
+    return new FakeAttempt(this, tasks.create(Checks.queue(queue), task.encode(queue, codec())));
+  }
+
+  /**
+   * Sets up the next attempt of an enqueued task. {@link #getTask} shows its progress and outcome.
+   */
+  public FakeAttempt prepare(String taskId) {
+    return new FakeAttempt(this, tasks.getEnqueued(taskId));
+  }
+
+  /** Of the settings of a queue, only {@code maxAttempts} has an effect. */
+  @Override
+  public void declare(Declarations declarations) {
+    declarations.queues.forEach(
+        (queue, settings) -> tasks.declaredQueues.merge(queue, settings, QueueSettings::and));
+    declarations.schedules.forEach(this::putSchedule);
+  }
+
+  @Override
+  public void putSchedule(String name, ScheduleSettings settings) {
+    settings.encode(Checks.name("schedule", name), codec());
+    schedules.put(name, settings);
+  }
+
+  @Override
+  public boolean deleteSchedule(String name) {
+    return schedules.remove(Checks.name("schedule", name)) != null;
+  }
+
+  @Override
+  public Optional<StoredTask> getTask(String id) {
+    return tasks.find(id).map(task -> new StoredTask(task, codec()));
+  }
+
+  @Override
+  public Stream<TaskSummary> findTasks(TaskQuery query) {
+    return tasks.matching(query).map(task -> new TaskSummary(task, codec()));
+  }
+
+  @Override
+  public boolean deleteTask(String id) {
+    return tasks.delete(id);
+  }
+
+  @Override
+  public void rescheduleTask(String id, Instant scheduledAt) {
+    tasks.reschedule(id, scheduledAt);
+  }
+
+  @Override
+  public String restartDeadTask(String id) {
+    return tasks.restart(id);
+  }
+
+  /** Throws {@link UnsupportedOperationException}. */
+  @Override
+  public <R> @Nullable R request(
+      String method,
+      String path,
+      @Nullable Object body,
+      Class<R> responseType,
+      Object... variables) {
+    throw new UnsupportedOperationException(
+        "The fake cannot answer " + method + " " + path + ". Use a mock or a real Spool.");
+  }
+
+  @Override
+  public boolean hasServer() {
+    return false;
+  }
+
+  @Override
+  public Optional<MemoryOutbox> memoryOutbox() {
+    return Optional.of(tasks);
   }
 
   @Override
@@ -76,16 +189,20 @@ public final class FakeSpool extends SpoolClient {
   }
 
   @Override
+  EnqueueObserver observer() {
+    return observer;
+  }
+
+  @Override
   Enqueued store(String queue, Json task) {
-    Json stored = stored(queue, task);
-    tasks.add(stored);
-    return new Enqueued(stored);
+    return new Enqueued(tasks.add(tasks.create(queue, task)));
   }
 
   @Override
   <T> T storeBatch(String queue, Json batch, Function<Json, T> reader) {
-    var stored = batch.list("tasks", Json.class).stream().map(task -> stored(queue, task)).toList();
-    tasks.addAll(stored);
+    var stored =
+        batch.list("tasks", Json.class).stream().map(task -> tasks.create(queue, task)).toList();
+    stored.forEach(tasks::add);
     var response = new Json().put("tasks", stored);
     batch
         .find("join", Json.class)
@@ -98,23 +215,18 @@ public final class FakeSpool extends SpoolClient {
 
   @Override
   Json awaitEnd(String taskId, long timeoutMs) {
-    Run run = awaited.get(taskId);
-    if (run == null) {
-      run =
-          dispatch(
-              tasks.stream()
-                  .filter(task -> task.string("id").equals(taskId))
-                  .findAny()
-                  .orElseThrow(
-                      () ->
-                          new SpoolException(
-                              "task_not_found",
-                              404,
-                              "The fake has no task " + taskId + ".",
-                              null)));
-      awaited.put(taskId, run);
+    Json task = tasks.get(taskId);
+    if (TaskState.of(task) == TaskState.ENQUEUED || TaskState.of(task) == TaskState.IN_PROGRESS) {
+      Ending ending = new FakeAttempt(this, task).run().ending;
+      if (ending.isFailure()) {
+        tasks.change(
+            taskId,
+            failed ->
+                failed.put("state", "DEAD").put("error", ending.item().get("error", Json.class)));
+      }
+      return ending.item().copy().put("state", ending.isFailure() ? "DEAD" : "COMPLETED");
     }
-    return run.ending.item().copy().put("state", run.ending.isFailure() ? "DEAD" : "COMPLETED");
+    return task;
   }
 
   @Override
@@ -146,11 +258,11 @@ public final class FakeSpool extends SpoolClient {
     return worker;
   }
 
-  private Run dispatch(Json task) {
+  WorkerSettings workerOf(Json task) {
     for (SpoolWorker worker : workers) {
       var route = worker.settings.routeOf(task);
       if (worker.queue().equals(task.string("queue")) && route.isPresent()) {
-        return new Run(task, route.get(), worker.settings.listeners());
+        return worker.settings;
       }
     }
     throw new IllegalStateException(
@@ -161,23 +273,14 @@ public final class FakeSpool extends SpoolClient {
             + ".");
   }
 
-  /** Adds the fields that Spool would add. */
-  private Json stored(String queue, Json given) {
-    Json task = Json.parse(given.toString());
-    String id = Long.toString(ids.incrementAndGet());
-    Instant now = Instant.now();
-    Instant due =
-        task.findString("scheduledAt")
-            .map(Instant::parse)
-            .orElse(now.plusMillis(task.number("delayMs", 0)));
-    if (task.has("ttlMs")) {
-      task.put("expiresAt", due.plusMillis(task.number("ttlMs", 0)).toString());
-    }
-    return task.put("id", id)
-        .put("leaseToken", id)
-        .put("queue", task.findString("queue").orElse(queue))
-        .put("enqueuedAt", now.toString())
-        .put("scheduledAt", due.toString());
+  private static List<Json> inQueue(List<Json> stored, String queue) {
+    return stored.stream().filter(task -> task.string("queue").equals(queue)).toList();
+  }
+
+  private <P> List<TaskView<P>> viewsOf(List<Json> stored, TaskDefinition<P> definition) {
+    return viewsOf(inQueue(stored, definition.queue()), definition.payloadType()).stream()
+        .filter(task -> task.type().equals(Optional.of(definition.type())))
+        .toList();
   }
 
   private <P> List<TaskView<P>> viewsOf(List<Json> stored, Class<P> payloadType) {
@@ -186,18 +289,21 @@ public final class FakeSpool extends SpoolClient {
 
   /** What one call of a handler did. */
   public final class Run {
-    private final List<String> logs = new CopyOnWriteArrayList<>();
+    private final FakeAttempt attempt;
     private final Ending ending;
     private final List<Json> followUps;
 
-    private Run(Json task, WorkerSettings.Route<?> route, List<WorkerListener> listeners) {
-      ending =
-          new Attempt(line -> logs.add(line.string("message")), Thread.interrupted())
-              .run(task, route, codec(), listeners);
+    Run(FakeAttempt attempt, Ending ending) {
+      this.attempt = attempt;
+      this.ending = ending;
       followUps =
           ending.item().has("followUps")
               ? ending.item().list("followUps", Json.class).stream()
-                  .map(next -> stored(task.string("queue"), next))
+                  .map(
+                      next ->
+                          tasks
+                              .create(next.string("queue"), next)
+                              .put("followsFrom", attempt.task.string("id")))
                   .toList()
               : List.of();
     }
@@ -224,9 +330,17 @@ public final class FakeSpool extends SpoolClient {
       return viewsOf(followUps, payloadType);
     }
 
+    /** Every value that the handler reported as its progress, in order. */
+    @SuppressWarnings("unchecked") // Class.cast would refuse long.class.
+    public <V> List<V> progress(Class<V> type) {
+      return attempt.progress.stream()
+          .map(value -> (V) codec().decode(value.text(), type))
+          .toList();
+    }
+
     /** The lines that the handler added to the log of the task. */
     public List<String> logs() {
-      return List.copyOf(logs);
+      return List.copyOf(attempt.logs);
     }
   }
 }

@@ -6,7 +6,8 @@ import java.lang.reflect.Type;
 public final class InvalidPayloadException extends NonRetryableException {
   private static final long serialVersionUID = 1;
 
-  InvalidPayloadException(Type type, IllegalArgumentException cause) {
+  /** For a check of your own. The task dies with the error type {@code INVALID_PAYLOAD}. */
+  public InvalidPayloadException(Type type, IllegalArgumentException cause) {
     super("The payload does not fit " + type.getTypeName() + ": " + cause.getMessage(), cause);
   }
 }

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,10 @@ final class Json {
     var copy = new Json();
     copy.members.putAll(members);
     return copy;
+  }
+
+  Map<String, Object> members() {
+    return Collections.unmodifiableMap(members);
   }
 
   boolean has(String name) {
@@ -112,14 +117,16 @@ final class Json {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       parser.nextToken();
-      object.put(
-          name,
-          switch (name) {
-            case "payload", "result", "progress" -> readRaw(parser, text);
-            default -> read(parser, text);
-          });
+      object.put(name, isUserValue(name) ? readRaw(parser, text) : read(parser, text));
     }
     return object;
+  }
+
+  static boolean isUserValue(String name) {
+    return switch (name) {
+      case "payload", "result", "progress" -> true;
+      default -> false;
+    };
   }
 
   private static Raw readRaw(JsonParser parser, String text) throws IOException {

@@ -55,6 +55,7 @@ final class Lease {
     key = task.findString("threadId").map(thread -> "thread " + thread).orElse(id);
     timeoutMs =
         response.number("keepaliveTimeoutMs", task.number("keepaliveTimeoutMs", fallbackTimeoutMs));
+    task.put("keepaliveTimeoutMs", timeoutMs);
     end = sentAt + response.number("leaseMs", 0);
     maxEnd = sentAt + response.number("maxLeaseMs", Time.NEVER);
     planKeepalive(isFinal() ? arrivedAt + timeoutMs / 3 : end - timeoutMs * 2 / 3);

@@ -22,7 +22,7 @@ public final class NewJoin {
     return new NewJoin(requireNonNull(finalTask), null, new Json());
   }
 
-  /** The queue of the final task. The default is the queue of the batch. */
+  /** The queue of the final task. The default is that of its definition, or else of the batch. */
   public NewJoin withQueue(String queue) {
     return new NewJoin(finalTask, Checks.queue(queue), options);
   }
@@ -37,11 +37,12 @@ public final class NewJoin {
     return new NewJoin(finalTask, queue, options.copy().put("waitForDead", wait));
   }
 
-  Json encode(Codec codec) {
-    Json task = finalTask.encode(codec);
+  Json encode(String batchQueue, Codec codec, @Nullable String traceparent) {
+    String target = queue != null ? queue : finalTask.queueOr(batchQueue);
+    Json task = finalTask.tracedBy(traceparent).encode(target, codec);
     for (String option : List.of("dedupKey", "dedupMatch", "dedupWindowMs", "awaited")) {
       Checks.require(!task.has(option), "The final task of a join cannot have %s.", option);
     }
-    return options.copy().put("task", task.put("queue", queue));
+    return options.copy().put("task", task.put("queue", target));
   }
 }

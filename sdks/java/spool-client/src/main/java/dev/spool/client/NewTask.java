@@ -2,6 +2,7 @@ package dev.spool.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -136,6 +137,80 @@ public final class NewTask {
     return with("awaited", awaited ? true : null);
   }
 
+  /** The object that you gave, before any codec. */
+  public @Nullable Object payload() {
+    return payload;
+  }
+
+  /**
+   * The queue of the task's {@link TaskDefinition}.
+   *
+   * @throws IllegalArgumentException if the task has no definition
+   */
+  public String queue() {
+    Checks.require(
+        options.has("queue"),
+        "The task has no queue. Name the queue in the call, or create the task with a TaskDefinition.");
+    return options.string("queue");
+  }
+
+  public Optional<String> type() {
+    return options.find("type", String.class);
+  }
+
+  public Optional<String> threadId() {
+    return options.find("threadId", String.class);
+  }
+
+  public Optional<String> limitKey() {
+    return options.find("limitKey", String.class);
+  }
+
+  public Optional<String> traceparent() {
+    return options.find("traceparent", String.class);
+  }
+
+  public Optional<Instant> scheduledAt() {
+    return options.find("scheduledAt", Instant.class);
+  }
+
+  public Optional<Instant> expiresAt() {
+    return options.find("expiresAt", Instant.class);
+  }
+
+  public Optional<Duration> delay() {
+    return options.find("delayMs", Duration.class);
+  }
+
+  public Optional<Duration> ttl() {
+    return options.find("ttlMs", Duration.class);
+  }
+
+  public Optional<Integer> priority() {
+    return options.find("priority", Integer.class);
+  }
+
+  public Optional<Integer> maxAttempts() {
+    return options.find("maxAttempts", Integer.class);
+  }
+
+  public List<String> tags() {
+    return options.has("tags") ? options.list("tags", String.class) : List.of();
+  }
+
+  public Optional<Backoff> backoff() {
+    return options.find("backoff", Json.class).map(Backoff::new);
+  }
+
+  public boolean isAwaited() {
+    return options.has("awaited");
+  }
+
+  public DedupMatch dedupMatch() {
+    return DedupMatch.valueOf(
+        options.findString("dedupMatch").orElse("task").toUpperCase(Locale.ROOT));
+  }
+
   /** The dedup key, if you set one. */
   public Optional<String> dedupKey() {
     return options.findString("dedupKey");
@@ -152,7 +227,21 @@ public final class NewTask {
         options.findString("dedupMode").orElse("keep").toUpperCase(Locale.ROOT));
   }
 
-  Json encode(Codec codec) {
+  String queueOr(String fallback) {
+    return options.findString("queue").orElse(fallback);
+  }
+
+  /** A traceparent that the producer has set comes first. */
+  NewTask tracedBy(@Nullable String traceparent) {
+    return traceparent == null || options.has("traceparent") ? this : withTraceparent(traceparent);
+  }
+
+  Json encode(String queue, Codec codec) {
+    Checks.require(
+        queueOr(queue).equals(queue),
+        "The task is defined for the queue %s, so it cannot go into %s.",
+        queueOr(queue),
+        queue);
     Checks.require(
         !options.has("dedupMode") || options.has("dedupKey"), "A dedupMode needs a dedupKey.");
     Checks.require(
@@ -160,11 +249,12 @@ public final class NewTask {
         "A debounce needs a delay.");
     return options
         .copy()
+        .put("queue", null)
         .put("traceparent", options.findString("traceparent").orElseGet(Traces::current))
         .put("payload", Json.checked("payload", codec.encode(payload), Checks.PAYLOAD_BYTES));
   }
 
-  private NewTask with(String name, @Nullable Object value) {
+  NewTask with(String name, @Nullable Object value) {
     return new NewTask(payload, options.copy().put(name, value));
   }
 

@@ -1,35 +1,140 @@
 package dev.spool.client;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.Objects.requireNonNull;
 
 import java.net.http.HttpRequest;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The client of a real Spool. It decides when a producer's call is repeated. */
+/** The client of a real Spool. */
 final class RemoteClient extends SpoolClient {
-  private static final long TRY_MS = 10_000;
+  private static final int PAGE_SIZE = 200;
   private static final long WAIT_MS = 20_000;
   private static final Set<String> LIVE = Set.of("ENQUEUED", "IN_PROGRESS");
 
   private final Transport transport;
   private final long timeoutMs;
+  private final Retries retries;
+  private final RawRequests raw;
+  private final EnqueueObserver observer;
 
-  RemoteClient(Transport transport, Codec codec, long timeoutMs) {
+  RemoteClient(Transport transport, Codec codec, EnqueueObserver observer, long timeoutMs) {
     super(codec);
+    this.observer = observer;
     this.transport = transport;
     this.timeoutMs = timeoutMs;
+    retries = new Retries(transport, timeoutMs);
+    raw = new RawRequests(transport, retries, codec);
   }
 
   @Override
   public void putQueue(String queue, Map<String, ?> settings) {
-    repeat(
+    retries.send(
         transport.request("PUT", "queues/" + Checks.queue(queue), settings),
         response -> response.string("name"));
+  }
+
+  @Override
+  public void declare(Declarations declarations) {
+    new Declarer(transport, retries).apply(declarations, codec());
+  }
+
+  @Override
+  public void putSchedule(String name, ScheduleSettings settings) {
+    retries.send(
+        transport.request(
+            "PUT", "schedules/" + Checks.name("schedule", name), settings.encode(name, codec())),
+        response -> response.string("name"));
+  }
+
+  @Override
+  public boolean deleteSchedule(String name) {
+    return delete("schedules/" + Checks.name("schedule", name));
+  }
+
+  @Override
+  public Optional<StoredTask> getTask(String id) {
+    try {
+      return retries.send(
+          transport.get("tasks/" + Checks.taskId(id)),
+          task -> Optional.of(new StoredTask(task, codec())));
+    } catch (SpoolException e) {
+      if (e.isNotFound()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public Stream<TaskSummary> findTasks(TaskQuery query) {
+    return Stream.iterate(
+            page(query, null),
+            Objects::nonNull,
+            last -> last.nextCursor().map(cursor -> page(query, cursor)).orElse(null))
+        .flatMap(page -> page.tasks().stream());
+  }
+
+  @Override
+  public boolean deleteTask(String id) {
+    return delete("tasks/" + Checks.taskId(id));
+  }
+
+  @Override
+  public void rescheduleTask(String id, Instant scheduledAt) {
+    var body = new Json().put("scheduledAt", Checks.time("scheduledAt", scheduledAt));
+    // A task that the first try has made due can run before the second try.
+    retries.change(
+        transport.request("PATCH", "tasks/" + Checks.taskId(id), body),
+        refusal ->
+            (refusal.code().equals("task_not_enqueued") || refusal.isNotFound())
+                && !scheduledAt.isAfter(Instant.now()));
+  }
+
+  @Override
+  public String restartDeadTask(String id) {
+    Json result =
+        retries.send(
+            transport.post("dead-tasks/restart", new Json().put("ids", List.of(Checks.taskId(id)))),
+            response -> response.results("results", 1).get(0));
+    // The refusal already_restarted has the new id too.
+    return result
+        .findString("newId")
+        .orElseThrow(
+            () ->
+                new SpoolException(
+                    result.string("code"),
+                    0,
+                    "Cannot restart task " + id + ". " + result.string("detail"),
+                    null));
+  }
+
+  @Override
+  public <R> @Nullable R request(
+      String method,
+      String path,
+      @Nullable Object body,
+      Class<R> responseType,
+      Object... variables) {
+    return raw.send(
+        method.toUpperCase(Locale.ROOT),
+        RawRequests.expand(path, variables),
+        body,
+        requireNonNull(responseType, "responseType"));
+  }
+
+  @Override
+  public boolean hasServer() {
+    return true;
   }
 
   @Override
@@ -42,13 +147,18 @@ final class RemoteClient extends SpoolClient {
   }
 
   @Override
+  EnqueueObserver observer() {
+    return observer;
+  }
+
+  @Override
   Enqueued store(String queue, Json task) {
-    return repeat(idempotent("queues/" + queue + "/tasks", task), Enqueued::new);
+    return retries.send(idempotent("queues/" + queue + "/tasks", task), Enqueued::new);
   }
 
   @Override
   <T> T storeBatch(String queue, Json batch, Function<Json, T> reader) {
-    return repeat(idempotent("queues/" + queue + "/tasks/batch", batch), reader);
+    return retries.send(idempotent("queues/" + queue + "/tasks/batch", batch), reader);
   }
 
   @Override
@@ -81,7 +191,8 @@ final class RemoteClient extends SpoolClient {
         outage = e;
       }
       // A stopping replica responds without waiting.
-      sleep(Math.min(outage == null ? 50 : Time.pause(++failures, outage), deadline - Time.now()));
+      Time.sleep(
+          Math.min(outage == null ? 50 : Time.pause(++failures, outage), deadline - Time.now()));
     } while (Time.now() < deadline);
     throw new SpoolException(
         "wait_timeout",
@@ -99,28 +210,37 @@ final class RemoteClient extends SpoolClient {
     return transport.post(path, body).header("Idempotency-Key", UUID.randomUUID().toString());
   }
 
-  private <T> T repeat(HttpRequest.Builder request, Function<Json, T> reader) {
-    long deadline = Time.now() + timeoutMs;
-    for (int tries = 1; ; tries++) {
-      try {
-        return transport.send(
-            request, Math.max(1, Math.min(TRY_MS * tries, deadline - Time.now())), reader);
-      } catch (SpoolException e) {
-        long pause = Time.pause(tries, e);
-        // A last try without time to finish would hide the cause behind a timeout.
-        if (!e.isTransient() || Time.now() + pause + 250 >= deadline) {
-          throw e;
-        }
-        sleep(pause);
+  private boolean delete(String path) {
+    try {
+      retries.change(transport.get(path).DELETE(), SpoolException::isNotFound);
+      return true;
+    } catch (SpoolException e) {
+      if (e.isNotFound()) {
+        return false;
       }
+      throw e;
     }
   }
 
-  private static void sleep(long millis) {
-    try {
-      MILLISECONDS.sleep(millis);
-    } catch (InterruptedException e) {
-      throw SpoolException.interrupted(e);
-    }
+  private record Page(List<TaskSummary> tasks, Optional<String> nextCursor) {}
+
+  private Page page(TaskQuery query, @Nullable String cursor) {
+    var path = new StringBuilder("tasks?limit=" + PAGE_SIZE);
+    query
+        .filters
+        .copy()
+        .put("cursor", cursor)
+        .members()
+        .forEach(
+            (name, value) ->
+                path.append('&').append(name).append('=').append(Transport.escape(value)));
+    return retries.send(
+        transport.get(path.toString()),
+        page ->
+            new Page(
+                page.list("items", Json.class).stream()
+                    .map(task -> new TaskSummary(task, codec()))
+                    .toList(),
+                page.findString("nextCursor")));
   }
 }

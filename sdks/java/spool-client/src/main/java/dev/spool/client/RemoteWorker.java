@@ -215,7 +215,7 @@ final class RemoteWorker extends SpoolWorker {
 
   private void launch(Lease lease) {
     var log = new TaskLog(transport, lease);
-    var attempt = new Attempt(log::add);
+    var attempt = new Attempt(settings.hooks(), log::add);
     lease.attempt = attempt;
     running.put(lease, attempt);
     lingerFor(lease);
@@ -223,7 +223,7 @@ final class RemoteWorker extends SpoolWorker {
       handlers.execute(() -> run(lease, attempt, log));
     } catch (RuntimeException | OutOfMemoryError e) {
       Log.warn("The worker cannot create a thread for task " + lease.id + ".", e);
-      end(lease, new Reports.Report(lease, Ending.failure(e)), false);
+      end(lease, new Reports.Report(lease, Ending.failure(e, ThreadContext.EMPTY)), false);
     }
   }
 
@@ -248,12 +248,7 @@ final class RemoteWorker extends SpoolWorker {
     try {
       var report =
           new Reports.Report(
-              lease,
-              attempt.run(
-                  lease.task,
-                  settings.routeOf(lease.task).orElseThrow(),
-                  settings.codec(),
-                  settings.listeners()));
+              lease, attempt.run(lease.task, settings.routeOf(lease.task).orElseThrow()));
       boolean cancelled = attempt.cancellation.reason() != null;
       next = () -> end(lease, report, cancelled);
       log.close();

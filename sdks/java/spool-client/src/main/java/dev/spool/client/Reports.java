@@ -149,7 +149,11 @@ final class Reports {
       Report report = reports.get(i);
       String code = results.get(i).findString("code").orElse(null);
       if (code == null || code.equals("already_settled")) {
-        finish(report);
+        if (report.isFailure() && results.get(i).findString("outcome").orElse("").equals("dead")) {
+          finishDead(report);
+        } else {
+          finish(report);
+        }
         continue;
       }
       String why = results.get(i).findString("detail").orElse("") + " (" + code + ")";
@@ -260,6 +264,25 @@ final class Reports {
   private void drop(Report report, String why) {
     Log.warn("The outcome of task " + report.lease.id + " is dropped. " + why);
     finish(report);
+  }
+
+  /**
+   * The task keeps a slot until its death is logged, so neither a flood nor a stop loses the line.
+   */
+  private void finishDead(Report report) {
+    troubled.add(report.lease);
+    Runnable done =
+        () -> {
+          finish(report);
+          onChange.run();
+        };
+    Loop.call(
+        () -> {
+          FailureLog.died(report.lease.task, report.ending);
+          return report;
+        },
+        logged -> done.run(),
+        failure -> done.run());
   }
 
   private void finish(Report report) {

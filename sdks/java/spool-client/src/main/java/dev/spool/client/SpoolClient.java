@@ -5,23 +5,23 @@ import static java.util.Objects.requireNonNull;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enqueues tasks and creates workers. A client is thread-safe and needs no closing, so share one in
- * your application. In tests, use a {@link FakeSpool}.
+ * Enqueues, reads and changes tasks, and creates workers. A client is thread-safe and needs no
+ * closing, so share one in your application. In tests, use a {@link FakeSpool}.
  *
  * <p>A call is repeated during an outage until its timeout, and a repeated enqueue never creates a
  * second task. A failed call throws {@link SpoolException}. An invalid argument throws {@link
  * IllegalArgumentException} before anything is sent.
  */
 public abstract class SpoolClient {
-  private static final Pattern TASK_ID = Pattern.compile("[1-9][0-9]{0,18}");
-
   private final Codec codec;
 
   SpoolClient(Codec codec) {
@@ -34,14 +34,34 @@ public abstract class SpoolClient {
   }
 
   /**
-   * Creates a queue, or replaces all its settings. The names are those of the REST API. Use a map
-   * for a nested setting, and a {@link Duration} or a number for milliseconds.
+   * Creates a queue, or replaces all its settings. Pass {@link QueueSettings}, or a map with the
+   * names of the REST API. Use a map for a nested setting, and a {@link Duration} or a number for
+   * milliseconds.
    */
   public abstract void putQueue(String queue, Map<String, ?> settings);
 
+  /**
+   * Creates the queues and schedules that are missing. In the others, it changes only the settings
+   * that are named. The key needs the scopes {@code admin} and {@code read}.
+   */
+  public abstract void declare(Declarations declarations);
+
+  /** Creates a schedule, or replaces all its settings. A paused schedule stays paused. */
+  public abstract void putSchedule(String name, ScheduleSettings settings);
+
+  /** Returns false if there is no such schedule. The tasks that it has enqueued stay. */
+  public abstract boolean deleteSchedule(String name);
+
+  /** Enqueues a task of a {@link TaskDefinition}. */
+  public Enqueued enqueue(NewTask task) {
+    return enqueue(task.queue(), task);
+  }
+
   /** Enqueues a task. */
   public Enqueued enqueue(String queue, NewTask task) {
-    return store(Checks.queue(queue), task.encode(codec));
+    return observer()
+        .around(
+            Checks.queue(queue), trace -> store(queue, task.tracedBy(trace).encode(queue, codec)));
   }
 
   /** Enqueues up to 1,000 tasks. Spool stores either all of them or none. */
@@ -49,15 +69,26 @@ public abstract class SpoolClient {
     Checks.queue(queue);
     return tasks.isEmpty()
         ? List.of()
-        : storeBatch(queue, batchOf(tasks), response -> Enqueued.allOf(response, tasks.size()));
+        : observer()
+            .around(
+                queue,
+                trace ->
+                    storeBatch(
+                        queue,
+                        batchOf(queue, tasks, trace),
+                        response -> Enqueued.allOf(response, tasks.size())));
   }
 
   /** Enqueues 1 to 1,000 tasks, with a final task that follows when they have all ended. */
   public EnqueuedJoin enqueueJoin(String queue, List<NewTask> tasks, NewJoin join) {
-    return storeBatch(
-        Checks.queue(queue),
-        batchOf(tasks).put("join", join.encode(codec)),
-        response -> new EnqueuedJoin(response, tasks.size()));
+    return observer()
+        .around(
+            Checks.queue(queue),
+            trace ->
+                storeBatch(
+                    queue,
+                    batchOf(queue, tasks, trace).put("join", join.encode(queue, codec, trace)),
+                    response -> new EnqueuedJoin(response, tasks.size())));
   }
 
   /**
@@ -78,7 +109,7 @@ public abstract class SpoolClient {
    * @throws SpoolException with the code {@code wait_timeout} if the time is up. The task goes on.
    */
   public <R> @Nullable R waitFor(String taskId, Class<R> resultType, Duration timeout) {
-    Checks.require(TASK_ID.matcher(taskId).matches(), "\"%s\" is not a task id.", taskId);
+    Checks.taskId(taskId);
     try {
       Json task = awaitEnd(taskId, Checks.millis("timeout", timeout));
       if (!task.string("state").equals("COMPLETED")) {
@@ -90,6 +121,49 @@ public abstract class SpoolClient {
       throw e.withTaskId(taskId);
     }
   }
+
+  /** Reads a task in any state. Empty if the task is deleted, or has passed its retention. */
+  public abstract Optional<StoredTask> getTask(String id);
+
+  /** Finds tasks, newest first. The stream reads further pages as you consume it. */
+  public abstract Stream<TaskSummary> findTasks(TaskQuery query);
+
+  /** Deletes a task in any state. Returns false if there is no such task. */
+  public abstract boolean deleteTask(String id);
+
+  /**
+   * Gives a waiting task another time.
+   *
+   * @throws SpoolException with the code {@code task_not_enqueued} if the task has started or ended
+   */
+  public abstract void rescheduleTask(String id, Instant scheduledAt);
+
+  /**
+   * Enqueues a dead task again, and returns the id of the new task. A second call returns the same
+   * id.
+   *
+   * @throws SpoolException with the code {@code task_not_found} if the task is not dead
+   */
+  public abstract String restartDeadTask(String id);
+
+  /**
+   * Calls any other route, with the key, retries and errors of this client. A PATCH, or a POST to a
+   * route without idempotency keys, is not repeated if it may have taken effect.
+   *
+   * @param path such as <code>/v1/threads/{id}/hold</code>, also with a query
+   * @param body a map, a record or null. In a map, a {@link Duration} becomes milliseconds, and a
+   *     {@code payload} goes through your codec.
+   * @param responseType a record with the fields that you need, {@code Map.class}, {@code
+   *     String.class} for the text, or {@code Void.class}
+   * @param variables the values for the braces in the path, in order. The client encodes them.
+   * @return null if the response has no body
+   */
+  public abstract <R> @Nullable R request(
+      String method,
+      String path,
+      @Nullable Object body,
+      Class<R> responseType,
+      Object... variables);
 
   /** Begins to configure a worker for a queue. */
   public SpoolWorker.Builder worker(String queue) {
@@ -104,7 +178,7 @@ public abstract class SpoolClient {
   /** Checks a task as Spool would, and returns the JSON that an outbox stores. */
   public String toJson(String queue, NewTask task) {
     Checks.queue(queue);
-    return task.encode(codec).toString();
+    return task.encode(queue, codec).toString();
   }
 
   /**
@@ -112,6 +186,16 @@ public abstract class SpoolClient {
    * try.
    */
   public abstract List<Enqueued> enqueueJson(String queue, List<String> tasks);
+
+  /** For frameworks: false for a fake or a mock, whose outbox needs no table and no relay. */
+  public abstract boolean hasServer();
+
+  /** For frameworks: where a client without a server keeps the rows of an outbox. */
+  public Optional<MemoryOutbox> memoryOutbox() {
+    return Optional.empty();
+  }
+
+  abstract EnqueueObserver observer();
 
   abstract Enqueued store(String queue, Json task);
 
@@ -138,9 +222,12 @@ public abstract class SpoolClient {
     }
   }
 
-  private Json batchOf(List<NewTask> tasks) {
+  private Json batchOf(String queue, List<NewTask> tasks, @Nullable String traceparent) {
     Checks.range("The number of tasks", tasks.size(), 1, Checks.BATCH_ITEMS);
-    return new Json().put("tasks", tasks.stream().map(task -> task.encode(codec)).toList());
+    return new Json()
+        .put(
+            "tasks",
+            tasks.stream().map(task -> task.tracedBy(traceparent).encode(queue, codec)).toList());
   }
 
   /** The options of a client. */
@@ -150,6 +237,7 @@ public abstract class SpoolClient {
     private long timeoutMs = 30_000;
     private @Nullable Codec codec;
     private @Nullable HttpClient http;
+    private EnqueueObserver observer = EnqueueObserver.NONE;
 
     private Builder() {}
 
@@ -188,6 +276,12 @@ public abstract class SpoolClient {
       return this;
     }
 
+    /** By default, a task carries the current span of OpenTelemetry, and no span is created. */
+    public Builder enqueueObserver(EnqueueObserver observer) {
+      this.observer = requireNonNull(observer, "observer");
+      return this;
+    }
+
     /** Checks the options. The client does not connect until its first call. */
     public SpoolClient build() {
       Checks.require(
@@ -218,6 +312,7 @@ public abstract class SpoolClient {
       return new RemoteClient(
           new Transport(base, apiKey.strip(), client),
           codec != null ? codec : Codec.detect(),
+          observer,
           timeoutMs);
     }
   }

@@ -67,6 +67,11 @@ public class SpoolException extends RuntimeException {
     return this;
   }
 
+  /** Spool's own word that an object is missing, and not the 404 of a wrong address. */
+  boolean isNotFound() {
+    return code.endsWith("_not_found");
+  }
+
   boolean mayHaveTakenEffect() {
     return isTransient()
         && !(getCause() instanceof ConnectException)

@@ -45,6 +45,11 @@ public abstract class SpoolWorker implements AutoCloseable {
     return settings.concurrency();
   }
 
+  /** How long handlers may go on after {@link #close}. */
+  public Duration stopTimeout() {
+    return settings.stopTimeout();
+  }
+
   /** How many handlers are running. */
   public abstract int running();
 
@@ -88,6 +93,7 @@ public abstract class SpoolWorker implements AutoCloseable {
     private final String queue;
     private final Map<@Nullable String, WorkerSettings.Route<?>> routes = new LinkedHashMap<>();
     private final List<WorkerListener> listeners = new ArrayList<>();
+    private final List<Middleware> middleware = new ArrayList<>();
     private WorkerSettings.@Nullable Route<?> others;
     private int concurrency = 10;
     private @Nullable String workerId;
@@ -108,6 +114,16 @@ public abstract class SpoolWorker implements AutoCloseable {
      */
     public <P> Builder handle(@Nullable String type, Class<P> payloadType, Handler<P> handler) {
       return handle(type, (Type) payloadType, handler);
+    }
+
+    /** Handles the tasks of a definition, which must have the queue of this worker. */
+    public <P> Builder handle(TaskDefinition<P> definition, Handler<P> handler) {
+      Checks.require(
+          definition.queue().equals(queue),
+          "The worker of queue %s cannot handle the %s.",
+          queue,
+          definition);
+      return handle(definition.type(), definition.payloadType(), handler);
     }
 
     /** Handles tasks with a generic payload, such as {@code List<Order>}. */
@@ -173,6 +189,12 @@ public abstract class SpoolWorker implements AutoCloseable {
       return this;
     }
 
+    /** Adds middleware. The first that you add is the outermost. */
+    public Builder middleware(Middleware added) {
+      middleware.add(requireNonNull(added));
+      return this;
+    }
+
     /** Adds a listener. */
     public Builder listener(WorkerListener listener) {
       listeners.add(requireNonNull(listener));
@@ -192,7 +214,6 @@ public abstract class SpoolWorker implements AutoCloseable {
       return client.start(
           new WorkerSettings(
               queue,
-              client.codec(),
               new LinkedHashMap<>(routes),
               others,
               concurrency,
@@ -201,7 +222,11 @@ public abstract class SpoolWorker implements AutoCloseable {
               stopTimeout,
               shutdownHook,
               threads,
-              List.copyOf(listeners)));
+              new WorkerSettings.Hooks(
+                  client.codec(),
+                  client.observer(),
+                  List.copyOf(listeners),
+                  List.copyOf(middleware))));
     }
 
     /** Only logs, because the other handlers of the program may work. */

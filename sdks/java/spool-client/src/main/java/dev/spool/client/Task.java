@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CancellationException;
 
 /** A task as a handler gets it. You can call its methods from any thread. */
@@ -13,6 +15,16 @@ public final class Task<P> extends TaskView<P> {
   Task(Json fields, Codec codec, Type payloadType, Attempt attempt) {
     super(fields, codec, payloadType);
     this.attempt = attempt;
+  }
+
+  /** When the lease was to end at the dequeue. Keepalives extend the lease, but not this time. */
+  public Instant leaseExpiresAt() {
+    return Instant.parse(fields.string("leaseExpiresAt"));
+  }
+
+  /** How long the lease lasts without a keepalive. */
+  public Duration keepaliveTimeout() {
+    return Duration.ofMillis(fields.number("keepaliveTimeoutMs", 30_000));
   }
 
   /**
@@ -43,7 +55,7 @@ public final class Task<P> extends TaskView<P> {
   /** Reports any value of up to 8 KiB. The worker sends the latest value about once a second. */
   public void progress(Object value) {
     try {
-      attempt.progress.set(Json.checked("progress", codec.encode(value), Checks.PROGRESS_BYTES));
+      attempt.report(Json.checked("progress", codec.encode(value), Checks.PROGRESS_BYTES));
     } catch (IllegalArgumentException e) {
       Log.warn("A progress value of " + this + " is dropped. " + e.getMessage());
     }
@@ -70,10 +82,11 @@ public final class Task<P> extends TaskView<P> {
   }
 
   /**
-   * Adds a task that Spool enqueues into the same queue, in one transaction with the completion.
+   * Adds a task that Spool enqueues in one transaction with the completion. The task goes into the
+   * queue of its definition, or else into the same queue.
    */
   public void followUp(NewTask task) {
-    followUp(queue(), task);
+    followUp(task.queueOr(queue()), task);
   }
 
   /** Adds a follow-up for another queue. */
@@ -81,6 +94,12 @@ public final class Task<P> extends TaskView<P> {
     Checks.require(
         task.dedupMode() == NewTask.DedupMode.KEEP,
         "A follow-up cannot replace or debounce a task.");
-    attempt.addFollowUp(task.encode(codec).put("queue", Checks.queue(queue)));
+    attempt.addFollowUp(
+        attempt
+            .hooks
+            .observer()
+            .around(
+                Checks.queue(queue),
+                trace -> task.tracedBy(trace).encode(queue, codec).put("queue", queue)));
   }
 }

@@ -15,6 +15,14 @@ final class Time {
     return (System.nanoTime() - ORIGIN) / 1_000_000;
   }
 
+  static void sleep(long millis) {
+    try {
+      Thread.sleep(Math.max(0, millis));
+    } catch (InterruptedException e) {
+      throw SpoolException.interrupted(e);
+    }
+  }
+
   /** The pause after a number of failures in a row. */
   static long pause(int failures, SpoolException last) {
     long longest = Math.min(2_000, 50L << Math.min(failures, 6));

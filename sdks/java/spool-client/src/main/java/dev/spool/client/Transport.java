@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Sends one request, and turns every failure into a {@link SpoolException}. */
 final class Transport {
@@ -30,6 +32,11 @@ final class Transport {
     this.url = url;
     this.apiKey = apiKey;
     this.http = http;
+  }
+
+  /** For a segment of a path, or a value in a query. */
+  static String escape(Object value) {
+    return URLEncoder.encode(value.toString(), UTF_8).replace("+", "%20");
   }
 
   HttpRequest.Builder get(String path) {
@@ -51,6 +58,13 @@ final class Transport {
 
   /** The reader throws IllegalArgumentException if the body is not what the call returns. */
   <T> T send(HttpRequest.Builder builder, long timeoutMs, Function<Json, T> reader) {
+    return sendForText(
+        builder, timeoutMs, text -> reader.apply(text == null ? new Json() : Json.parse(text)));
+  }
+
+  /** The reader gets null for a response with the status 204. */
+  <T> T sendForText(
+      HttpRequest.Builder builder, long timeoutMs, Function<@Nullable String, T> reader) {
     var request = builder.timeout(Duration.ofMillis(timeoutMs)).build();
     long deadline = Time.now() + timeoutMs;
     HttpResponse<String> response;
@@ -85,11 +99,10 @@ final class Transport {
             .orElse(null);
     SpoolException failure;
     try {
-      Json body = response.statusCode() == 204 ? new Json() : Json.parse(response.body());
       if (response.statusCode() < 300) {
-        return reader.apply(body);
+        return reader.apply(response.statusCode() == 204 ? null : response.body());
       }
-      failure = problem(response, body);
+      failure = problem(response, Json.parse(response.body()));
     } catch (IllegalArgumentException | DateTimeException e) {
       failure = unexpected(response, e);
     }

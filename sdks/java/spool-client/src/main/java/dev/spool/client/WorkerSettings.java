@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 record WorkerSettings(
     String queue,
-    Codec codec,
     Map<@Nullable String, Route<?>> routes,
     @Nullable Route<?> others,
     int concurrency,
@@ -22,7 +21,14 @@ record WorkerSettings(
     Duration stopTimeout,
     boolean shutdownHook,
     ThreadFactory threads,
-    List<WorkerListener> listeners) {
+    Hooks hooks) {
+  /** The code of the application that takes part in each attempt, besides the handler. */
+  record Hooks(
+      Codec codec,
+      EnqueueObserver observer,
+      List<WorkerListener> listeners,
+      List<Middleware> middleware) {}
+
   record Route<P>(Type payloadType, Handler<P> handler) {}
 
   Optional<Route<?>> routeOf(Json task) {

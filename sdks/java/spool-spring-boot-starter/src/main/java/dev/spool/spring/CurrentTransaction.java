@@ -1,6 +1,8 @@
 package dev.spool.spring;
 
+import dev.spool.client.MemoryOutbox;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -33,13 +35,22 @@ final class CurrentTransaction {
     jdbc.execute(action);
   }
 
-  void afterCommit(Runnable action) {
+  /** Writes a row that is not in the database, and ends it with the transaction. */
+  void enlist(Supplier<MemoryOutbox.Row> write) {
     require();
+    MemoryOutbox.Row row = write.get();
     TransactionSynchronizationManager.registerSynchronization(
         new TransactionSynchronization() {
           @Override
           public void afterCommit() {
-            action.run();
+            row.commit();
+          }
+
+          @Override
+          public void afterCompletion(int status) {
+            if (status != STATUS_COMMITTED) {
+              row.rollBack();
+            }
           }
         });
   }

@@ -1,7 +1,6 @@
 package dev.spool.spring;
 
 import dev.spool.client.Handler;
-import dev.spool.client.SpoolWorker;
 import dev.spool.client.Task;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.InvocationTargetException;
@@ -33,17 +32,12 @@ import org.springframework.util.ReflectionUtils;
 
 /** Calls an annotated method through its bean's proxy, so that {@code @Transactional} applies. */
 final class HandlerMethod implements Handler<Object> {
-  private final String name;
-  private final @Nullable String type;
   private final Supplier<Object> bean;
   private final Method invocable;
   private final List<Class<?>> parameters;
   private final Type payloadType;
 
-  HandlerMethod(
-      String name, @Nullable String type, Class<?> owner, Method method, Supplier<Object> bean) {
-    this.name = name;
-    this.type = type;
+  HandlerMethod(Class<?> owner, Method method, Supplier<Object> bean) {
     this.bean = bean;
     Object instance = bean.get();
     Assert.state(!Modifier.isStatic(method.getModifiers()), "It must not be static.");
@@ -60,17 +54,8 @@ final class HandlerMethod implements Handler<Object> {
     payloadType = payloadTypeOf(owner, method);
   }
 
-  /** Null for the handler of all other tasks. */
-  @Nullable String type() {
-    return type;
-  }
-
-  void addTo(SpoolWorker.Builder worker) {
-    if (type == null) {
-      worker.handleOthers(payloadType, this);
-    } else {
-      worker.handle(type, payloadType, this);
-    }
+  Type payloadType() {
+    return payloadType;
   }
 
   @Override
@@ -85,11 +70,6 @@ final class HandlerMethod implements Handler<Object> {
       ReflectionUtils.rethrowException(e.getCause());
       throw e;
     }
-  }
-
-  @Override
-  public String toString() {
-    return name;
   }
 
   /** The proxy of a generic interface has only the erased signature. */

@@ -1,18 +1,19 @@
 package dev.spool.spring;
 
-import dev.spool.client.FakeSpool;
+import dev.spool.client.EnqueueObserver;
 import dev.spool.client.SpoolClient;
 import dev.spool.client.outbox.Outbox;
 import java.sql.SQLException;
-import java.util.List;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 @Configuration(proxyBeanMethods = false)
@@ -22,13 +23,21 @@ class OutboxConfiguration {
   private final SpoolClient client;
   private final DataSource dataSource;
   private final Outbox outbox;
+  private final boolean hasDatabase;
 
   OutboxConfiguration(SpoolProperties properties, SpoolClient client, BeanFactory beans) {
     this.settings = properties.outbox();
     this.client = client;
     String name = settings.dataSource();
-    dataSource =
-        name == null ? beans.getBean(DataSource.class) : beans.getBean(name, DataSource.class);
+    hasDatabase =
+        client.hasServer()
+            || beans.getBeanProvider(DataSource.class).stream().findAny().isPresent();
+    if (hasDatabase) {
+      dataSource =
+          name == null ? beans.getBean(DataSource.class) : beans.getBean(name, DataSource.class);
+    } else {
+      dataSource = new SimpleDriverDataSource();
+    }
     outbox =
         new Outbox(client, dataSource)
             .withTable(settings.table())
@@ -44,14 +53,31 @@ class OutboxConfiguration {
   @Bean
   @Lazy(false)
   @DependsOnDatabaseInitialization
-  SpoolOutbox spoolOutbox() throws SQLException {
+  @Fallback
+  SpoolOutbox spoolOutbox(EnqueueObserver observer) throws SQLException {
     var transaction = new CurrentTransaction(dataSource);
-    if (client instanceof FakeSpool) {
-      return (queue, task) -> {
-        List<String> tasks = List.of(outbox.toJson(queue, task));
-        transaction.afterCommit(() -> client.enqueueJson(queue, tasks));
-      };
-    }
+    SpoolOutbox rows =
+        client.hasServer()
+            ? tableOutbox(transaction)
+            : new TablelessOutbox(client, outbox, hasDatabase ? transaction : null);
+    return (queue, task) ->
+        observer.around(
+            queue,
+            trace -> {
+              rows.enqueue(
+                  queue,
+                  trace == null || task.traceparent().isPresent()
+                      ? task
+                      : task.withTraceparent(trace));
+              return task;
+            });
+  }
+
+  long unsentRows() throws SQLException {
+    return outbox.status().pending();
+  }
+
+  private SpoolOutbox tableOutbox(CurrentTransaction transaction) throws SQLException {
     if (settings.createTable()) {
       outbox.createTable();
     }
@@ -64,13 +90,12 @@ class OutboxConfiguration {
   }
 
   @Bean
-  @ConditionalOnMissingBean(FakeSpool.class)
   @ConditionalOnProperty(
       name = "spool.outbox.relay.enabled",
       havingValue = "true",
       matchIfMissing = true)
-  RelayLifecycle spoolOutboxRelay() {
-    return new RelayLifecycle(outbox, settings.relay(), isRouting());
+  @Nullable RelayLifecycle spoolOutboxRelay() {
+    return client.hasServer() ? new RelayLifecycle(outbox, settings.relay(), isRouting()) : null;
   }
 
   /** Also behind a proxy, such as the usual LazyConnectionDataSourceProxy. */

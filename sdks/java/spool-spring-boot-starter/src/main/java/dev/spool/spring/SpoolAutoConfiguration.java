@@ -3,18 +3,29 @@ package dev.spool.spring;
 import static java.util.Objects.requireNonNull;
 
 import dev.spool.client.Codec;
+import dev.spool.client.EnqueueObserver;
 import dev.spool.client.PushVerifier;
 import dev.spool.client.SpoolClient;
+import io.micrometer.observation.ObservationRegistry;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.Objects;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -49,13 +60,39 @@ public final class SpoolAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  SpoolClient spoolClient(SpoolProperties properties, Codec codec) {
-    return SpoolClient.builder()
-        .url(required(properties.url(), "spool.url", "SPOOL_URL"))
-        .apiKey(required(properties.apiKey(), "spool.api-key", "SPOOL_API_KEY"))
-        .timeout(properties.timeout())
-        .codec(codec)
-        .build();
+  SpoolClient spoolClient(
+      SpoolProperties properties,
+      Codec codec,
+      EnqueueObserver observer,
+      ObjectProvider<SslBundles> bundles) {
+    var builder =
+        SpoolClient.builder()
+            .url(required(properties.url(), "spool.url", "SPOOL_URL"))
+            .apiKey(required(properties.apiKey(), "spool.api-key", "SPOOL_API_KEY"))
+            .timeout(properties.timeout())
+            .codec(codec)
+            .enqueueObserver(observer);
+    String bundle = properties.ssl().bundle();
+    if (bundle != null && !bundle.isBlank()) {
+      try {
+        builder.httpClient(httpClientOf(bundles.getObject().getBundle(bundle)));
+      } catch (NoSuchSslBundleException e) {
+        throw new IllegalStateException("Check spool.ssl.bundle: " + e.getMessage(), e);
+      }
+    }
+    return builder.build();
+  }
+
+  @Bean
+  @Fallback
+  SpoolObservations spoolObservations(ObjectProvider<ObservationRegistry> registries) {
+    return new SpoolObservations(registries);
+  }
+
+  @Bean
+  StartupDeclarations spoolStartupDeclarations(
+      ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
+    return new StartupDeclarations(context, client, properties.declare());
   }
 
   /** Lazy, because an application that does not use the bean may have anything in the property. */
@@ -64,13 +101,27 @@ public final class SpoolAutoConfiguration {
   @ConditionalOnMissingBean
   @Conditional(HasPushSecret.class)
   PushVerifier spoolPushVerifier(SpoolProperties properties, SpoolClient client) {
-    return new PushVerifier(requireNonNull(properties.push().secret()), client.codec());
+    // A mock has no codec.
+    return new PushVerifier(
+        requireNonNull(properties.push().secret()),
+        Objects.requireNonNullElseGet(client.codec(), Codec::detect));
   }
 
   @Bean
   WorkerLifecycle spoolWorkers(
       ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
     return new WorkerLifecycle(context, client, properties.worker());
+  }
+
+  private static HttpClient httpClientOf(SslBundle bundle) {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(Duration.ofSeconds(5))
+        .sslContext(bundle.createSslContext())
+        .sslParameters(
+            new SSLParameters(
+                bundle.getOptions().getCiphers(), bundle.getOptions().getEnabledProtocols()))
+        .build();
   }
 
   private static boolean isSet(@Nullable String value) {

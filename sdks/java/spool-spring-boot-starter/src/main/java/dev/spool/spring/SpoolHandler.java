@@ -15,12 +15,14 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface SpoolHandler {
-  /** The queue. It may contain <code>${...}</code> placeholders. */
+  /**
+   * The queue. It may contain <code>${...}</code> placeholders and <code>#{...}</code> expressions.
+   */
   String queue();
 
   /**
-   * The type of task. It may contain placeholders. By default, the method gets all tasks of the
-   * queue that have no other handler.
+   * The type of task. It may contain placeholders and expressions. By default, the method gets all
+   * tasks of the queue that have no other handler.
    */
   String type() default "";
 }

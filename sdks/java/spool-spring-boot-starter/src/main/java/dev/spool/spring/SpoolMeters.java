@@ -13,13 +13,10 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -51,7 +48,7 @@ class SpoolMeters implements SmartInitializingSingleton {
         });
   }
 
-  private void bindWorker(MeterRegistry registry, String queue, List<HandlerMethod> handlers) {
+  private void bindWorker(MeterRegistry registry, String queue, List<FoundHandler<?>> handlers) {
     Supplier<Optional<SpoolWorker>> worker =
         () -> Optional.ofNullable(workers.workers().get(queue));
     Gauge.builder("spool.worker.running", () -> worker.get().map(SpoolWorker::running).orElse(0))
@@ -60,12 +57,7 @@ class SpoolMeters implements SmartInitializingSingleton {
     Gauge.builder("spool.worker.slots", () -> worker.get().map(SpoolWorker::concurrency).orElse(0))
         .tag("queue", queue)
         .register(registry);
-    // Producers choose types freely, so only those of handlers become tags.
-    Set<String> types =
-        handlers.stream()
-            .map(HandlerMethod::type)
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
+    var typeTag = FoundHandler.typeTagOf(handlers);
     workers.listen(
         queue,
         new WorkerListener() {
@@ -73,7 +65,7 @@ class SpoolMeters implements SmartInitializingSingleton {
           public void onEnd(Task<?> task, Outcome outcome, Duration duration) {
             Timer.builder("spool.worker.attempts")
                 .tag("queue", queue)
-                .tag("type", task.type().filter(types::contains).orElse("other"))
+                .tag("type", typeTag.apply(task))
                 .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                 .register(registry)
                 .record(duration);

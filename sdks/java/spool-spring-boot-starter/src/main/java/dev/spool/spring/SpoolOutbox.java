@@ -14,4 +14,9 @@ public interface SpoolOutbox {
    * @throws org.springframework.dao.DataAccessException if the insert fails
    */
   void enqueue(String queue, NewTask task);
+
+  /** Writes a task of a {@link dev.spool.client.TaskDefinition}. */
+  default void enqueue(NewTask task) {
+    enqueue(task.queue(), task);
+  }
 }

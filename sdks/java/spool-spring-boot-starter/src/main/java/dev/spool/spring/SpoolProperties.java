@@ -12,15 +12,25 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param url Address of Spool.
  * @param apiKey API key of the application.
  * @param timeout Longest time of a call to Spool, including its retries.
+ * @param declare Whether to apply the declared queues and schedules at the start.
  */
 @ConfigurationProperties("spool")
 record SpoolProperties(
     @Nullable String url,
     @Nullable String apiKey,
     @DefaultValue("30s") Duration timeout,
+    boolean declare,
+    @DefaultValue Ssl ssl,
     @DefaultValue Workers worker,
     @DefaultValue Push push,
     @DefaultValue OutboxSettings outbox) {
+
+  /**
+   * The connection to Spool.
+   *
+   * @param bundle Name of the SSL bundle with the certificates.
+   */
+  record Ssl(@Nullable String bundle) {}
 
   /**
    * The endpoint for push delivery.

@@ -1,5 +1,6 @@
 package dev.spool.spring;
 
+import dev.spool.client.Middleware;
 import dev.spool.client.SpoolClient;
 import dev.spool.client.SpoolWorker;
 import dev.spool.client.WorkerListener;
@@ -9,11 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Runs one worker for each queue that has handlers. */
@@ -24,7 +27,7 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
   private final ConfigurableApplicationContext context;
   private final SpoolClient client;
   private final SpoolProperties.Workers settings;
-  private final Supplier<Map<String, List<HandlerMethod>>> handlers;
+  private final Supplier<Map<String, List<FoundHandler<?>>>> handlers;
   private final Map<String, WorkerListener> listeners = new ConcurrentHashMap<>();
   private final Map<String, SpoolWorker> workers = new ConcurrentSkipListMap<>();
   private final Map<String, CompletableFuture<?>> stops = new ConcurrentHashMap<>();
@@ -41,7 +44,7 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
   }
 
   /** By queue. Call it only when all singletons exist. */
-  Map<String, List<HandlerMethod>> handlers() {
+  Map<String, List<FoundHandler<?>>> handlers() {
     return handlers.get();
   }
 
@@ -56,31 +59,65 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
   @Override
   public void start() {
     // No task runs unless the settings of all queues are valid.
-    List<SpoolWorker.Builder> builders = handlers().keySet().stream().map(this::builderOf).toList();
+    List<SpoolWorker.Builder> builders =
+        handlers().keySet().stream().flatMap(queue -> builderOf(queue).stream()).toList();
     for (SpoolWorker.Builder builder : builders) {
       SpoolWorker worker = builder.start();
       workers.put(worker.queue(), worker);
     }
   }
 
-  private SpoolWorker.Builder builderOf(String queue) {
-    List<HandlerMethod> methods = handlers().get(queue);
+  /** Empty if the client is a mock, which has no workers. */
+  private Optional<SpoolWorker.Builder> builderOf(String queue) {
+    List<FoundHandler<?>> methods = handlers().get(queue);
     try {
-      var builder =
-          client
-              .worker(queue)
-              .shutdownHook(false)
-              .stopTimeout(settings.stopTimeout())
-              .concurrency(settings.queueConcurrency().getOrDefault(queue, settings.concurrency()));
+      var builder = client.worker(queue);
+      if (builder == null) {
+        return Optional.empty();
+      }
+      builder
+          .shutdownHook(false)
+          .stopTimeout(settings.stopTimeout())
+          .concurrency(settings.queueConcurrency().getOrDefault(queue, settings.concurrency()));
       Optional.ofNullable(settings.id()).ifPresent(builder::workerId);
       Optional.ofNullable(settings.keepaliveTimeout()).ifPresent(builder::keepaliveTimeout);
       Optional.ofNullable(listeners.get(queue)).ifPresent(builder::listener);
       methods.forEach(method -> method.addTo(builder));
-      return builder;
+      if (wantsVirtualThreads()) {
+        builder.threadFactory(virtualThreads(queue));
+      }
+      builder.middleware(
+          context.getBean(SpoolObservations.class).ofAttempts(FoundHandler.typeTagOf(methods)));
+      context.getBeanProvider(Middleware.class).orderedStream().forEach(builder::middleware);
+      context.getBeanProvider(WorkerListener.class).orderedStream().forEach(builder::listener);
+      context
+          .getBeanProvider(SpoolWorkerCustomizer.class)
+          .orderedStream()
+          .forEach(customizer -> customizer.customize(queue, builder));
+      return Optional.of(builder);
     } catch (IllegalArgumentException e) {
       throw new IllegalStateException(
           "Check spool.worker.* and the @SpoolHandler of " + methods + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Boot's own class for this question is in different packages in Boot 3 and 4. */
+  private boolean wantsVirtualThreads() {
+    return Runtime.version().feature() >= 21
+        && context
+            .getEnvironment()
+            .getProperty("spring.threads.virtual.enabled", Boolean.class, false);
+  }
+
+  private ThreadFactory virtualThreads(String queue) {
+    ThreadFactory threads =
+        new VirtualThreadTaskExecutor("spool-" + queue + "-").getVirtualThreadFactory();
+    return work -> {
+      Thread thread = threads.newThread(work);
+      // It would get the class loader of the thread that all workers of the JVM share.
+      thread.setContextClassLoader(context.getClassLoader());
+      return thread;
+    };
   }
 
   /** Begins the stop early, so that handlers and web requests use the same grace period. */
@@ -107,7 +144,7 @@ final class WorkerLifecycle implements SmartLifecycle, ApplicationListener<Conte
     workers.forEach(
         (queue, worker) -> {
           if (!stops.containsKey(queue)) {
-            stops.put(queue, worker.stopAsync(settings.stopTimeout()));
+            stops.put(queue, worker.stopAsync(worker.stopTimeout()));
           }
         });
   }

@@ -167,7 +167,7 @@ class SpoolOutboxTest {
                   });
 
               assertRefused(outbox, "@Transactional");
-              assertThat(context).doesNotHaveBean(RelayLifecycle.class);
+              assertThat(context.getBeanProvider(RelayLifecycle.class).getIfAvailable()).isNull();
               assertThat(context.getBean(FakeSpool.class).enqueued("q", Integer.class))
                   .map(TaskView::payload)
                   .containsExactly(1);

@@ -102,6 +102,11 @@ public final class Outbox {
     table.insert(transaction, queue, TaskText.parse(json).orElseThrow().string("threadId"), json);
   }
 
+  /** Writes a task of a {@link dev.spool.client.TaskDefinition}. */
+  public void enqueue(Connection transaction, NewTask task) throws SQLException {
+    enqueue(transaction, task.queue(), task);
+  }
+
   /**
    * Returns the text that {@link #enqueue} writes into the column {@code task}.
    *

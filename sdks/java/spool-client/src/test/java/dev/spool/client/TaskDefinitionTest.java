@@ -1,0 +1,99 @@
+package dev.spool.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TaskDefinitionTest {
+  static final TaskDefinition<Integer> COUNT = TaskDefinition.of("q", "count", Integer.class);
+
+  final FakeSpool spool = new FakeSpool();
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "spool.enqueue(count.task((%s) null).withPriority(1))",
+        "spool.worker(null).handle(count, (Task<%s> task) -> null)"
+      })
+  void aWrongPayloadDoesNotCompile(String call, @TempDir Path folder) throws Exception {
+    String library =
+        Path.of(Task.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    var codes = new ArrayList<Integer>();
+    for (String payload : List.of("Integer", "String")) {
+      Path file =
+          Files.writeString(
+              folder.resolve("Use.java"),
+              "import dev.spool.client.*; class Use { void use(SpoolClient spool, TaskDefinition<Integer> count) { "
+                  + call.formatted(payload)
+                  + "; } }");
+      codes.add(
+          ToolProvider.getSystemJavaCompiler()
+              .run(
+                  null,
+                  null,
+                  java.io.OutputStream.nullOutputStream(),
+                  "-cp",
+                  library,
+                  file.toString()));
+    }
+    assertThat(codes).containsExactly(0, 1);
+  }
+
+  @Test
+  void givesItsQueueToEnqueuesJoinsAndFollowUps() {
+    spool.enqueue(COUNT.task(1));
+    spool.enqueue("q", NewTask.of("other", "text"));
+    spool.enqueueJoin("parts", List.of(NewTask.of(0)), NewJoin.of(COUNT.task(2)));
+    assertThat(spool.enqueued(COUNT)).map(TaskView::payload).containsExactly(1, 2);
+    var run =
+        spool.run(
+            NewTask.of(0),
+            Integer.class,
+            task -> {
+              task.followUp(COUNT.task(3));
+              return null;
+            });
+    assertThat(run.followUps(Integer.class)).map(TaskView::queue).containsExactly("q");
+  }
+
+  @Test
+  void refusesAnotherQueue() {
+    assertThatThrownBy(() -> spool.enqueue("x", COUNT.task(1)))
+        .hasMessageContaining("defined for the queue q");
+    assertThatThrownBy(() -> spool.worker("x").handle(COUNT, task -> null))
+        .hasMessageContaining("count of queue q");
+    assertThatThrownBy(() -> spool.enqueue(NewTask.of(1))).hasMessageContaining("has no queue");
+  }
+
+  @Test
+  void aNewTaskShowsItsOptions() {
+    var hour = Duration.ofHours(1);
+    var task =
+        COUNT
+            .task(1)
+            .withDelay(hour)
+            .withTags("a")
+            .withPriority(2)
+            .withBackoff(Backoff.fixed(hour))
+            .withExpiresAt(Instant.EPOCH);
+    assertThat(task.payload()).isEqualTo(1);
+    assertThat(task.type()).contains("count");
+    assertThat(task.delay()).contains(hour);
+    assertThat(task.scheduledAt()).isEmpty();
+    assertThat(task.tags()).containsExactly("a");
+    assertThat(task.priority()).contains(2);
+    assertThat(task.backoff()).contains(Backoff.fixed(hour));
+    assertThat(task.expiresAt()).contains(Instant.EPOCH);
+  }
+}

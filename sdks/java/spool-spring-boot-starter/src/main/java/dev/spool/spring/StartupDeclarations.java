@@ -1,0 +1,79 @@
+package dev.spool.spring;
+
+import dev.spool.client.Declarations;
+import dev.spool.client.SpoolClient;
+import java.util.List;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.Assert;
+
+/**
+ * Applies the declared queues and schedules before the web server, the workers and the relay start.
+ */
+final class StartupDeclarations implements SmartInitializingSingleton {
+  private final ConfigurableApplicationContext context;
+  private final SpoolClient client;
+  private final boolean isEnabled;
+
+  StartupDeclarations(
+      ConfigurableApplicationContext context, SpoolClient client, boolean isEnabled) {
+    this.context = context;
+    this.client = client;
+    this.isEnabled = isEnabled;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    Binder binder = Binder.get(context.getEnvironment());
+    List<String> unbound = unboundProperties(binder);
+    List<String> unknown =
+        unbound.stream().filter(name -> !name.matches("spool\\.queues[.\\[].*")).toList();
+    var log = LogFactory.getLog(StartupDeclarations.class);
+    if (!unknown.isEmpty()) {
+      String message = "The starter of Spool has no property " + String.join(", ", unknown) + ".";
+      // Without spool.declare, an application may keep properties of its own under the prefix.
+      Assert.state(!isEnabled, message);
+      log.warn(message);
+    }
+    if (isEnabled) {
+      client.declare(
+          context
+              .getBeanProvider(Declarations.class)
+              .orderedStream()
+              .reduce(new Declarations(), Declarations::and)
+              .and(QueueProperties.read(binder)));
+    } else if (unbound.size() > unknown.size()
+        || context.getBeanNamesForType(Declarations.class).length > 0) {
+      log.info(
+          "The declared queues and schedules are not applied, because spool.declare is not true.");
+    }
+  }
+
+  /**
+   * Leaves out variables and system properties, because other programs of Spool read SPOOL_* too.
+   */
+  private static List<String> unboundProperties(Binder binder) {
+    try {
+      binder.bind(
+          "spool",
+          Bindable.of(SpoolProperties.class),
+          new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter()));
+      return List.of();
+    } catch (BindException e) {
+      // Any other failure is about a value that only a converter of the application can read.
+      return e.getCause() instanceof UnboundConfigurationPropertiesException unbound
+          ? unbound.getUnboundProperties().stream()
+              .map(property -> property.getName().toString())
+              .toList()
+          : List.of();
+    }
+  }
+}

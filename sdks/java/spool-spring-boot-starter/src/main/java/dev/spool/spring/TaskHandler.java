@@ -1,0 +1,29 @@
+package dev.spool.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.spool.client.Handler;
+import dev.spool.client.TaskDefinition;
+
+/**
+ * A bean that gives a {@link TaskDefinition} its handler. Unlike with {@link SpoolHandler}, the
+ * compiler checks that both have the same payload. The payload is always validated as with
+ * {@code @Valid}.
+ */
+public final class TaskHandler<P> {
+  final TaskDefinition<P> definition;
+  final Handler<P> handler;
+
+  private TaskHandler(TaskDefinition<P> definition, Handler<P> handler) {
+    this.definition = requireNonNull(definition, "definition");
+    this.handler = requireNonNull(handler, "handler");
+  }
+
+  /**
+   * Refer to the method of an injected bean, and not of {@code this}, so that
+   * {@code @Transactional} applies.
+   */
+  public static <P> TaskHandler<P> of(TaskDefinition<P> definition, Handler<P> handler) {
+    return new TaskHandler<>(definition, handler);
+  }
+}
