@@ -10,8 +10,8 @@ from shop.tasks import REMIND, Reminder
 @transaction.atomic
 def place(customer: str) -> int:
     order_id: int = Order.objects.create(customer=customer).pk
-    tags = [f"reminder-{order_id}"]
-    outbox.enqueue(REMIND.task(Reminder(order_id), delay=timedelta(days=1), tags=tags))
+    task = REMIND.task(Reminder(order_id), delay=timedelta(days=1), tags=[f"reminder-{order_id}"])
+    outbox.enqueue_defined(task)
     return order_id
 
 

@@ -32,7 +32,7 @@ worker = Worker(
 )
 
 
-@worker.handler(REMIND)
+@worker.handler_for(REMIND)
 def remind(task: Task[Reminder]) -> str:
     order = Order.objects.get(pk=task.payload.order_id)
     if order.paid:
@@ -40,7 +40,7 @@ def remind(task: Task[Reminder]) -> str:
     return f"Reminded {order.customer}"
 
 
-@worker.handler(REPORT)
+@worker.handler_for(REPORT)
 def report(task: Task[None]) -> str:
     due_at = task.schedule.due_at if task.schedule else task.enqueued_at
     day = timezone.localdate(due_at) - timedelta(days=1)

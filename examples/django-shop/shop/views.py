@@ -9,7 +9,7 @@ from shop.tasks import REPORT
 
 @require_POST
 def start_report(request: HttpRequest) -> JsonResponse:
-    return JsonResponse({"id": client.enqueue(REPORT.task(None)).id}, status=202)
+    return JsonResponse({"id": client.enqueue_defined(REPORT.task(None)).id}, status=202)
 
 
 def show_report(request: HttpRequest, task_id: str) -> JsonResponse:

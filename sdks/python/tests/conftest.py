@@ -69,8 +69,9 @@ def server():
 def key(rest):
     """Creates a key with the given scopes."""
 
-    def create(*scopes):
-        created = rest.post("/api-keys", json={"name": uuid4().hex, "scopes": scopes}).json()
+    def create(*scopes, **more):
+        body = {"name": uuid4().hex, "scopes": scopes, **more}
+        created = rest.post("/api-keys", json=body).json()
         return next(value for value in created.values() if str(value).startswith("spool_"))
 
     return create

@@ -223,3 +223,26 @@ def test_sentry_gets_each_death_once_with_its_own_user(start, server, client, qu
         (ids[1], None),
     ]
     assert b"classified" not in sent
+
+
+def test_a_missing_scope_stops_the_start_without_declarations(start, key):
+    status, output = end_of(start(1, SPOOL_API_KEY=key("read")))
+    assert (status, output.count('"work"')) == (2, 1)
+
+
+SLOW_SENTRY = """
+import sys, sentry_sdk.transport
+
+class Buffered(sentry_sdk.transport.Transport):
+    def capture_envelope(self, envelope): ...
+    def flush(self, *_, **__): print("flushed", file=sys.stderr)
+
+sentry_sdk.init(os.environ["DSN"], transport=Buffered, default_integrations=False)
+worker.handler("stop")(lambda task: worker.stop(0) or time.sleep(600))
+"""
+
+
+def test_sentry_sends_its_events_before_an_exit_with_a_stuck_handler(start, server, client, queue):
+    client.enqueue(queue, NewTask(0, type="stop"))
+    status, output = end_of(start(1, SLOW_SENTRY, DSN=f"{server.url.replace('//', '//key@')}/1"))
+    assert (status, "flushed" in output) == (1, True), output

@@ -117,3 +117,14 @@ def test_a_missing_scope_stops_the_start_even_without_a_change(access, key, queu
     client = Client(access["url"], key(*{"admin", "read", "work"} - {missing}))
     with pytest.raises(SpoolError, match=rf"\b{missing}\b"):
         worker_of(queue, client, queues={queue: {}}).start()
+
+
+def test_a_missing_queue_stops_the_start(client):
+    with pytest.raises(SpoolError, match='no queue "misspelt"'):
+        worker_of("misspelt", client).start()
+
+
+def test_a_key_for_other_queues_stops_the_start(access, key, queue):
+    client = Client(access["url"], key("work", queues=["other"]))
+    with pytest.raises(SpoolError, match=f"{queue}.*no access"):
+        worker_of(queue, client).start()

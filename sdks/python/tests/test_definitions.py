@@ -42,6 +42,15 @@ def test_a_task_has_every_field_of_a_dequeue(schemas):
     assert run.result == len(names)
 
 
+def test_a_worker_gets_no_other_field_in_a_queue_with_lookahead(client, queue):
+    client.put_queue(queue, {"lookahead": 5})
+    first, *_ = client.enqueue_batch(queue, [NewTask(0, thread_id=queue)] * 3)
+    worker = Worker(queue, client=client)
+    worker.default_handler(lambda task: list(task._fields.members))
+    with worker:
+        assert names_of({"properties": client.wait_for(first.id, timeout=60)}) <= set(dir(Task))
+
+
 def test_a_schedule_has_every_setting_except_the_pause(schemas):
     names = names_of(schemas["ScheduleConfiguration"]) | names_of(schemas["ScheduleSpec"])
     assert names ^ {field.name for field in fields(Schedule)} == {"name", "specs", "paused", "note"}
@@ -71,9 +80,9 @@ def test_a_definition_takes_every_option():
 
 def test_a_definition_gives_queue_type_and_class():
     worker = Worker("orders")
-    worker.handler(CHARGE)(lambda task: task.follow_up(MAIL.task(None)) or task.payload.id)
+    worker.handler_for(CHARGE)(lambda task: task.follow_up(MAIL.task(None)) or task.payload.id)
     fake = FakeClient()
-    fake.enqueue(CHARGE.task(Order(7)))
+    fake.enqueue_defined(CHARGE.task(Order(7)))
     fake.enqueue_join("orders", [CHARGE.task(Order(8))], MAIL.task(None))
     run = fake.run(worker, fake.enqueued("orders")[0])
     assert run.result == 7
@@ -85,10 +94,11 @@ def test_a_definition_gives_queue_type_and_class():
     ("mistake", "message"),
     [
         (lambda: CHARGE.task({"id": 1}), "payload of charge must be Order"),
-        (lambda: Worker("mail").handler(CHARGE), "defined for the queue orders"),
+        (lambda: Worker("mail").handler_for(CHARGE), "defined for the queue orders"),
         (lambda: FakeClient().enqueue("a", MAIL.task(None)), "defined for the queue mail"),
         (lambda: FakeClient().enqueue_batch("a", [MAIL.task(None)]), "defined for the queue mail"),
-        (lambda: FakeClient().enqueue(NewTask(0)), "Pass a queue"),
+        (lambda: FakeClient().enqueue_defined(NewTask(0)), "enqueue with a queue"),
+        (lambda: Worker("mail").handler(MAIL), "handler_for"),
         (lambda: Schedule("a", NewTask(0), every=1), "needs a queue"),
         (lambda: Schedule("a", MAIL.task(None)), "cron or every"),
         (lambda: Schedule("a", MAIL.task(None, delay=0), every=1), "cannot have delay"),
@@ -98,6 +108,50 @@ def test_a_definition_gives_queue_type_and_class():
 def test_a_mistake_is_named(mistake, message):
     with pytest.raises((TypeError, ValueError), match=message):
         mistake()
+
+
+SUBCLASSES = """
+from collections.abc import Callable
+from typing import Any, TypeVar
+from spool import *
+from spool.outbox import Outbox
+from spool.testing import FakeClient
+
+P = TypeVar("P")
+R = TypeVar("R")
+seen: list[str | None] = []
+
+class OwnClient(FakeClient):
+    def enqueue(self, queue: str, task: NewTask) -> Enqueued:
+        seen.append(queue)
+        return super().enqueue(queue, task)
+
+class OwnAsyncClient(AsyncClient):
+    async def enqueue(self, queue: str, task: NewTask) -> Enqueued:
+        return await super().enqueue(queue, task)
+
+class OwnOutbox(Outbox):
+    def enqueue(self, connection: Any, queue: str, task: NewTask) -> None:
+        seen.append(queue)
+
+class OwnWorker(Worker):
+    def handler(
+        self, type: str | None
+    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
+        seen.append(type)
+        return super().handler(type)
+"""
+
+
+def test_a_definition_reaches_the_methods_of_a_subclass():
+    own = {}
+    exec(SUBCLASSES, own)
+    worker, fake = own["OwnWorker"]("orders"), own["OwnClient"]()
+    worker.handler_for(CHARGE)(lambda task: task.payload.id)
+    fake.enqueue_defined(CHARGE.task(Order(7)))
+    own["OwnOutbox"]().enqueue_defined(None, MAIL.task(None))
+    assert fake.run(worker, fake.enqueued("orders")[0]).result == 7
+    assert own["seen"] == ["charge", "orders", "mail"]
 
 
 PROGRAM = """
@@ -113,27 +167,27 @@ class Order:
 CHARGE = TaskDefinition("orders", "charge", Order)
 client, worker = FakeClient(), Worker("orders")
 
-@worker.handler(CHARGE)
+@worker.handler_for(CHARGE)
 async def right(task: Task[Order]) -> None: ...
 @worker.handler("other")
 def by_name(task: Task[int]) -> int: return task.payload
-@worker.handler(CHARGE)  # wrong
+@worker.handler_for(CHARGE)  # wrong
 def other(task: Task[int]) -> None: ...
 @worker.middleware
 def plain(task: Task) -> Iterator[None]: yield
 @worker.middleware
 async def awaiting(task: Task) -> AsyncIterator[None]: yield
 
-client.enqueue(CHARGE.task(Order(1), delay=1))
+client.enqueue_defined(CHARGE.task(Order(1), delay=1))
 client.enqueue(queue="a", task=NewTask(1))
 client.run(right, CHARGE.task(Order(1)), attempt=2)
 client.put_queue("a", QueueSettings(limits={"maxLive": 1}))
 TaskDefinition("a", "b", list[int]).task([1])
 result: str | None = client.get_task("1", str).result
-client.enqueue(CHARGE.task("1"))  # wrong
-client.enqueue(CHARGE.task(None))  # wrong
-client.enqueue(CHARGE.task(Order(1), dealy=1))  # wrong
-client.enqueue(NewTask(1))  # wrong
+client.enqueue_defined(CHARGE.task("1"))  # wrong
+client.enqueue_defined(CHARGE.task(None))  # wrong
+client.enqueue_defined(CHARGE.task(Order(1), dealy=1))  # wrong
+client.enqueue_defined(NewTask(1))  # wrong
 client.enqueue("orders")  # wrong
 TaskDefinition("a", "b").task(1)  # wrong
 TaskDefinition("a", "b", list[int]).task(["1"])  # wrong
@@ -143,7 +197,8 @@ Declarations(queues={"a": {"backoff": {"type": "linear"}}})  # wrong
 
 
 def test_strict_mypy_refuses_exactly_the_wrong_lines():
-    options = ["--strict", "--config-file=", "--cache-dir=.mypy_cache/user", "-c", PROGRAM]
+    program = PROGRAM + SUBCLASSES
+    options = ["--strict", "--config-file=", "--cache-dir=.mypy_cache/user", "-c", program]
     output = subprocess.run(
         [sys.executable, "-m", "mypy", *options], capture_output=True, text=True
     ).stdout

@@ -267,10 +267,10 @@ def test_a_fake_reads_and_relays_the_rows_of_each_writer() -> None:
     with closing(engine.raw_connection()) as own:
         for rows in (by_alchemy.rows(engine), by_django.rows(), by_dbapi.rows(own)):
             with engine.begin() as connection:
-                by_alchemy.enqueue(connection, defined.task(1))
-                by_dbapi.enqueue(connection.connection, defined.task(2))
+                by_alchemy.enqueue_defined(connection, defined.task(1))
+                by_dbapi.enqueue_defined(connection.connection, defined.task(2))
             with transaction.atomic():
-                by_django.enqueue(defined.task(3))
+                by_django.enqueue_defined(defined.task(3))
             fake = FakeClient(outbox=rows)
             assert [row.payload for row in fake.outbox_rows()] == [1, 2, 3]
             fake.relay()

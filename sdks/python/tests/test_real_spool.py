@@ -1,7 +1,7 @@
 import pytest
 import sqlalchemy as sa
 
-from spool import Backoff, NewTask, SpoolError, Worker
+from spool import Backoff, Declarations, NewTask, Schedule, SpoolError, Worker
 from spool.outbox.sqlalchemy import SQLAlchemyOutbox
 from spool.testing import RealSpool
 
@@ -57,3 +57,16 @@ def test_a_hold_does_not_reach_the_next_test(client, queue):
             task = client.enqueue(queue, NewTask(0, thread_id=queue))
             spool.drain()
             assert client.get_task(task.id).state == "DEAD"
+
+
+def test_no_new_join_or_schedule_is_left_to_enqueue_tasks(client, queue):
+    old, new = (Schedule(queue + end, NewTask(0), queue=queue, cron="@yearly") for end in "ab")
+    client.put_schedule(old)
+    with RealSpool(client, Worker(queue, declare=Declarations(schedules=[old, new]))):
+        client.request("POST", f"/v1/schedules/{new.name}/trigger")
+        client.enqueue_join(queue, [NewTask(0)], NewTask("final"))
+    assert [client.delete_schedule(one.name) for one in (old, new)] == [True, False]
+    assert (
+        client.request("GET", "/v1/joins", query={"queue": queue, "state": "open"})["items"] == []
+    )
+    assert client.request("GET", "/v1/tasks", query={"queue": queue})["items"] == []

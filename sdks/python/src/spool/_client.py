@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from ssl import SSLContext
-from typing import TYPE_CHECKING, overload
+from typing import TYPE_CHECKING
 
 from . import _calls
 from ._codec import Codec
 from ._declarations import Declarations, apply
-from ._definition import DefinedTask, addressed
+from ._definition import DefinedTask, checked_queue, defined_queue
 from ._endpoint import Endpoint
 from ._new_task import NewTask
 from ._producer import Enqueued, EnqueuedJoin, Producer
@@ -67,13 +67,13 @@ class Client(BaseClient):
         """
         run_blocking(self._producer.put_queue(queue, settings))
 
-    @overload
-    def enqueue(self, queue: str, task: NewTask) -> Enqueued: ...
-    @overload
-    def enqueue(self, task: DefinedTask, /) -> Enqueued: ...
-    def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> Enqueued:
+    def enqueue(self, queue: str, task: NewTask) -> Enqueued:
         """Enqueues a task."""
-        return run_blocking(self._producer.enqueue(*addressed(queue, task)))
+        return run_blocking(self._producer.enqueue(checked_queue(queue, task), task))
+
+    def enqueue_defined(self, task: DefinedTask) -> Enqueued:
+        """Calls `enqueue` with the queue of the task's definition."""
+        return self.enqueue(defined_queue(task), task)
 
     def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> list[Enqueued]:
         """Enqueues up to 1,000 tasks. Spool stores either all of them or none."""
@@ -210,13 +210,13 @@ class AsyncClient(BaseClient):
         """Creates a queue, or replaces all its settings. See `Client.put_queue`."""
         await self._producer.put_queue(queue, settings)
 
-    @overload
-    async def enqueue(self, queue: str, task: NewTask) -> Enqueued: ...
-    @overload
-    async def enqueue(self, task: DefinedTask, /) -> Enqueued: ...
-    async def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> Enqueued:
+    async def enqueue(self, queue: str, task: NewTask) -> Enqueued:
         """Enqueues a task. A cancelled call may have taken effect."""
-        return await self._producer.enqueue(*addressed(queue, task))
+        return await self._producer.enqueue(checked_queue(queue, task), task)
+
+    async def enqueue_defined(self, task: DefinedTask) -> Enqueued:
+        """Calls `enqueue` with the queue of the task's definition."""
+        return await self.enqueue(defined_queue(task), task)
 
     async def enqueue_batch(self, queue: str, tasks: Iterable[NewTask]) -> list[Enqueued]:
         """Enqueues up to 1,000 tasks. Spool stores either all of them or none."""

@@ -84,10 +84,11 @@ def queue_of(task: NewTask, given: str | None) -> str | None:
     return task.queue
 
 
-def addressed(queue: str | DefinedTask, task: NewTask | None) -> tuple[str, NewTask]:
-    """Reads the arguments of both forms of `enqueue`."""
-    if isinstance(queue, DefinedTask) and task is None:
-        return queue.queue, queue
-    if not isinstance(queue, str) or task is None:
-        raise TypeError("Pass a queue and a NewTask, or only definition.task(payload).")
-    return queue_of(task, queue) or queue, task
+def defined_queue(task: DefinedTask) -> str:
+    if not isinstance(task, DefinedTask):
+        raise TypeError("Pass definition.task(payload), or call enqueue with a queue.")
+    return task.queue
+
+
+def checked_queue(queue: str, task: NewTask) -> str:
+    return queue_of(task, _checks.queue(queue)) or queue

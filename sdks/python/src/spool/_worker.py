@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import ExitStack, contextmanager, suppress
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Literal, TypeVar, overload
+from typing import TYPE_CHECKING, Literal, TypeVar
 
 from . import _checks
 from ._client import AsyncClient, Client
@@ -90,39 +90,41 @@ class Worker:
         """Set by `run_until_signal`, which declares for all workers before it starts one."""
         self._session: Session | None = None
 
-    @overload
     def handler(
         self, type: str | None
-    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]: ...
-    @overload
-    def handler(
-        self, type: TaskDefinition[P]
-    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]: ...
-    def handler(
-        self, type: str | TaskDefinition[P] | None
     ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
-        """Decorates the handler of a definition or a type. None stands for tasks without a type.
+        """Decorates the handler of a type. None stands for tasks without a type.
 
         The handler takes a `Task[YourPayload]`, and what it returns becomes the result. Tasks that
         have no handler stay in the queue.
         """
         if callable(type):
             raise TypeError('Name the type of the tasks, as in @worker.handler("send-invoice").')
-        kind, payload_type = None, None
         if isinstance(type, TaskDefinition):
-            if type.queue != self._settings.queue:
-                raise ValueError(
-                    f"The type {type.type} is defined for the queue {type.queue}, "
-                    f"but this worker has the queue {self._settings.queue}."
-                )
-            kind, payload_type = type.type, type.payload_type
-        elif type is not None:
-            kind = _checks.label("type", type)
+            raise TypeError("For a definition, write @worker.handler_for(definition).")
+        kind = None if type is None else _checks.label("type", type)
 
         def register(function: Callable[[Task[P]], R]) -> Callable[[Task[P]], R]:
             self._check_not_running()
-            self._settings.routes.add(kind, Route(function, payload_type))
+            self._settings.routes.add(kind, Route(function))
             return function
+
+        return register
+
+    def handler_for(
+        self, definition: TaskDefinition[P]
+    ) -> Callable[[Callable[[Task[P]], R]], Callable[[Task[P]], R]]:
+        """Like `handler`, with the type and the payload class of a definition."""
+        if _checks.instance("definition", definition, TaskDefinition).queue != self._settings.queue:
+            raise ValueError(
+                f"The type {definition.type} is defined for the queue {definition.queue}, "
+                f"but this worker has the queue {self._settings.queue}."
+            )
+
+        def register(function: Callable[[Task[P]], R]) -> Callable[[Task[P]], R]:
+            registered = self.handler(definition.type)(function)
+            self._settings.routes.define(definition.type, definition.payload_type)
+            return registered
 
         return register
 
@@ -177,6 +179,7 @@ class Worker:
         self._check()
         if not self._has_declared:
             self._declare()
+            self._check_access()
         self._start(None)
 
     def stop(self, timeout: Duration | None = None) -> bool:
@@ -210,6 +213,7 @@ class Worker:
         self._check()
         if self._declarations:
             await asyncio.to_thread(self._declare)
+            await asyncio.to_thread(self._check_access)
         self._start(asyncio.get_running_loop())
         return self
 
@@ -225,19 +229,35 @@ class Worker:
         self._settings.routes.check(self._client._producer.codec if self._client else JsonCodec())
 
     def _declare(self, timeout: float | None = None) -> None:
-        if self._declarations is None:
+        if self._declarations:
+            with self._blocking_producer(timeout) as producer:
+                run_blocking(apply(producer, self._declarations))
+
+    def _check_access(self, timeout: float | None = None) -> None:
+        if self._declarations:
+            self._probe_queue(timeout)
+
+    def _probe_queue(self, timeout: float | None, *, repeat: bool = True) -> None:
+        """Changes nothing, but needs the scope `work` and access to the queue."""
+        if self._client and self._client._endpoint is None:
             return
+        no_lease = {"complete": [{"id": str(2**63 - 1), "leaseToken": "1"}]}
+        call = Call(f"queues/{self._settings.queue}/exchange", no_lease, lambda _: None)
+        with self._blocking_producer(timeout) as producer:
+            run_blocking(
+                producer.repeat(call) if repeat else producer.transport.send(call, producer.timeout)
+            )
+
+    @contextmanager
+    def _blocking_producer(self, timeout: float | None) -> Iterator[Producer]:
         client = self._client or Client()
         producer = client._producer
         if client._endpoint is None:
-            return run_blocking(apply(producer, self._declarations))
+            yield producer
+            return
         transport = BlockingTransport(client._endpoint)
-        producer = Producer(transport, producer.codec, timeout or producer.timeout)
         try:
-            run_blocking(apply(producer, self._declarations))
-            # This call changes nothing, and needs the scope `work`.
-            no_lease = {"items": [{"id": str(2**63 - 1), "leaseToken": "1"}]}
-            run_blocking(producer.repeat(Call("tasks/check-leases", no_lease, lambda _: None)))
+            yield Producer(transport, producer.codec, timeout or producer.timeout)
         finally:
             run_blocking(transport.close())
 
@@ -283,9 +303,11 @@ def run_until_signal(
     with ExitStack() as stack:
         for number in (signal.SIGTERM, signal.SIGINT):
             stack.callback(signal.signal, number, signal.signal(number, on_signal))
-        for worker in workers:
-            if not _declare_patiently(worker, lambda: watch("starting", events.qsize()) > 0):
+        # One worker can declare the queue of another.
+        for step in [one._declare for one in workers] + [one._check_access for one in workers]:
+            if not _try_patiently(step, lambda: watch("starting", events.qsize()) > 0):
                 return True
+        for worker in workers:
             worker._has_declared = True
             stack.callback(setattr, worker, "_has_declared", False)
         # The very first task can end the process, which must not look like a failed start.
@@ -308,12 +330,25 @@ def run_until_signal(
         return all(end.result() for end in ends)
 
 
-def _declare_patiently(worker: Worker, must_stop: Callable[[], bool]) -> bool:
+def require_work_scope(workers: Sequence[Worker]) -> None:
+    """Raises if no worker can ever get a task. A key never gains a scope."""
+    refusals = []
+    for worker in workers:
+        try:
+            return worker._probe_queue(_DECLARE_SECONDS, repeat=False)
+        except SpoolError as failure:
+            if failure.code != "forbidden":
+                return
+            refusals.append(failure)
+    raise refusals[0]
+
+
+def _try_patiently(step: Callable[[float], None], must_stop: Callable[[], bool]) -> bool:
     """Waits through an outage, because a restart of the process would not end it."""
     tries = 0
     while not must_stop():
         try:
-            worker._declare(_DECLARE_SECONDS)
+            step(_DECLARE_SECONDS)
             return not must_stop()
         except SpoolError as failure:
             if not failure.transient:

@@ -1,5 +1,6 @@
 """Tests that `manage.py test checks` runs in examples/django-shop. See django.spec.ts."""
 
+import logging
 import os
 
 import pytest
@@ -21,18 +22,20 @@ from spool.outbox import NoTransactionError, create_table_sql
 ACCESS = os.environ["TEST_SPOOL_URL"], os.environ["TEST_SPOOL_KEY"]
 
 worker.handler("place")(lambda task: place(task.payload))
+worker.handler("fail")(lambda task: 1 / 0)
+worker.handler("query")(lambda task: [Order.objects.count(), len(connection.queries)])
 
 
 @worker.handler("count")
 async def count(task):
-    await async_client.enqueue(REPORT.task(None))
+    await async_client.enqueue_defined(REPORT.task(None))
     return await Order.objects.acount()
 
 
 class InTransaction(TestCase):
     def test_a_forgotten_atomic_fails(self):
         with pytest.raises(NoTransactionError):
-            outbox.enqueue(REPORT.task(None))
+            outbox.enqueue_defined(REPORT.task(None))
 
     def test_an_async_handler_shares_the_transaction_and_the_fake(self):
         with fake_spool() as spool:
@@ -93,7 +96,7 @@ class WithCommits(TransactionTestCase):
             cursor.execute("DROP TABLE spool_outbox")
             cursor.execute(create_table_sql(connection.vendor))
         with transaction.atomic():
-            outbox.enqueue(REPORT.task(None, thread_id="Zoë 🧵"))
+            outbox.enqueue_defined(REPORT.task(None, thread_id="Zoë 🧵"))
         for target in ("0001", "zero", "0001"):
             call_command("migrate", "spool", target, verbosity=0)
             assert OutboxRow.objects.get(thread_id="Zoë 🧵").thread_id == "Zoë 🧵"
@@ -111,3 +114,20 @@ class WithCommits(TransactionTestCase):
             assert client.find_tasks(tag=f"reminder-{order_id}")
             pay(order_id)
             assert not client.find_tasks(tag=f"reminder-{order_id}")
+
+    def test_a_log_handler_can_store_a_death(self):
+        handler, logger = logging.Handler(logging.ERROR), logging.getLogger("spool")
+        handler.emit = lambda record: Order.objects.create(customer=record.spool_task_id)
+        logger.addHandler(handler)
+        self.addCleanup(logger.removeHandler, handler)
+        with real_spool(*ACCESS) as spool:
+            task = client.enqueue("shop", NewTask(0, type="fail", max_attempts=1))
+            spool.drain()
+        assert Order.objects.get().customer == task.id
+
+    def test_debug_keeps_no_queries_of_earlier_tasks(self):
+        with self.settings(DEBUG=True), real_spool(*ACCESS) as spool:
+            tasks = client.enqueue_batch("shop", [NewTask(0, type="query", thread_id="a")] * 3)
+            spool.drain()
+            first, *later = (client.get_task(task.id).result for task in tasks)
+            assert max(later) <= first

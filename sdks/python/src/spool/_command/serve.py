@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from .._errors import SpoolError
 from .._runtime.background import logger
-from .._worker import Phase, Worker, run_until_signal
+from .._worker import Phase, Worker, require_work_scope, run_until_signal
 from .health import WORKER_FAILED, HealthServer
 from .processes import Parent, Supervisor
 
@@ -73,11 +73,15 @@ class _Process:
         # After the imports, so that the application's own configuration wins.
         _set_up_logging()
         try:
+            if not any(worker._declarations for worker in workers):
+                require_work_scope(workers)
             clean = run_until_signal(self._workers, self._watch)
         except (TypeError, ValueError, SpoolError) as error:
             raise StartError(str(error)) from error
         if not clean:
             # A normal exit would wait for the threads that a stuck handler has started.
+            if sentry := sys.modules.get("sentry_sdk"):
+                sentry.flush()
             logging.shutdown()
             sys.stdout.flush()
             os._exit(1)

@@ -4,18 +4,23 @@ import asyncio
 import logging
 import os
 import threading
+import traceback
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
+from functools import partial
+from queue import SimpleQueue
 from typing import Literal, ParamSpec
 
 from .._types import T
+from . import django_connections
 
 logger = logging.getLogger("spool")
 
 P = ParamSpec("P")
 
 _loops: dict[tuple[int, str], asyncio.AbstractEventLoop] = {}
+_log_queues: dict[int, SimpleQueue[Callable[[], object]]] = {}
 
 
 class _LastingExecutor(ThreadPoolExecutor):
@@ -48,7 +53,7 @@ class _LastingExecutor(ThreadPoolExecutor):
         return future
 
 
-def shared_loop(name: Literal["leases", "handlers", "log"]) -> asyncio.AbstractEventLoop:
+def shared_loop(name: Literal["leases", "handlers"]) -> asyncio.AbstractEventLoop:
     key = os.getpid(), name
     if key not in _loops:
         loop = asyncio.new_event_loop()
@@ -68,14 +73,33 @@ def _serve(loop: asyncio.AbstractEventLoop) -> None:
             loop.run_forever()
 
 
+def on_log_thread(write: Callable[[], object]) -> None:
+    """The thread has no event loop, on which Django would refuse the queries of a log handler."""
+    new: SimpleQueue[Callable[[], object]] = SimpleQueue()
+    writes = _log_queues.setdefault(os.getpid(), new)
+    if writes is new:
+        threading.Thread(target=_write_log, args=[writes], name="spool-log", daemon=True).start()
+    writes.put(write)
+
+
+def _write_log(writes: SimpleQueue[Callable[[], object]]) -> None:
+    while True:
+        try:
+            writes.get()()
+        except BaseException:
+            with suppress(OSError, ValueError):
+                traceback.print_exc()
+        django_connections.close()
+
+
 def log(message: str, *values: object, level: int = logging.WARNING) -> None:
     """Logs from the lease loop, which a full pipe or a slow log handler must not hold up."""
-    shared_loop("log").call_soon_threadsafe(logger.log, level, message, *values)
+    on_log_thread(partial(logger.log, level, message, *values))
 
 
 async def flush_log() -> None:
     written: Future[None] = Future()
-    shared_loop("log").call_soon_threadsafe(written.set_result, None)
+    on_log_thread(partial(written.set_result, None))
     await asyncio.wait([asyncio.wrap_future(written)], timeout=1)
 
 

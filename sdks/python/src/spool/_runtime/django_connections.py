@@ -1,5 +1,6 @@
 """Django drops a thread's broken and old connections only around requests."""
 
+import logging
 import os
 import sys
 import threading
@@ -7,10 +8,10 @@ from concurrent.futures import Executor, wait
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from .background import logger
-
 if TYPE_CHECKING:
     from django.db.backends.base.base import BaseDatabaseWrapper
+
+logger = logging.getLogger("spool")
 
 _thread = threading.local()
 _closable: "list[_SharedThread]" = []
@@ -23,13 +24,14 @@ def refresh() -> None:
     """For the thread of a plain handler."""
     try:
         for connection in _connections():
+            connection.queries_log.clear()
             connection.close_if_unusable_or_obsolete()
     except Exception:
         logger.exception("Django could not close its old connections.")
 
 
 def close() -> None:
-    """For a thread of plain handlers that ends."""
+    """For a thread of plain handlers that ends, and for the thread of the log."""
     # `refresh` has logged what is wrong with the settings.
     with suppress(Exception):
         _close(_connections())
@@ -89,6 +91,7 @@ class SharedThreads:
                     continue
                 # Another handler may still read from a cursor of an old connection.
                 if is_first and len(shared.users) == 1:
+                    connection.queries_log.clear()
                     connection.close_if_unusable_or_obsolete()
                 if connection.connection is not None and (is_first or connection.errors_occurred):
                     if connection.is_usable():

@@ -5,12 +5,13 @@ They go together at first, and one by one after a failure, so that a refused one
 
 import asyncio
 from collections import deque
+from functools import partial
 from time import monotonic
 
 from .._endpoint import pause_after
 from .._errors import SpoolError
 from .._json import Fields, Raw, write
-from .background import Jobs, log, shared_loop
+from .background import Jobs, log, on_log_thread
 from .claims import CALL_SECONDS, MAX_TASKS, Claims
 from .ending import Ending
 from .failure_log import log_death
@@ -186,7 +187,7 @@ def _after_result(report: _Report, result: Fields) -> Ending | None:
     code = result.members.get("code")
     if code in (None, "already_settled"):
         if result.members.get("outcome") == "dead" and report.ending.failed:
-            shared_loop("log").call_soon_threadsafe(log_death, report.lease.task, report.ending)
+            on_log_thread(partial(log_death, report.lease.task, report.ending))
         return None
     why = f"{result.members.get('detail', '')} ({code})"
     refused = code in _FOLLOW_UP_REFUSALS and "followUps" in report.ending.item

@@ -20,7 +20,7 @@ _MAX_TYPES = 200
 class Route:
     def __init__(self, handler: Callable[[Task[T]], object], payload_type: object = None) -> None:
         self.middleware: list[Middleware] = []
-        self._payload_type = payload_type
+        self.payload_type = payload_type
         self.handler = cast(Callable[[Task[object]], object], handler)
         self.is_async = inspect.iscoroutinefunction(handler)
         self._name = getattr(handler, "__qualname__", repr(handler))
@@ -37,7 +37,7 @@ class Route:
     @cached_property
     def annotation(self) -> object:
         """Resolved late, because the class of a payload can be defined below its handler."""
-        if self._payload_type is None:
+        if self.payload_type is None:
             return self._annotated()
         try:
             self._annotated()
@@ -45,7 +45,7 @@ class Route:
             # With a definition, the class in the annotation need not exist at run time.
             if not isinstance(error.__cause__, NameError):
                 raise
-        return self._payload_type
+        return self.payload_type
 
     def _annotated(self) -> object:
         first = next(iter(inspect.signature(self.handler).parameters.values()), None)
@@ -109,6 +109,11 @@ class Routes:
         if self._by_type.setdefault(kind, route) is not route:
             raise ValueError(f"The type {kind!r} already has a handler.")
         route.middleware = self.middleware
+
+    def define(self, kind: str, payload_type: object) -> None:
+        # A subclass of the worker may have registered the handler under another type.
+        if route := self._by_type.get(kind):
+            route.payload_type = payload_type
 
     def add_default(self, route: Route) -> None:
         if self._default:

@@ -11,6 +11,7 @@ from .. import _calls, _checks
 from .._client import Client
 from .._declarations import Declarations
 from .._endpoint import Call
+from .._errors import SpoolError
 from .._json import Fields, Raw, present
 from .._stored_task import TaskSummary
 from .._transport import run_blocking
@@ -28,7 +29,7 @@ class RealSpool:
     """Connects workers to the Spool of `client` in a `with` block. Use a Spool that is for tests.
 
     The block begins by applying the workers' declarations and creating their queues. It ends by
-    deleting the tasks that those queues have gained. The key needs all scopes.
+    deleting the new tasks, open joins and declared schedules. The key needs all scopes.
     """
 
     def __init__(self, client: Client, *workers: Worker, outbox: OutboxRows | None = None) -> None:
@@ -44,13 +45,21 @@ class RealSpool:
             stack.enter_context(self.client)
             queues = {worker._settings.queue for worker in self._workers}
             self.client.declare(Declarations(queues={queue: {} for queue in queues}))
+            declared = [worker._declarations for worker in self._workers if worker._declarations]
+            for declarations in declared:
+                self.client.declare(Declarations(queues=declarations.queues))
+                queues.update(declarations.queues)
             for worker in self._workers:
                 stack.enter_context(worker.using(self.client))
-                if worker._declarations:
-                    self.client.declare(worker._declarations)
-                    queues.update(worker._declarations.queues)
             for queue in queues:
                 stack.callback(self._delete_others, queue, {task.id for task in self._tasks(queue)})
+            # Joins and schedules enqueue tasks, so they are deleted before the tasks.
+            for queue in queues:
+                stack.callback(self._delete_other_joins, queue, set(self._open_joins(queue)))
+            for schedule in (one for declarations in declared for one in declarations.schedules):
+                if not self._has_schedule(schedule.name):
+                    stack.callback(self.client.delete_schedule, schedule.name)
+                self.client.declare(Declarations(schedules=[schedule]))
             self._stack = stack.pop_all()
         return self
 
@@ -112,8 +121,7 @@ class RealSpool:
             live = self._tasks(queue, "ENQUEUED,IN_PROGRESS")
             left += [_describe(task) for task in live if task.attempt or task.scheduled_at <= end]
             # Spool enqueues a final task a moment after the last task of its join has ended.
-            joins = self.client.request("GET", "/v1/joins", query={"queue": queue, "state": "open"})
-            for join in Fields(joins).children("items"):
+            for join in self._open_joins(queue).values():
                 counts = join.child("counts")
                 is_blocked = join.find("waitForDead", bool) and counts.get("dead", int)
                 if not counts.get("live", int) and not is_blocked:
@@ -123,6 +131,34 @@ class RealSpool:
     def _tasks(self, queue: str, state: str | None = None) -> list[TaskSummary]:
         query = {"queue": queue, "state": state}
         return run_blocking(_calls.find_tasks(self.client._producer, query, None))
+
+    def _open_joins(self, queue: str) -> dict[str, Fields]:
+        joins: dict[str, Fields] = {}
+        query = {"queue": queue, "state": "open"}
+        while True:
+            page = Fields(self.client.request("GET", "/v1/joins", query=query))
+            joins |= {join.get("id", str): join for join in page.children("items")}
+            if not (cursor := page.find("nextCursor", str)):
+                return joins
+            query["cursor"] = cursor
+
+    def _has_schedule(self, name: str) -> bool:
+        try:
+            self.client.request("GET", f"/v1/schedules/{name}")
+        except SpoolError as failure:
+            if failure.code != "schedule_not_found":
+                raise
+            return False
+        return True
+
+    def _delete_other_joins(self, queue: str, kept: set[str]) -> None:
+        for join_id in self._open_joins(queue).keys() - kept:
+            try:
+                self.client.request("DELETE", f"/v1/joins/{join_id}")
+            except SpoolError:
+                # The join may have just ended.
+                if join_id in self._open_joins(queue):
+                    raise
 
     def _delete_others(self, queue: str, kept: set[str]) -> None:
         tasks = [task for task in self._tasks(queue) if task.id not in kept]

@@ -1,10 +1,10 @@
 import inspect
 from collections.abc import Iterable, Sequence
 from contextlib import closing
-from typing import Protocol, cast, overload
+from typing import Protocol, cast
 
 from spool import Codec, JsonCodec, NewTask
-from spool._definition import DefinedTask, addressed
+from spool._definition import DefinedTask, checked_queue, defined_queue
 from spool.outbox._rows import OutboxRows
 from spool.outbox._table import DEFAULT_TABLE, insert_sql, make_row
 from spool.outbox._transaction import require_transaction
@@ -28,13 +28,7 @@ class Outbox:
         self._insert = insert_sql(table)
         self._codec = codec or JsonCodec()
 
-    @overload
-    def enqueue(self, connection: _Connection, queue: str, task: NewTask) -> None: ...
-    @overload
-    def enqueue(self, connection: _Connection, task: DefinedTask, /) -> None: ...
-    def enqueue(
-        self, connection: _Connection, queue: str | DefinedTask, task: NewTask | None = None
-    ) -> None:
+    def enqueue(self, connection: _Connection, queue: str, task: NewTask) -> None:
         """Check the task, and insert it in the connection's transaction. The caller commits."""
         commit = getattr(connection, "commit", None)
         # An async connection would accept the calls below, and write nothing.
@@ -47,10 +41,14 @@ class Outbox:
                 f"Outbox needs a synchronous DB-API connection, not {type(connection).__name__}. "
                 "For a session or for async code, use spool.outbox.sqlalchemy."
             )
-        row = make_row(*addressed(queue, task), self._codec)
+        row = make_row(checked_queue(queue, task), task, self._codec)
         require_transaction(connection)
         with closing(connection.cursor()) as cursor:
             cursor.execute(self._insert, tuple(row))
+
+    def enqueue_defined(self, connection: _Connection, task: DefinedTask) -> None:
+        """Call `enqueue` with the queue of the task's definition."""
+        self.enqueue(connection, defined_queue(task), task)
 
     def rows(self, connection: _Connection) -> OutboxRows:
         """For `spool.testing`, which commits on this connection, so give it one of its own."""

@@ -1,7 +1,6 @@
 """The outbox for Django. It needs no entry in INSTALLED_APPS."""
 
 from collections.abc import Sequence
-from typing import overload
 
 from django.apps import apps
 from django.db import DEFAULT_DB_ALIAS, connections, router, transaction
@@ -10,7 +9,7 @@ from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
 from spool import Codec, JsonCodec, NewTask
-from spool._definition import DefinedTask, addressed
+from spool._definition import DefinedTask, checked_queue, defined_queue
 from spool.outbox._rows import OutboxRows
 from spool.outbox._table import DEFAULT_TABLE, check_table, create_table_sql, insert_sql, make_row
 from spool.outbox._transaction import NoTransactionError
@@ -33,13 +32,9 @@ class DjangoOutbox:
         self._insert = insert_sql(table)
         self._codec = codec or JsonCodec()
 
-    @overload
-    def enqueue(self, queue: str, task: NewTask) -> None: ...
-    @overload
-    def enqueue(self, task: DefinedTask, /) -> None: ...
-    def enqueue(self, queue: str | DefinedTask, task: NewTask | None = None) -> None:
+    def enqueue(self, queue: str, task: NewTask) -> None:
         """Check the task, and insert it in the current `atomic` block."""
-        row = make_row(*addressed(queue, task), self._codec)
+        row = make_row(checked_queue(queue, task), task, self._codec)
         if transaction.get_autocommit(self._using) or self._is_only_in_test_case():
             raise NoTransactionError(
                 f"Call the outbox inside transaction.atomic(using={self._using!r}), "
@@ -51,6 +46,10 @@ class DjangoOutbox:
             connections[self._using].cursor() as cursor,
         ):
             cursor.execute(self._insert, tuple(row))
+
+    def enqueue_defined(self, task: DefinedTask) -> None:
+        """Call `enqueue` with the queue of the task's definition."""
+        self.enqueue(defined_queue(task), task)
 
     def rows(self) -> OutboxRows:
         """For `spool.testing`."""

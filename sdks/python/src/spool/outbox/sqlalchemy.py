@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, TypeVar, overload
+from typing import TYPE_CHECKING, TypeVar
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.mysql import MEDIUMTEXT
 from sqlalchemy.orm import Session, scoped_session
 
 from spool import Codec, JsonCodec, NewTask
-from spool._definition import DefinedTask, addressed
+from spool._definition import DefinedTask, checked_queue, defined_queue
 from spool.outbox._rows import OutboxRows
 from spool.outbox._table import DEFAULT_TABLE, check_table, make_row
 from spool.outbox._transaction import require_transaction
@@ -57,19 +57,8 @@ class SQLAlchemyOutbox:
             mariadb_charset="utf8mb4",
         )
 
-    @overload
     def enqueue(
         self, session: Session | scoped_session[_S] | sa.Connection, queue: str, task: NewTask
-    ) -> None: ...
-    @overload
-    def enqueue(
-        self, session: Session | scoped_session[_S] | sa.Connection, task: DefinedTask, /
-    ) -> None: ...
-    def enqueue(
-        self,
-        session: Session | scoped_session[_S] | sa.Connection,
-        queue: str | DefinedTask,
-        task: NewTask | None = None,
     ) -> None:
         """Check the task, and insert it in the current transaction. The caller commits."""
         if not isinstance(session, Session | scoped_session | sa.Connection):
@@ -77,7 +66,7 @@ class SQLAlchemyOutbox:
                 f"enqueue needs a Session or a Connection, not {type(session).__name__}. "
                 "For the async ones, await enqueue_async."
             )
-        row = make_row(*addressed(queue, task), self._codec)
+        row = make_row(checked_queue(queue, task), task, self._codec)
         # The binary column of MySQL would refuse a str.
         values = row._asdict() | {"thread_id": sa.literal(row.thread_id, sa.Text)}
         # Returning the id would need the privilege SELECT.
@@ -90,19 +79,8 @@ class SQLAlchemyOutbox:
         require_transaction(connection.connection.dbapi_connection)
         session.execute(insert)
 
-    @overload
     async def enqueue_async(
         self, session: AsyncSession | AsyncConnection, queue: str, task: NewTask
-    ) -> None: ...
-    @overload
-    async def enqueue_async(
-        self, session: AsyncSession | AsyncConnection, task: DefinedTask, /
-    ) -> None: ...
-    async def enqueue_async(
-        self,
-        session: AsyncSession | AsyncConnection,
-        queue: str | DefinedTask,
-        task: NewTask | None = None,
     ) -> None:
         """Do the same as `enqueue`, on an async session or connection."""
         if not hasattr(session, "run_sync"):
@@ -110,8 +88,19 @@ class SQLAlchemyOutbox:
                 "enqueue_async needs an AsyncSession or an AsyncConnection, "
                 f"not {type(session).__name__}."
             )
-        name, new = addressed(queue, task)
-        await session.run_sync(lambda plain: self.enqueue(plain, name, new))
+        await session.run_sync(self.enqueue, queue, task)
+
+    def enqueue_defined(
+        self, session: Session | scoped_session[_S] | sa.Connection, task: DefinedTask
+    ) -> None:
+        """Call `enqueue` with the queue of the task's definition."""
+        self.enqueue(session, defined_queue(task), task)
+
+    async def enqueue_defined_async(
+        self, session: AsyncSession | AsyncConnection, task: DefinedTask
+    ) -> None:
+        """Do the same as `enqueue_defined`, on an async session or connection."""
+        await self.enqueue_async(session, defined_queue(task), task)
 
     def rows(self, database: sa.Engine | sa.Connection | Session) -> OutboxRows:
         """For `spool.testing`. Only with an engine are the relayed rows deleted with a commit."""
