@@ -163,6 +163,23 @@ describe.each(bootVersions)('All code of the guide to Spring Boot, on Boot %s', 
     buildTimeoutMs,
   );
 
+  it.each([
+    ['work', 'enqueue'],
+    ['enqueue', 'work'],
+  ] as const)(
+    'does not start without the scope %s',
+    async (missing, given) => {
+      const { key } = await makeClient().apiKeys.create({
+        name: `no-${missing}`,
+        scopes: ['admin', 'read', given],
+      });
+      await expect(run(folder(), commandOf(0), { ...variables(), SPOOL_API_KEY: key })).rejects.toThrow(
+        `lacks the scope ${missing}`,
+      );
+    },
+    buildTimeoutMs,
+  );
+
   it(
     'reports on the right night, and sends each death to Sentry with only its own context',
     async () => {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -33,7 +34,8 @@ public final class SpoolFixture {
 
   /**
    * Waits until the outbox is empty, and no task of these queues is due, running or waiting for a
-   * retry. Dead tasks do not count, nor do tasks whose first attempt is in the future.
+   * retry. It also waits for the final task of a join whose tasks have ended. Dead tasks do not
+   * count, nor do tasks whose first attempt is in the future.
    *
    * @throws AssertionError after the timeout, with what is left
    */
@@ -45,6 +47,7 @@ public final class SpoolFixture {
       // Work can move between the outbox and the queues while they are read, so look twice.
       List<String> newest = newestIds(queries);
       List<String> left = leftIn(queries);
+      left.addAll(closingJoins(List.of(queues)));
       Time.sleep(POLL_MS);
       if (left.isEmpty()) {
         left = leftIn(queries);
@@ -86,6 +89,38 @@ public final class SpoolFixture {
           .forEach(task -> left.add(describe(task)));
     }
     return left;
+  }
+
+  /** Spool enqueues a final task a moment after the last task of its join has ended. */
+  private List<String> closingJoins(List<String> queues) {
+    var closing = new ArrayList<String>();
+    String path = "/v1/joins?state=open&limit=200";
+    Json page = get(path);
+    while (true) {
+      for (Json join : page.list("items", Json.class)) {
+        if (queues.contains(join.get("finalTask", Json.class).string("queue")) && hasEnded(join)) {
+          closing.add("the final task of join " + join.string("id"));
+        }
+      }
+      Optional<String> cursor = page.findString("nextCursor");
+      if (cursor.isEmpty()) {
+        return closing;
+      }
+      page = get(path + "&cursor={cursor}", cursor.get());
+    }
+  }
+
+  private boolean hasEnded(Json join) {
+    // The count of dead tasks includes discarded and forwarded tasks, for which no join waits.
+    return join.get("counts", Json.class).number("live", 0) == 0
+        && (!join.get("waitForDead", Boolean.class)
+            || get("/v1/joins/{id}/explain", join.string("id"))
+                .list("causes", Json.class)
+                .isEmpty());
+  }
+
+  private Json get(String path, Object... variables) {
+    return Json.parse(requireNonNull(client.request("GET", path, null, String.class, variables)));
   }
 
   private static boolean isForLater(TaskSummary task) {

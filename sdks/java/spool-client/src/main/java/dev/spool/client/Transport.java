@@ -136,11 +136,11 @@ final class Transport {
     var message = new StringBuilder(body.string("detail"));
     if (body.has("errors")) {
       for (Json error : body.list("errors", Json.class)) {
-        message
-            .append(' ')
-            .append(error.string("path"))
-            .append(": ")
-            .append(error.string("message"));
+        String path = error.string("path");
+        String text = error.string("message");
+        if (!body.string("detail").contains((path + " " + text).strip())) {
+          message.append(' ').append(path).append(": ").append(text);
+        }
       }
     }
     message.append(" (").append(code).append(" from ").append(response.uri());

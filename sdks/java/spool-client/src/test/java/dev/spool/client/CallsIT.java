@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CallsIT extends WithSpool {
@@ -207,5 +208,31 @@ class CallsIT extends WithSpool {
         .hasMessageContainingAll("2 unsent", "task " + id, "divide, ready");
     assertThatThrownBy(() -> fixture.awaitDrained(LONG, "misspelt"))
         .hasMessageContaining("queue_not_found");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"retain, false, 1", "discard, true, 1", "retain, true, 0"})
+  void theFixtureWaitsForAFinalTaskUnlessItsJoinIsBlocked(
+      String mode, boolean waitForDead, int runs) {
+    String steps = newQueue(Map.of("maxAttempts", 1, "deadLetter", Map.of("mode", mode)));
+    spool.enqueueJoin(
+        steps,
+        List.of(NewTask.of(0)),
+        NewJoin.of(divide.task(1).withTags(queue)).withQueue(queue).withWaitForDead(waitForDead));
+    try (var first =
+            spool.worker(steps).handleOthers(Integer.class, task -> 1 / task.payload()).start();
+        var last = spool.worker(queue).handle(divide, Task::payload).start()) {
+      fixture.awaitDrained(LONG, steps, queue);
+      assertThat(spool.findTasks(TaskQuery.byTag(queue).withStates(TaskState.COMPLETED)))
+          .hasSize(runs);
+    }
+  }
+
+  @Test
+  void namesEachInvalidFieldOnce() {
+    assertThatThrownBy(() -> spool.putQueue(queue, Map.of("maxAttempts", 0, "lookahead", -1)))
+        .message()
+        .containsOnlyOnce("/maxAttempts")
+        .containsOnlyOnce("/lookahead");
   }
 }

@@ -92,7 +92,7 @@ public final class SpoolAutoConfiguration {
   @Bean
   StartupDeclarations spoolStartupDeclarations(
       ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
-    return new StartupDeclarations(context, client, properties.declare());
+    return new StartupDeclarations(context, client, properties);
   }
 
   /** Lazy, because an application that does not use the bean may have anything in the property. */

@@ -2,7 +2,9 @@ package dev.spool.spring;
 
 import dev.spool.client.Declarations;
 import dev.spool.client.SpoolClient;
+import dev.spool.client.SpoolException;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -21,13 +23,13 @@ import org.springframework.util.Assert;
 final class StartupDeclarations implements SmartInitializingSingleton {
   private final ConfigurableApplicationContext context;
   private final SpoolClient client;
-  private final boolean isEnabled;
+  private final SpoolProperties properties;
 
   StartupDeclarations(
-      ConfigurableApplicationContext context, SpoolClient client, boolean isEnabled) {
+      ConfigurableApplicationContext context, SpoolClient client, SpoolProperties properties) {
     this.context = context;
     this.client = client;
-    this.isEnabled = isEnabled;
+    this.properties = properties;
   }
 
   @Override
@@ -40,20 +42,49 @@ final class StartupDeclarations implements SmartInitializingSingleton {
     if (!unknown.isEmpty()) {
       String message = "The starter of Spool has no property " + String.join(", ", unknown) + ".";
       // Without spool.declare, an application may keep properties of its own under the prefix.
-      Assert.state(!isEnabled, message);
+      Assert.state(!properties.declare(), message);
       log.warn(message);
     }
-    if (isEnabled) {
+    if (properties.declare()) {
       client.declare(
           context
               .getBeanProvider(Declarations.class)
               .orderedStream()
               .reduce(new Declarations(), Declarations::and)
               .and(QueueProperties.read(binder)));
+      if (client.hasServer()) {
+        checkScopes();
+      }
     } else if (unbound.size() > unknown.size()
         || context.getBeanNamesForType(Declarations.class).length > 0) {
       log.info(
           "The declared queues and schedules are not applied, because spool.declare is not true.");
+    }
+  }
+
+  private void checkScopes() {
+    if (!context.getBean(WorkerLifecycle.class).handlers().isEmpty()) {
+      requireScope("work", "dequeue", "spool.worker.enabled");
+    }
+    if (properties.outbox().enabled() && properties.outbox().relay().enabled()) {
+      requireScope("enqueue", "tasks/batch", "spool.outbox.relay.enabled");
+    }
+  }
+
+  /**
+   * A key cannot read its scopes. But Spool checks the scope before the body and the queue, so an
+   * invalid request shows a missing scope and changes nothing.
+   */
+  private void requireScope(String scope, String route, String property) {
+    try {
+      client.request("POST", "/v1/queues/scope-check/" + route, Map.of("max", -1), Void.class);
+    } catch (SpoolException e) {
+      if (e.code().equals("forbidden")) {
+        throw new IllegalStateException(
+            "The key in spool.api-key lacks the scope %s. Use a key with that scope, or set %s=false."
+                .formatted(scope, property),
+            e);
+      }
     }
   }
 

@@ -85,8 +85,9 @@ public final class OutboxRelay implements AutoCloseable {
         pauseMs =
             Math.max(
                 retryAfterMs(e), ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs));
+        // An error tracker makes an event of each error, and one is enough for an outage.
         LOG.log(
-            Level.ERROR,
+            problem == null ? Level.ERROR : Level.WARNING,
             "The outbox relay failed, and tries again: " + e,
             problem == null ? e : null);
         problem = e;

@@ -6,12 +6,16 @@ import dev.spool.client.FakeSpool;
 import dev.spool.client.Jackson2Codec;
 import dev.spool.client.NewTask;
 import java.lang.reflect.Proxy;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class OutboxTest {
   @Test
@@ -61,5 +65,27 @@ class OutboxTest {
     assertThat(round.nowMs()).isEqualTo(100);
     round.endPage(1_100);
     assertThat(round.nowMs()).isEqualTo(1_100);
+  }
+
+  @Test
+  @Timeout(60)
+  void logsOneErrorForAnOutage() throws InterruptedException {
+    var down =
+        (DataSource)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (a, b, c) -> {
+                  throw new SQLException("down");
+                });
+    var levels = new LinkedBlockingQueue<Level>();
+    var logger = Logger.getLogger(OutboxRelay.class.getName());
+    logger.setFilter(line -> line.getMessage().contains("failed") && !levels.add(line.getLevel()));
+    try (var relay = new Outbox(new FakeSpool(new Jackson2Codec()), down).startRelay()) {
+      assertThat(levels.take()).isEqualTo(Level.SEVERE);
+      assertThat(levels.take()).isEqualTo(Level.WARNING);
+    } finally {
+      logger.setFilter(null);
+    }
   }
 }
