@@ -1,7 +1,8 @@
 // @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import { JsonText } from '@spool/client';
-import { chooseAction, rowsOf, setUpConsole, takePicture, toast } from './support/console.js';
+import { chooseAction, rowsOf, setUpConsole, toast } from './support/console.js';
+import { takePicture } from './support/pictures.js';
 import { expectGone, expectShown } from './support/page-checks.js';
 
 const stage = setUpConsole(async ({ client }) => {

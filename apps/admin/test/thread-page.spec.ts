@@ -8,15 +8,8 @@ import {
   takeOne,
   type BusyThread,
 } from '@spool/test-bed/support/picture.js';
-import {
-  holdRequests,
-  chooseAction,
-  rowsOf,
-  rowWith,
-  setUpConsole,
-  takePicture,
-  toast,
-} from './support/console.js';
+import { holdRequests, chooseAction, rowsOf, rowWith, setUpConsole, toast } from './support/console.js';
+import { takePicture } from './support/pictures.js';
 import {
   expectCount,
   expectGone,

@@ -1,11 +1,10 @@
 // @builds @spool/admin
-import { mkdir, writeFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import { afterEach, beforeAll, expect } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import { type SignedIn, signInAdmin } from '@spool/test-bed/support/callers.js';
 import { forAllTests, setUpSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
+import { takesPictures } from './pictures.js';
 
 const browserArguments = [
   '--disable-gpu',
@@ -17,9 +16,6 @@ const browserArguments = [
 
 const desk = { width: 1280, height: 800 };
 const timeoutMs = 30_000;
-
-/** Whether `SPOOL_SCREENSHOTS` asks for the pictures of the documentation, which are sharp on dense screens. */
-const takesPictures = process.env['SPOOL_SCREENSHOTS'] === '1';
 
 /**
  * Runs before each document. It logs the violations of the content security policy that the page catches, and sums how
@@ -266,14 +262,3 @@ export const unfoldProblems = (page: Page, queue: string): Promise<void> =>
 /** The field of the command palette. */
 export const paletteField = (page: Page): Locator =>
   page.getByPlaceholder('A task id, a thread, a queue, or a command');
-
-const imagesDirectory = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
-
-/** Takes a picture for the documentation, in a run for pictures. */
-export const takePicture = async (page: Page, name: string): Promise<void> => {
-  if (!takesPictures) return;
-  await mkdir(imagesDirectory, { recursive: true });
-  await writeFile(`${imagesDirectory}${name}.png`, await page.screenshot());
-};
-
-/** A factor on the numbers of the size tests. */

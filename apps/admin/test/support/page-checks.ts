@@ -4,7 +4,7 @@ import { expect } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
 import { z } from 'zod';
 import { until } from '@spool/test-bed/support/eventually.js';
-import { takePicture } from './console.js';
+import { takePicture } from './pictures.js';
 
 /** Waits for an expectation. Its failure names the expectation, the address and the contents of the page. */
 const expectOf = async (page: Page, expected: string, met: Promise<unknown>): Promise<void> => {
