@@ -1,11 +1,12 @@
 // @slow It builds the shops of each release.
+import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
 import { buildTimeoutMs, builtJava, maven, quickStart, run } from './java/maven.js';
 import { inVenv, pythonEnvironment } from './python/venv.js';
-import { javaVersionOf, recordedReleases, unpack } from './support/releases.js';
+import { archiveOf, javaVersionOf, recordedReleases, unpack } from './support/releases.js';
 
 describe.each(recordedReleases())('The shop of the release %s', (release) => {
   const folder = setUpFolder();
@@ -40,4 +41,17 @@ describe.each(recordedReleases())('The shop of the release %s', (release) => {
     },
     buildTimeoutMs,
   );
+
+  if (execFileSync('tar', ['-tzf', archiveOf(release, 'shops')]).includes('django-shop/'))
+    it(
+      "on Django passes its unit tests and strict mypy with today's library",
+      async () => {
+        await pythonEnvironment();
+        const shop = `${folder()}/django-shop`;
+        const test = [inVenv('python'), 'manage.py', 'test', 'shop.test_unit'];
+        expect(await run(shop, test, { SENTRY_DSN: '' })).toMatch(/Found [1-9]\d* test/);
+        expect(await run(shop, [inVenv('mypy'), '--strict', '.'])).toContain('no issues found');
+      },
+      buildTimeoutMs,
+    );
 });

@@ -11,7 +11,7 @@ export const javaModules = ['spool-client', 'spool-spring-boot-starter'];
 
 const archives = {
   python: { parent: 'sdks/python', files: ['pyproject.toml', 'src'] },
-  shops: { parent: 'examples', files: ['fastapi-shop', 'spring-shop'] },
+  shops: { parent: 'examples', files: ['django-shop', 'fastapi-shop', 'spring-shop'] },
 };
 
 /** The names of the releases whose libraries are recorded. */
@@ -29,7 +29,7 @@ export const javaVersionOf = async (checkout: string): Promise<string> =>
 export const builtJar = async (checkout: string, module: string): Promise<string> =>
   path.join(checkout, 'sdks/java', module, 'target', `${module}-${await javaVersionOf(checkout)}.jar`);
 
-const archiveOf = (release: string, archive: string): string =>
+export const archiveOf = (release: string, archive: string): string =>
   path.join(recordings, release, `${archive}.tgz`);
 
 /** Unpacks recorded sources into a folder, which it creates and returns. */
