@@ -1,10 +1,10 @@
 // @slow It builds the shops of each release.
 import { execFileSync } from 'node:child_process';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { inRepository } from '@spool/test-bed/support/manual.js';
-import { buildTimeoutMs, builtJava, maven, quickStart, run } from './java/maven.js';
+import { bootVersions, buildTimeoutMs, builtJava, maven, quickStart, run } from './java/maven.js';
 import { inVenv, pythonEnvironment } from './python/venv.js';
 import { archiveOf, javaVersionOf, recordedReleases, unpack } from './support/releases.js';
 
@@ -12,17 +12,21 @@ describe.each(recordedReleases())('The shop of the release %s', (release) => {
   const folder = setUpFolder();
   beforeAll(() => unpack(release, 'shops', folder()));
 
-  it(
-    "on Spring Boot builds and passes its test with today's starter",
-    async () => {
+  it.each(bootVersions)(
+    "on Spring Boot %s builds and passes its test with today's starter",
+    async (boot) => {
       await builtJava();
       const shop = `${folder()}/spring-shop`;
       const version = await javaVersionOf(inRepository(''));
       // The version is all that a user changes. Left alone, it could find the release in Maven's local repository.
       const starterVersion = /(?<=spool-spring-boot-starter<\/artifactId>\s*<version>)[^<]+/;
       const pom = await readFile(`${shop}/pom.xml`, 'utf8');
-      await writeFile(`${shop}/pom.xml`, pom.replace(starterVersion, version));
+      await writeFile(
+        `${shop}/pom.xml`,
+        pom.replace(starterVersion, version).replace(/(?<=<version>)[^<]+/, boot),
+      );
 
+      await rm(`${shop}/target`, { recursive: true, force: true });
       const output = await maven(shop, 'package', `-DargLine=${quickStart.join(' ')}`);
 
       expect(output).toMatch(/Tests run: [1-9]\d*, Failures: 0, Errors: 0, Skipped: 0/);
