@@ -48,7 +48,7 @@ export const shareOut = <Task extends Lapsing>(
   freeWorkers: readonly string[],
 ): Task[][] => {
   const suspects = tasks.filter(isSuspect);
-  const others = suspects.length === 0 ? tasks : tasks.filter((task) => !isSuspect(task));
+  const others = tasks.filter((task) => !isSuspect(task));
   const free = new Set(freeWorkers);
   let from = 0;
   return requests.map(({ max, workerId }) => {
