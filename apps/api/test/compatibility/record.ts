@@ -57,7 +57,8 @@ const replicasOf =
       apiKey: firstCredentials.SPOOL_API_KEY,
       environment: { ...firstCredentials, SPOOL_PUBLIC_URL: `http://127.0.0.1:${port}`, ...environment },
       databaseUrl,
-      dataDirectory,
+      // Only the database is recorded, so no read may depend on the files of an earlier start.
+      dataDirectory: await mkdtemp(path.join(dataDirectory, 'replica-')),
       port,
     });
     try {

@@ -65,6 +65,7 @@ export class Scenario {
     }
     if (this.operations.has('getJoin')) await this.writeSteps();
     if (this.operations.has('getTaskChain')) await this.writeLedger();
+    await this.writeSuspect();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
 
@@ -294,6 +295,22 @@ export class Scenario {
     await bodyOf(this.call, 'POST', path, `{"payload":${exactPayload}}`, { 'spool-numbers': 'exact' });
     const { status } = await this.call('POST', path, { payload: 'refused' });
     if (status !== 409) throw new Error(`The full queue responded with ${status}.`);
+  }
+
+  /** A task that has lapsed twice, and runs for the third time. */
+  private async writeSuspect(): Promise<void> {
+    await this.putQueue('crashing', { backoff: { initialMs: 1 } });
+    await this.enqueue('crashing', { threadId: 'suspect' });
+    const take = (keepaliveTimeoutMs: number) =>
+      this.post<{ tasks: LeasedTask[] }>('/v1/queues/crashing/dequeue', {
+        workerId: 'crashing',
+        waitMs: 20_000,
+        keepaliveTimeoutMs,
+      });
+    await take(1_000);
+    await take(1_000);
+    const [{ id, leaseToken }] = (await take(hourMs)).tasks;
+    this.leases.push({ id, leaseToken });
   }
 
   private async writeSchedules(): Promise<void> {
