@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { changesForVersion } from './package/version.mjs';
+import { changesForVersion } from './build/version.mjs';
 
 const [version = '', ...more] = process.argv.slice(2);
 // npm, Maven and Python each write a prerelease in another way.

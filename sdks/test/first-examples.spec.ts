@@ -99,7 +99,7 @@ const programOf = (guide: string) => guide.replaceAll('-', '_');
 
 const java = {
   language: 'Java',
-  async build(folder: string) {
+  build: async (folder: string) => {
     await builtJava();
     const imports = ['dev.spool.client', 'java.time', 'java.util', 'java.util.stream'].map(
       (name) => `import ${name}.*;`,
@@ -122,7 +122,7 @@ const java = {
 
 const python = {
   language: 'Python',
-  async build(folder: string) {
+  build: async (folder: string) => {
     await pythonEnvironment();
     for (const guide of guides) await writeFile(`${folder}/${programOf(guide)}.py`, tabOf(guide, 'Python'));
     await run(folder, [inVenv('mypy'), '--strict', '.']);
