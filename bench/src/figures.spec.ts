@@ -27,7 +27,7 @@ describe('figuresOf', () => {
   const run = (
     side: RunResult['side'],
     value: number,
-    workload: RunResult['workload'] = 'W1',
+    workload: RunResult['workload'] = 'batches-in-threads',
   ): RunResult => ({
     workload,
     side,
@@ -41,9 +41,9 @@ describe('figuresOf', () => {
       run('pg-boss', 1),
       run('groupmq', 30),
       run('groupmq', 20),
-      run('pg-boss', 9, 'W2'),
+      run('pg-boss', 9, 'batches-without-threads'),
     ];
-    expect(figuresOf('W1', results)).toEqual([
+    expect(figuresOf('batches-in-threads', results)).toEqual([
       {
         metric: 'drained',
         unit: 'tasks/s',

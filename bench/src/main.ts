@@ -9,22 +9,26 @@ import { parseArgs } from 'node:util';
 import { readCheckouts, titleAt } from './checkouts.js';
 import { roundsForRatio, type RunResult } from './figures.js';
 import { measureRuns, plan, runsOf, type PlannedRun, type PlannedWorkload } from './plan.js';
-import { machineText, placeResults, reportResults, versionsText } from './report.js';
+import { machineText, reportResults, versionsText } from './report.js';
+import { withResults } from './saved-results.js';
 import { BenchServers, type SqlServer } from './servers/servers.js';
 import { isSideName, sides, unavailableReason, type SideName } from './sides/catalogue.js';
 import { isWorkloadName, type WorkloadName, workloads } from './workloads/catalogue.js';
+import { workloadsByNumber } from './workloads/numbers.js';
 
-const usage = `Use: npm run bench -- [--workload W1,W3] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
-                      [--variant exchange,64] [--seconds 5] [--profile] [--keep folder]
-Without options everything in the plan is measured and docs/performance.md is written.`;
+const usage = `Use: npm run bench -- [--workload push,join] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
+                      [--variant exchange,64] [--seconds 5] [--profile] [--keep folder] [--save]
+Without options, the default workloads are measured and saved. bench/README.md lists the workloads.`;
 
 const parseList = <Name extends string>(
   text: string | undefined,
   isName: (one: string) => one is Name,
+  aliases: ReadonlyMap<string, Name> = new Map(),
 ): Name[] =>
   (text ?? '')
     .split(',')
     .filter((one) => one !== '')
+    .map((one) => aliases.get(one) ?? one)
     .map((one) => {
       if (!isName(one)) throw new Error(`"${one}" is unknown.\n${usage}`);
       return one;
@@ -58,11 +62,20 @@ const readOptions = (given: readonly string[]) => {
       variant: { type: 'string' },
       seconds: { type: 'string' },
       profile: { type: 'boolean', default: false },
+      save: { type: 'boolean', default: false },
       keep: { type: 'string' },
       against: { type: 'string', multiple: true, default: [] },
     },
   });
-  const named = parseList(values.workload, isWorkloadName);
+  const named = parseList(values.workload, isWorkloadName, workloadsByNumber);
+  const isAsPlanned =
+    Number(values.size) === 1 &&
+    !values.profile &&
+    [values.rounds, values.seconds, values.variant, ...values.against].every((one) => one === undefined);
+  if (values.save && !isAsPlanned)
+    throw new Error(
+      `--save keeps the sizes and rounds of the plan, so it combines only with --workload, --side and --keep.\n${usage}`,
+    );
   return {
     form: values.full ? 'full' : 'short',
     /** A further factor on all sizes. */
@@ -76,6 +89,7 @@ const readOptions = (given: readonly string[]) => {
       variants: parseVariants(values.variant, named),
       seconds: values.seconds === undefined ? null : parsePositive(values.seconds),
     },
+    isSaved: values.save || (isAsPlanned && named.length === 0 && !values.side),
     isProfiled: values.profile,
     keptFolder: values.keep === undefined ? undefined : path.resolve(values.keep),
     /** Other checkouts, which take turns with each side of Spool. */
@@ -84,22 +98,6 @@ const readOptions = (given: readonly string[]) => {
 };
 
 type Options = ReturnType<typeof readOptions>;
-
-/** Whether the whole plan is measured at its proper size; only then the report goes into the documentation. */
-const isComplete = ({
-  size,
-  rounds,
-  workloads: chosen,
-  sides: chosenSides,
-  against,
-  choice,
-  isProfiled,
-}: Options): boolean =>
-  size === 1 &&
-  rounds === null &&
-  choice.seconds === null &&
-  !isProfiled &&
-  [...chosen, ...chosenSides, ...against].length === 0;
 
 /** The plan of the form. A workload or a side that is asked for by name runs in either form. */
 const choose = ({ form, workloads: named, sides: namedSides }: Options): PlannedWorkload[] =>
@@ -116,6 +114,7 @@ const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
 ];
 
 const page = fileURLToPath(new URL('../../docs/performance.md', import.meta.url));
+const resultsPage = fileURLToPath(new URL('../results.md', import.meta.url));
 const detailsFile = fileURLToPath(new URL('../.data/performance.md', import.meta.url));
 
 const profilesFolder = fileURLToPath(new URL('../.data/profiles', import.meta.url));
@@ -124,9 +123,11 @@ const profilesFolder = fileURLToPath(new URL('../.data/profiles', import.meta.ur
 const profilesOf = ({ workload, side, checkout }: PlannedRun): string =>
   path.join(profilesFolder, `${workload} ${titleAt(side, checkout)}`.replaceAll(' ', '-'));
 
-const commandText = ({ form }: Options): string => {
+const scriptOf = ({ form }: Options): string => (form === 'full' ? 'npm run bench:full' : 'npm run bench');
+
+const commandText = (options: Options): string => {
   const given = process.argv.slice(2).filter((argument) => argument !== '--full');
-  const script = form === 'full' ? 'npm run bench:full' : 'npm run bench';
+  const script = scriptOf(options);
   return given.length === 0 ? script : `${script} -- ${given.join(' ')}`;
 };
 
@@ -140,22 +141,22 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
   const absent = chosen.flatMap(({ side, reason }) =>
     reason === null ? [] : [`${sides[side].title} was not measured: ${reason}.`],
   );
-  const { summary, details } = reportResults(
-    plan.map(({ workload }) => ({ workload, ...workloads[workload] })),
-    results,
-    {
-      date: new Date().toISOString().slice(0, 10),
-      command: commandText(options),
-      machine: machineText(),
-      versions: versionsText(servers.versions, measured, options.against),
-      absent,
-    },
-  );
+  const reported = plan.map(({ workload }) => ({ workload, ...workloads[workload] }));
+  const header = {
+    date: new Date().toISOString().slice(0, 10),
+    command: commandText(options),
+    machine: machineText(),
+    versions: versionsText(servers.versions, measured, options.against),
+    absent,
+  };
   mkdirSync(path.dirname(detailsFile), { recursive: true });
-  writeFileSync(detailsFile, details);
-  if (!isComplete(options)) return [detailsFile];
-  writeFileSync(page, placeResults(readFileSync(page, 'utf8'), summary));
-  return [page, detailsFile];
+  writeFileSync(detailsFile, reportResults(reported, results, header));
+  if (!options.isSaved) return [detailsFile];
+  const before = { performance: readFileSync(page, 'utf8'), results: readFileSync(resultsPage, 'utf8') };
+  const after = withResults(before, reported, results, { ...header, command: scriptOf(options) });
+  writeFileSync(page, after.performance);
+  writeFileSync(resultsPage, after.results);
+  return [page, resultsPage, detailsFile];
 };
 
 /** Prints the counts of correct and wrong rounds, which `.ci/run` reads, and returns the exit code. */

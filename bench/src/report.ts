@@ -4,10 +4,8 @@ import { cpus, totalmem, type } from 'node:os';
 import path from 'node:path';
 import { ownCheckout, titleAt } from './checkouts.js';
 import { figuresOf, type RunResult } from './figures.js';
-import type { Unit } from './readings.js';
-import { type Section, sections } from './sections.js';
 import { type ServerName, type SideName, sides } from './sides/catalogue.js';
-import { tablesOf } from './tables.js';
+import { tableOf } from './tables.js';
 import type { WorkloadName } from './workloads/catalogue.js';
 import type { Workload } from './workloads/workload.js';
 
@@ -21,49 +19,23 @@ export interface ReportHeader {
   readonly absent: readonly string[];
 }
 
-interface Reported extends Pick<Workload, 'title' | 'purpose' | 'isAboutCosts'> {
+export interface Reported extends Pick<Workload, 'title' | 'purpose'> {
   readonly workload: WorkloadName;
-  readonly section: Section;
 }
 
-const resultsStart = '<!-- results: written by npm run bench -->';
-const resultsEnd = '<!-- end of results -->';
-/** Costs per task matter to those who change Spool, so only the details have them, unless they are the subject. */
-const costUnits: ReadonlySet<Unit> = new Set(['µs/task', 'per task']);
+export const sectionOf = ({ workload, title, purpose }: Reported, results: readonly RunResult[]): string =>
+  [`## ${workload}`, `${title}. ${purpose}`, tableOf(figuresOf(workload, results))].join('\n\n');
 
-/** The summary for docs/performance.md, and the details with every figure. */
+/** Every figure of a run, and what was wrong. */
 export const reportResults = (
   reported: readonly Reported[],
   results: readonly RunResult[],
   header: ReportHeader,
-): { readonly summary: string; readonly details: string } => {
-  const measured = reported
+): string => {
+  const sections = reported
     .filter((one) => results.some(({ workload }) => workload === one.workload))
-    .map((one) => ({ ...one, figures: figuresOf(one.workload, results) }));
-  const ending = [correctnessText(results), runText(header)];
-  const summarised = Object.entries(sections).flatMap(([heading, text]) => {
-    const tables = tablesOf(
-      measured
-        .filter(({ section }) => section === heading)
-        .map(({ title, figures, isAboutCosts = false }) => ({
-          title,
-          figures: figures.filter(({ unit }) => isAboutCosts || !costUnits.has(unit)),
-        })),
-    );
-    return tables.length === 0 ? [] : [`## ${heading}`, text, ...tables];
-  });
-  const detailed = measured.flatMap((one) => [`## ${one.workload}`, one.purpose, ...tablesOf([one])]);
-  return {
-    summary: [resultsStart, ...summarised, '## The run', ...ending, resultsEnd].join('\n\n'),
-    details: `${['# Performance', ...detailed, ...ending].join('\n\n')}\n`,
-  };
-};
-
-/** Replaces the earlier results of a document; appends where there are none. */
-export const placeResults = (document: string, text: string): string => {
-  const [start, end] = [document.indexOf(resultsStart), document.indexOf(resultsEnd)];
-  if (start === -1 || end === -1) return `${document.trimEnd()}\n\n${text}\n`;
-  return `${document.slice(0, start)}${text}${document.slice(end + resultsEnd.length)}`;
+    .map((one) => sectionOf(one, results));
+  return `${['# Performance', ...sections, correctnessText(results), runText(header)].join('\n\n')}\n`;
 };
 
 const correctnessText = (results: readonly RunResult[]): string => {
@@ -73,7 +45,7 @@ const correctnessText = (results: readonly RunResult[]): string => {
   return errors.length === 0 ? 'Every round was correct.' : ['**Not correct:**', '', ...errors].join('\n');
 };
 
-const runText = ({ date, command, machine, versions, absent }: ReportHeader): string =>
+export const runText = ({ date, command, machine, versions, absent }: ReportHeader): string =>
   [`Measured with \`${command}\` on ${date}: ${machine}. ${versions}.`, ...absent].join('\n\n');
 
 const serverTitles: Readonly<Record<ServerName, string>> = {

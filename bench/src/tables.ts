@@ -11,24 +11,17 @@ import {
 import type { Unit } from './readings.js';
 import { isSpool, sides } from './sides/catalogue.js';
 
-/** The rows of one workload. */
-export interface Rows {
-  readonly title: string;
-  readonly figures: readonly Figure[];
-}
-
-const contendersOf = (workloads: readonly Rows[]): Contender[] =>
-  distinctContenders(workloads.flatMap(({ figures }) => figures.flatMap((figure) => figure.sides)));
-
 const titleOf = ({ side, checkout }: Contender): string => titleAt(sides[side].title, checkout);
 
-/** A workload with peers has a table of its own, because a shared table would be mostly empty cells. */
-export const tablesOf = (workloads: readonly Rows[]): string[] => {
-  const hasPeers = (one: Rows): boolean => !contendersOf([one]).every(({ side }) => isSpool(side));
-  return [...workloads.filter(hasPeers).map((one) => [one]), workloads.filter((one) => !hasPeers(one))]
-    .filter((group) => contendersOf(group).length > 0)
-    .map(table);
-};
+/** The first `textColumns` are aligned to the left, and the figures to the right. */
+export const markdownTable = (
+  heads: readonly string[],
+  rows: readonly (readonly string[])[],
+  textColumns: number,
+): string =>
+  [heads, heads.map((_, index) => (index < textColumns ? '---' : '--:')), ...rows]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n');
 
 interface Column {
   readonly head: string;
@@ -72,26 +65,17 @@ const dividendOf = (divisor: Contender, all: readonly Contender[]): Contender | 
 };
 
 /** A row for each figure, a column for each side, and a ratio after each peer and each other checkout. */
-const table = (workloads: readonly Rows[]): string => {
-  const columns = contendersOf(workloads)
+export const tableOf = (figures: readonly Figure[]): string => {
+  const columns = distinctContenders(figures.flatMap((figure) => figure.sides))
     .flatMap((one, _, all) => {
       const dividend = dividendOf(one, all);
       return dividend === undefined ? [sideColumn(one)] : [sideColumn(one), ratioColumn(dividend, one)];
     })
-    .filter(({ cell }) => workloads.some(({ figures }) => figures.some((figure) => cell(figure) !== '')));
-  const rows = workloads.flatMap(({ title, figures }) =>
-    figures.map((figure, index) => [
-      index === 0 ? title : '',
-      figure.unit === 'ratio' ? figure.metric : `${figure.metric}, ${figure.unit}`,
-      sizeOf(figure),
-      ...columns.map(({ cell }) => cell(figure)),
-    ]),
-  );
-  return [
-    ['workload', 'figure', 'size', ...columns.map(({ head }) => head)],
-    ['---', '---', '---', ...columns.map(() => '--:')],
-    ...rows,
-  ]
-    .map((cells) => `| ${cells.join(' | ')} |`)
-    .join('\n');
+    .filter(({ cell }) => figures.some((figure) => cell(figure) !== ''));
+  const rows = figures.map((figure) => [
+    figure.unit === 'ratio' ? figure.metric : `${figure.metric}, ${figure.unit}`,
+    sizeOf(figure),
+    ...columns.map(({ cell }) => cell(figure)),
+  ]);
+  return markdownTable(['figure', 'size', ...columns.map(({ head }) => head)], rows, 2);
 };

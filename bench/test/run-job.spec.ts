@@ -16,7 +16,7 @@ it('The benchmark starts its Spool, and drains a thread with lookahead correctly
   const job = fork(fileURLToPath(new URL('bench/dist/run-job.js', root)), { execArgv: [] });
   const ended = once(job, 'exit');
   const endpoint = { url: database().url, directory: folder(), serverId: process.pid };
-  job.send({ workload: 'W3', side: 'spool-lookahead-mariadb', size: 0.02, endpoint });
+  job.send({ workload: 'single-thread', side: 'spool-lookahead-mariadb', size: 0.02, endpoint });
   const [result] = (await Promise.race([once(job, 'message'), ended])) as unknown[];
   await ended;
   expect(result).toMatchObject({

@@ -18,7 +18,6 @@ export interface DayWorkload extends Omit<Workload, 'run'> {
 
 export const onDay = (workload: DayWorkload) => ({
   ...workload,
-  section: 'A day of history' as const,
   variants: (workload.variants ?? []).map(String),
   async run(_side: SideName, endpoint: Endpoint, size: number, choice: Choice): Promise<WorkloadRun> {
     const day = await findOrBuildDay(endpoint, size);

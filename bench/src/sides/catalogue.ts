@@ -49,6 +49,12 @@ const descriptions = {
     ...mysql,
     lookahead: 100,
   },
+  'spool-lookahead-mysql-binlog': {
+    title: 'Spool on MySQL with a binary log, lookahead 100 (shares commits)',
+    ...mysql,
+    server: 'mysql-binlog',
+    lookahead: 100,
+  },
   'plain-sql-mariadb': { title: 'plain SQL on MariaDB', ...mariadb },
   'plain-sql-mysql': { title: 'plain SQL on MySQL', ...mysql },
   'groupmq-fsync': { title: 'groupmq, fsync always', ...redisFsync, packageName: 'groupmq' },
@@ -97,6 +103,7 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
     case 'spool-oceanbase':
     case 'spool-lookahead-mariadb':
     case 'spool-lookahead-mysql':
+    case 'spool-lookahead-mysql-binlog':
       return openSpool(name, endpoint);
     case 'plain-sql-mariadb':
     case 'plain-sql-mysql':

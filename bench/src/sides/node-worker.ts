@@ -1,6 +1,8 @@
 /** A worker with default options that prints the lines of a conformance program. Node's own one reads JSON as text. */
-import { SpoolClient, Worker, type WorkerTask } from '@spool/client';
+import type { WorkerTask } from '@spool/client';
+import { loadClient } from '../checkouts.js';
 
+const { SpoolClient, Worker } = await loadClient(process.argv[2]);
 const { SPOOL_URL: url = '', SPOOL_API_KEY: apiKey = '', SPOOL_QUEUE: queue = '' } = process.env;
 
 const order = ({ id }: WorkerTask) => {

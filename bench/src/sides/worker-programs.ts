@@ -3,44 +3,58 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { ownCheckout } from '../checkouts.js';
 
 export type Command = readonly [program: string, ...options: string[]];
 
-const inRepository = (file: string): string => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
-
 const run = async (folder: string, [program, ...options]: Command): Promise<void> => {
   try {
-    await promisify(execFile)(program, options, { cwd: inRepository(folder) });
+    await promisify(execFile)(program, options, { cwd: folder });
   } catch (error) {
     throw new Error(`This workload needs a JDK, Maven and Python. ${String(error)}`, { cause: error });
   }
 };
 
-const buildJava = async (): Promise<Command> => {
+const buildJava = async (checkout: string): Promise<Command> => {
   const listLibraries = [
     'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath',
     '-Dmdep.outputFile=target/classpath.txt',
   ];
-  await run('sdks/java/spool-client', ['mvn', '-B', '-q', 'test-compile', ...listLibraries]);
-  const built = (name: string) => inRepository(`sdks/java/spool-client/target/${name}`);
+  await run(path.join(checkout, 'sdks/java/spool-client'), [
+    'mvn',
+    '-B',
+    '-q',
+    'test-compile',
+    ...listLibraries,
+  ]);
+  const built = (name: string) => path.join(checkout, `sdks/java/spool-client/target/${name}`);
   const classpath = [built('classes'), built('test-classes'), readFileSync(built('classpath.txt'), 'utf8')];
   // Without a limit, the JVM sizes its heap by the machine's memory.
   return ['java', '-Xmx128m', '-cp', classpath.join(path.delimiter), 'dev.spool.client.Conformance'];
 };
 
-const buildPython = async (): Promise<Command> => {
-  const folder = inRepository('bench/.data/python');
+const buildPython = async (checkout: string): Promise<Command> => {
+  const folder = path.join(checkout, 'bench/.data/python');
   const python = path.join(folder, 'bin', 'python');
-  if (!existsSync(python)) await run('bench', ['python3', '-m', 'venv', folder]);
-  await run('sdks/python', [python, '-m', 'pip', 'install', '-c', 'requirements-dev.txt', '-e', '.']);
-  return [python, inRepository('sdks/python/tests/conformance.py')];
+  if (!existsSync(python)) await run(path.join(checkout, 'bench'), ['python3', '-m', 'venv', folder]);
+  await run(path.join(checkout, 'sdks/python'), [
+    python,
+    '-m',
+    'pip',
+    'install',
+    '-c',
+    'requirements-dev.txt',
+    '-e',
+    '.',
+  ]);
+  return [python, path.join(checkout, 'sdks/python/tests/conformance.py')];
 };
 
 /** Builds a worker of each library. Node's worker comes first. */
-export const buildWorkerPrograms = async (): Promise<ReadonlyMap<string, Command>> => {
-  const [java, python] = await Promise.all([buildJava(), buildPython()]);
+export const buildWorkerPrograms = async (checkout = ownCheckout): Promise<ReadonlyMap<string, Command>> => {
+  const [java, python] = await Promise.all([buildJava(checkout), buildPython(checkout)]);
   return new Map<string, Command>([
-    ['Node', [process.execPath, fileURLToPath(new URL('node-worker.js', import.meta.url))]],
+    ['Node', [process.execPath, fileURLToPath(new URL('node-worker.js', import.meta.url)), checkout]],
     ['Java', java],
     ['Python', python],
     ['async Python', [...python, 'async']],

@@ -135,18 +135,15 @@ const atRest = (title: string, counts: readonly number[], create: CreateQueue): 
   },
 });
 
-/** W23. */
 export const emptyQueues = atRest('Empty queues', [0, 200, 1_000], (client, name) =>
   client.queues.put(name, {}),
 );
 
-/** W24. */
 export const delayedQueues = atRest('Queues with a delayed task', [200, 1_000], async (client, name) => {
   await client.queues.put(name, {});
   await client.tasks.enqueue(name, { payload: 'due tomorrow', delayMs: 86_400_000 });
 });
 
-/** W25. */
 export const limitedQueues = atRest('Queues with limits', [200, 1_000], (client, name) =>
   client.queues.put(name, { limits: { maxInProgress: 10, perKey: { maxInProgress: 1 } } }),
 );

@@ -43,14 +43,12 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
   return { readings, violations: ledger.violations(count * (readings.length / 2)) };
 };
 
-/** W5. */
 export const backlog: Workload = {
   title: 'A backlog in 1,000 threads',
   purpose: 'Whether speed depends on the number of waiting tasks: it must not.',
   run: (side, size) => measureBacklogs(side, size, () => 1_000),
 };
 
-/** W5-threads. */
 export const backlogOfThreads: Workload = {
   title: 'A backlog with a thread for each task',
   purpose: 'Whether speed depends on the number of threads: it must not.',
@@ -87,7 +85,6 @@ const measureBesideThread = async (side: Side, generator: TaskGenerator, members
   };
 };
 
-/** W6. */
 export const longThread: Workload = {
   title: 'A long thread beside tasks without a thread',
   purpose: 'Whether the size of a thread delays other tasks or its own members: it must not.',

@@ -1,5 +1,4 @@
 import { onDay } from '../day/day-workload.js';
-import type { Section } from '../sections.js';
 import { openOrdinarySide, openQueuesSide, openSide, openSpool, type SideName } from '../sides/catalogue.js';
 import { openPushingSide, openRestSide } from '../sides/http-sides.js';
 import type { Endpoint, OpenSide } from '../sides/side.js';
@@ -23,8 +22,9 @@ import { libraries } from './libraries.js';
 import { libraryInManyQueues, pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { maxLive } from './max-live.js';
 import { threadMemory } from './memory.js';
-import { callsInThreads, callsWithoutThreads, restCalls } from './ordinary-calls.js';
-import { plainRequests, postToHandler } from './plain-http.js';
+import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
+import { postToHandler } from './plain-http.js';
+import { plainRequests } from './plain-requests.js';
 import { snapshotInOneThread, snapshotInThreads, snapshotWithoutThreads } from './snapshot.js';
 import { steadyLoad } from './steady-load.js';
 import {
@@ -35,7 +35,6 @@ import {
   pushed,
   replicas,
   saturatedKey,
-  singles,
   threads,
 } from './throughput.js';
 import type { Workload, WorkloadRun } from './workload.js';
@@ -44,12 +43,9 @@ import type { Workload, WorkloadRun } from './workload.js';
 const runnable = <Needed extends OpenSide>(
   workload: Workload<Needed>,
   open: (name: SideName, endpoint: Endpoint) => Promise<Needed>,
-  section: Section = 'Latency, backlogs, failures and push',
 ) => ({
-  section,
   title: workload.title,
   purpose: workload.purpose,
-  isAboutCosts: workload.isAboutCosts,
   variants: (workload.variants ?? []).map(String),
   async run(name: SideName, endpoint: Endpoint, size: number, choice: Choice): Promise<WorkloadRun> {
     const side = await open(name, endpoint);
@@ -61,53 +57,53 @@ const runnable = <Needed extends OpenSide>(
   },
 });
 
-const onAnySide = (workload: Workload, section?: Section) => runnable(workload, openSide, section);
-const onSpool = (workload: Workload<SpoolSide>, section?: Section) => runnable(workload, openSpool, section);
+const onAnySide = (workload: Workload) => runnable(workload, openSide);
+const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool);
 
-/** Every workload by its id. */
+/** Every workload by its name. */
 export const workloads = {
-  W1: onAnySide(threads, 'Batches and a single thread'),
-  W2: onAnySide(freeTasks, 'Batches and a single thread'),
-  W3: onAnySide(hotThread, 'Batches and a single thread'),
-  W4: onSpool(mixed),
-  'W4-idle': onSpool(idle),
-  'W4-hour': onSpool(hour),
-  W5: onAnySide(backlog),
-  'W5-threads': onAnySide(backlogOfThreads),
-  W6: onAnySide(longThread),
-  W7: onSpool(failures),
-  W8: onAnySide(singles),
-  W9: onSpool(saturatedKey),
-  W10: onSpool(replicas),
-  W11: onSpool(lapses),
-  W12: onSpool(threadMemory),
-  W13: onSpool(pushed),
-  W14: runnable(callsInThreads, openOrdinarySide, 'Ordinary calls'),
-  W15: runnable(callsWithoutThreads, openOrdinarySide, 'Ordinary calls'),
-  W16: onSpool(restCalls, 'Ordinary calls'),
-  W17: onSpool(snapshotInThreads, 'Under an open snapshot'),
-  W18: onSpool(snapshotWithoutThreads, 'Under an open snapshot'),
-  W19: onSpool(snapshotInOneThread, 'Under an open snapshot'),
-  W20: onSpool(largeJoin, 'Batches and a single thread'),
-  W21: runnable(plainRequests, openRestSide, 'Plain HTTP'),
-  W22: runnable(postToHandler, openPushingSide, 'Plain HTTP'),
-  W23: onSpool(emptyQueues, 'At rest'),
-  W24: onSpool(delayedQueues, 'At rest'),
-  W25: onSpool(limitedQueues, 'At rest'),
-  W26: onSpool(libraries, 'Node, Java and Python'),
-  W27: onSpool(erasure),
-  W28: onSpool(maxLive),
-  W29: onSpool(requestsInManyQueues(1), 'Many queues'),
-  W30: onSpool(requestsInManyQueues(3), 'Many queues'),
-  W31: runnable(pushInManyQueues, openPushingSide, 'Many queues'),
-  W32: runnable(steadyLoad(3), openQueuesSide, 'Many queues'),
-  W33: runnable(steadyLoad(1), openQueuesSide, 'Many queues'),
-  W34: onSpool(isolation(1), 'Many queues'),
-  W35: onSpool(isolation(3), 'Many queues'),
-  W36: runnable(libraryInManyQueues, openQueuesSide, 'Many queues'),
-  W37: onSpool(largeKeyTables),
-  W38: onSpool(sharedRetention),
-  W39: onSpool(diskSpace),
+  'batches-in-threads': onAnySide(threads),
+  'batches-without-threads': onAnySide(freeTasks),
+  'single-thread': onAnySide(hotThread),
+  latency: onSpool(mixed),
+  'wake-up': onSpool(idle),
+  hour: onSpool(hour),
+  backlog: onAnySide(backlog),
+  'backlog-of-threads': onAnySide(backlogOfThreads),
+  'long-thread': onAnySide(longThread),
+  failures: onSpool(failures),
+  'saturated-key': onSpool(saturatedKey),
+  replicas: onSpool(replicas),
+  lapses: onSpool(lapses),
+  'thread-memory': onSpool(threadMemory),
+  push: onSpool(pushed),
+  'calls-in-threads': runnable(callsInThreads, openOrdinarySide),
+  'calls-without-threads': runnable(callsWithoutThreads, openOrdinarySide),
+  'snapshot-in-threads': onSpool(snapshotInThreads),
+  'snapshot-without-threads': onSpool(snapshotWithoutThreads),
+  'snapshot-in-one-thread': onSpool(snapshotInOneThread),
+  join: onSpool(largeJoin),
+  'plain-requests': runnable(plainRequests, async (name, endpoint) =>
+    name.startsWith('plain-sql') ? await openSide(name, endpoint) : await openRestSide(name, endpoint),
+  ),
+  'post-to-handler': runnable(postToHandler, openPushingSide),
+  'empty-queues': onSpool(emptyQueues),
+  'delayed-queues': onSpool(delayedQueues),
+  'limited-queues': onSpool(limitedQueues),
+  libraries: onSpool(libraries),
+  erasure: onSpool(erasure),
+  'max-live': onSpool(maxLive),
+  'requests-in-many-queues': onSpool(requestsInManyQueues(1)),
+  'requests-on-three-replicas': onSpool(requestsInManyQueues(3)),
+  'push-in-many-queues': runnable(pushInManyQueues, openPushingSide),
+  'steady-load': runnable(steadyLoad(3), openQueuesSide),
+  'steady-load-on-one-replica': runnable(steadyLoad(1), openQueuesSide),
+  isolation: onSpool(isolation(1)),
+  'isolation-on-three-replicas': onSpool(isolation(3)),
+  'library-in-many-queues': runnable(libraryInManyQueues, openQueuesSide),
+  'large-key-tables': onSpool(largeKeyTables),
+  'shared-retention': onSpool(sharedRetention),
+  'disk-space': onSpool(diskSpace),
   day: onDay(dayQuestions),
   'day-completions': onDay(dayCompletions),
   'day-scans': onDay(dayScans),

@@ -68,7 +68,6 @@ const takeTurn = (side: SpoolSide, tasks: readonly BenchTask[], load: Load): Pro
 export const dayCompletions: DayWorkload = {
   title: 'Completions and retention with a small buffer pool',
   purpose: 'What the indexes of finished tasks cost when they are much larger than the buffer pool.',
-  isAboutCosts: true,
   variants: [...indexings, ...calls],
   run: (day, size, endpoint, choice) =>
     withSides(day, endpoint, chosenOf(indexings, choice), async (sides) => {

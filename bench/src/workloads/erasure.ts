@@ -83,7 +83,6 @@ const measure = async (side: SpoolSide, batches: number): Promise<WorkloadRun> =
   };
 };
 
-/** W27. */
 export const erasure: Workload<SpoolSide> = {
   title: 'Erasing the tasks of a tag',
   purpose:

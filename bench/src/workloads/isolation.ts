@@ -161,7 +161,6 @@ const readingsOf = ({ timesMs, failures }: Timed): [Reading, ...Reading[]] => [
 const named = (part: string, readings: readonly Reading[]): Reading[] =>
   readings.map((reading) => ({ ...reading, metric: `${part}: ${reading.metric}` }));
 
-/** W34 and W35. */
 export const isolation = (replicas: number): Workload<SpoolSide> => ({
   title: `Calls of uninvolved queues, ${countText(replicas, 'replica')}`,
   purpose: 'Whether the calls of other queues feel a locked thread, or a flood of a missing or full queue.',

@@ -95,7 +95,6 @@ class PagedRun {
   }
 }
 
-/** W20. */
 export const largeJoin: Workload<SpoolSide> = {
   title: 'A join that grows by follow-ups',
   purpose: 'What a join costs its tasks in rate, and the service in memory.',

@@ -132,7 +132,6 @@ export const memoryReading = (metric: string, megabytes: number | null): Reading
 
 export const secondsText = (seconds: number): string => `${Number(seconds.toPrecision(3))} s`;
 
-/** W4. */
 export const mixed: Workload<SpoolSide> = {
   title: 'Enqueue and drain at once, 30 % in threads',
   purpose:
@@ -167,7 +166,6 @@ export const mixed: Workload<SpoolSide> = {
 const hourParts = 6;
 const hourTasksPerSecond = 100;
 
-/** W4-hour. */
 export const hour: Workload<SpoolSide> = {
   title: `A steady ${hourTasksPerSecond} tasks per second`,
   purpose: 'Whether the cost of a task or the memory grows with time: neither must.',
@@ -208,7 +206,6 @@ const measureWakeups = async (side: SpoolSide, client: SpoolClient, count: numbe
   return delaysMs;
 };
 
-/** W4-idle. */
 export const idle: Workload<SpoolSide> = {
   title: 'The wake-up of an idle worker',
   purpose: 'How soon a long poll wakes after an enqueue, on the same replica and on another.',

@@ -76,15 +76,15 @@ const drain = async (side: SpoolSide, name: string, command: Command, count: num
   return { rate, memory, violations: ledger.violations(tasks.size) };
 };
 
-/** W26. */
 export const libraries: Workload<SpoolSide> = {
   title: `One worker of each library, ${slots} slots`,
-  purpose: 'What a library costs when its handlers do nothing.',
-  async run(side, size) {
+  purpose:
+    'What a library costs when its handlers only print two lines. Each worker drains 1,000 threads after a warm-up, and Java has a heap of at most 128 MB.',
+  async run(side, size, { checkout }) {
     const count = scaled(30_000, size);
     const readings: Reading[] = [];
     const violations: string[] = [];
-    for (const [name, command] of await buildWorkerPrograms()) {
+    for (const [name, command] of await buildWorkerPrograms(checkout)) {
       const run = await drain(side, name, command, count);
       const [ofNode] = readings;
       const ratio = ofNode === undefined ? [] : [ratioReading(`${name} ÷ Node`, run.rate, ofNode)];

@@ -138,7 +138,6 @@ class PlainCalls {
   }
 }
 
-/** W29 and W30. */
 export const requestsInManyQueues = (replicas: number): Workload<SpoolSide> => ({
   title: `${callers} plain callers, ${countText(replicas, 'replica')}`,
   purpose: 'Whether callers that are spread over many queues get the rate that they get in one queue.',
@@ -165,7 +164,6 @@ export const requestsInManyQueues = (replicas: number): Workload<SpoolSide> => (
 
 const pushQueueCounts = [1, 50];
 
-/** W31. */
 export const pushInManyQueues: Workload<PushingSide> = {
   title: 'From a POST to a pushed handler',
   purpose: 'The whole way of a task in one queue and in many. Restate has a virtual object for each queue.',
@@ -190,7 +188,6 @@ export const pushInManyQueues: Workload<PushingSide> = {
 
 const libraryQueueCounts = [1, 8, 64];
 
-/** W36. */
 export const libraryInManyQueues: Workload<QueuesSide> = {
   title: `Each product's Node library, ${callers} callers and ${callers} slots`,
   purpose: 'Enqueues, and then a drain. Each queue has one worker with an even share of the slots.',

@@ -27,7 +27,6 @@ const compare = async (side: SpoolSide, enqueue: Load, count: number): Promise<W
   return { readings, violations };
 };
 
-/** W28. */
 export const maxLive: Workload<SpoolSide> = {
   title: 'Enqueues into a queue with a maximum size',
   purpose: 'The cost of checking the size of a queue that is not full.',

@@ -53,7 +53,6 @@ const drainThread = async (side: SpoolSide, members: number): Promise<WorkloadRu
   return { readings: sized(tasksText(members), readings), violations };
 };
 
-/** W12. */
 export const threadMemory: Workload<SpoolSide> = {
   title: 'Memory while a thread drains',
   purpose: 'Whether the resident memory of service and worker depends on the size of a thread: it must not.',

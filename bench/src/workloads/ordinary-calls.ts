@@ -1,11 +1,8 @@
 import { Ledger } from '../ledger.js';
-import { ratioReading, sized, tasksText } from '../readings.js';
-import { RestCaller } from '../sides/rest-caller.js';
 import type { OrdinarySide } from '../sides/side.js';
-import type { SpoolSide } from '../sides/spool-side.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
 import { Parts } from './parts.js';
-import { batches, Drain, rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
+import { Drain, rateOf, scaled, type Workload, type WorkloadRun } from './workload.js';
 
 const callers = 64;
 const threadCount = 1_000;
@@ -56,43 +53,6 @@ const ordinaryCalls = (title: string, threads: number): Workload<OrdinarySide> =
   },
 });
 
-/** W14. */
 export const callsInThreads = ordinaryCalls('In 1,000 threads', threadCount);
 
-/** W15. */
 export const callsWithoutThreads = ordinaryCalls('Without threads', 0);
-
-/** W16. */
-export const restCalls: Workload<SpoolSide> = {
-  title: `Plain REST, ${callers} callers`,
-  purpose: 'The cost of an `Idempotency-Key` where no client merges the calls.',
-  async run(side, size, endpoint) {
-    const generator = new TaskGenerator();
-    const parts = new Parts(side, endpoint);
-    const rest = new RestCaller(side.api);
-    const measure = async (count: number, threads: number): Promise<WorkloadRun> => {
-      const enqueue = (metric: string, call: (task: BenchTask) => Promise<void>) =>
-        parts.enqueue(metric, generator.spread(count, threads), callers, call);
-      const plain = await enqueue('enqueued without a key', (task) => rest.add(task));
-      const keyed = await enqueue('enqueued with an `Idempotency-Key`', (task) => rest.addRepeatably(task));
-      const ratio = ratioReading('with a key ÷ without', keyed.rate, plain.rate);
-      const ledger = new Ledger({ isOrdered: true });
-      await new Drain({ side, ledger, load: batches.dequeue, target: 2 * count }).run();
-      return {
-        readings: [...plain.readings, ...keyed.readings, ...sized(tasksText(count), [ratio])],
-        violations: ledger.violations(2 * count),
-      };
-    };
-    try {
-      const count = scaled(25_000, size);
-      const warm = await measure(Math.ceil(count / 2), threadCount);
-      const { readings, violations } = sideBySide({
-        '1,000 threads': await measure(count, threadCount),
-        'no threads': await measure(count, 0),
-      });
-      return { readings, violations: [...warm.violations, ...violations] };
-    } finally {
-      rest.close();
-    }
-  },
-};

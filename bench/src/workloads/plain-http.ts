@@ -1,7 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
 import { median, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
-import type { RestSide } from '../sides/http-sides.js';
 import type { RestCaller } from '../sides/rest-caller.js';
 import { callOneByOne, callInAnyOrder, type OpenSide, type PushingSide } from '../sides/side.js';
 import { queue } from '../sides/spool-side.js';
@@ -23,7 +22,7 @@ export const elapsedMsOf = async (work: () => Promise<unknown>): Promise<number>
   return performance.now() - startedAtMs;
 };
 
-const measureAlone = async (
+export const measureAlone = async (
   metric: string,
   tasks: readonly BenchTask[],
   time: (task: BenchTask) => Promise<number>,
@@ -77,42 +76,6 @@ export const exchangeAll = (
     }),
   );
 
-/** W21. */
-export const plainRequests: Workload<RestSide> = {
-  title: 'One request per task, 1,000 threads',
-  purpose:
-    'The cost of a plain request. Fastify has no tasks to exchange, so that row repeats its rate of enqueues.',
-  run(side, fullSize, endpoint) {
-    const generator = new TaskGenerator();
-    const parts = new Parts(side, endpoint);
-    const add = (task: BenchTask) => side.rest.add(task);
-    return measureWarm(side, fullSize, async (size) => {
-      const many = generator.spread(scaled(20_000, size), threadCount);
-      const enqueued = await parts.enqueue(`enqueued by ${callers} callers`, many, callers, add);
-      const few = generator.spread(scaled(250, size, 5), threadCount, 'lone');
-      const lone = await measureAlone('a lone enqueue, median', few, (task) => elapsedMsOf(() => add(task)));
-      const metric = `exchanged by ${callers} workers`;
-      if (!side.storesTasks) {
-        const repeated = sized(tasksText(many.length), [{ ...enqueued.rate, metric }]);
-        return { readings: [...enqueued.readings, ...repeated, lone], violations: [] };
-      }
-      const count = many.length + few.length;
-      const ledger = new Ledger({ isOrdered: true });
-      const exchanged = await parts.measure(metric, count, async () =>
-        rateOf(
-          count,
-          await elapsedMsOf(() => exchangeAll(ledger, () => ({ rest: side.rest, queueName: queue }))),
-        ),
-      );
-      return {
-        readings: [...enqueued.readings, ...exchanged.readings, lone],
-        violations: ledger.violations(count),
-      };
-    });
-  },
-};
-
-/** W22. */
 export const postToHandler: Workload<PushingSide> = {
   title: 'From a POST to a pushed handler',
   purpose:

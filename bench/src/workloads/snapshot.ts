@@ -115,21 +115,19 @@ const snapshotWorkload = (title: string, shape: Shape): Workload<SpoolSide> => (
   },
 });
 
-/** W17. */
 export const snapshotInThreads = snapshotWorkload('In 1,000 threads', {
   threads: 1_000,
   loads: batches,
   lookahead: 0,
 });
 
-/** W18. */
 export const snapshotWithoutThreads = snapshotWorkload('Without threads', {
   threads: 0,
   loads: batches,
   lookahead: 0,
 });
 
-/** W19. Without lookahead, a million members of one thread would take hours. */
+/** Without lookahead, a million members of one thread would take hours. */
 export const snapshotInOneThread = snapshotWorkload('In one thread, batches with lookahead 100', {
   threads: 1,
   loads: oneByOne,

@@ -40,11 +40,9 @@ const measure = async (
   return readings.map((reading) => ({ ...reading, metric: `${part}: ${reading.metric}` }));
 };
 
-/** W32 and W33. */
 export const steadyLoad = (replicas: number): Workload<QueuesSide> => ({
   title: `A steady load in ${queues.length} queues, ${countText(replicas, 'replica')}`,
   purpose: 'What a task costs, and how long it waits, when tasks arrive one by one and at the peak.',
-  isAboutCosts: true,
   variants: loads,
   async run(side, size, endpoint, choice) {
     await side.prepare(queues, replicas);

@@ -40,7 +40,6 @@ const measure = async ({ side, tasks, loads, endpoint }: Run) => {
   return { readings: sized(tasksText(tasks.length), [drained, enqueued, ...costs]), violations };
 };
 
-/** W1 and W2 differ in their threads only. */
 const bulkWorkload = (title: string, purpose: string, threads: number): Workload => ({
   title,
   purpose,
@@ -52,14 +51,12 @@ const bulkWorkload = (title: string, purpose: string, threads: number): Workload
   },
 });
 
-/** W1. */
 export const threads = bulkWorkload(
   'Batches in 1,000 threads',
   'Keyed work, enqueued and then drained by handlers that do nothing.',
   threadCount,
 );
 
-/** W2. */
 export const freeTasks = bulkWorkload(
   'Batches without threads',
   'The same without keys, so that queues without groups can be compared.',
@@ -68,7 +65,6 @@ export const freeTasks = bulkWorkload(
 
 const pushConcurrency = 500;
 
-/** W13. */
 export const pushed: Workload<SpoolSide> = {
   title: `Push in 1,000 threads at concurrency ${pushConcurrency}`,
   purpose: 'Push delivery: one signed request per task, to a receiver that responds at once.',
@@ -83,7 +79,6 @@ export const pushed: Workload<SpoolSide> = {
   },
 };
 
-/** W3. */
 export const hotThread: Workload = {
   title: 'A single thread',
   purpose: 'The speed of single file: no task runs beside another.',
@@ -116,7 +111,6 @@ class FailureSchedule {
   }
 }
 
-/** W7. */
 export const failures: Workload<SpoolSide> = {
   title: '10 % of the attempts fail, 1 % die',
   purpose: 'The cost of failures, and the rate at which dead tasks are restarted in bulk and run again.',
@@ -157,28 +151,6 @@ export const failures: Workload<SpoolSide> = {
   },
 };
 
-const singleTasks: Loads = {
-  enqueue: { batchSize: 1, inFlight: 64 },
-  dequeue: { batchSize: 1, inFlight: 64 },
-};
-
-/** W8. */
-export const singles: Workload = {
-  title: 'One task per request, 64 requests in flight',
-  purpose: 'The effect of merging requests: plain SQL has one transaction for each task, on ten connections.',
-  async run(side, size, endpoint) {
-    const generator = new TaskGenerator();
-    await warmUp(side, generator, singleTasks);
-    const count = scaled(10_000, size);
-    const tasks = generator.spread(count, threadCount);
-    const threaded = await measure({ side, tasks, loads: singleTasks, endpoint });
-    const withoutThreads = generator.spread(count, 0);
-    const free = await measure({ side, tasks: withoutThreads, loads: singleTasks, endpoint });
-    return sideBySide({ '1,000 threads': threaded, 'no threads': free });
-  },
-};
-
-/** W9. */
 export const saturatedKey: Workload<SpoolSide> = {
   title: '1,000 limited keys beside a saturated key',
   purpose: 'Whether a saturated key delays the others: it must not.',
@@ -206,7 +178,6 @@ export const saturatedKey: Workload<SpoolSide> = {
   },
 };
 
-/** W10. */
 export const replicas: Workload<SpoolSide> = {
   title: 'Batches in 1,000 threads on several replicas',
   purpose: 'The gain and the cost of further replicas on one database.',
@@ -228,7 +199,6 @@ export const replicas: Workload<SpoolSide> = {
   },
 };
 
-/** W11. */
 export const lapses: Workload<SpoolSide> = {
   title: 'Leases that lapse at one instant',
   purpose: 'How soon the threads of a fleet that has died move on.',

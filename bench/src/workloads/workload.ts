@@ -20,8 +20,6 @@ export interface Workload<Needed extends OpenSide = Side> {
   readonly title: string;
   /** The meaning of the figures, in a sentence. */
   readonly purpose: string;
-  /** Whether the summary shows the costs per task too. */
-  readonly isAboutCosts?: boolean | undefined;
   /** What `--variant` can name. */
   readonly variants?: readonly (string | number)[];
   run(side: Needed, size: number, endpoint: Endpoint, choice: Choice): Promise<WorkloadRun>;

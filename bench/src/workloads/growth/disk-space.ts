@@ -115,11 +115,9 @@ class SpaceRun {
   }
 }
 
-/** W39. */
 export const diskSpace: Workload<SpoolSide> = {
   title: 'Disk space',
   purpose: 'What a task and its keys take in the tables and in the binary log.',
-  isAboutCosts: true,
   variants,
   run: (side, size, { url }, choice) =>
     DatabaseGauge.use(url, async (gauge) => {

@@ -90,11 +90,9 @@ const enqueueEachKind = async (
   return { readings, violations: ledger.violations(target) };
 };
 
-/** W37. */
 export const largeKeyTables: Workload<SpoolSide> = {
   title: `Enqueues of ${callers} callers when the keys outgrow the buffer pool`,
   purpose: 'The cost of each kind of key when most pages of its table are on disk.',
-  isAboutCosts: true,
   run: (side, size, { url }) =>
     DatabaseGauge.use(url, async (gauge) => {
       const count = scaled(5_000, size);

@@ -15,11 +15,9 @@ const countPrunings = async ({ replicas }: SpoolSide): Promise<number> => {
   return count;
 };
 
-/** W38. */
 export const sharedRetention: Workload<SpoolSide> = {
   title: 'Retention on three replicas',
   purpose: 'Whether replicas share a backlog. A transaction deletes up to 500 tasks.',
-  isAboutCosts: true,
   run: (side, size, { url }) =>
     DatabaseGauge.use(url, async (gauge) => {
       const count = scaled(60_000, size);

@@ -1,0 +1,71 @@
+import { describe, expect, it } from '@jest/globals';
+import { withResults } from './saved-results.js';
+
+const header = {
+  date: '2031-02-03',
+  command: 'npm run bench',
+  machine: '2 cores',
+  versions: 'Spool 1',
+  absent: [],
+};
+const reported = ['steady-load', 'backlog', 'backlog-of-threads'].map((workload) => ({
+  workload,
+  title: 'A title',
+  purpose: 'It costs $&.',
+}));
+const pages = {
+  performance: 'Before\n\n<!-- loads -->\nold\n<!-- end of loads -->\n\nAfter\n',
+  results: '# Results\n',
+};
+const run = (workload, readings, side = 'spool-mysql-binlog') => ({
+  workload,
+  side,
+  errors: [],
+  readings: readings.map(([metric, unit, value]) => ({ metric, unit, value, size: '12 s' })),
+});
+const loads = ['30 per second', '100 per second', '300 per second', 'the peak'].flatMap((load, index) => [
+  [`at ${load}: completed`, 'tasks/s', 100 * index],
+  [`at ${load}: load of the database`, '% of a core', 64],
+  [`at ${load}: load of the service`, '% of a core', 118],
+  [`at ${load}: memory of the service`, 'MB', 287],
+  [`at ${load}: time to the start, median`, 'ms', 21],
+  [`at ${load}: time to the start, p99`, 'ms', 95],
+  [`at ${load}: commits`, 'per task', 2.75],
+]);
+
+describe('Saved results', () => {
+  it('have each figure on one page, with its release', () => {
+    const { performance, results } = withResults(pages, reported, [run('steady-load', loads)], header);
+    expect(performance).toContain('| the example | 100 | 0.6 | 1.2 | 287 | 21 | 95 |');
+    expect(performance).toMatch(/^Before\n.*Spool 1.*\nAfter\n$/s);
+    expect(performance).not.toMatch(/old|2\.75|rates/);
+    expect(results).toMatch(/It costs \$&.*2\.75.*Spool 1/s);
+    expect(results).not.toContain('287');
+  });
+
+  it.each([run('steady-load', loads.slice(1)), run('steady-load', loads, 'spool-mariadb')])(
+    'keep a table of the manual that the run cannot fill (%#)',
+    (result) => {
+      const { performance, results } = withResults(pages, reported, [result], header);
+      expect(performance).toBe(pages.performance);
+      expect(results).toContain('287');
+    },
+  );
+
+  it('leave out a workload with a wrong round', () => {
+    const rounds = [run('steady-load', loads), { ...run('steady-load', []), errors: ['A task ran twice.'] }];
+    expect(withResults(pages, reported, rounds, header)).toEqual(pages);
+  });
+
+  it('replace only the measured workloads', () => {
+    const rate = (workload, value) => run(workload, [['drained', 'tasks/s', value]]);
+    const first = withResults(
+      pages,
+      reported,
+      [rate('backlog', 111), rate('backlog-of-threads', 222)],
+      header,
+    );
+    const { results } = withResults(first, reported, [rate('backlog', 333)], header);
+    expect(results.match(/111|222|333/g)).toEqual(['333', '222']);
+  });
+});

@@ -1,0 +1,84 @@
+import { Ledger } from '../ledger.js';
+import { ratioReading, sized, tasksText } from '../readings.js';
+import type { RestSide } from '../sides/http-sides.js';
+import type { Side } from '../sides/side.js';
+import { queue } from '../sides/spool-side.js';
+import { type BenchTask, TaskGenerator } from '../task.js';
+import { chosenOf } from '../variants.js';
+import { Parts } from './parts.js';
+import { callers, elapsedMsOf, exchangeAll, measureAlone, measureWarm } from './plain-http.js';
+import { Drain, rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
+
+const threadCounts = { threads: 1_000, 'no-threads': 0 };
+const variants = ['threads', 'no-threads'] as const;
+const enqueuedMetric = `enqueued by ${callers} callers`;
+const drainedMetric = `drained by ${callers} workers`;
+
+type NextTasks = (count: number) => BenchTask[];
+
+const overRest = async (
+  { rest, storesTasks }: RestSide,
+  parts: Parts,
+  next: NextTasks,
+  count: number,
+): Promise<WorkloadRun> => {
+  const add = (task: BenchTask): Promise<void> => rest.add(task);
+  const plain = await parts.enqueue(enqueuedMetric, next(count), callers, add);
+  const few = next(Math.max(5, Math.round(count / 80)));
+  const lone = await measureAlone('a lone enqueue, median', few, (task) => elapsedMsOf(() => add(task)));
+  if (!storesTasks) return { readings: [...plain.readings, lone], violations: [] };
+  const keyed = await parts.enqueue('enqueued with an `Idempotency-Key`', next(count), callers, (task) =>
+    rest.addRepeatably(task),
+  );
+  const ratio = sized(tasksText(count), [ratioReading('with a key ÷ without', keyed.rate, plain.rate)]);
+  const total = 2 * count + few.length;
+  const ledger = new Ledger({ isOrdered: true });
+  const drained = await parts.measure(drainedMetric, total, async () =>
+    rateOf(total, await elapsedMsOf(() => exchangeAll(ledger, () => ({ rest, queueName: queue })))),
+  );
+  return {
+    readings: [...plain.readings, lone, ...keyed.readings, ...ratio, ...drained.readings],
+    violations: ledger.violations(total),
+  };
+};
+
+const withoutHttp = async (
+  side: Side,
+  parts: Parts,
+  next: NextTasks,
+  count: number,
+): Promise<WorkloadRun> => {
+  const load = { batchSize: 1, inFlight: callers };
+  const tasks = next(count);
+  const enqueued = await parts.measure(enqueuedMetric, count, async () =>
+    rateOf(count, await elapsedMsOf(() => side.enqueue(tasks, load))),
+  );
+  const ledger = new Ledger({ isOrdered: side.keepsOrder });
+  const drained = await parts.measure(drainedMetric, count, async () => {
+    const { ended, elapsedMs } = await new Drain({ side, ledger, load, target: count }).run();
+    return rateOf(ended, elapsedMs);
+  });
+  return { readings: [...enqueued.readings, ...drained.readings], violations: ledger.violations(count) };
+};
+
+export const plainRequests: Workload<RestSide | Side> = {
+  title: 'One request per task, in 1,000 threads and without threads',
+  purpose:
+    'The cost of a request that no client merges. Fastify stores nothing, so it shows the cost of HTTP alone.',
+  variants,
+  run(side, fullSize, endpoint, choice) {
+    const generator = new TaskGenerator();
+    const parts = new Parts(side, endpoint);
+    return measureWarm(side, fullSize, async (size) => {
+      const count = scaled(20_000, size);
+      const runs: Record<string, WorkloadRun> = {};
+      for (const variant of chosenOf(variants, choice)) {
+        const next: NextTasks = (some) => generator.spread(some, threadCounts[variant]);
+        runs[variant] = await ('rest' in side
+          ? overRest(side, parts, next, count)
+          : withoutHttp(side, parts, next, count));
+      }
+      return sideBySide(runs);
+    });
+  },
+};
