@@ -110,7 +110,7 @@ export const keywords = {
   'docs/reference/console.md': 'dashboard admin ui browser flower bull board view inspect search',
   'docs/reference/metrics-and-traces.md':
     'monitor observability grafana datadog otel tracing queue depth length lag',
-  'docs/performance.md': 'how fast speed per second benchmark',
+  'docs/performance.md': 'how fast speed per second benchmark cores cpu sizing',
   'docs/reliability.md': 'jepsen chaos prover crash data loss',
   'CHANGELOG.md': 'release notes new breaking changes',
 };

@@ -18,6 +18,7 @@ export const questions = [
   ['How do I get a Slack message when tasks fail?', 'alerts'],
   ['How do I unit test my handlers?', 'testing'],
   ['How do I pause a queue?', 'order-and-holds'],
+  ['How many cores do I need?', 'performance'],
   ['How fast is Spool?', 'performance'],
   ['I forgot the admin password', 'runbooks', 'access'],
   ['How do I delete all data of a user for GDPR?', 'erasing'],
