@@ -269,16 +269,24 @@ export class Stage {
     await this.until(`the lease of task ${id} to expire`, look);
   }
 
-  /** Waits until the lease would have expired without further keepalives, and checks that it has not. */
+  /** Waits until the lease would have expired without further keepalives, and checks that they still come. */
   async outlastLease(id: string): Promise<void> {
-    const { lease: first } = await this.client.tasks.get(id);
-    check(first !== undefined, `The lease of task ${id} was not kept alive.`);
-    await this.until('the time of a lease to pass', () => Date.now() > Date.parse(first.expiresAt));
-    const { lease } = await this.client.tasks.get(id);
-    check(
-      lease?.startedAt === first.startedAt && lease.expiresAt > first.expiresAt,
-      `The lease of task ${id} was not kept alive.`,
-    );
+    let startedAt: string | undefined;
+    const expiry = async (): Promise<number> => {
+      const { lease } = await this.client.tasks.get(id);
+      startedAt ??= lease?.startedAt;
+      check(
+        lease !== undefined && lease.startedAt === startedAt,
+        `The lease of task ${id} was not kept alive.`,
+      );
+      return Date.parse(lease.expiresAt);
+    };
+    const first = await expiry();
+    await this.until('the time of a lease to pass', () => Date.now() > first);
+    check((await expiry()) > first, `The lease of task ${id} was not kept alive.`);
+    // A smaller extension can come from a last keepalive that was on its way at the first look.
+    const later = first + shortLease.keepaliveTimeoutMs;
+    await this.until(`another keepalive of task ${id}`, async () => (await expiry()) > later);
   }
 
   /** Gives a producer a command, and returns its line. */

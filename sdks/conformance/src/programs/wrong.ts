@@ -58,6 +58,9 @@ const keepAlive = async (task: Task, stop: AbortController): Promise<void> => {
   if (status === 0 || (status === 409 && !isIn('take-back', 'max-run', 'max-run-lowered', 'frozen-worker')))
     stop.abort();
   if (stop.signal.aborted) running.delete(task);
+  // Stands for a keepalive that was on its way at the stop.
+  if (stop.signal.aborted && isIn('unstoppable-keepalives'))
+    await sleep(1_000).then(() => send(task, 'keepalive'));
 };
 
 const complete = async (task: Task): Promise<void> => {
