@@ -185,3 +185,10 @@ def test_verifies_a_push(client, queue, server):
             verify_push(*wrong)
     with pytest.raises(ValueError, match="whsec_"):
         verify_push(body, headers, "")
+
+
+def test_a_refusal_names_each_wrong_setting_once(client, queue):
+    with pytest.raises(SpoolError) as caught:
+        client.put_queue(queue, {"maxAttempts": 0, "keepaliveTimeoutMs": 0})
+    message = str(caught.value)
+    assert (message.count("/maxAttempts"), message.count("/keepaliveTimeoutMs")) == (1, 1)

@@ -140,3 +140,18 @@ def test_gives_the_loop_its_run_in_executor_back(client, queue, has_own):
         assert vars(loop).get("run_in_executor") is before
 
     asyncio.run(main())
+
+
+@pytest.mark.parametrize("handler", [divide, divide_async, divide_later])
+def test_a_broken_log_does_not_replace_the_error_of_a_task(client, queue, monkeypatch, handler):
+    def broken(record):
+        if record.exc_info:
+            raise OSError("The disk is full.")
+
+    monkeypatch.setattr(logging.getLogger("spool"), "filters", [broken])
+    worker = Worker(queue)
+    worker.default_handler(handler)
+    with RealSpool(client, worker) as spool:
+        task = client.enqueue(queue, NewTask(0))
+        spool.drain()
+        assert client.get_task(task.id).error.type == "ZeroDivisionError"

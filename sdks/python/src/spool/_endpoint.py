@@ -168,12 +168,15 @@ def _proxy(address: httpx.URL) -> httpx.Proxy | None:
 
 def _problem(url: str, status: int, body: Fields) -> SpoolError:
     code = body.get("code", str)
-    errors = body.children("errors") if "errors" in body else []
-    details = "".join(f" {error.get('path', str)}: {error.get('message', str)}" for error in errors)
+    message = detail = body.get("detail", str)
+    for error in body.children("errors") if "errors" in body else []:
+        path, text = error.get("path", str), error.get("message", str)
+        if f"{path} {text}".strip() not in detail:
+            message += f" {path}: {text}"
     request = f", request {body.get('requestId', str)}" if "requestId" in body else ""
     return SpoolError(
         code,
-        f"{body.get('detail', str)}{details} ({code} from {url}{request})",
+        f"{message} ({code} from {url}{request})",
         status=status,
         task_id=body.find("taskId", str),
     )

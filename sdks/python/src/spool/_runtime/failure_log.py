@@ -1,6 +1,8 @@
 """Logs failures in the context of their attempt, where filters and error trackers look."""
 
 import logging
+import traceback
+from contextlib import suppress
 from contextvars import copy_context
 
 from .._json import Fields
@@ -36,4 +38,9 @@ def log_death(task: Fields, ending: Ending) -> None:
 def _log(task: Fields, ending: Ending, level: int, message: str, *values: object) -> None:
     extra = {attribute: task.members.get(name) for attribute, name in _ATTRIBUTES.items()}
     context = copy_context() if ending.context is None else ending.context
-    context.run(logger.log, level, message, *values, exc_info=ending.raised, extra=extra)
+    try:
+        context.run(logger.log, level, message, *values, exc_info=ending.raised, extra=extra)
+    except Exception:
+        # The error of a log handler must not replace the task's error and its choice of a retry.
+        with suppress(OSError, ValueError):
+            traceback.print_exc()

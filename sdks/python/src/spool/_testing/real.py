@@ -117,22 +117,31 @@ class RealSpool:
 
     def _left(self, end: datetime) -> list[str]:
         left = []
-        for queue in {worker._settings.queue for worker in self._workers}:
+        queues = {worker._settings.queue for worker in self._workers}
+        for queue in queues:
             live = self._tasks(queue, "ENQUEUED,IN_PROGRESS")
             left += [_describe(task) for task in live if task.attempt or task.scheduled_at <= end]
-            # Spool enqueues a final task a moment after the last task of its join has ended.
-            for join in self._open_joins(queue).values():
-                counts = join.child("counts")
-                is_blocked = join.find("waitForDead", bool) and counts.get("dead", int)
-                if not counts.get("live", int) and not is_blocked:
-                    left.append(f"The final task of join {join.get('id', str)}.")
+        # Spool enqueues a final task a moment after the last task of its join has ended.
+        for join_id, join in self._open_joins().items():
+            affected = {join.get("queue", str), join.child("finalTask").get("queue", str)}
+            if affected & queues and self._has_ended(join):
+                left.append(f"The final task of join {join_id}.")
         return left
+
+    def _has_ended(self, join: Fields) -> bool:
+        if join.child("counts").get("live", int):
+            return False
+        if not join.find("waitForDead", bool):
+            return True
+        # The count of dead tasks includes discarded and forwarded tasks, for which no join waits.
+        explained = self.client.request("GET", f"/v1/joins/{join.get('id', str)}/explain")
+        return not Fields(explained).children("causes")
 
     def _tasks(self, queue: str, state: str | None = None) -> list[TaskSummary]:
         query = {"queue": queue, "state": state}
         return run_blocking(_calls.find_tasks(self.client._producer, query, None))
 
-    def _open_joins(self, queue: str) -> dict[str, Fields]:
+    def _open_joins(self, queue: str | None = None) -> dict[str, Fields]:
         joins: dict[str, Fields] = {}
         query = {"queue": queue, "state": "open"}
         while True:

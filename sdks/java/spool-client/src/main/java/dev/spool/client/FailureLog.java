@@ -49,6 +49,9 @@ final class FailureLog {
         .forEach((name, value) -> fields.put("spool.task." + name, value.toString()));
     try (var ignored = ending.context().with(fields).enter()) {
       Log.write(level, message, ending.thrown());
+    } catch (RuntimeException e) {
+      // The error of a log handler must not replace the task's error and its choice of a retry.
+      System.err.println(message + " The log has failed too: " + e);
     }
   }
 }

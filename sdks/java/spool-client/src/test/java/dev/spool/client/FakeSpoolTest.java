@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class FakeSpoolTest {
@@ -23,6 +24,25 @@ class FakeSpoolTest {
     assertThat(spool.enqueued("b", Long.class)).extracting(TaskView::payload).containsExactly(3L);
     spool.clear();
     assertThat(spool.enqueued("a", Long.class)).isEmpty();
+  }
+
+  @Test
+  void keepsTheErrorOfATaskIfTheLogIsBroken() {
+    var declined = new NonRetryableException("Declined.");
+    Handler<Long> handler =
+        task -> {
+          throw declined;
+        };
+    var logger = Logger.getLogger("dev.spool.client");
+    logger.setFilter(
+        line -> {
+          throw new IllegalStateException("The disk is full.");
+        });
+    try {
+      assertThatThrownBy(() -> spool.run(NewTask.of(1), Long.class, handler)).isSameAs(declined);
+    } finally {
+      logger.setFilter(null);
+    }
   }
 
   @Test
