@@ -39,7 +39,7 @@ class FakeSpoolTest {
           throw new IllegalStateException("The disk is full.");
         });
     try {
-      assertThatThrownBy(() -> spool.run(NewTask.of(1), Long.class, handler)).isSameAs(declined);
+      assertThat(spool.run(NewTask.of(1), Long.class, handler).error()).containsSame(declined);
     } finally {
       logger.setFilter(null);
     }
