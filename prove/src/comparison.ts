@@ -181,6 +181,7 @@ const instantsOf = (model: Model, { request, response, startedAtMs }: Entry, sto
   const ofItems = [
     ...request.items.flatMap((item, index) => instantFrom(model, item, response?.results[index]) ?? []),
     ...[stored.startedAtMs, stored.arrivedAtMs].filter((atMs) => atMs !== undefined),
+    ...forwardingInstants(model, request.items, response?.claimed ?? []),
   ];
   const termMs = queue === undefined ? 0 : leaseTermMs(queue, request.claim?.keepaliveTimeoutMs);
   return {
@@ -189,6 +190,18 @@ const instantsOf = (model: Model, { request, response, startedAtMs }: Entry, sto
     ofItems,
     claimMs: claimed === undefined ? startMs : claimed.leaseExpiresAtMs - termMs,
   };
+};
+
+/** A death shows its instant only if the same exchange hands out the forwarded copy. */
+const forwardingInstants = (
+  model: Model,
+  items: readonly Item[],
+  claimed: readonly ClaimedTask[],
+): number[] => {
+  const failed = items.filter(({ verb }) => verb === 'fail').map(({ id }) => taskNamed(model, id)?.payload);
+  return claimed
+    .filter(({ id, marker }) => taskNamed(model, id) === undefined && failed.includes(marker))
+    .map(({ enqueuedAtMs }) => enqueuedAtMs);
 };
 
 const instantFrom = (model: Model, item: Item, result: ServiceResult | undefined): number | null => {

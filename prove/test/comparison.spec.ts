@@ -198,6 +198,32 @@ describe('The times of a call', () => {
   });
 
   it.each([
+    [10_007, 10_007, 0],
+    [10_007, 10_008, 1],
+    [9_600, 9_600, 1],
+  ])(
+    'a copy that is forwarded at %d, due at %d and claimed at once has %d differences',
+    (enqueuedAtMs, scheduledAtMs, count) => {
+      const tasks = [{ queue: 'w-fair', threadId: null, maxAttempts: 1, payload: 'p' }];
+      perform(world.model, { kind: 'enqueue', tasks }, 1);
+      const items = [{ verb: 'fail', ...claim('w-fair', 2), retryable: false, errorType: 'Refused' }];
+      const entry = makeEntry(
+        [10_000, 10_020],
+        { ...dequeue, items },
+        {
+          results: [{ status: 'ok', outcome: 'dead' }],
+          claimed: [{ ...claimed(70_010), id: 9, token: 2, enqueuedAtMs, scheduledAtMs }],
+        },
+      );
+      const expected = performOnModel(world, entry);
+      expect([
+        ...compareResponse(world.model, entry.response, expected),
+        ...compareTimes(world.model, entry, expected),
+      ]).toHaveLength(count);
+    },
+  );
+
+  it.each([
     [20_010, 0],
     [19_500, 1],
     [20_500, 1],
