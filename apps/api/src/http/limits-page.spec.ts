@@ -149,7 +149,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Number of tasks of a join up to which its explanation counts every task': ['explainedJoinTasks'],
   'Number of search suggestions of each kind, such as queues or threads': ['suggestions'],
   'Number of queues that one event of the event stream lists (with more, `queues` is null)': ['eventQueues'],
-  "Latest batches, resolves or releases searched for a task's audit log": ['auditEntriesSearched'],
+  'Recent audit entries about batches or holds that Spool searches for a task': ['auditEntriesSearched'],
   'Number of task ids that one entry of the audit log lists': ['auditIds'],
 };
 
