@@ -241,6 +241,16 @@ describe('The command line: tail', () => {
     expect(deathRun.stdout.trim().split('\n')).toHaveLength(1);
     expect(JSON.parse(deathRun.stdout)).toMatchObject({ what: 'died', task: { id: task.id } });
   });
+
+  it('prints every death when more tasks die at once than a page holds', async () => {
+    await makeDead('outage', 250);
+    const tail = cli.start('tail', 'outage', '--only', 'died');
+    await tail.untilPrinted('Following.');
+    const ids = [...(await makeDead('outage', 450)), ...(await makeDead('outage', 1))];
+    await tail.untilPrinted(`task ${ids.at(-1)} of`);
+    tail.signal('SIGINT');
+    expect((await tail.ended()).stdout.match(/(?<=task )\d+/g)).toEqual(ids);
+  });
 });
 
 /** The payloads of a queue, in the order in which they came. */

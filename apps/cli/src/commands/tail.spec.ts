@@ -54,11 +54,8 @@ describe('The changes between two readings', () => {
     expect(changesBetween([[], []], [[task('1', 'COMPLETED', 1)], []])).toEqual([['1', 'completed']]);
   });
 
-  it('include each new death once, and no older deaths', () => {
-    const known = dead('5', '2026-11-30T01:30:00.000Z');
+  it('include a death once, although both lists have it', () => {
     const later = dead('3', '2026-11-30T01:31:00.000Z');
-    const older = dead('4', '2026-11-30T01:29:00.000Z');
-    expect(changesBetween([[], [known]], [[], [later, known, older]])).toEqual([['3', 'died']]);
     expect(changesBetween([[task('3', 'IN_PROGRESS', 5)], []], [[task('3', 'DEAD', 5)], [later]])).toEqual([
       ['3', 'died'],
     ]);

@@ -1,8 +1,9 @@
 import { compareTaskIds, limits, type DeadTask, type TaskSummary } from '@spool/contracts';
 import { Option, type Command } from 'commander';
 import { subcommand } from '../arguments.js';
-import { withContext, type CommandContext } from '../context.js';
+import { whenAllowed, withContext, type CommandContext } from '../context.js';
 import { escapeText, formatError, styled, truncate, type Output, type Style } from '../terminal.js';
+import { DeathWatch } from './death-watch.js';
 
 const tailEventKinds = [
   'enqueued',
@@ -62,14 +63,14 @@ const timeOf = (what: TailEventKind, task: TaskSummary, seenAt: string): string 
   return task.finishedAt ?? seenAt;
 };
 
-/** Compares the newest tasks and deaths with those of the previous reading. */
+/** Compares the newest tasks with those of the previous reading. */
 export class TaskComparison {
   private tasks: ReadonlyMap<string, TaskSummary> | null = null;
-  private deaths: ReadonlyMap<string, DeadTask> | null = null;
 
-  /** Returns the changes since the previous reading, in order of time; none the first time. */
-  compare(tasks: readonly TaskSummary[], deaths: readonly DeadTask[], seenAt: string): TailEvent[] {
-    const events = [...this.compareTasks(tasks, seenAt), ...this.compareDeaths(deaths)];
+  /** Returns the new deaths and the changes since the previous reading, if there was one, in order of time. */
+  compare(tasks: readonly TaskSummary[], newDeaths: readonly DeadTask[], seenAt: string): TailEvent[] {
+    const deaths = newDeaths.map((task): TailEvent => ({ at: task.diedAt, what: 'died', task }));
+    const events = [...this.compareTasks(tasks, seenAt), ...deaths];
     return events.sort((left, right) => (left.at < right.at ? -1 : left.at > right.at ? 1 : 0));
   }
 
@@ -85,16 +86,6 @@ export class TaskComparison {
       const what = changeOf(task, known);
       return what === null ? [] : [{ at: timeOf(what, task, seenAt), what, task }];
     });
-  }
-
-  private compareDeaths(deaths: readonly DeadTask[]): TailEvent[] {
-    const before = this.deaths;
-    this.deaths = new Map(deaths.map((task) => [task.id, task]));
-    if (before === null) return [];
-    const latest = [...before.values()][0]?.diedAt ?? '';
-    return deaths
-      .filter(({ id, diedAt }) => !before.has(id) && diedAt >= latest)
-      .map((task) => ({ at: task.diedAt, what: 'died', task }));
   }
 }
 
@@ -132,14 +123,20 @@ const follow = async (
   options: TailOptions,
 ): Promise<void> => {
   const { client, output, signal } = context;
-  const query = { queue, threadId: options.thread, type: options.type, limit: limits.listItems };
+  const filter = { queue, threadId: options.thread };
   const comparison = new TaskComparison();
+  const watch = new DeathWatch(
+    (query) => whenAllowed(context, () => client.deadTasks.list({ ...filter, ...query }, { signal })),
+    options.type,
+  );
   for await (const event of client.events.follow({ signal })) {
     const [tasks, deaths] = await Promise.all([
-      client.tasks.list(query, { signal }),
-      client.deadTasks.list(query, { signal }),
+      whenAllowed(context, () =>
+        client.tasks.list({ ...filter, type: options.type, limit: limits.listItems }, { signal }),
+      ),
+      options.only?.includes('died') === false ? [] : watch.read(),
     ]);
-    const changes = comparison.compare(tasks.items, deaths.items, new Date().toISOString());
+    const changes = comparison.compare(tasks.items, deaths, new Date().toISOString());
     if (event.kind === 'ready') output.note('Following. Ctrl-C ends it.');
     for (const change of changes) {
       if (options.only?.includes(change.what) === false) continue;
