@@ -208,7 +208,8 @@ const measureWakeups = async (side: SpoolSide, client: SpoolClient, count: numbe
 
 export const idle: Workload<SpoolSide> = {
   title: 'The wake-up of an idle worker',
-  purpose: 'How soon a long poll wakes after an enqueue, on the same replica and on another.',
+  purpose:
+    'The time from the response to an enqueue until a waiting worker has the task. A time of 0 means that the worker had the task first.',
   async run(side, size) {
     const count = scaled(wakeupCount, size, leastWakeups);
     const same = await measureWakeups(side, side.client, count);
