@@ -48,6 +48,7 @@ const ofInnodb = [
   'migrations',
   'blocked-migration',
   'online-migrations',
+  'process-list',
   'backup-of-releases',
   'packets',
   'shared-transactions',

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { isUnreadableList } from '@spool/api/database/server/process-list.js';
 import { ExpireLeases } from '@spool/api/features/leases/expire-leases.job.js';
 import { PruneFinished, PruneHousekeeping } from '@spool/api/features/retention/prune.job.js';
 import { stopJobs } from './jobs.js';
@@ -17,8 +18,13 @@ export const eventually = async <Found>(
 ): Promise<Found> => {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
-    const found = await look();
-    if (found !== null) return found;
+    try {
+      const found = await look();
+      if (found !== null) return found;
+    } catch (error) {
+      // The test files share a server, so an emoji in one file briefly keeps the others from reading the process list.
+      if (!isUnreadableList(error) || performance.now() > deadline) throw error;
+    }
     if (performance.now() > deadline) throw new Error(`Not reached within ${timeoutMs} ms: ${awaited}.`);
     await pause(lookEveryMs);
   }

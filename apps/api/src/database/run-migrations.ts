@@ -6,7 +6,8 @@ import { ConnectionSilent, errorNumberOf } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
 import { type MigrationLog, reportingWhile, secondsSince, silentLog } from './migration-log.js';
 import { createBaseline } from './migrations/oceanbase-baseline.js';
-import { findRunningChange, findUnfinishedIndex, type Query } from './server/migration-obstacles.js';
+import { findRunningChange, findUnfinishedIndex } from './server/migration-obstacles.js';
+import type { Query } from './server/process-list.js';
 import { type MigrationContext, OnlineStatements } from './server/online-statements.js';
 import { prepareSession } from './server/settings.js';
 

@@ -22,16 +22,21 @@ export class StallWatch {
   async waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response> {
     let isWaiting = true;
     let lastSeen: string | null = null;
-    const look = async (sql: Sql): Promise<void> => {
-      const running = isWaiting ? await readRunningStatement(sql, connectionId) : null;
-      if (isWaiting && running !== null && running === lastSeen) {
-        this.hasInterrupted = true;
-        await interruptStatement(sql, connectionId);
-      }
+    // A session sends nothing after an error, and the process list can need a second question.
+    const query = (statement: string, parameters?: unknown[]): Promise<unknown[]> =>
+      this.read(async (sql) => (isWaiting ? sql.rows(statement, parameters) : []));
+    const interrupt = async (sql: Sql): Promise<void> => {
+      if (!isWaiting) return;
+      this.hasInterrupted = true;
+      await interruptStatement(sql, connectionId);
+    };
+    const look = async (): Promise<void> => {
+      const running = await readRunningStatement(query, connectionId);
+      if (running !== null && running === lastSeen) await this.read(interrupt);
       lastSeen = running;
       if (isWaiting) timer.refresh();
     };
-    const timer = setTimeout(() => void this.read(look).catch(() => undefined), stallMs);
+    const timer = setTimeout(() => void look().catch(() => undefined), stallMs);
     try {
       return await response;
     } finally {

@@ -1,4 +1,5 @@
 // @nightly It cuts a connection at each statement of each call.
+import { eventually } from '@spool/test-bed/support/eventually.js';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
 import type { Cut } from '@spool/test-bed/database-proxies.js';
@@ -193,10 +194,10 @@ describe('A connection that the database kills', () => {
     ]);
     const completing = calls.complete([held]);
     await outside.untilBlocked('SELECT %.front_task_id');
-    await spool.database.read(async (sql) => {
-      const [blocked] = await sql.rows<{ id: number | string }>(selectBlocked);
-      await sql.change(`KILL ${blocked?.id}`);
-    });
+    const [blocked] = await eventually('the process list', () =>
+      spool.database.read((sql) => sql.rows<{ id: number | string }>(selectBlocked)),
+    );
+    await spool.database.read((sql) => sql.change(`KILL ${blocked?.id}`));
     await outside.end();
     expect(await completing).toEqual([expect.objectContaining({ id: held.id, status: 'ok' })]);
     expect((await calls.task(held.id)).state).toBe('COMPLETED');

@@ -232,9 +232,11 @@ describe('An open snapshot', () => {
         'a counted read',
         async () => (await readCounter(spool, 'spool_bookmarked_reads_total')) > 0,
       );
-      const oldest = await findOldestTransaction(spool.database, Date.now(), 0);
+      const oldest = await eventually('the oldest transaction', () =>
+        findOldestTransaction(spool.database, Date.now(), 0),
+      );
       // Another test on this server may have an older transaction.
-      expect(Date.now() - (oldest?.startedAtMs ?? 0)).toBeLessThan(hourMs / 4);
+      expect(Date.now() - oldest.startedAtMs).toBeLessThan(hourMs / 4);
     } finally {
       await snapshot.end();
     }

@@ -2,9 +2,8 @@
 import { escapeId } from 'mysql2';
 import { errorKindOf } from '../database-error.js';
 import { transactionAgeSeconds } from './open-transactions.js';
+import { type Query, readProcessList } from './process-list.js';
 import { waitTimeoutSeconds } from './settings.js';
-
-export type Query = (statement: string, parameters?: unknown[]) => Promise<unknown>;
 
 interface ConnectionRow {
   readonly id: string | number;
@@ -78,8 +77,14 @@ export const describeBlockers = async (
 };
 
 /** MariaDB and MySQL go on with the statement of a client that has gone. */
-export const findRunningChange = async (query: Query): Promise<string | null> =>
-  (await listOf(query(selectAltering))) || null;
+export const findRunningChange = async (query: Query): Promise<string | null> => {
+  const altering = readProcessList<ConnectionRow>(query(selectAltering), query, (processes) =>
+    processes
+      .filter(({ Info }) => /^ALTER TABLE /i.test(Info ?? ''))
+      .map(({ Id, User, Host, Time }) => ({ id: Id, user: User, host: Host, age_s: Time })),
+  );
+  return (await listOf(altering)) || null;
+};
 
 /** OceanBase lists an index while it builds it, and also while it removes what an interrupted build has left. */
 export const findUnfinishedIndex = async (query: Query): Promise<string | null> => {

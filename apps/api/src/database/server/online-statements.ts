@@ -3,7 +3,8 @@ import { ConfigError } from '../../config/config.js';
 import { messageOf } from '../../shared/error-message.js';
 import { errorKindOf, errorNumberOf } from '../database-error.js';
 import { type MigrationLog, reportingWhile, secondsSince } from '../migration-log.js';
-import { describeBlockers, type Query } from './migration-obstacles.js';
+import { describeBlockers } from './migration-obstacles.js';
+import type { Query } from './process-list.js';
 import type { ServerType } from './settings.js';
 
 /**

@@ -1,4 +1,11 @@
 import type { Sql } from '../pipelined-session.js';
+import { type Query, readProcessList } from './process-list.js';
+
+interface RunningRow {
+  readonly digest: number | string | null;
+  readonly state: string | null;
+  readonly is_commit: number | string;
+}
 
 /** After a failover the id may be that of another application's connection, so the database must match too. */
 const selectRunning = `
@@ -11,10 +18,14 @@ const killStatement = 'KILL QUERY ?';
 const namedWait = /^waiting for/i;
 
 /** A digest of the statement that a connection is running, if that statement may be waiting for a row. */
-export const readRunningStatement = async (sql: Sql, connectionId: string): Promise<string | null> => {
-  const [row] = await sql.rows<{ digest: number | string; state: string | null; is_commit: number | string }>(
-    selectRunning,
-    [BigInt(connectionId)],
+export const readRunningStatement = async (query: Query, connectionId: string): Promise<string | null> => {
+  const [row] = await readProcessList<RunningRow>(
+    query(selectRunning, [BigInt(connectionId)]),
+    query,
+    (processes) =>
+      processes
+        .filter(({ Id, Info }) => String(Id) === connectionId && Info !== null)
+        .map(({ Info, State }) => ({ digest: Info, state: State, is_commit: Number(Info === 'COMMIT') })),
   );
   if (row === undefined || Number(row.is_commit) === 1 || namedWait.test(row.state ?? '')) return null;
   return String(row.digest);

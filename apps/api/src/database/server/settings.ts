@@ -1,7 +1,8 @@
-import type { Connection, RowDataPacket } from 'mysql2/promise';
+import type { Connection } from 'mysql2/promise';
 import { UnsuitableServer } from '../database-error.js';
 import type { Sql } from '../pipelined-session.js';
 import { kindOfVersion, type ServerKind, traitsOf } from './kinds.js';
+import { readProcessList } from './process-list.js';
 
 /** The properties of a server that change how it must be used. */
 export interface ServerType {
@@ -37,9 +38,10 @@ export const isRunningStatement = async (
   connectionId: string,
   timeoutMs: number,
 ): Promise<boolean> => {
-  const [rows] = await connection.query<(RowDataPacket & { command: string })[]>(
-    { sql: selectCommand, timeout: timeoutMs },
-    [BigInt(connectionId)],
+  const query = async (sql: string, parameters: bigint[] = []): Promise<unknown> =>
+    (await connection.query({ sql, timeout: timeoutMs }, parameters))[0];
+  const rows = await readProcessList(query(selectCommand, [BigInt(connectionId)]), query, (processes) =>
+    processes.filter(({ Id }) => String(Id) === connectionId).map(({ Command }) => ({ command: Command })),
   );
   return rows.some(({ command }) => command !== idleCommand);
 };

@@ -1,0 +1,41 @@
+import { errorNumberOf } from '../database-error.js';
+
+export type Query = (statement: string, parameters?: unknown[]) => Promise<unknown>;
+
+export interface ShownProcess {
+  readonly Id: string | number;
+  readonly User: string;
+  readonly Host: string;
+  readonly db: string | null;
+  readonly Command: string;
+  readonly Time: string | number;
+  readonly State: string | null;
+  /** The first 100 characters of the statement. */
+  readonly Info: string | null;
+}
+
+/**
+ * MySQL keeps the statements in `information_schema.processlist` and `innodb_trx` as utf8mb3. It refuses every read of
+ * those tables while any visible statement has a character of four bytes, such as an emoji in a payload.
+ */
+export const isUnreadableList = (error: unknown): boolean =>
+  errorNumberOf(error) === 3854 || (error instanceof Error && isUnreadableList(error.cause));
+
+/**
+ * Returns the rows of a SELECT from the process list. If MySQL cannot fill that table, `fromShown` makes the rows from the
+ * connections to this database. SHOW is only the fallback, because it cannot filter and a proxy may answer it itself.
+ */
+export const readProcessList = async <Row>(
+  selected: Promise<unknown>,
+  query: (statement: string) => Promise<unknown>,
+  fromShown: (processes: ShownProcess[]) => Row[],
+): Promise<Row[]> => {
+  try {
+    return (await selected) as Row[];
+  } catch (error) {
+    if (!isUnreadableList(error)) throw error;
+  }
+  const [own] = (await query('SELECT DATABASE() AS db')) as Pick<ShownProcess, 'db'>[];
+  const processes = (await query('SHOW PROCESSLIST')) as ShownProcess[];
+  return fromShown(processes.filter(({ db }) => db === own?.db));
+};

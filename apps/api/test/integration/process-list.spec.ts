@@ -1,0 +1,54 @@
+import { describe, expect, it } from '@jest/globals';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { createConnection } from 'mysql2/promise';
+import { TransactionStalled } from '../../src/database/database-error.js';
+import { findRunningChange } from '../../src/database/server/migration-obstacles.js';
+import { readRunningStatement } from '../../src/database/server/running-statements.js';
+import { isRunningStatement } from '../../src/database/server/settings.js';
+
+const spool = setUpSpool();
+const connect = () => createConnection(spool.databaseUrl);
+const runningOn = (id: number) =>
+  readRunningStatement(
+    (statement, values) => spool.database.read((sql) => sql.rows(statement, values)),
+    String(id),
+  );
+
+describe('The process list', () => {
+  it.each(['plain', '😀'])('is read while a statement with the text %s waits for a row', async (text) => {
+    const connections = await Promise.all([connect(), connect(), connect(), connect()]);
+    const [holder, waiter, migrator, observer] = connections;
+    const change = () => findRunningChange(async (statement) => (await observer.query(statement))[0]);
+    try {
+      await holder.query('CREATE TABLE notes (id INT PRIMARY KEY, note TEXT CHARACTER SET utf8mb4)');
+      await holder.beginTransaction();
+      await holder.query("INSERT INTO notes VALUES (1, '')");
+      const waiting = waiter.query('INSERT INTO notes VALUES (1, ?)', [text]);
+
+      await until('the same statement twice', async () => {
+        const seen = await runningOn(waiter.threadId);
+        return seen !== null && seen === (await runningOn(waiter.threadId));
+      });
+      expect(await runningOn(holder.threadId)).toBeNull();
+      expect(await isRunningStatement(observer, String(waiter.threadId), 10_000)).toBe(true);
+      expect(await isRunningStatement(observer, String(holder.threadId), 10_000)).toBe(false);
+      expect(await change()).toBeNull();
+
+      await expect(
+        spool.database.write((sql) => sql.change('INSERT INTO notes VALUES (1, ?)', [text]), {
+          isWatched: true,
+        }),
+      ).rejects.toBeInstanceOf(TransactionStalled);
+
+      const altering = migrator.query('ALTER TABLE notes ADD KEY by_note (note(10))');
+      await until('the change', async () => (await change()) !== null);
+      expect(await change()).toContain(`connection ${migrator.threadId} (`);
+      await holder.rollback();
+      await Promise.all([waiting, altering]);
+      await holder.query('DROP TABLE notes');
+    } finally {
+      for (const connection of connections) connection.destroy();
+    }
+  });
+});
