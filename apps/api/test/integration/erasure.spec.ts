@@ -353,6 +353,9 @@ describe('An erasure of final tasks (R32)', () => {
       join: { name: 'report', task: { queue: finalQueue, payload: 'Ann Lee', ...task }, waitForDead },
     });
     const id = parseResponse(routes.enqueueBatch.responses[201], 201, response).join?.id;
+    // A preview covers only what is older than itself, and the clock of seekdb moves every 10 ms.
+    const older = `SELECT id FROM joins WHERE id = ${id} AND created_at < NOW(3)`;
+    await until('a later time', async () => (await readRows(spool, older)).length > 0);
     return { id, queue, finalQueue };
   };
   const rowOf = async (id) => (await readRows(spool, `SELECT * FROM joins WHERE id = ${id}`))[0];

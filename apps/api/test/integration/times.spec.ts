@@ -14,6 +14,10 @@ const { spool, here } = setUpReplica();
 const second = 1_000;
 const day = 86_400 * second;
 
+/** seekdb copies the machine's clock only every 10 ms. */
+const readDatabaseClock = async () =>
+  Number((await readRows(spool, 'SELECT UNIX_TIMESTAMP(NOW(3)) * 1000 AS ms'))[0].ms);
+
 /** Expects a time that lies `offsetMs` after a moment between `sinceMs` and now. The database has this machine's clock. */
 const expectSince = (sinceMs: number, time: string | undefined, offsetMs = 0): void => {
   const momentMs = Date.parse(time ?? '') - offsetMs;
@@ -96,7 +100,7 @@ describe('times far away', () => {
 
   it('a delay of 400 days is kept, a longer one rejected', async () => {
     const queue = await here.makeQueue();
-    const sentAtMs = Date.now();
+    const sentAtMs = await readDatabaseClock();
     const { scheduledAt } = await here.enqueue(queue, { delayMs: 400 * day });
     expectSince(sentAtMs, scheduledAt, 400 * day);
     const response = await spool.call('POST', `/v1/queues/${queue}/tasks`, {
@@ -118,7 +122,7 @@ describe('times far away', () => {
     await byHand(spool, 'UPDATE tasks SET attempt = ? WHERE id = ?', [attempt - 1, id]);
     const held = await here.takeOne(queue);
     expect(held.attempt).toBe(attempt);
-    const failedAtMs = Date.now();
+    const failedAtMs = await readDatabaseClock();
     const [failed] = await here.fail([held]);
     expect(failed).toMatchObject({ status: 'ok', outcome: 'retrying' });
     const { scheduledAt, phase } = await here.task(id);
@@ -254,14 +258,14 @@ describe('replicas in New York and in UTC over a database at +05:30', () => {
   /** Runs a task through both replicas and compares each returned time with the clock. */
   const followATask = async (first: TaskCalls, other: TaskCalls): Promise<void> => {
     const queue = await here.makeQueue({ backoff: { type: 'fixed', initialMs: briefMs } });
-    const startedAtMs = Date.now();
+    const startedAtMs = await readDatabaseClock();
     const task = await first.enqueue(queue, { delayMs: briefMs });
     expectSince(startedAtMs, task.enqueuedAt);
     expect(Date.parse(task.scheduledAt) - Date.parse(task.enqueuedAt)).toBe(briefMs);
     const taken = await other.takeOne(queue, { waitMs: 10 * second });
     expectSince(Date.parse(task.scheduledAt), taken.scheduledAt);
     expectSince(Date.parse(task.scheduledAt), taken.leaseExpiresAt, 30 * second);
-    const takenAtMs = Date.now();
+    const takenAtMs = await readDatabaseClock();
     const { leaseExpiresAt: expiresAt } = okOf(await first.keepalive([taken], { extendMs: second }));
     expectSince(takenAtMs, expiresAt, second);
 
@@ -274,7 +278,7 @@ describe('replicas in New York and in UTC over a database at +05:30', () => {
     expectSince(Date.parse(lapsed.endedAt), lapsed.scheduledAt, briefMs);
     const again = await first.takeOne(queue, { waitMs: 10 * second });
     expectSince(Date.parse(lapsed.scheduledAt), again.leaseExpiresAt, 30 * second);
-    const failedAtMs = Date.now();
+    const failedAtMs = await readDatabaseClock();
     const { scheduledAt: retryAt } = okOf(await other.fail([again], { retryAfterMs: hourMs }));
     expectSince(failedAtMs, retryAt, hourMs);
   };
