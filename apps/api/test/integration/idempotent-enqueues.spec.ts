@@ -94,6 +94,17 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
     expect(await storedPayloads(queue)).toEqual(['a', 'b', 'key-0', 'key-1', 'old', 'plain', 'taken']);
   });
 
+  it.each([
+    ['a repetition', ['old']],
+    ['a reused key', ['old', { payload: 'another' }]],
+  ])('are answered where %s is the only call with a key', async (_, call) => {
+    const queue = await here.makeQueue();
+    await together(queue, [['old']]);
+    const [, plain] = await inOneTransaction(queue, [call, [null, { payload: 'plain' }]]);
+    expect(await here.task(plain.id)).toMatchObject({ payload: 'plain' });
+    expect(await storedPayloads(queue)).toEqual(['old', 'plain']);
+  });
+
   it('store the response without its payload, as 0.4.0 reads it, and repeat its text', async () => {
     const queue = await here.makeQueue();
     const call: Keyed = ['a', { tags: ['vip'] }];

@@ -64,8 +64,8 @@ export const enqueueIn = async (
   transaction: TaskTransaction,
   calls: readonly EnqueueCall[],
   direct?: DirectClaims,
+  isPlain = !calls.some(needsIds),
 ): Promise<Enqueued> => {
-  const isPlain = !calls.some(needsIds);
   const hasKeys = calls.some(hasDedupKeys);
   const { join, audit, queueName } = at(calls, 0);
   const cached = seenQueuesOf(transaction, calls);
