@@ -14,7 +14,6 @@ import type { LivenessProbe } from './liveness.js';
 import { type Connection, PipelinedSession } from './pipelined-session.js';
 import type { ServerKind } from './server/kinds.js';
 import { prepareSession } from './server/settings.js';
-import type { StallWatch } from './stall-watch.js';
 
 /** How long a caller waits for a connection while all are in use. */
 const borrowTimeoutMs = 10_000;
@@ -43,12 +42,19 @@ const connectInTime = async ({ driver }: DataSource): Promise<PoolConnection> =>
 /** The ids that the server has for the connections whose sessions are prepared. */
 const serverIds = new WeakMap<PoolConnection, string>();
 
+/** Waits for the packets of a connection, and may interrupt them. */
+export interface PacketWatch {
+  /** Once it is set, the connection is not used again. */
+  readonly hasInterrupted: boolean;
+  waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response>;
+}
+
 /** A connection of the pool, borrowed for one read or transaction. It goes back only while it can be used again. */
 export class BorrowedConnection implements Connection {
   readonly serverKind: ServerKind;
   readonly isPipelined: boolean;
   isUsable = true;
-  watch: StallWatch | null = null;
+  watch: PacketWatch | null = null;
 
   constructor(
     readonly dataSource: DataSource,

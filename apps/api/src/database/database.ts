@@ -8,7 +8,7 @@ import type {
   DatabaseObserver,
   TransactionPurpose,
 } from '../telemetry/transaction-kinds.js';
-import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
+import { type BorrowedConnection, ConnectionPool, type PacketWatch } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
 import { adviceOn, errorKindOf, isDatabaseDown, TransactionStalled } from './database-error.js';
 import { LivenessProbe } from './liveness.js';
@@ -191,19 +191,19 @@ export class Database {
   }
 
   /** Runs statements outside a transaction; again after a lost connection. Throws `unavailable`, or what `work` threw. */
-  read<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
-    return this.retried((connection) => work(new PipelinedSession(connection)));
+  read<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
+    return this.retried((connection) => work(new PipelinedSession(connection)), watch);
   }
 
   /**
    * Runs statements that see the database as of one instant, without a lock; otherwise as {@link read} does. For a result
    * of several statements, between which a task could move from one table to another.
    */
-  readSnapshot<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
+  readSnapshot<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
     return this.retried((connection) => {
       const session = new PipelinedSession(connection, { begin: beginSnapshot });
       return session.manager.transaction(() => work(session));
-    });
+    }, watch);
   }
 
   /** Runs reads that change rows only inside a savepoint, and undo that. The transaction commits nothing. */
@@ -214,11 +214,17 @@ export class Database {
     });
   }
 
-  private async retried<Result>(work: (connection: BorrowedConnection) => Promise<Result>): Promise<Result> {
+  private async retried<Result>(
+    work: (connection: BorrowedConnection) => Promise<Result>,
+    watch?: PacketWatch,
+  ): Promise<Result> {
     const policy = new RetryPolicy();
     for (;;) {
       try {
-        return await this.pool.use(work);
+        return await this.pool.use((connection) => {
+          connection.watch = watch ?? null;
+          return work(connection);
+        });
       } catch (error) {
         await this.waitOrGiveUp(policy, error);
       }
@@ -229,10 +235,11 @@ export class Database {
   async write<Result>(
     work: (sql: Sql) => Promise<Result>,
     purpose: TransactionPurpose = { kind: 'other' },
+    callersWatch?: PacketWatch,
   ): Promise<Result> {
     const startedMs = performance.now();
     try {
-      return await this.tracing.transaction(purpose, () => this.writeUntilDone(work, purpose));
+      return await this.tracing.transaction(purpose, () => this.writeUntilDone(work, purpose, callersWatch));
     } finally {
       this.observer.transactionEnded(purpose, (performance.now() - startedMs) / 1_000);
     }
@@ -246,6 +253,7 @@ export class Database {
   private async writeUntilDone<Result>(
     work: (sql: Sql) => Promise<Result>,
     { callers = 1, isTriedApart = false, isWatched = false }: TransactionPurpose,
+    callersWatch?: PacketWatch,
   ): Promise<Result> {
     const policy = isWatched || (isTriedApart && callers > 1) ? new RetryPolicy(1) : new RetryPolicy();
     for (;;) {
@@ -253,7 +261,7 @@ export class Database {
       try {
         const marker = new CommitMarker();
         const attempt = await this.pool.use((connection) => {
-          connection.watch = watch;
+          connection.watch = callersWatch ?? watch;
           return attemptTransaction(connection, marker, work);
         });
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
