@@ -747,7 +747,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a claim does not look for the suspect that a worker holds',
-    layers: wrongApi('store/suspects.js', '!holding.has(workerId)', 'true'),
+    layers: wrongApi('store/suspects.js', "? 'none' : 'shared'", "? 'any' : 'any'"),
     reason: /^R33: .* got the suspect/,
     trouble: 'none',
     workload: 'suspects',

@@ -5,7 +5,9 @@ import type { Installation } from './installation.js';
 import { Random } from './random.js';
 import { goesOn, type Stage } from './stage.js';
 
-const queues = ['suspects', 'limited-suspects'] as const;
+const queues = ['suspects', 'limited-suspects', 'shared-suspects'] as const;
+/** Its suspects have attempts to spare. Those of the other queues are on their last, and therefore isolated. */
+const sharedQueue = queues[2];
 const tasksPerQueue = 40;
 const workerCount = 3;
 const callsPerQueue = 2;
@@ -17,7 +19,7 @@ const roundTimeoutMs = 60_000;
 /** No attempt of these tasks fails in another way than by a lapse, so the third attempt is that of a suspect. */
 const isSuspect = ({ attempt }: ClaimedTask): boolean => attempt > 2;
 
-/** Lets tasks lapse twice. Workers then race for them and for new tasks, each with calls to all replicas and two queues. */
+/** Lets tasks lapse twice. Workers then race for them and for new tasks, each with calls to all replicas and queues. */
 export class SuspectTraffic {
   readonly findings: Finding[] = [];
   suspectsRun = 0;
@@ -33,8 +35,13 @@ export class SuspectTraffic {
   async runWhile(condition: () => boolean): Promise<void> {
     const reader = new ApiReader(this.installation);
     const backoff = { type: 'fixed', initialMs: 0 } as const;
-    await reader.putQueue(queues[0], { backoff });
-    await reader.putQueue(queues[1], { backoff, limits: { perKey: { maxInProgress: tasksPerQueue } } });
+    await reader.putQueue(queues[0], { backoff, maxAttempts: 3 });
+    await reader.putQueue(queues[1], {
+      backoff,
+      maxAttempts: 3,
+      limits: { perKey: { maxInProgress: tasksPerQueue } },
+    });
+    await reader.putQueue(sharedQueue, { backoff });
     do await this.runRound();
     while (condition() && this.findings.length === 0);
   }
@@ -46,7 +53,7 @@ export class SuspectTraffic {
     const isOpen = (): boolean => this.completed < this.sent && performance.now() < untilMs;
     const workers = Array.from({ length: workerCount }, (_, index) => ({
       workerId: `worker-${index + 1}`,
-      suspectIds: new Set<number>(),
+      queuesOfSuspects: new Map<number, string>(),
     }));
     const calls = queues.flatMap((queue) => Array.from({ length: callsPerQueue }, () => queue));
     await Promise.all(workers.flatMap((worker) => calls.map((queue) => this.work(worker, queue, isOpen))));
@@ -80,7 +87,10 @@ export class SuspectTraffic {
   }
 
   private async work(
-    { workerId, suspectIds }: { readonly workerId: string; readonly suspectIds: Set<number> },
+    {
+      workerId,
+      queuesOfSuspects,
+    }: { readonly workerId: string; readonly queuesOfSuspects: Map<number, string> },
     queue: string,
     isOpen: () => boolean,
   ): Promise<void> {
@@ -94,17 +104,17 @@ export class SuspectTraffic {
         keepaliveTimeoutMs: safeLeaseMs,
       };
       // From the moment at which a completion is sent, the worker may get another suspect.
-      for (const { id } of items) suspectIds.delete(id);
+      for (const { id } of items) queuesOfSuspects.delete(id);
       const { response, reason } = await client.exchange(queue, items, claim);
       if (response === null) throw new Error(`An exchange failed: ${reason}`);
       this.completed += response.results.filter(({ status }) => status === 'ok').length;
       for (const { id } of response.claimed.filter(isSuspect)) {
-        if (suspectIds.size > 0)
+        if ([...queuesOfSuspects.values()].some((other) => other !== sharedQueue || queue !== sharedQueue))
           this.findings.push({
             rule: 'R33',
-            text: `${workerId} got the suspect ${id} beside ${[...suspectIds].join()}`,
+            text: `${workerId} got the suspect ${id} beside ${[...queuesOfSuspects.keys()].join()}`,
           });
-        suspectIds.add(id);
+        queuesOfSuspects.set(id, queue);
         this.suspectsRun += 1;
       }
       items = response.claimed.map(({ id, token }): Item => ({ verb: 'complete', id, token }));
@@ -120,7 +130,7 @@ export class SuspectTraffic {
 export const suspectsStage: Stage = {
   name: 'suspects',
   description:
-    'Tasks lapse twice. Workers then race for them on all replicas, and none may hold two at once.',
+    'Tasks lapse twice. Workers then race for them on all replicas, and none may hold another beside an isolated one.',
   weight: 0.5,
   minOperations: 50,
   async run(context) {

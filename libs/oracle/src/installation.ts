@@ -91,7 +91,7 @@ export interface Task {
   isPinned?: true;
   /** Set once a lease has lapsed that had it and other members (A6). */
   isPossiblyRun?: true;
-  /** How many of its last leases lapsed one after another with a silent worker (R33); undefined for none. */
+  /** How many of its last leases lapsed one after another (R33); undefined for none. */
   lapsesInRow?: number;
   attempt: number;
   maxAttempts: number;

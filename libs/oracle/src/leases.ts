@@ -38,27 +38,32 @@ function claim(
 
 const isSuspect = ({ lapsesInRow = 0 }: Task): boolean => lapsesInRow >= 2;
 
-/** R33: a worker that holds a suspect, of any queue, gets no second one. */
-function mayGet(installation: Installation, workerId: string, task: Task): boolean {
-  return (
-    !isSuspect(task) ||
-    !installation.tasks.some(
+/** R33: whether a suspect runs the attempt with this number apart from all other suspects. */
+const isIsolatedIn = ({ lapsesInRow = 0, maxAttempts }: Task, attempt: number): boolean =>
+  lapsesInRow >= 4 || attempt >= maxAttempts;
+
+/** R33: no worker holds an isolated suspect together with another suspect, of any queue. */
+function hasRoom(installation: Installation, workerId: string, suspect: Task): boolean {
+  return installation.tasks
+    .filter(
       (other) => other.state === 'IN_PROGRESS' && other.lease?.workerId === workerId && isSuspect(other),
     )
-  );
+    .every((other) => !isIsolatedIn(other, other.attempt) && !isIsolatedIn(suspect, suspect.attempt + 1));
 }
 
 /**
  * Claims up to `max` ready tasks of a queue, in its order (R2, R14, R20). It passes other types, saturated keys and
- * second suspects.
+ * all suspects from the first for which the worker has no room.
  */
 export function dequeue(installation: Installation, request: Dequeue, nowMs: number): ItemResult[] {
   const { queue, max, types } = request;
   const claimed: HeldTask[] = [];
+  let skipsSuspects = false;
   for (const task of readyTasks(installation, queue, nowMs)) {
     const isWanted = claimed.length < max && (types === undefined || types.includes(task.type));
-    if (isWanted && hasSlot(installation, task) && mayGet(installation, request.workerId, task))
-      claimed.push(claim(installation, task, request, nowMs));
+    if (!isWanted || !hasSlot(installation, task)) continue;
+    if (isSuspect(task) && !hasRoom(installation, request.workerId, task)) skipsSuspects = true;
+    if (!isSuspect(task) || !skipsSuspects) claimed.push(claim(installation, task, request, nowMs));
   }
   const threads = claimed.filter(({ task }) => task.thread !== null).length;
   return claimed.map(({ task, lease }): ItemResult => {

@@ -124,22 +124,16 @@ export function lapse(installation: Installation, nowMs: number): ItemResult[] {
     .sort((left, right) => left.lease.expiresAtMs - right.lease.expiresAtMs || left.id - right.id);
   return applyItems(installation, lapsed, nowMs, ({ id, task, lease }) => {
     task.lease = null;
-    const { maxRunMs } = queueNamed(installation, task.queue);
-    const hasOverrun = maxRunMs > 0 && lease.expiresAtMs - lease.startedAtMs >= maxRunMs;
-    const countLapse = (member: Task, before = 0): void => {
-      if (hasOverrun) delete member.lapsesInRow;
-      else member.lapsesInRow = before + 1;
-    };
     if (lease.reservation === undefined) {
-      const before = task.lapsesInRow;
+      const { lapsesInRow = 0 } = task;
       const failure = { id, token: lease.token, errorType: 'KEEPALIVE_LAPSED' };
       const failed = failAttempt(installation, task, failure, nowMs);
-      countLapse(task, before);
+      task.lapsesInRow = lapsesInRow + 1;
       return { id, status: 'ok', ...failed };
     }
     for (const member of lineOf(installation, { task, lease })) {
       member.isPossiblyRun = true;
-      countLapse(member, member.lapsesInRow);
+      member.lapsesInRow = (member.lapsesInRow ?? 0) + 1;
     }
     return { id, status: 'ok', ...release(installation, task, task.scheduledAtMs) };
   });

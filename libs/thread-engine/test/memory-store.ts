@@ -25,11 +25,10 @@ import type {
 /** The engine's decisions that the store calls. A test can replace any of them with a wrong one. */
 export type Engine = Pick<
   typeof threadEngine,
-  | 'admitSuspects'
   | 'backoffDelayMs'
-  | 'decideLapse'
-  | 'isSuspect'
   | 'lapsesAfter'
+  | 'roomBeside'
+  | 'shareOut'
   | 'compareFirstRuns'
   | 'decideAdvance'
   | 'decideReport'
@@ -462,12 +461,10 @@ class Transaction {
   /** R7, A6. A lapse records no outcome for its token. */
   #lapse(task: TaskRow, token: number): Partial<Accepted> {
     const ids = this.engine.possiblyRunIds(String(task.id), reservationOf(task)).map(Number);
-    const lease = { startedAtMs: task.leaseStartedAtMs ?? 0, expiresAtMs: task.leaseExpiresAtMs ?? 0 };
-    const { isWorkerSilent } = this.engine.decideLapse(lease, this.tables.queueNamed(task.queue).maxRunMs);
     for (const id of new Set([task.id, ...ids])) {
       const row = this.tables.tasks.get(id);
       if (row === undefined) continue;
-      const lapses = this.engine.lapsesAfter(row, isWorkerSilent);
+      const lapses = this.engine.lapsesAfter(row, 'lost');
       this.tables.updateTask(id, { lapses, isPossiblyRun: row.isPossiblyRun || ids.length > 0 });
     }
     return ids.length === 0 ? this.#fail(task, { id: task.id, token }) : this.#release(task, null);
@@ -535,14 +532,17 @@ function dequeue({ tables, engine, nowMs }: Transaction, command: CommandOf<'deq
       const { eligibleAtMs } = task;
       const isReady = task.queue === queue.name && eligibleAtMs !== null && eligibleAtMs <= nowMs;
       return isReady && command.types?.includes(task.type) !== false
-        ? [{ task, eligibleAtMs, lapses: task.lapses }]
+        ? [{ task, eligibleAtMs, lapses: task.lapses, attempt: task.attempt, maxAttempts: task.maxAttempts }]
         : [];
     })
     .sort((left, right) => left.eligibleAtMs - right.eligibleAtMs || left.task.id - right.task.id);
-  const holdsSuspect = [...tables.tasks.values()].some(
-    (task) => task.token !== null && task.workerId === command.workerId && engine.isSuspect(task),
+  const { max: wanted, workerId: holder } = command;
+  const held = [...tables.tasks.values()].filter(
+    ({ token, workerId }) => token !== null && workerId === holder,
   );
-  const taken = engine.admitSuspects(ready, holdsSuspect ? 0 : 1).slice(0, command.max);
+  const rooms = new Map([[holder, engine.roomBeside(held)]]);
+  const [all = []] = engine.shareOut(ready, [{ max: ready.length, holder }], rooms);
+  const taken = all.slice(0, wanted);
   const lookahead = { ofQueue: queue.lookahead, ofRequest: command.lookahead ?? 0 };
   const tasks = taken.filter(({ task }) => task.thread !== null).length;
   const max = engine.reservationSize(lookahead, { tasks, total: 1_000 });

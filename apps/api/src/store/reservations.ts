@@ -1,4 +1,4 @@
-import { compareMembers, type ReservableMember, standingIds, suspectLapses } from '@spool/thread-engine';
+import { compareMembers, isolatedLapses, type ReservableMember, standingIds } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
 import { groupBy, indexBy } from '../shared/collections.js';
@@ -123,12 +123,12 @@ export const lockToReserve = async (
 };
 
 const markById = `
-  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = IF(?, LEAST(t.lapses + 1, ${suspectLapses}), 0)
+  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = LEAST(t.lapses + 1, ${isolatedLapses})
   WHERE t.id IN (?)`;
 
 /** Marks members of locked threads (A6), and counts the lapse as `lapsesAfter` does (R33). */
-export const markPossiblyRun = (sql: Sql, ids: readonly string[], isWorkerSilent: boolean): void => {
-  if (ids.length > 0) sql.defer(markById, [isWorkerSilent ? 1 : 0, idValues(ids)]);
+export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };
 
 /**

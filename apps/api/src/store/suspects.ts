@@ -1,34 +1,47 @@
 /*
- * A row of `suspect_holders` names the last suspect that a worker got (R33). Nothing removes the name when the lease
- * ends, so the end of a lease costs nothing: a reader checks the name against the task and its lease.
+ * The holder of a suspect is its worker, or its queue if Spool pushes it (R33). A row of `suspect_holders` is the lock of a
+ * holder, and names the last suspect that it got. A holder gets no suspect after an isolated one, so the row names that one
+ * while it runs. Nothing removes the name when the lease ends, so the end of a lease costs nothing: a reader checks the
+ * name against the task and its lease.
  */
-import { suspectLapses } from '@spool/thread-engine';
+import { isolatedLapses, suspectLapses, type SuspectRoom } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { leaseKeyOfTask } from './leases.js';
 import { rowTable, sortedBytes } from './sql.js';
 
-export interface SuspectHolder {
-  readonly workerId: string;
-  readonly taskId: string;
-}
+/** The start of the worker id under which a replica pushes. */
+export const pushWorkerPrefix = 'push:';
 
-const withHeldSuspect = `
-  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.task_id AND t.lapses >= ${suspectLapses}
+/** All replicas push the tasks of a queue to one endpoint, so together they are one holder. */
+export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${queueId}`;
+
+const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
+const isSuspect = `t.lapses >= ${suspectLapses}`;
+/** As `isIsolated` of the engine, for a task whose running attempt is counted already. */
+const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
+const selectLastHeld = `
+  SELECT h.worker_id, ${runsIsolated} AS is_isolated FROM suspect_holders h FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.task_id AND ${isSuspect}
   STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY)
-    ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id AND l.worker_id = h.worker_id`;
+    ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id AND h.worker_id IN (l.worker_id, ${pushHolderOfLease})
+  WHERE h.worker_id IN (?)`;
+const withSuspect = `STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id AND ${isSuspect}`;
 const selectHolding = `
-  SELECT h.worker_id FROM suspect_holders h FORCE INDEX (PRIMARY) ${withHeldSuspect} WHERE h.worker_id IN (?)`;
+  SELECT /* scan: the leases, before an isolated suspect is given out */ DISTINCT l.worker_id, l.queue_id
+  FROM leases l ${withSuspect} WHERE l.worker_id IN (?) OR ${pushHolderOfLease} IN (?)`;
 const upsert = (count: number, change: string): string => `
   INSERT INTO suspect_holders (worker_id, task_id, locked_at)
   VALUES ${Array.from({ length: count }, () => '(?, ?, NOW(3))').join(', ')} ON DUPLICATE KEY UPDATE ${change}`;
 const updateLapses = `
   UPDATE ${rowTable({ id: 'BIGINT', lapses: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.lapses = j.lapses`;
-const selectLapses = 'SELECT lapses FROM tasks WHERE id = ?';
-const selectHoldersOfQueue = `
-  SELECT /* scan: one row for each worker that has lately met a suspect */ h.worker_id, h.task_id, t.queue_id
-  FROM suspect_holders h STRAIGHT_JOIN workers w FORCE INDEX (PRIMARY) ON w.worker_id = h.worker_id AND w.queue_id = ?
-  ${withHeldSuspect} ORDER BY h.worker_id LIMIT ?`;
+const selectLapses = 'SELECT lapses, attempt, max_attempts FROM tasks WHERE id = ?';
+const selectHeldAtWorkers = `
+  SELECT /* scan: the leases, for an operator who asks about a suspect */ l.worker_id, l.task_id, l.queue_id
+  FROM leases l ${withSuspect}
+  WHERE (? OR ${runsIsolated}) AND (l.queue_id = ? OR l.worker_id NOT LIKE '${pushWorkerPrefix}%'
+    AND EXISTS (SELECT 1 FROM workers w WHERE w.queue_id = ? AND w.worker_id = l.worker_id))
+  ORDER BY l.worker_id, l.task_id LIMIT ?`;
 const isStale = 'h.locked_at < NOW(3) - INTERVAL 1 HOUR';
 const selectStale = `
   SELECT /* scan: one row for each worker that has lately met a suspect */ h.worker_id FROM suspect_holders h
@@ -52,46 +65,78 @@ export const storeLapses = (
     sql.defer(updateLapses, [JSON.stringify(tasks.map(({ id, lapses }) => ({ id, lapses })))]);
 };
 
-/** The lapses in a row of a task; 0 if it is not live. */
-export const readLapses = async (sql: Sql, id: string): Promise<number> =>
-  (await sql.rows<{ lapses: number }>(selectLapses, [id]))[0]?.lapses ?? 0;
+/** What decides whether a task is a suspect, and whether it is isolated; null if it is not live. */
+export const readLapses = async (
+  sql: Sql,
+  id: string,
+): Promise<{ lapses: number; attempt: number; maxAttempts: number } | null> => {
+  const [row] = await sql.rows<{ lapses: number; attempt: number; max_attempts: number }>(selectLapses, [id]);
+  return row === undefined
+    ? null
+    : { lapses: row.lapses, attempt: row.attempt, maxAttempts: row.max_attempts };
+};
 
-const findFreeWorkers = async (sql: Sql, workerIds: readonly string[]): Promise<string[]> => {
-  if (workerIds.length === 0) return [];
-  const rows = await sql.rows<HolderRow>(selectHolding, [sortedBytes(workerIds)]);
-  const holding = new Set(rows.map((row) => row.worker_id.toString('utf8')));
-  return [...new Set(workerIds)].filter((workerId) => !holding.has(workerId));
+/** The rooms as far as the last suspects show them. A holder with the room `any` may still hold earlier ones. */
+const readRooms = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
+  const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
+  if (holders.length === 0) return rooms;
+  const rows = await sql.rows<HolderRow & { is_isolated: number | string }>(selectLastHeld, [
+    sortedBytes(holders),
+  ]);
+  for (const row of rows)
+    rooms.set(row.worker_id.toString('utf8'), Number(row.is_isolated) === 1 ? 'none' : 'shared');
+  return rooms;
+};
+
+const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<string>> => {
+  if (holders.length === 0) return new Set();
+  const rows = await sql.rows<HolderRow>(selectHolding, [sortedBytes(holders), sortedBytes(holders)]);
+  return new Set(rows.flatMap((row) => [row.worker_id.toString('utf8'), pushHolderOf(row.queue_id)]));
 };
 
 /**
- * Those of these workers that hold no suspect, each once. No other claim gives them one until this transaction ends.
- * Workers that hold a suspect call again and again, so the first read takes no lock.
+ * The rooms of these holders, up to the room that the claim can use. No other claim gives a suspect to those that have
+ * room until this transaction ends. Holders of an isolated suspect call again and again, so the first read takes no lock.
  */
-export const lockFreeWorkers = async (sql: Sql, workerIds: readonly string[]): Promise<string[]> => {
-  const free = await findFreeWorkers(sql, workerIds);
-  if (free.length === 0) return free;
-  const rows = sortedBytes(free).flatMap((workerId) => [workerId, 0]);
-  sql.defer(upsert(free.length, 'locked_at = NOW(3)'), rows);
-  return await findFreeWorkers(sql, free);
+export const lockRooms = async (
+  sql: Sql,
+  holders: readonly string[],
+  needed: Exclude<SuspectRoom, 'none'>,
+): Promise<Map<string, SuspectRoom>> => {
+  const open = [...(await readRooms(sql, holders))].flatMap(([holder, room]) =>
+    room === 'none' ? [] : holder,
+  );
+  const rows = sortedBytes(open).flatMap((holder) => [holder, 0]);
+  if (open.length > 0) sql.defer(upsert(open.length, 'locked_at = NOW(3)'), rows);
+  const rooms = await readRooms(sql, open);
+  const unsure = open.filter((holder) => rooms.get(holder) === 'any');
+  const holding = needed === 'any' ? await findHolding(sql, unsure) : new Set(unsure);
+  for (const holder of unsure) if (holding.has(holder)) rooms.set(holder, 'shared');
+  return rooms;
 };
 
-/** Notes the suspects of workers that {@link lockFreeWorkers} has returned. */
-export const storeHolders = (sql: Sql, holders: readonly SuspectHolder[]): void => {
-  const rows = holders.flatMap(({ workerId, taskId }) => [Buffer.from(workerId, 'utf8'), BigInt(taskId)]);
+/** Notes the last suspects of holders that {@link lockRooms} has locked. */
+export const storeHolders = (
+  sql: Sql,
+  holders: readonly { readonly holder: string; readonly taskId: string }[],
+): void => {
+  const rows = holders.flatMap(({ holder, taskId }) => [Buffer.from(holder, 'utf8'), BigInt(taskId)]);
   if (holders.length > 0) sql.defer(upsert(holders.length, 'task_id = VALUES(task_id)'), rows);
 };
 
-/** Up to `count` workers of a queue that hold a suspect, which may be a task of another queue. */
-export const findHoldersOfQueue = async (
+/** Up to `count` suspects, of any queue, that workers of a queue hold and that leave them no room for a suspect of it. */
+export const findSuspectsInTheWay = async (
   sql: Sql,
-  queueId: number,
+  { queueId, isIsolated }: { readonly queueId: number; readonly isIsolated: boolean },
   count: number,
-): Promise<(SuspectHolder & { readonly queueId: number })[]> =>
-  (await sql.rows<HolderRow>(selectHoldersOfQueue, [queueId, count])).map((row) => ({
-    workerId: row.worker_id.toString('utf8'),
-    taskId: row.task_id,
-    queueId: row.queue_id,
-  }));
+): Promise<{ workerId: string; taskId: string; queueId: number }[]> =>
+  (await sql.rows<HolderRow>(selectHeldAtWorkers, [isIsolated ? 1 : 0, queueId, queueId, count])).map(
+    (row) => ({
+      workerId: row.worker_id.toString('utf8'),
+      taskId: row.task_id,
+      queueId: row.queue_id,
+    }),
+  );
 
 /** Deletes up to `limit` rows that have not been used for an hour, and whose suspects have ended. */
 export const pruneHolders = async (sql: Sql, limit: number): Promise<void> => {

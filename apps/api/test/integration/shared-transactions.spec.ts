@@ -329,8 +329,8 @@ describe('Claims of several queues', () => {
     expect(results.map(({ tasks }) => idsOf(tasks))).toEqual([[ids[0][1]], ids[1]]);
   });
 
-  it('R33: give a worker one suspect in all', async () => {
-    const queues = await makeQueues({}, {});
+  it('R33: give a worker one isolated suspect in all', async () => {
+    const queues = await makeQueues({ maxAttempts: 3 }, { maxAttempts: 3 });
     const suspects = (await fill(queues, [{}])).flat();
     for (const _ of ['first', 'second'])
       for (const queue of queues) await expireLeases(spool, idsOf(await elsewhere.dequeue(queue)));

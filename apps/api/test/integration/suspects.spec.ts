@@ -17,6 +17,15 @@ const { spool, here, elsewhere } = setUpReplicas();
 const makeQueue = (settings = {}) => here.makeQueue({ backoff: noBackoff, ...settings });
 const newWorker = (max = 10) => ({ workerId: freshName('worker'), max });
 
+/** The leases lapse a minute after their start, and so not before a shorter `maxRunMs`. */
+const lapseLate = async (ids) => {
+  await byHand(
+    spool,
+    `UPDATE leases SET started_at = started_at - INTERVAL 1 MINUTE WHERE task_id IN (${ids.join()})`,
+  );
+  await expireLeases(spool, ids);
+};
+
 /** A worker takes all ready tasks and crashes. */
 const crash = async (queue, request = {}) => {
   const held = await here.dequeue(queue, { ...newWorker(500), ...request });
@@ -24,16 +33,18 @@ const crash = async (queue, request = {}) => {
   return held;
 };
 
-const makeSuspects = async (queue, tasks) => {
+/** Makes isolated suspects, unless there are fewer crashes. Until the last crash, nothing holds a task back. */
+const makeSuspects = async (queue, tasks, crashes = 4) => {
   const ids = idsOf(await here.enqueueBatch(queue, tasks));
-  // A single lapse holds nothing back.
-  for (const _ of ['first', 'second']) expect(idsOf(await crash(queue))).toEqual(ids);
+  for (let count = 0; count < crashes; count += 1) expect(idsOf(await crash(queue))).toEqual(ids);
   return ids;
 };
 
 describe('R33: a task that keeps killing its worker', () => {
   it.each([
     ['a plain queue', {}, {}],
+    ['a maxRunMs of the keepalive timeout', { maxRunMs: 30_000 }, {}],
+    ['a maxRunMs below it', { maxRunMs: 10_000, maxAttempts: 3 }, {}],
     ['three attempts', { maxAttempts: 3 }, {}],
     ['retries that block', { maxAttempts: 3, retryOrder: 'block' }, {}],
     ['fair ordering', { maxAttempts: 3, ordering: 'fair' }, {}],
@@ -50,9 +61,46 @@ describe('R33: a task that keeps killing its worker', () => {
     const ids = idsOf(await here.enqueueBatch(queue, tasks));
     const next = () => here.dequeue(queue, { ...newWorker(8), ...request });
     for (let held = await next(); held.length > 0; held = await next())
-      await (held.some(({ payload }) => payload) ? expireLeases(spool, idsOf(held)) : here.complete(held));
+      await (held.some(({ payload }) => payload) ? lapseLate(idsOf(held)) : here.complete(held));
     expect(idsOf(await here.tasks({ queue, state: 'DEAD' }))).toEqual([ids[2]]);
     expect(await here.tasks({ queue, state: 'COMPLETED' })).toHaveLength(19);
+  });
+
+  it.each([
+    [
+      'fewer attempts',
+      [{ maxAttempts: 3 }, { maxAttempts: 4 }, { payload: true, maxAttempts: 7 }, { maxAttempts: 3 }],
+    ],
+    ['more attempts', [{ maxAttempts: 7 }, { payload: true, maxAttempts: 3 }, { maxAttempts: 4 }]],
+  ])('takes the last attempt of no neighbour with %s, in any queue', async (_, tasks) => {
+    const queues = [await makeQueue(), await makeQueue()];
+    const ids = [];
+    for (const [index, task] of tasks.entries()) ids.push((await here.enqueue(queues[index % 2], task)).id);
+    const next = async (worker) => [
+      ...(await here.dequeue(queues[0], worker)),
+      ...(await elsewhere.dequeue(queues[1], worker)),
+    ];
+    for (let held = await next(newWorker()); held.length > 0; held = await next(newWorker()))
+      await (held.some(({ payload }) => payload === true)
+        ? expireLeases(spool, idsOf(held))
+        : here.complete(held));
+    const states = await Promise.all(ids.map(async (id) => (await here.task(id)).state));
+    expect(states).toEqual(tasks.map(({ payload }) => (payload ? 'DEAD' : 'COMPLETED')));
+  });
+});
+
+describe('R33: healthy tasks', () => {
+  it.each([2, 3])('run together after %i crashes, in all queues of a worker', async (crashes) => {
+    const [exports, payments] = [await makeQueue(), await makeQueue()];
+    const ids = [
+      await makeSuspects(exports, repeat(40), crashes),
+      await makeSuspects(payments, repeat(1), crashes),
+    ];
+    const worker = newWorker(50);
+    expect([
+      idsOf(await here.dequeue(exports, worker)),
+      idsOf(await elsewhere.dequeue(payments, worker)),
+    ]).toEqual(ids);
   });
 });
 
@@ -75,11 +123,26 @@ describe('R33: a worker', () => {
     expect(idsOf(tasks)).toEqual([suspects[2]]);
   });
 
+  it('gets an isolated suspect only when all its other suspects have ended, and none behind it until then', async () => {
+    const queue = await makeQueue();
+    const ids = await makeSuspects(queue, [{}, {}, { maxAttempts: 3 }, {}], 2);
+    const worker = newWorker();
+    const [first, second, ...rest] = await here.dequeue(queue, worker);
+    expect(idsOf([first, second, ...rest])).toEqual(ids.slice(0, 2));
+    await here.complete([second]);
+    expect(await elsewhere.dequeue(queue, worker)).toEqual([]);
+    await here.complete([first]);
+    const isolated = await here.dequeue(queue, worker);
+    expect([idsOf(isolated), await here.dequeue(queue, worker)]).toEqual([[ids[2]], []]);
+    await here.complete(isolated);
+    expect(idsOf(await here.dequeue(queue, worker))).toEqual([ids[3]]);
+  });
+
   it('finds a task behind thousands of suspects', async () => {
     const queue = await makeQueue();
     const ids = [];
     for (const _ of [1, 2, 3]) ids.push(...idsOf(await here.enqueueBatch(queue, repeat(800))));
-    await byHand(spool, `UPDATE tasks SET lapses = 2 WHERE id IN (${ids.join()})`);
+    await byHand(spool, `UPDATE tasks SET lapses = 4 WHERE id IN (${ids.join()})`);
     const worker = newWorker();
     expect(idsOf(await here.dequeue(queue, worker))).toEqual([ids[0]]);
     const { id } = await here.enqueue(queue);
@@ -152,11 +215,16 @@ describe('R33: a suspect', () => {
   it.each([
     ['a release', (held) => here.release(held), 1],
     ['a take-back that does not count', (held) => here.takeBack(idsOf(held), { countsAttempt: false }), 1],
-    ['a third lapse', (held) => expireLeases(spool, idsOf(held)), 1],
+    ['another lapse', (held) => expireLeases(spool, idsOf(held)), 1],
     ['a reported failure', (held) => here.fail(held), 2],
+    [
+      'a failure that a worker calls CONNECTION_LOST',
+      (held) => here.fail(held, { error: { type: 'CONNECTION_LOST', message: 'Lost.' } }),
+      2,
+    ],
     ['a take-back that counts', (held) => here.takeBack(idsOf(held), { countsAttempt: true }), 2],
   ])('after %s shares a worker with as many tasks as the rule says', async (_, end, together) => {
-    const queue = await makeQueue();
+    const queue = await makeQueue({ maxAttempts: 9 });
     await makeSuspects(queue, repeat(2));
     await end(await here.dequeue(queue, newWorker()));
     expect(await here.dequeue(queue, newWorker())).toHaveLength(together);
@@ -180,21 +248,13 @@ describe('R33: a suspect', () => {
     ]);
   });
 
-  it('is not made by runs that reach maxRunMs, whose error names that limit', async () => {
+  it('whose lease ended at maxRunMs has an error that names both causes', async () => {
     const queue = await makeQueue({ maxRunMs: 20_000 });
-    const ids = idsOf(await here.enqueueBatch(queue, repeat(2)));
-    for (const _ of ['first', 'second']) {
-      await here.dequeue(queue, newWorker());
-      await byHand(
-        spool,
-        `UPDATE leases SET started_at = started_at - INTERVAL 1 MINUTE WHERE task_id IN (${ids.join()})`,
-      );
-      await expireLeases(spool, ids);
-    }
-    expect(idsOf(await here.dequeue(queue, newWorker()))).toEqual(ids);
-    expect((await here.task(ids[0])).history[1].error).toEqual({
+    const { id } = await here.enqueue(queue);
+    await lapseLate(idsOf(await here.dequeue(queue, newWorker())));
+    expect((await here.task(id)).history[0].error).toEqual({
       type: 'KEEPALIVE_LAPSED',
-      message: 'The attempt did not end within the maxRunMs of its queue, 20000 ms.',
+      message: 'The worker crashed, or the attempt took longer than the maxRunMs of its queue, 20000 ms.',
     });
   });
 

@@ -359,7 +359,7 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
           Promise.resolve(
             storeLapses(
               sql,
-              suspects.map((id) => ({ id, lapses: 2 })),
+              suspects.map((id) => ({ id, lapses: 4 })),
             ),
           ),
         );

@@ -22,13 +22,15 @@ import {
   comparePositions,
   decideDeadRoute,
   decideFailure,
-  decideLapse,
   decideRelease,
   decideReservation,
   decideReturn,
   isExpiredAt,
   isSuspect,
+  lapseMessage,
   lapsesAfter,
+  roomAfter,
+  roomBeside,
   leaseExpiryMs,
   possiblyRunIds,
   rankOf,
@@ -157,10 +159,18 @@ const leaseTermsOf = ({ task, lease }: Held, arrivedAtMs: number): LeaseTerms =>
   };
 };
 
-const holdsSuspect = (store: Store, workerId: string): boolean =>
-  [...store.queues.values()].some((queue) =>
-    store.list(queue).some((task) => task.lease?.workerId === workerId && isSuspect(task)),
+const attemptsOf = ({ lapses, attempt, fields }: TaskRecord) => ({
+  lapses,
+  attempt,
+  maxAttempts: fields.maxAttempts,
+});
+
+const hasRoom = (store: Store, workerId: string, suspect: TaskRecord): boolean => {
+  const held = [...store.queues.values()].flatMap((queue) =>
+    store.list(queue).filter(({ lease }) => lease?.workerId === workerId),
   );
+  return roomAfter(roomBeside(held.map(attemptsOf)), attemptsOf(suspect)) !== null;
+};
 
 const dequeue = async (
   store: Store,
@@ -174,10 +184,14 @@ const dequeue = async (
   let terms: LeaseTerms = {};
   const claimReady = (): boolean => {
     if (request.dequeueId !== null && queue.cancelledDequeues.has(request.dequeueId)) return true;
+    let skipsSuspects = false;
     for (const task of readyTasks(store, queue)) {
-      const isLeft = isSuspect(task) && holdsSuspect(store, request.workerId);
-      if (!isLeft && request.types?.includes(task.fields.type ?? null) !== false)
-        claimed.push(claim(store, task, request));
+      if (request.types?.includes(task.fields.type ?? null) === false) continue;
+      if (isSuspect(task)) {
+        skipsSuspects ||= !hasRoom(store, request.workerId, task);
+        if (skipsSuspects) continue;
+      }
+      claimed.push(claim(store, task, request));
       if (claimed.length === request.max) break;
     }
     leased = claimed.map((held) => reserve(store, held, request, claimed.length));
@@ -297,9 +311,9 @@ const fail = (store: Store, item: FailItem): FailResult => {
 /** Fails the attempt of a lease that has lapsed (R7), unless members were reserved behind it (A6). */
 export const lapse = (store: Store, held: Held): void => {
   const { task, lease } = held;
-  const { isWorkerSilent, message } = decideLapse(lease, task.queue.configuration.maxRunMs);
+  const message = lapseMessage(lease, task.queue.configuration.maxRunMs);
   const members = possiblyRunIds(task.id, lease.reservation).flatMap((id) => store.find(id) ?? []);
-  for (const lapsed of new Set([task, ...members])) lapsed.lapses = lapsesAfter(lapsed, isWorkerSilent);
+  for (const lapsed of new Set([task, ...members])) lapsed.lapses = lapsesAfter(lapsed, 'lost');
   for (const member of members) member.isPossiblyRun = true;
   if (members.length > 0) return void release(store, { id: task.id, leaseToken: lease.token });
   failAttempt(store, held, { error: { type: 'KEEPALIVE_LAPSED', message }, retryable: true }, 'lapsed');

@@ -1,5 +1,6 @@
-import { decideFailure, lapsesAfter } from '@spool/thread-engine';
+import { decideFailure, deliverySignOf, lapsesAfter, type ProcessSign } from '@spool/thread-engine';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
+import { pushWorkerPrefix } from '../../store/suspects.js';
 import { parseBackoff } from '../../store/tasks.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import { queueOf } from './changes.js';
@@ -10,13 +11,21 @@ export interface FailedTask {
   readonly retryable: boolean;
   /** Replaces the backoff; null for none. */
   readonly retryAfterMs: number | null;
-  /** Set where the lease lapsed because nothing was heard from the worker (R33). */
-  readonly isWorkerSilent?: boolean;
+  /** What the failure says about the process that ran the task (R33). */
+  readonly sign: ProcessSign;
 }
+
+/** A worker that reports a failure is alive, whatever it calls the error. A push is reported by Spool itself (R33). */
+export const reportedSignOf = (locked: LockedTasks, task: LockedTask, { type }: Failure): ProcessSign =>
+  type !== null &&
+  queueOf(locked, task).configuration.push !== null &&
+  task.lease?.workerId.startsWith(pushWorkerPrefix) === true
+    ? deliverySignOf(type)
+    : 'alive';
 
 /** The outcome of a failed attempt: another attempt (R5) or death (R6). */
 export const failedOutcome = (locked: LockedTasks, task: LockedTask, failed: FailedTask): Outcome => {
-  const { failure, retryable, retryAfterMs, isWorkerSilent = false } = failed;
+  const { failure, retryable, retryAfterMs, sign } = failed;
   const queue = queueOf(locked, task);
   const own = parseBackoff(task.backoff);
   const decision = decideFailure({
@@ -29,7 +38,7 @@ export const failedOutcome = (locked: LockedTasks, task: LockedTask, failed: Fai
     random: Math.random(),
   });
   if (decision.outcome === 'retrying') {
-    const lapses = lapsesAfter(task, isWorkerSilent);
+    const lapses = lapsesAfter(task, sign);
     return { kind: 'retrying', id: task.id, scheduledAtMs: decision.scheduledAtMs, failure, lapses };
   }
   const group = fingerprintOf({ queue: queue.name, ...failure });

@@ -16,7 +16,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type AttemptEnd, countInBreakers } from './breakers.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
 import { type ChangeOptions, keepsTask } from './changes.js';
-import { failedOutcome } from './failure.js';
+import { failedOutcome, reportedSignOf } from './failure.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 import { failureOf } from './worker-texts.js';
 
@@ -109,7 +109,9 @@ const decideItem = (locked: LockedTasks, task: LockedTask, item: SettleItem): Ou
       return { kind: 'completed', id: task.id, result: item.result ?? null };
     case 'fail': {
       const { error, retryable, retryAfterMs = null } = item;
-      return failedOutcome(locked, task, { failure: failureOf(error), retryable, retryAfterMs });
+      const failure = failureOf(error);
+      const sign = reportedSignOf(locked, task, failure);
+      return failedOutcome(locked, task, { failure, retryable, retryAfterMs, sign });
     }
     case 'release': {
       const { attempt, scheduledAtMs } = task;

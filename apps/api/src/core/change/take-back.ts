@@ -43,7 +43,12 @@ const refuse = (id: string, code: keyof typeof refusalDetails): ItemRefusal => (
 
 const outcomeOf = (locked: LockedTasks, task: LockedTask, decision: 'fails' | 'returns'): Outcome => {
   if (decision === 'fails')
-    return failedOutcome(locked, task, { failure: takenBack, retryable: true, retryAfterMs: null });
+    return failedOutcome(locked, task, {
+      failure: takenBack,
+      retryable: true,
+      retryAfterMs: null,
+      sign: 'alive',
+    });
   const { attempt, scheduledAtMs } = task;
   const released = { attempt, scheduledAtMs, delayMs: null, nowMs: locked.nowMs };
   return { kind: 'returned', id: task.id, ...decideRelease(released) };

@@ -1,4 +1,4 @@
-import { admitSuspects, isExpiredAt, isSuspect, shareOut } from '@spool/thread-engine';
+import { isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
 import { idsOf } from '../../shared/collections.js';
 import { findQueue, type QueueRecord, readQueues } from '../../store/queues.js';
@@ -68,7 +68,7 @@ export class Claiming {
   /** The groups that want tasks. Those that could take the same task are in different turns. */
   readonly turns: GroupSelection[][] = [];
   private readonly found = new Map<ClaimGroup, Found>();
-  private readonly suspectHolders = new Set<string>();
+  private readonly suspectRooms = new Map<string, SuspectRoom>();
 
   /** `queues` has the queues by name, as they were seen last. */
   constructor(
@@ -90,7 +90,7 @@ export class Claiming {
       )
         continue;
       const wanted = requests.reduce((sum, { max }) => sum + max, 0);
-      const suspects = new Suspects(requests, this.suspectHolders);
+      const suspects = new Suspects(queue.id, requests, this.suspectRooms);
       const selection = { group, queue, wanted, types: requests[0]?.types, suspects, isShared };
       const turn = this.turns.find((others) => !others.some((other) => compete(selection, other)));
       if (turn === undefined) this.turns.push([selection]);
@@ -167,9 +167,8 @@ export class Claiming {
     if (isShared && queue.configuration.lookahead > 0) throw new QueueSeparated(seen.name);
     // The leases start at a time that was read after the locks (E1).
     const unexpired = locked.filter((task) => !isExpiredAt(task, queueNow.nowMs));
-    // A task may have become a suspect between a read that skipped suspects and its lock.
-    const tasks = admitSuspects(unexpired, suspects.freeWorkers.length);
-    if (tasks.length === 0)
+    const shares = suspects.share(this.transaction.sql, unexpired);
+    if (shares.every(({ length }) => length === 0))
       return {
         queue,
         ...next,
@@ -177,9 +176,6 @@ export class Claiming {
         hasLeftSuspects: suspects.areLeft,
       };
     if (queueNow.queue.isPaused) throw new TransactionConflict(`Queue ${seen.name} was paused.`);
-    const shares = shareOut(tasks, requests, suspects.freeWorkers);
-    for (const [index, { workerId }] of requests.entries())
-      if (shares[index]?.some(isSuspect) === true) this.suspectHolders.add(workerId);
     const reservations =
       queue.configuration.lookahead === 0
         ? noReservations

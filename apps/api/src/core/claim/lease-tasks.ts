@@ -1,5 +1,5 @@
 /** Gives each task that a claim has chosen a lease. */
-import { isSuspect, leaseExpiryMs, reservationMs } from '@spool/thread-engine';
+import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
@@ -7,7 +7,6 @@ import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store
 import type { QueueNow, QueueRecord } from '../../store/queues.js';
 import type { ReadyTask } from '../../store/ready-index.js';
 import type { ReservedMember } from '../../store/reservations.js';
-import { storeHolders } from '../../store/suspects.js';
 import type { TaskAttributes } from '../../store/task-attributes.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
@@ -67,12 +66,6 @@ export const leaseTasks = async (transaction: TaskTransaction, all: readonly Cho
   const leases = all.flatMap(({ requests, shares, queueNow, reservations }) =>
     requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow, reservations)),
   );
-  const suspectIds = new Set(idsOf(all.flatMap(({ shares }) => shares.flat().filter(isSuspect))));
-  if (suspectIds.size > 0)
-    storeHolders(
-      sql,
-      leases.filter(({ taskId }) => suspectIds.has(taskId)),
-    );
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
   let reading: Promise<Map<string, Lease>> | undefined;

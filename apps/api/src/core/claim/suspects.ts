@@ -1,21 +1,27 @@
-import type { Cause } from '@spool/contracts';
-import { admitSuspects, isSuspect } from '@spool/thread-engine';
+import { isIsolated, isSuspect, shareOut, type SuspectRoom } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ReadyTask } from '../../store/ready-index.js';
-import { findHoldersOfQueue, lockFreeWorkers, readLapses } from '../../store/suspects.js';
+import { lockRooms, pushHolderOf, storeHolders } from '../../store/suspects.js';
+import type { ClaimRequest } from './claim-request.js';
 
-/** Keeps the suspects of one claim apart (R33). It sends no statement until the claim has locked a suspect. */
+/** Keeps the isolated suspects of one claim apart (R33). It sends no statement until the claim has locked a suspect. */
 export class Suspects {
-  /** The workers that may get a suspect. */
-  freeWorkers: readonly string[] = [];
   /** Whether a ready suspect stays in the queue, because no worker of the claim may get it. */
   areLeft = false;
+  private readonly requests: readonly { readonly max: number; readonly holder: string }[];
+  private readonly rooms = new Map<string, SuspectRoom>();
 
-  /** `holders` are the workers to whom the transaction has given suspects. Their leases are not inserted yet. */
+  /** `given` has the rooms of the holders to whom the transaction has given suspects. Their leases are not inserted yet. */
   constructor(
-    private readonly requests: readonly { readonly workerId: string }[],
-    private readonly holders: ReadonlySet<string>,
-  ) {}
+    queueId: number,
+    requests: readonly ClaimRequest[],
+    private readonly given: Map<string, SuspectRoom>,
+  ) {
+    this.requests = requests.map(({ max, workerId, leaseMsOf }) => ({
+      max,
+      holder: leaseMsOf === undefined ? workerId : pushHolderOf(queueId),
+    }));
+  }
 
   /**
    * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects, and
@@ -23,31 +29,29 @@ export class Suspects {
    */
   async keptOf(sql: Sql, tasks: readonly ReadyTask[]): Promise<ReadyTask[] | null> {
     if (!tasks.some(isSuspect)) return null;
-    this.freeWorkers = await lockFreeWorkers(
+    const holders = this.requests.map(({ holder }) => holder).filter((holder) => !this.given.has(holder));
+    const stored = await lockRooms(sql, holders, tasks.some(isIsolated) ? 'any' : 'shared');
+    for (const [holder, room] of [...stored, ...this.given]) this.rooms.set(holder, room);
+    const shared = new Set(shareOut(tasks, this.requests, this.rooms).flat());
+    this.areLeft = tasks.some((task) => isSuspect(task) && !shared.has(task));
+    if (!this.areLeft) return null;
+    return tasks.filter((task) => (isSuspect(task) ? shared.has(task) : task.eligibleAtMs === null));
+  }
+
+  /**
+   * The tasks of each request, whose suspects it notes with their holders. It leaves out a task that has become a suspect
+   * between a read that skipped suspects and its lock, unless there is room for it.
+   */
+  share(sql: Sql, tasks: readonly ReadyTask[]): ReadyTask[][] {
+    const shares = shareOut(tasks, this.requests, this.rooms);
+    const lastOf = new Map<string, ReadyTask>();
+    for (const [index, { holder }] of this.requests.entries())
+      for (const task of shares[index] ?? []) if (isSuspect(task)) lastOf.set(holder, task);
+    for (const [holder, task] of lastOf) this.given.set(holder, isIsolated(task) ? 'none' : 'shared');
+    storeHolders(
       sql,
-      this.requests.map(({ workerId }) => workerId).filter((workerId) => !this.holders.has(workerId)),
+      [...lastOf].map(([holder, { id }]) => ({ holder, taskId: id })),
     );
-    const admitted = admitSuspects(tasks, this.freeWorkers.length);
-    this.areLeft = admitted.length < tasks.length;
-    return this.areLeft ? admitted.filter((task) => isSuspect(task) || task.eligibleAtMs === null) : null;
+    return shares;
   }
 }
-
-const shownHolders = 10;
-
-/**
- * The cause for a ready suspect while workers of its queue hold other suspects. It has the code of a limit, because
- * programs of earlier releases know every code. The suspects of other queues are not named: the caller may not see them.
- */
-export const causesOfSuspect = async (
-  sql: Sql,
-  { id, queueId, queue }: { readonly id: string; readonly queueId: number; readonly queue: string },
-): Promise<Cause[]> => {
-  if (!isSuspect({ lapses: await readLapses(sql, id) })) return [];
-  const found = await findHoldersOfQueue(sql, queueId, shownHolders);
-  if (found.length === 0) return [];
-  const holders = found
-    .filter((one) => one.queueId === queueId)
-    .map(({ taskId, workerId }) => ({ taskId, workerId }));
-  return [{ code: 'in_progress_limit', suspect: true, taskId: id, queue, limit: 1, holders }];
-};

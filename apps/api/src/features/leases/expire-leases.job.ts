@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { decideLapse, decideRelease, type Lapse, possiblyRunIds } from '@spool/thread-engine';
+import { decideRelease, lapseMessage, possiblyRunIds } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../../config/config.js';
 import { changeTasks } from '../../core/change/change-tasks.js';
@@ -17,7 +17,6 @@ import { JobBatches } from '../../core/transaction/job-batches.js';
 import type { Patience } from '../../core/transaction/queue-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
-import { groupBy } from '../../shared/collections.js';
 import { markPossiblyRun } from '../../store/reservations.js';
 import { pruneHolders } from '../../store/suspects.js';
 import type { LapsedLease } from '../../store/leases.js';
@@ -35,10 +34,10 @@ const lapseType = 'KEEPALIVE_LAPSED';
 const possiblyRunOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
 /** `maxRunMs` does not cut the lease of a push. */
-const lapseOf = (locked: LockedTasks, task: LockedTask): Lapse => {
+const messageOf = (locked: LockedTasks, task: LockedTask): string => {
   if (task.lease === null) throw new Error(`Task ${task.id} has lapsed without a lease.`);
   const { maxRunMs, push } = queueOf(locked, task).configuration;
-  return decideLapse(task.lease, push === null ? maxRunMs : 0);
+  return lapseMessage(task.lease, push === null ? maxRunMs : 0);
 };
 
 /** Turns leases whose keepalive timeout has passed into failed attempts (R7). */
@@ -80,7 +79,7 @@ export class ExpireLeases implements Job {
       }
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
-    // Only lapses lead to new holders, so an installation without lapses needs no pruning.
+    // Only lapses lead to more holders than there are queues, so an installation without lapses needs no pruning.
     if (expired > 0) await this.database.write((sql) => pruneHolders(sql, holdersPerPruning));
     return expired;
   }
@@ -96,22 +95,20 @@ export class ExpireLeases implements Job {
       const refunded = await countInBreakers(transaction, locked, () =>
         failed.map((task) => ({ task, failure: { type: lapseType, retryable: true } })),
       );
-      const outcomes = failed.map((task) => {
-        const { message, isWorkerSilent } = lapseOf(locked, task);
-        return failedOutcome(locked, refunded.get(task.id) ?? task, {
-          failure: { type: lapseType, message, stack: null, lapsed: true },
+      const outcomes = failed.map((task) =>
+        failedOutcome(locked, refunded.get(task.id) ?? task, {
+          failure: { type: lapseType, message: messageOf(locked, task), stack: null, lapsed: true },
           retryable: true,
           retryAfterMs: null,
-          isWorkerSilent,
-        });
-      });
+          sign: 'lost',
+        }),
+      );
       const returns = spared.map((task): Outcome => ({
         kind: 'returned',
         id: task.id,
         ...decideRelease({ ...task, delayMs: null, nowMs: locked.nowMs }),
       }));
-      for (const [isWorkerSilent, tasks] of groupBy(spared, (task) => lapseOf(locked, task).isWorkerSilent))
-        markPossiblyRun(transaction.sql, tasks.flatMap(possiblyRunOf), isWorkerSilent);
+      markPossiblyRun(transaction.sql, spared.flatMap(possiblyRunOf));
       for (const { queueId } of spared) transaction.stats.add(queueId, 'lapsed');
       await changeTasks(transaction, locked, [...outcomes, ...returns]);
       return lapsed;

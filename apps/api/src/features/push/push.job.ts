@@ -14,6 +14,7 @@ import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
 import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';
 import type { Shutdown } from '../../shared/shutdown.js';
 import { listPushQueues, type PushQueue, storeRefusal } from '../../store/push-targets.js';
+import { pushWorkerPrefix } from '../../store/suspects.js';
 import type { Metrics } from '../../telemetry/metrics.js';
 import { leaseMsIn } from './push-slot.js';
 import { type PusherParts, QueuePusher } from './queue-pusher.js';
@@ -74,7 +75,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
       labels: ['outcome'],
     });
     this.parts = {
-      workerId: `push:${hostname().slice(0, 64)}:${process.pid}`,
+      workerId: `${pushWorkerPrefix}${hostname().slice(0, 64)}:${process.pid}`,
       logger,
       exchange: (queue, request, disconnected) =>
         exchanges.exchange(queue, request, { audit, disconnected, isStillKnown, leaseMsOf: leaseMsIn }),

@@ -19,7 +19,6 @@ import { queueOf } from '../../core/change/changes.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changePriorities } from '../../core/change/priorities.js';
 import { Allowances } from '../../core/claim/allowances.js';
-import { causesOfSuspect } from '../../core/claim/suspects.js';
 import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
@@ -57,6 +56,7 @@ import { readRequestedTypes, WorkersSeen } from '../../store/workers.js';
 import { readTraceparent } from '../../telemetry/tracing.js';
 import { readFollowUpIds } from '../../store/follow-up-ids.js';
 import { ChainReader } from './chain-reader.js';
+import { causesOfSuspect } from './suspect-causes.js';
 
 /** Reads, explains, reschedules and deletes tasks. */
 @Injectable()
