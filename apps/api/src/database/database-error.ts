@@ -137,11 +137,16 @@ const driverMessageOf = (error: unknown): string => {
 const isOtherOption = (error: unknown): boolean =>
   errorNumberOf(error) === 1290 && !/read-only/i.test(driverMessageOf(error));
 
+/** MySQL reports a statement that somebody ends while it writes the rows of a join as the unknown error 1105. */
+const isInterruptedUpdate = (error: unknown): boolean =>
+  errorNumberOf(error) === 1105 && /multi-table update/i.test(driverMessageOf(error));
+
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof TransactionConflict) return 'deadlock';
   if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
+  if (isInterruptedUpdate(error)) return 'interrupted';
   const kind =
     kindByNumber.get(driverPropertyOf(error, 'errno')) ?? kindByCode.get(driverPropertyOf(error, 'code'));
   if (kind !== undefined) return kind;

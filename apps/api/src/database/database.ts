@@ -10,7 +10,14 @@ import type {
 } from '../telemetry/transaction-kinds.js';
 import { type BorrowedConnection, ConnectionPool, type PacketWatch } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
-import { adviceOn, errorKindOf, isDatabaseDown, TransactionStalled } from './database-error.js';
+import {
+  adviceOn,
+  errorKindOf,
+  isDatabaseDown,
+  isServerError,
+  TransactionStalled,
+} from './database-error.js';
+import { TransactionIdle, unlessIdle } from './idle-watch.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
@@ -130,7 +137,7 @@ interface Attempt<Result> {
 const attemptTransaction = async <Result>(
   connection: BorrowedConnection,
   marker: CommitMarker,
-  work: (sql: Sql) => Promise<Result>,
+  work: (session: PipelinedSession) => Promise<Result>,
 ): Promise<Attempt<Result>> => {
   const session = new PipelinedSession(connection, { marker });
   // TypeORM drops the result when the COMMIT fails, but the transaction may have taken effect.
@@ -252,24 +259,33 @@ export class Database {
 
   private async writeUntilDone<Result>(
     work: (sql: Sql) => Promise<Result>,
-    { callers = 1, isTriedApart = false, isWatched = false }: TransactionPurpose,
+    { kind, callers, isTriedApart = false, isWatched = false }: TransactionPurpose,
     callersWatch?: PacketWatch,
   ): Promise<Result> {
-    const policy = isWatched || (isTriedApart && callers > 1) ? new RetryPolicy(1) : new RetryPolicy();
+    const policy = isWatched || (isTriedApart && (callers ?? 1) > 1) ? new RetryPolicy(1) : new RetryPolicy();
+    // Only batched calls are bounded. Other work, such as a restore, may wait for its input.
+    const bounded =
+      callers === undefined ? work : (session: PipelinedSession) => unlessIdle(session, work(session));
     for (;;) {
       const watch = isWatched ? new StallWatch(this.sideRead) : null;
       try {
         const marker = new CommitMarker();
         const attempt = await this.pool.use((connection) => {
           connection.watch = callersWatch ?? watch;
-          return attemptTransaction(connection, marker, work);
+          return attemptTransaction(connection, marker, bounded);
         });
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         if (attempt.hasWritten) this.isWriteRefused = false;
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {
-        if (watch?.hasInterrupted === true && errorKindOf(error) === 'interrupted')
+        if (error instanceof TransactionIdle)
+          this.logger?.error(
+            { err: error, kind, callers },
+            'a transaction made no progress and was rolled back',
+          );
+        // The error of an interrupted statement depends on how far the statement had come.
+        if (watch?.hasInterrupted === true && isServerError(error) && !isDatabaseDown(error))
           throw new TransactionStalled('The transaction waited for a row.', { cause: error });
         const cause = error instanceof UnknownOutcome ? error.cause : error;
         this.isWriteRefused ||= keepsWritesFromWorking(errorKindOf(cause));

@@ -14,6 +14,7 @@ interface Change {
 
 /** The commit marker of a transaction. It also keeps the ids that an INSERT generates, in case their response is lost. */
 interface IdMarker {
+  readonly isWritten: boolean;
   write(sql: Sql): void;
   insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]>;
 }
@@ -33,17 +34,17 @@ export interface Sql {
   /** Queues a statement whose result nobody needs: it travels with the next one, which fails if this one fails. */
   defer(statement: string, parameters?: readonly unknown[]): void;
   /**
-   * Queues a statement whose rows are needed only after the commit: it travels with the next one, at the latest with the
-   * COMMIT. Work that awaits the rows before it ends waits for ever.
+   * Queues a statement whose rows are usually needed only after the commit: it travels with the next one, at the latest
+   * with the COMMIT. The returned function reads the rows. If it is called earlier, it costs a packet.
    */
-  rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
+  rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): () => Promise<Row[]>;
   /** The same for a statement that changes rows. */
-  changeAtEnd(statement: string, parameters?: readonly unknown[]): Promise<Change>;
+  changeAtEnd(statement: string, parameters?: readonly unknown[]): () => Promise<Change>;
   /** Sends a statement that changes rows, and calls `then` just before the COMMIT. `then` may defer more statements. */
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
   /** Logs a warning once the transaction is committed, so never for an attempt that was rolled back. */
   warnOnCommit(warning: Warning): void;
-  /** The marker of the transaction; null outside of one, and where each statement travels alone. */
+  /** The marker of the transaction; null outside of one, once it is written, and where each statement travels alone. */
   readonly marker: IdMarker | null;
   /** Repositories of this session: their statements take their turn among the others, in the same transaction. */
   readonly manager: EntityManager;
@@ -117,7 +118,13 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   get marker(): IdMarker | null {
-    return this.link.isPipelined ? (this.options.marker ?? null) : null;
+    const { marker } = this.options;
+    return this.link.isPipelined && marker?.isWritten === false ? marker : null;
+  }
+
+  /** The number of packets that have been answered; null while a packet waits for its response. */
+  get answeredPackets(): number | null {
+    return this.statements.answeredPackets;
   }
 
   async rows<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
@@ -135,13 +142,15 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     this.statements.defer(statement, parameters);
   }
 
-  async rowsAtEnd<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
-    return (await this.statements.sendAtEnd(statement, parameters)) as Row[];
+  rowsAtEnd<Row>(statement: string, parameters: readonly unknown[] = []): () => Promise<Row[]> {
+    const response = this.statements.sendLazily(statement, parameters);
+    return async () => (await response()) as Row[];
   }
 
-  async changeAtEnd(statement: string, parameters: readonly unknown[] = []): Promise<Change> {
+  changeAtEnd(statement: string, parameters: readonly unknown[] = []): () => Promise<Change> {
     this.hasWritten = true;
-    return changeOf(await this.statements.sendAtEnd(statement, parameters));
+    const response = this.statements.sendLazily(statement, parameters);
+    return async () => changeOf(await response());
   }
 
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void {

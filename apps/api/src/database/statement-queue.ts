@@ -11,7 +11,7 @@ interface QueuedStatement {
   readonly statement: string;
   readonly parameters: readonly unknown[];
   /** Whether somebody waits for the result now. */
-  readonly isAwaited: boolean;
+  isAwaited: boolean;
   /** Null for a deferred statement. */
   readonly caller: {
     readonly resolve: (response: unknown) => void;
@@ -43,6 +43,7 @@ export class StatementQueue {
   private queue: QueuedStatement[] = [];
   private isSendScheduled = false;
   private isSending = false;
+  private packets = 0;
   private sent = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
 
@@ -53,9 +54,28 @@ export class StatementQueue {
     this.queue.push({ statement, parameters, isAwaited: false, caller: null });
   }
 
-  /** Queues a statement that causes no packet by itself. */
-  sendAtEnd(statement: string, parameters: readonly unknown[]): Promise<unknown> {
-    return this.enqueue(statement, parameters, false);
+  /**
+   * Queues a statement that causes no packet by itself, and returns a function that waits for its response. That function
+   * sends the statement if it is still queued, so that nobody can wait for a packet that will never leave.
+   */
+  sendLazily(statement: string, parameters: readonly unknown[]): () => Promise<unknown> {
+    let queued: QueuedStatement;
+    const response = new Promise((resolve, reject) => {
+      queued = { statement, parameters, isAwaited: false, caller: { resolve, reject } };
+      this.queue.push(queued);
+    });
+    // After a rollback, nobody asks for the response.
+    response.catch(() => undefined);
+    return () => {
+      queued.isAwaited = true;
+      this.sendSoon();
+      return response;
+    };
+  }
+
+  /** The number of packets that have been answered; null while a packet waits for its response. */
+  get answeredPackets(): number | null {
+    return this.isSending ? null : this.packets;
   }
 
   /** Whether every statement has been sent, even if the last packet failed. */
@@ -78,20 +98,18 @@ export class StatementQueue {
 
   /** Queues a statement and waits for the driver's response to it. */
   send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
-    const response = this.enqueue(statement, parameters, true);
-    if (!this.isSendScheduled && !this.isSending) {
-      this.isSendScheduled = true;
-      queueMicrotask(() => {
-        this.isSendScheduled = false;
-        this.sent = this.sendQueue();
-      });
-    }
-    return response;
+    return new Promise((resolve, reject) => {
+      this.queue.push({ statement, parameters, isAwaited: true, caller: { resolve, reject } });
+      this.sendSoon();
+    });
   }
 
-  private enqueue(statement: string, parameters: readonly unknown[], isAwaited: boolean): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      this.queue.push({ statement, parameters, isAwaited, caller: { resolve, reject } });
+  private sendSoon(): void {
+    if (this.isSendScheduled || this.isSending || this.queue.length === 0) return;
+    this.isSendScheduled = true;
+    queueMicrotask(() => {
+      this.isSendScheduled = false;
+      this.sent = this.sendQueue();
     });
   }
 
@@ -112,6 +130,7 @@ export class StatementQueue {
     try {
       if (this.failure !== null) throw this.failure.error;
       const responses = await this.responsesTo(packet);
+      this.packets += 1;
       for (const [index, { caller }] of packet.entries()) caller?.resolve(responses[index]);
     } catch (error) {
       this.abort(error);

@@ -242,8 +242,8 @@ export const insertGenerating = async (
 };
 
 /**
- * Inserts rows with one statement that travels with the COMMIT at the latest. Returns a function that resolves to their
- * AUTO_INCREMENT values once the transaction has been committed. A cluster, where the increment may change, waits.
+ * Inserts rows with one statement that travels with the COMMIT at the latest. Returns a function that reads their
+ * AUTO_INCREMENT values, which is free after the commit. A cluster, where the increment may change, sends it at once.
  */
 export const insertGeneratingAtEnd = async (
   sql: Sql,

@@ -80,7 +80,7 @@ const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
 export interface InsertedIds {
   /** Null where they come with the commit. */
   readonly known: readonly string[] | null;
-  /** Resolves to the ids, at the latest once the transaction has ended. */
+  /** Before the commit, this may cost a packet. */
   readonly all: () => Promise<readonly string[]>;
 }
 

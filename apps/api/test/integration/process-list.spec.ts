@@ -1,8 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
+import { byHand, countRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { createConnection } from 'mysql2/promise';
-import { TransactionStalled } from '../../src/database/database-error.js';
+import { errorKindOf, TransactionStalled } from '../../src/database/database-error.js';
 import { findRunningChange } from '../../src/database/server/migration-obstacles.js';
 import { readRunningStatement } from '../../src/database/server/running-statements.js';
 import { isRunningStatement } from '../../src/database/server/settings.js';
@@ -50,5 +51,27 @@ describe('The process list', () => {
     } finally {
       for (const connection of connections) connection.destroy();
     }
+  });
+});
+
+describe('An update of a join that is interrupted while it writes its rows', () => {
+  const rows = 1_000;
+  // Each row takes some milliseconds to write, and none to find.
+  const slowUpdate = `
+    UPDATE JSON_TABLE(?, '$[*]' COLUMNS (id INT PATH '$')) j
+    STRAIGHT_JOIN digests d FORCE INDEX (PRIMARY) ON d.id = j.id SET d.times = 2000000`;
+  const ids = Array.from({ length: rows }, (_, id) => id);
+
+  it('is a stall, whatever error the server reports', async () => {
+    await byHand(
+      spool,
+      `CREATE TABLE digests (id INT PRIMARY KEY, times INT, digest CHAR(64) AS (SHA2(REPEAT('x', times), 256)) STORED)`,
+    );
+    await byHand(spool, 'INSERT INTO digests (id, times) VALUES ?', [ids.map((id) => [id, 1])]);
+    const update = (sql) => sql.defer(slowUpdate, [JSON.stringify(ids)]);
+    const error = await spool.database.write(update, { isWatched: true }).catch((thrown) => thrown);
+    expect(error).toBeInstanceOf(TransactionStalled);
+    expect(errorKindOf(error.cause)).toBe('interrupted');
+    expect(await countRows(spool, 'digests WHERE times = 1')).toBe(rows);
   });
 });

@@ -41,8 +41,9 @@ const generatedIdsOf = ({ first_id: first, id_step: step }: GeneratedRow): Gener
  */
 export class CommitMarker {
   readonly value = randomBytes(16);
-  private isWritten = false;
-  private resolveIds: ((ids: GeneratedIds) => void) | null = null;
+  isWritten = false;
+  private keepsIds = false;
+  private recovered: GeneratedIds | undefined;
 
   /** Writes the marker, unless it has been written. */
   write(sql: Pick<Sql, 'defer'>): void {
@@ -50,46 +51,39 @@ export class CommitMarker {
     this.isWritten = true;
   }
 
-  /**
-   * Inserts rows, and writes the marker with the ids that they get. Returns a function that resolves to these ids, in
-   * order, once the transaction has been committed.
-   */
+  /** Inserts rows, and writes the marker with the ids that they get. Returns a function that reads these ids, in order. */
   insertWithIds(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<string[]> {
     if (this.isWritten) throw new Error('The marker of this transaction has been written.');
     this.isWritten = true;
-    const response =
+    this.keepsIds = true;
+    const readIds =
       rows.length === 1 ? this.insertOne(sql, statement, rows) : this.insertMany(sql, statement, rows);
-    const generated = new Promise<GeneratedIds>((resolve) => {
-      this.resolveIds = resolve;
-      // Where the response is lost, `recoverIds` resolves it.
-      response.then(resolve, () => undefined);
-    });
     return async () => {
-      const { first, step } = await generated;
+      const { first, step } = this.recovered ?? (await readIds());
       return Array.from({ length: rows.length }, (_, place) => String(first + BigInt(place) * step));
     };
   }
 
   /** The response to an INSERT names its first id, and one row needs no step. */
-  private async insertOne(sql: Sql, statement: string, rows: readonly unknown[]): Promise<GeneratedIds> {
+  private insertOne(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<GeneratedIds> {
     const inserted = sql.changeAtEnd(statement, [rows]);
     sql.defer(insertMarkerWithIds, [this.value]);
-    return { first: BigInt((await inserted).insertId), step: 1n };
+    return async () => ({ first: BigInt((await inserted()).insertId), step: 1n });
   }
 
-  private async insertMany(sql: Sql, statement: string, rows: readonly unknown[]): Promise<GeneratedIds> {
+  private insertMany(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<GeneratedIds> {
     sql.defer(statement, [rows]);
     sql.defer(insertMarkerWithIds, [this.value]);
-    const [row] = await sql.rowsAtEnd<GeneratedRow>(selectGenerated);
-    return generatedIdsOf(row ?? { first_id: null, id_step: null });
+    const selected = sql.rowsAtEnd<GeneratedRow>(selectGenerated);
+    return async () => generatedIdsOf((await selected())[0] ?? { first_id: null, id_step: null });
   }
 
   /** Reads the generated ids of a committed transaction whose response was lost. */
   async recoverIds(connection: Pick<Connection, 'query'>): Promise<void> {
-    if (this.resolveIds === null) return;
+    if (!this.keepsIds) return;
     const [row] = (await connection.query(selectMarker, [this.value])) as GeneratedRow[];
     if (row === undefined) throw new Error('The marker of a committed transaction is gone.');
-    this.resolveIds(generatedIdsOf(row));
+    this.recovered = generatedIdsOf(row);
   }
 }
 

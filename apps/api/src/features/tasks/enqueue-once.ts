@@ -24,11 +24,10 @@ export const enqueueOnce = async (
   );
   const firstCalls = keys.firstOf(calls);
   // Repetitions alone lock no queue, so they get their responses also after its deletion.
-  // The responses are needed before the commit, so the ids must be read at once, even if no first call has a key.
   const firsts =
     firstCalls.length === 0
       ? new Map<EnqueueCall, EnqueuedTask[]>()
-      : await responsesOf(await enqueueIn(transaction, firstCalls, direct, false));
+      : await responsesOf(await enqueueIn(transaction, firstCalls, direct));
   for (const [call, tasks] of firsts)
     if (call.idempotency !== null) firsts.set(call, tasks.map(withPayloadLast));
   keys.store(

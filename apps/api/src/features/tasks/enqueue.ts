@@ -64,8 +64,8 @@ export const enqueueIn = async (
   transaction: TaskTransaction,
   calls: readonly EnqueueCall[],
   direct?: DirectClaims,
-  isPlain = !calls.some(needsIds),
 ): Promise<Enqueued> => {
+  const isPlain = !calls.some(needsIds);
   const hasKeys = calls.some(hasDedupKeys);
   const { join, audit, queueName } = at(calls, 0);
   const cached = seenQueuesOf(transaction, calls);
@@ -162,7 +162,7 @@ const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue):
   }
 };
 
-/** The ids of a plain enqueue come with its commit, so this must not be awaited within its transaction. */
+/** The ids of a plain enqueue come with its commit. Within the transaction, this costs a further packet. */
 export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, EnqueuedTask[]>> =>
   new Map(
     (await byQueue(enqueued)).flatMap(({ queue, calls, sources, fresh, placed, ids }) => {

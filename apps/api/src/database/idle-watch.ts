@@ -1,0 +1,37 @@
+import { SpoolError } from '../shared/spool-error.js';
+import type { PipelinedSession } from './pipelined-session.js';
+
+/** A transaction ends after it has sent nothing for this long, and for half as long again at the most. */
+export const maxIdleMs = 2_000;
+const checksPerLimit = 2;
+
+/** The work of a transaction waited for something other than the database. That is a fault of Spool. */
+export class TransactionIdle extends SpoolError {
+  override readonly name = 'TransactionIdle';
+
+  constructor() {
+    super('unavailable', 'A transaction made no progress and was rolled back: try again shortly.', {
+      retryAfterSeconds: 1,
+    });
+  }
+}
+
+/**
+ * Fails with {@link TransactionIdle} if the work stops sending statements. The server's timeouts end a statement that
+ * waits, but nothing else would end this transaction, which holds its locks and its place in a batcher.
+ */
+export const unlessIdle = <Result>(session: PipelinedSession, work: Promise<Result>): Promise<Result> =>
+  new Promise((resolve, reject) => {
+    let seen = session.answeredPackets;
+    let idleChecks = 0;
+    // It counts checks, not time, so that a blocked event loop does not make a transaction look idle.
+    const timer = setInterval(() => {
+      const packets = session.answeredPackets;
+      idleChecks = packets !== null && packets === seen ? idleChecks + 1 : 0;
+      seen = packets;
+      if (idleChecks < checksPerLimit) return;
+      clearInterval(timer);
+      reject(new TransactionIdle());
+    }, maxIdleMs / checksPerLimit);
+    void work.then(resolve, reject).finally(() => clearInterval(timer));
+  });
