@@ -81,6 +81,7 @@ const columns =
   'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at';
 const selectByKey = `SELECT /* any order */ ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
 const lockByKey = `${selectByKey} FOR UPDATE`;
+const lockFreeByKey = `${lockByKey} SKIP LOCKED`;
 const deleteByKey = deletionByKey('leases', 'slot');
 const extendByKey = `
   UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
@@ -122,13 +123,17 @@ const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.ma
 export const lockLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockByKey, [keyValues(keys)]));
 
+/** Locks those of the leases that no other transaction has locked. */
+export const lockFreeLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
+  keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockFreeByKey, [keyValues(keys)]));
+
 /** Reads leases without a lock. */
 export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
 
 /** Leases whose tokens come with the commit. */
 export interface InsertedLeases {
-  /** Resolves once the transaction has been committed. */
+  /** Before the commit, this may cost a packet. */
   byTask(): Promise<Map<string, Lease>>;
 }
 

@@ -237,6 +237,8 @@ export class Leases {
       this.watchRun(held);
       return true;
     }
+    // The lease is locked in the database. It still lasts as long as before, and the next keepalive tries again.
+    if (result?.code === 'unavailable') return true;
     this.#overdue.delete(held);
     // Its reservation has begun in the meantime, and the lease may be with a later member.
     if (held.reservation !== null) return false;

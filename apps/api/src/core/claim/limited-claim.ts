@@ -23,7 +23,6 @@ const parkedPerStep = 1_000;
 /** One transaction parks no more steps than this: the other claims of its queue wait for it. */
 const parkingSteps = 5;
 const depthGrowth = 4;
-const mostMerges = 5;
 
 /**
  * Locks the first ready tasks that the limits of their queue allow, and takes their tokens (L1 to L4). The claims of a
@@ -101,13 +100,14 @@ class LaneMerge {
   }
 
   private async merge(): Promise<ReadyTask[] | null> {
-    for (let merges = 1; ; merges += 1) {
+    // Each further round skips at least one more task, so the rounds end with the locked tasks.
+    for (;;) {
       if (!(await this.readMainLane())) return null;
       await this.readOpenLanes();
       const chosen = fittingResponse(this.chosen);
       const parkedIds = idsOf(chosen.filter((task) => !isLocked(task)));
       const parked = await lockReady(this.transaction.sql, this.selection.queue.id, parkedIds);
-      if (parked.length === parkedIds.length || merges === mostMerges)
+      if (parked.length === parkedIds.length)
         return [...chosen.filter(isLocked), ...parked].sort(comparePositions);
       const lockedIds = new Set(idsOf(parked));
       for (const id of parkedIds) if (!lockedIds.has(id)) this.skippedIds.add(id);

@@ -289,21 +289,23 @@ const walkReady = async (locks: ReadyLocks, walk: TypeWalk): Promise<boolean> =>
     if (last === null || locks.missing === 0) return true;
     if (!locks.isEmpty) after = last;
   }
-  for (let seen = 0; seen < mostPassed; entries = Math.min(entries * stepGrowth, largestStep)) {
+  for (let seen = 0; seen < mostPassed;) {
     const startedAtMs = performance.now();
     const limit = locks.missing;
     const { found, end } = await locks.search(after, entries, walk.filter);
-    seen += entries;
     if (found.length > 0) {
       const last = await locks.lock(found);
       if (last === null || locks.missing === 0) return true;
       if (last !== found.at(-1) || found.length === limit) {
+        // Locked tasks do not count as passed, or a few of them would hide the tasks behind.
         after = last;
         continue;
       }
     } else if (end !== null && locks.isEmpty && walk.position === after) {
       walk.pass(end, entries, performance.now() - startedAtMs);
     }
+    seen += entries;
+    entries = Math.min(entries * stepGrowth, largestStep);
     locks.hasReachedEnd = end === null;
     if (end === null || (!locks.isEmpty && seen > exactTasks)) return true;
     after = end;

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { type ItemRefusal, type KeepaliveItem, type KeepaliveResult, limits } from '@spool/contracts';
 import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
@@ -8,6 +9,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
+import { unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAuditOfTasks } from '../../store/audit-log.js';
 import {
@@ -15,7 +17,8 @@ import {
   hasReserved,
   type LeaseExtension,
   leaseKeyOf,
-  lockLeases,
+  lockFreeLeases,
+  readLeases,
 } from '../../store/leases.js';
 import { type QueueRecord, readQueues } from '../../store/queues.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
@@ -24,6 +27,14 @@ import { locateTasks } from '../../store/tasks.js';
 
 type Result = KeepaliveResult | ItemRefusal;
 
+/** Null for an item whose lease another transaction has locked. */
+type Attempted = Result | null;
+
+/** How long a call tries locked leases again. A worker learns of its other leases only from the response. */
+export const lockedLeaseWaitMs = { besideExtended: 1_000, otherwise: 6_000 } as const;
+const retryDelayMs = { first: 5, longest: 200 } as const;
+const lockedDetail = 'Another transaction holds a lock that this request needs: try again shortly.';
+
 interface KeepaliveCall {
   readonly items: readonly KeepaliveItem[];
   readonly audit: AuditContext;
@@ -31,11 +42,11 @@ interface KeepaliveCall {
 
 /**
  * Extends leases. It locks lease rows only, no thread, task or counter, and uses connections of its own, which bulk
- * work cannot take. Calls that arrive together share a transaction.
+ * work cannot take. Calls that arrive together share a transaction, which skips locked leases and so waits for none.
  */
 @Injectable()
 export class KeepaliveService {
-  private readonly batcher: CallBatcher<KeepaliveCall, Result[]>;
+  private readonly batcher: CallBatcher<KeepaliveCall, Attempted[]>;
   private hasRaisedFloor = false;
 
   constructor(private readonly database: UrgentDatabase) {
@@ -48,12 +59,27 @@ export class KeepaliveService {
     });
   }
 
-  /** Extends leases; one result an item. */
-  keepalive(items: readonly KeepaliveItem[], audit: AuditContext): Promise<Result[]> {
-    return this.batcher.submit({ items, audit });
+  /** Extends leases; one result an item. Throws `unavailable` if all of the leases stay locked. */
+  async keepalive(items: readonly KeepaliveItem[], audit: AuditContext): Promise<Result[]> {
+    let results = await this.batcher.submit({ items, audit });
+    const startedAtMs = performance.now();
+    for (let delayMs: number = retryDelayMs.first; results.includes(null); delayMs *= 2) {
+      const hasExtended = results.some((result) => result?.status === 'ok');
+      const waitMs = hasExtended ? lockedLeaseWaitMs.besideExtended : lockedLeaseWaitMs.otherwise;
+      const leftMs = startedAtMs + waitMs - performance.now();
+      if (leftMs <= 0) break;
+      await pause(Math.min(delayMs, retryDelayMs.longest, leftMs));
+      const locked = items.filter((_, place) => results[place] === null);
+      const retried = await this.batcher.submit({ items: locked, audit });
+      results = results.map((result) => result ?? retried.shift() ?? null);
+    }
+    if (results.length > 0 && results.every((result) => result === null)) throw unavailable(lockedDetail);
+    return items.map(
+      ({ id }, place) => results[place] ?? { id, status: 'error', code: 'unavailable', detail: lockedDetail },
+    );
   }
 
-  private async run(calls: readonly KeepaliveCall[]): Promise<Result[][]> {
+  private async run(calls: readonly KeepaliveCall[]): Promise<Attempted[][]> {
     const done = await this.database.write(
       async (sql) => {
         const { results, stored } = await keepaliveIn(sql, calls);
@@ -73,14 +99,16 @@ export class KeepaliveService {
 const keepaliveIn = async (
   sql: Sql,
   calls: readonly KeepaliveCall[],
-): Promise<{ results: Result[][]; stored: LeaseExtension[] }> => {
+): Promise<{ results: Attempted[][]; stored: LeaseExtension[] }> => {
   const items = calls.flatMap(({ items: ofCall, audit }) => ofCall.map((item) => ({ ...item, audit })));
   const locked = await lockHolders(sql, idsOf(items));
   const { holders, queues } = locked;
   const presented = await withTokenStates(sql, holders, queues, items);
   const extensions = new Map<string, LeaseExtension>();
-  const results = presented.map((item): Result => {
+  const results = presented.map((item): Attempted => {
     const check = checkToken(item.state, item.leaseToken);
+    // The other transaction may be settling the task, or passing its lease on. A token that is wrong already stays wrong.
+    if (locked.busyTokens.get(item.id) === item.leaseToken && check.kind !== 'task_not_found') return null;
     if (check.kind === 'lease_lost' && locked.reservedTokens.get(item.id) === item.leaseToken)
       return notRunning(item.id);
     if (check.kind !== 'current') return refusalOf(item.id, check);
@@ -99,7 +127,7 @@ const keepaliveIn = async (
   );
   for (const [index, { audit }] of calls.entries()) {
     if (!audit.isAudited) continue;
-    const ids = idsOf((divided[index] ?? []).filter(({ status }) => status === 'ok'));
+    const ids = (divided[index] ?? []).flatMap((result) => (result?.status === 'ok' ? [result.id] : []));
     const queueNames = ids.map((id) => queues.get(holders.get(id)?.queueId ?? 0)?.name ?? '');
     recordAuditOfTasks(sql, audit, { ids, queues: queueNames });
   }
@@ -114,6 +142,8 @@ const notRunning = (id: string): ItemRefusal => ({
 });
 
 interface LockedHolders {
+  /** The token of each lease that another transaction has locked, by the ids of the tasks that name the lease. */
+  readonly busyTokens: ReadonlyMap<string, string>;
   /** The token of the lease that reserves a task, by the task's id. */
   readonly reservedTokens: ReadonlyMap<string, string>;
   readonly holders: ReadonlyMap<string, LeaseHolder>;
@@ -130,21 +160,29 @@ const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHold
   const keys = locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey));
   const queueIds = locations.map(({ queueId }) => queueId);
   const [leases, queues, nowMs] = await Promise.all([
-    lockLeases(sql, keys),
+    lockFreeLeases(sql, keys),
     readQueues(sql, queueIds),
     readClock(sql),
   ]);
+  // A lease that was skipped looks like a missing one, until it is read without a lock.
+  const busy = await readLeases(
+    sql,
+    keys.filter((key) => !leases.has(key)),
+  );
   const holders = new Map<string, LeaseHolder>();
+  const busyTokens = new Map<string, string>();
   const reservedTokens = new Map<string, string>();
   for (const { id, queueId, threadKey } of locations) {
-    const lease = leases.get(leaseKeyOf(id, threadKey));
+    const key = leaseKeyOf(id, threadKey);
+    const lease = leases.get(key) ?? busy.get(key);
+    if (lease !== undefined && busy.has(key)) busyTokens.set(id, lease.token);
     if (lease !== undefined && hasReserved(lease, id)) reservedTokens.set(id, lease.token);
     holders.set(id, { queueId, lease: lease?.taskId === id ? lease : null });
   }
   const unheld = [...holders].flatMap(([id, { lease }]) => (lease === null ? [id] : []));
   const live = new Set(idsOf(await locateTasks(sql, unheld)));
   for (const id of unheld) if (!live.has(id)) holders.delete(id);
-  return { holders, reservedTokens, queues, nowMs };
+  return { holders, busyTokens, reservedTokens, queues, nowMs };
 };
 
 const extensionOf = (item: KeepaliveItem, { holders, queues, nowMs }: LockedHolders): LeaseExtension => {
