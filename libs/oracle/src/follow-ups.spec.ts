@@ -35,6 +35,12 @@ const scenarios: readonly [title: string, table: string][] = [
      7 | complete 2#2 then V,V key k       | 2 then 3 3              | V 3@7`,
   ],
   [
+    'F3: a report in the wrong order is refused for its order',
+    `0 | enqueue T,T                   | 1@0, 2@0   | T 1@0 2@0
+     0 | dequeue ahead 9               | 1#1 (2)    | T [1] 2@0
+     5 | complete 2#1 then U into lost | 2 conflict | T [1] 2@0`,
+  ],
+  [
     'F3: a refused member becomes the task in progress',
     `0 | enqueue T,T,T                                         | 1@0, 2@0, 3@0                       | T 1@0 2@0 3@0
      0 | dequeue ahead 9                                       | 1#1 (2 3)                           | T [1] 2@0 3@0

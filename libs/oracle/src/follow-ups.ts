@@ -1,7 +1,7 @@
 import type { FollowUp, Refused, ReportItem } from './commands.js';
 import { admit, differsFromFirst } from './enqueue.js';
 import { copyInstallation, type Installation, type Task } from './installation.js';
-import { holderOf, lineOf } from './reservation.js';
+import { holderOf, isInOrder, lineOf } from './reservation.js';
 
 /** F3: why the follow-ups of a completion cannot be enqueued; null if they can. It enqueues them on the way. */
 function tryFollowUps(
@@ -30,8 +30,13 @@ export function refusalsOfFollowUps(
   for (const item of items) {
     if (item.verb !== 'complete' || item.followUps === undefined) continue;
     const holder = holderOf(installation, item.token);
-    const origin = holder && lineOf(installation, holder).find(({ id }) => id === item.id);
-    if (origin === undefined || [...refusals.keys()].some(({ token }) => token === item.token)) continue;
+    const line = holder === undefined ? [] : lineOf(installation, holder);
+    const own = items.filter(({ token }) => token === item.token);
+    const origin = line.find(({ id }) => id === item.id);
+    // An item that is refused for another reason takes no key.
+    if (origin === undefined || !isInOrder(line, own) || own.find(({ id }) => id === item.id) !== item)
+      continue;
+    if ([...refusals.keys()].some(({ token }) => token === item.token)) continue;
     const trial = copyInstallation(accepted);
     const code = tryFollowUps(trial, origin, item.followUps, nowMs);
     if (code === null) accepted = trial;

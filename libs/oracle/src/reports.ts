@@ -23,7 +23,7 @@ export function report(
     // F3: a report ends at an item whose follow-ups are refused.
     const refusedAt = own.findIndex((item) => refusals.has(item));
     const counted = refusedAt === -1 ? own : own.slice(0, refusedAt + 1);
-    const isAccepted = isInOrder(line, counted);
+    const isAccepted = isInOrder(line, own);
     for (const item of own) {
       const member = line.find(({ id }) => id === item.id);
       if (!counted.includes(item) && (member !== undefined || item.verb === 'running'))

@@ -1,15 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import { createdApiKey, limits } from '@spool/contracts';
+import { completeItem, createdApiKey, failItem, limits } from '@spool/contracts';
 import { expireLeases } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
   idsOf,
+  leasesOf,
   okOf,
   parseResponse,
   repeat,
   setUpReplicas,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
+import { SettleService } from '../../src/features/leases/settle.service.js';
+import { testAuditContext } from '../support/test-caller.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 const traceparent = '00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01';
@@ -202,6 +205,29 @@ describe('A refusal of follow-ups (F3)', () => {
       null,
     ]);
     expect((await here.keepalive(tasks.slice(0, 3))).map(({ status }) => status)).toEqual(['ok', 'ok', 'ok']);
+  });
+
+  it.each([
+    ['an earlier call has failed the task', 'already_settled'],
+    ['the report is out of order', 'conflict'],
+  ])('is not caused by the dedup key of a completion that is refused because %s', async (_, code) => {
+    const queue = await here.makeQueue({ lookahead: 1 });
+    await here.enqueueBatch(queue, [...repeat(2, { threadId: freshName('thread') }), {}]);
+    const [head, other] = await here.dequeue(queue, { max: 2, lookahead: 1 });
+    const service = spool.application.app.get(SettleService);
+    const complete = ({ id, leaseToken }) =>
+      service.complete(
+        [completeItem.parse({ id, leaseToken, followUps: [{ payload: id, dedupKey: 'key' }] })],
+        testAuditContext(),
+      );
+    const failure = failItem.parse({ ...leasesOf([head])[0], error: { message: 'broken' } });
+    const results = await Promise.all([
+      ...(code === 'conflict'
+        ? [complete(head.reservation[0])]
+        : [service.fail([failure], testAuditContext()), complete(head)]),
+      complete(other),
+    ]);
+    expect(results.flat().slice(-2)).toMatchObject([{ code }, { followUpIds: [expect.any(String)] }]);
   });
 
   it.each([

@@ -13,6 +13,7 @@ import { deleteThreads, lockOrCreateThreads, readThreads, type ThreadIdentity } 
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
 import { hasOwnExpiry, threadIn } from './insert.js';
+import type { Admission } from './report-order.js';
 import type { SettleItem } from './settle.js';
 
 /** A follow-up with its locked queue. */
@@ -135,25 +136,24 @@ const lockThreadsWith = async (
   );
 };
 
-/** The refusals among items, in their order. An item's dedup keys count for the items after it. */
-export const refuseFollowUps = (
-  { byItem, known }: FollowUpTargets,
-  items: readonly SettleItem[],
-): Map<SettleItem, ItemRefusal> => {
+/** Decides the follow-ups of one transaction. The dedup keys of an accepted item count for all items after it. */
+export const admissionOf = ({ byItem, known }: FollowUpTargets): Admission => {
   const taken = new Map(known);
-  const refusals = new Map<SettleItem, ItemRefusal>();
-  const refusedBy = new Map<string, SettleItem['audit']>();
-  for (const item of items) {
-    // An item behind a refused one of its lease stores nothing.
-    if (refusedBy.get(item.leaseToken) === item.audit) continue;
-    const tasks = byItem.get(item) ?? [];
-    const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));
-    if (error === null) continue;
-    const detail = `${error.message} The task was not completed, and no follow-up was enqueued (F3).`;
-    refusedBy.set(item.leaseToken, item.audit);
-    refusals.set(item, { id: item.id, status: 'error', code: error.code, detail });
-  }
-  return refusals;
+  return (items) => {
+    const refusals = new Map<SettleItem, ItemRefusal>();
+    const refusedTokens = new Set<string>();
+    for (const item of items) {
+      // An item behind a refused one of its lease stores nothing.
+      if (refusedTokens.has(item.leaseToken)) continue;
+      const tasks = byItem.get(item) ?? [];
+      const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));
+      if (error === null) continue;
+      const detail = `${error.message} The task was not completed, and no follow-up was enqueued (F3).`;
+      refusedTokens.add(item.leaseToken);
+      refusals.set(item, { id: item.id, status: 'error', code: error.code, detail });
+    }
+    return refusals;
+  };
 };
 
 /** Throws `dedup_conflict`. */

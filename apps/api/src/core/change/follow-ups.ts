@@ -1,80 +1,17 @@
 /** Stores the follow-ups of completions in the transaction of those completions (F1 to F3). */
-import type { ItemRefusal } from '@spool/contracts';
 import { deduplicate } from '@spool/thread-engine';
 import { coversQueue } from '../../shared/caller.js';
-import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
+import { idsOf, indexBy } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { markAwaited } from '../../store/awaited-outcomes.js';
 import { storeFollowUpIds } from '../../store/follow-up-ids.js';
-import { hasReserved } from '../../store/leases.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { queueOf } from './changes.js';
 import { openWindows, requireNoConflict } from './deduplication.js';
-import { type FollowUpTargets, refuseFollowUps, type TargetedTask } from './follow-up-targets.js';
+import type { FollowUpTargets, TargetedTask } from './follow-up-targets.js';
 import { type Arrival, arrivalOf, insertPlaced, type Placement, placeTasks } from './insert.js';
-import type { NamedMember } from './report-order.js';
 import type { SettleItem, SettleResult } from './settle.js';
-
-type Item = SettleItem | NamedMember;
-
-/** What is left of reports after the refusals of follow-ups. */
-export interface AdmittedReports {
-  readonly items: readonly SettleItem[];
-  readonly running: readonly NamedMember[];
-  readonly refusals: ReadonlyMap<Item, ItemRefusal>;
-}
-
-/** An item with another token gets the usual code of that token, so that a repetition is `already_settled`. */
-const isHeldBy = (locked: LockedTasks, { id, leaseToken, audit }: SettleItem): boolean => {
-  const task = locked.tasks.get(id);
-  const lease = task?.lease ?? locked.leases.get(task?.threadKey ?? '');
-  if (task === undefined || lease?.token !== leaseToken) return false;
-  return (
-    (lease.taskId === id || hasReserved(lease, id)) && coversQueue(audit.caller, queueOf(locked, task).name)
-  );
-};
-
-/** A second item of a task in one call decides nothing, and gets the code of its token. */
-const firstOfEachTask = (items: readonly SettleItem[]): SettleItem[] =>
-  [...groupBy(items, ({ audit }) => audit).values()].flatMap((ofCall) =>
-    [...groupBy(ofCall, ({ id }) => id).values()].flatMap((ofTask) => ofTask.slice(0, 1)),
-  );
-
-const conflictAfter = ({ id }: Item, refused: Item): ItemRefusal => ({
-  id,
-  status: 'error',
-  code: 'conflict',
-  detail: `The follow-ups of task ${refused.id}, which runs before this task, were refused. Nothing was changed for this task (F3).`,
-});
-
-/**
- * Takes out each item whose follow-ups are refused, and what its call reports behind it under the same lease. A refused
- * member becomes the running one: otherwise the items before it would end the lease, and it would run again.
- */
-export const admitReports = (
-  locked: LockedTasks,
-  targets: FollowUpTargets,
-  { items, running }: Omit<AdmittedReports, 'refusals'>,
-): AdmittedReports => {
-  const held = items.filter((item) => isHeldBy(locked, item));
-  const refused: ReadonlyMap<Item, ItemRefusal> = refuseFollowUps(targets, firstOfEachTask(held));
-  const refusals = new Map<Item, ItemRefusal>();
-  const named: NamedMember[] = [];
-  for (const ofCall of groupBy<Item, unknown>([...held, ...running], ({ audit }) => audit).values())
-    for (const report of groupBy(ofCall, ({ leaseToken }) => leaseToken).values()) {
-      const place = report.findIndex((item) => refused.has(item));
-      const item = report[place];
-      const refusal = item && refused.get(item);
-      if (item === undefined || refusal === undefined) continue;
-      const { id, leaseToken, audit } = item;
-      refusals.set(item, refusal);
-      for (const later of report.slice(place + 1)) refusals.set(later, conflictAfter(later, item));
-      if (place > 0) named.push({ kind: 'running', id, leaseToken, audit, handBack: false });
-    }
-  const isAdmitted = (item: Item): boolean => !refusals.has(item);
-  return { items: items.filter(isAdmitted), running: [...running.filter(isAdmitted), ...named], refusals };
-};
 
 interface Origin {
   readonly place: number;

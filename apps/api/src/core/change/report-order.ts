@@ -4,8 +4,8 @@ import { decideReport, type LeaseLine, type ReportDecision } from '@spool/thread
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
-import type { Lease } from '../../store/leases.js';
-import { locateTasks } from '../../store/tasks.js';
+import { type Lease, leaseKeyOf } from '../../store/leases.js';
+import { locateTasks, type TaskLocation } from '../../store/tasks.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
 import type { SettleItem } from './settle.js';
 
@@ -26,36 +26,85 @@ export interface ReportedLease {
 
 export interface OrderedReports {
   readonly leases: readonly ReportedLease[];
-  /** The items of the reports that change nothing. */
-  readonly conflicts: ReadonlyMap<Item, ItemRefusal>;
+  /** The items that change nothing because of their report or their follow-ups. */
+  readonly refusals: ReadonlyMap<Item, ItemRefusal>;
 }
 
-/** Decides the reports call by call. Each call has an audit context of its own. */
+/** Gets the items of one call that would settle their tasks, and returns the refusals among them (F3). */
+export type Admission = (items: readonly SettleItem[]) => ReadonlyMap<SettleItem, ItemRefusal>;
+
+/** The items of one call for one lease. */
+interface Report {
+  readonly reported: ReportedLease;
+  readonly items: readonly Item[];
+  readonly line: LeaseLine;
+  readonly decision: ReportDecision;
+}
+
+/** Decides the reports call by call, so each sees what the calls before it have left. Each call has its own audit context. */
 export const orderReports = async (
   sql: Sql,
   locked: LockedTasks,
   items: readonly Item[],
+  admit?: Admission,
 ): Promise<OrderedReports> => {
   const leasesByToken = indexBy(locked.leases.values(), ({ token }) => token);
   const ofLeases = [...groupBy(items, ({ leaseToken }) => leasesByToken.get(leaseToken))].flatMap(
     ([lease, own]) => (lease === undefined ? [] : [{ lease, own, ids: lineOf(lease) }]),
   );
   const goneIds = await findGone(sql, locked, ofLeases);
-  const conflicts = new Map<Item, ItemRefusal>();
-  const leases = ofLeases.map(({ lease, own, ids }) => {
-    const reported: ReportedLease = { lease, ids, settledIds: [], named: [] };
-    for (const [{ caller }, report] of groupBy(own, ({ audit }) => audit)) {
-      if (!covers(locked, caller, lease.queueId)) continue;
-      const line = lineFor(locked, reported, caller, goneIds);
-      const decision = decideReport(line, report);
-      if (decision.kind === 'accepted') accept(reported, decision, report);
-      else
-        for (const item of report.filter(({ id }) => isRefusedWith(decision, line, id)))
-          conflicts.set(item, conflictOf(item.id, decision));
-    }
-    return reported;
-  });
-  return { leases, conflicts };
+  const leases = ofLeases.map(({ lease, ids }): ReportedLease => ({ lease, ids, settledIds: [], named: [] }));
+  const byToken = indexBy(leases, ({ lease }) => lease.token);
+  const refusals = new Map<Item, ItemRefusal>();
+  for (const [{ caller }, ofCall] of groupBy(items, ({ audit }) => audit)) {
+    const reports = [...groupBy(ofCall, ({ leaseToken }) => byToken.get(leaseToken))].flatMap(
+      ([reported, own]): Report | [] => {
+        if (reported === undefined || !covers(locked, caller, reported.lease.queueId)) return [];
+        const line = lineFor(locked, reported, caller, goneIds);
+        return { reported, items: own, line, decision: decideReport(line, own) };
+      },
+    );
+    for (const [item, refusal] of admit?.(settlingItemsOf(ofCall, reports)) ?? [])
+      refusals.set(item, refusal);
+    for (const report of reports) apply(endAtRefusal(report, refusals), refusals);
+  }
+  return { leases, refusals };
+};
+
+/** The items that settle a task, in the order of their call. A second item of a task gets the code of its token. */
+const settlingItemsOf = (ofCall: readonly Item[], reports: readonly Report[]): SettleItem[] => {
+  const settling = new Set(
+    reports.flatMap(({ items, decision }) => {
+      const unsettledIds = new Set(decision.kind === 'accepted' ? decision.settledIds : []);
+      return items.filter(({ id }) => unsettledIds.delete(id));
+    }),
+  );
+  return ofCall.filter((item): item is SettleItem => item.kind !== 'running' && settling.has(item));
+};
+
+/**
+ * Ends a report before an item whose follow-ups are refused, and refuses the items behind that. A refused member becomes
+ * the running one: otherwise the items before it would end the lease, and it would run again (F3).
+ */
+const endAtRefusal = (report: Report, refusals: Map<Item, ItemRefusal>): Report => {
+  const { items, line } = report;
+  const place = items.findIndex((item) => refusals.has(item));
+  const refused = items[place];
+  if (refused === undefined) return report;
+  const isLive = ({ id }: Item): boolean => line.ids.includes(id) && !line.goneIds.has(id);
+  for (const later of items.slice(place + 1).filter(isLive))
+    refusals.set(later, conflictAfter(later, refused));
+  const { id, leaseToken, audit } = refused;
+  const before = items.slice(0, place).filter(isLive);
+  const rest: Item[] =
+    before.length === 0 ? [] : [...before, { kind: 'running', id, leaseToken, audit, handBack: false }];
+  return { ...report, items: rest, decision: decideReport(line, rest) };
+};
+
+const apply = ({ reported, items, line, decision }: Report, refusals: Map<Item, ItemRefusal>): void => {
+  if (decision.kind === 'accepted') return accept(reported, decision, items);
+  for (const item of items)
+    if (isRefusedWith(decision, line, item.id)) refusals.set(item, conflictOf(item.id, decision));
 };
 
 const lineOf = ({ taskId, reservation }: Lease): string[] => [taskId, ...(reservation?.ids ?? [])];
@@ -76,15 +125,17 @@ const findGone = async (
   }[],
 ): Promise<Set<string>> => {
   const namedIds = new Set(leases.flatMap(({ own }) => idsOf(own)));
+  const hasKey = (task: Pick<TaskLocation, 'id' | 'threadKey'> | undefined, key: string): boolean =>
+    task !== undefined && leaseKeyOf(task.id, task.threadKey) === key;
   const doubtful = leases.flatMap(({ lease: { key }, ids }) =>
     ids
       .slice(0, ids.findLastIndex((id) => namedIds.has(id)) + 1)
-      .filter((id) => tasks.get(id)?.threadKey !== key)
+      .filter((id) => !hasKey(tasks.get(id), key))
       .map((id) => ({ id, key })),
   );
   const skipped = await locateTasks(sql, idsOf(doubtful.filter(({ id }) => !namedIds.has(id))));
   const locations = indexBy(skipped, ({ id }) => id);
-  return new Set(idsOf(doubtful.filter(({ id, key }) => locations.get(id)?.threadKey !== key)));
+  return new Set(idsOf(doubtful.filter(({ id, key }) => !hasKey(locations.get(id), key))));
 };
 
 /** A member that was moved to a queue which the caller does not cover is gone for it. */
@@ -134,4 +185,11 @@ const conflictOf = (id: string, decision: Refused): ItemRefusal => ({
   status: 'error',
   code: 'conflict',
   detail: `${reasonOf(decision)} Nothing was changed (A3).`,
+});
+
+const conflictAfter = ({ id }: Item, refused: Item): ItemRefusal => ({
+  id,
+  status: 'error',
+  code: 'conflict',
+  detail: `The follow-ups of task ${refused.id}, which runs before this task, were refused. Nothing was changed for this task (F3).`,
 });

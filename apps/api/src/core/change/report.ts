@@ -1,5 +1,5 @@
 import type { ItemRefusal, RunningResult } from '@spool/contracts';
-import { checkToken, leaseExpiryMs } from '@spool/thread-engine';
+import { checkToken, leaseExpiryMs, type TokenState, tokenStateAfter } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
@@ -16,10 +16,10 @@ import {
 } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ChangeOptions } from './changes.js';
-import { followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
-import { admitReports, enqueueFollowUps } from './follow-ups.js';
-import { type NamedMember, orderReports, type OrderedReports, type ReportedLease } from './report-order.js';
-import { type SettleItem, settleLocked, type SettleResult } from './settle.js';
+import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
+import { enqueueFollowUps } from './follow-ups.js';
+import { type Admission, type NamedMember, orderReports, type ReportedLease } from './report-order.js';
+import { endedLeaseOf, type SettleItem, settleLocked, type SettleResult } from './settle.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 
 /** What workers report: the tasks that they settle, and the members that they are running (A3). */
@@ -70,19 +70,13 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
   const located = await locateLeased(transaction, idsOfReports(reports));
   const targets = await lockFollowUpTargets(transaction, reports.items, located.locations);
   const locked = await lockLocated(transaction, located, lockEarliestOthers);
-  const { refusals, ...admitted } = admitReports(locked, targets, reports);
-  const results = await applyInOrder(transaction, locked, admitted, {
+  return await applyInOrder(transaction, locked, reports, {
+    admit: admissionOf(targets),
     follow: (items, settled) => {
       const paired = items.map((item, place) => ({ item, result: required(settled[place]) }));
       return enqueueFollowUps(transaction, locked, targets, paired);
     },
   });
-  const settled = new Map(admitted.items.map((item, place) => [item, results.settled[place]]));
-  const confirmed = new Map(admitted.running.map((item, place) => [item, results.running[place]]));
-  return {
-    settled: reports.items.map((item) => settled.get(item) ?? { refusal: required(refusals.get(item)) }),
-    running: reports.running.map((item) => required(confirmed.get(item) ?? refusals.get(item))),
-  };
 };
 
 /** The same for tasks that are locked, and items without follow-ups. */
@@ -95,6 +89,7 @@ export const applyLockedReports = (
 
 interface Settling {
   readonly options?: ChangeOptions | undefined;
+  readonly admit?: Admission;
   /**
    * Gets the items whose reports are in order, with their results. It runs after the leases have passed, because an
    * arrival would otherwise take a running member for a head and displace it (R3).
@@ -106,15 +101,15 @@ const applyInOrder = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   { items, running }: Reports,
-  { options = {}, follow }: Settling,
+  { options = {}, admit, follow }: Settling,
 ): Promise<ReportResults> => {
-  if (running.length === 0 && !hasReservation(locked)) {
-    const settled = await settleLocked(transaction, locked, items, options);
-    return { settled: follow === undefined ? settled : await follow(items, settled), running: [] };
-  }
-  const ordered = await orderReports(transaction.sql, locked, [...items, ...running]);
-  const refusals = await refuseRunning(transaction, locked, running, ordered);
-  const accepted = items.filter((item) => !ordered.conflicts.has(item));
+  if (running.length === 0 && admit === undefined && !hasReservation(locked))
+    return { settled: await settleLocked(transaction, locked, items, options), running: [] };
+  const ordered = await orderReports(transaction.sql, locked, [...items, ...running], admit);
+  const named = new Set(ordered.leases.flatMap((lease) => lease.named));
+  const stale = running.filter((item) => !named.has(item) && !ordered.refusals.has(item));
+  const presented = await withTokenStates(transaction.sql, locked.tasks, locked.queues, stale);
+  const accepted = items.filter((item) => !ordered.refusals.has(item));
   beginMembers(transaction, locked, ordered.leases, accepted);
   const advances = advancesOf(locked, ordered.leases);
   const settled = await settleLocked(transaction, locked, accepted, { advances, ...options });
@@ -122,8 +117,11 @@ const applyInOrder = async (
   const results = follow === undefined ? settled : await follow(accepted, settled);
   const confirmations = await confirmLeases(transaction, locked, confirmed);
   const resultOf = new Map(accepted.map((item, place) => [item, results[place]]));
+  const refusals = new Map(ordered.refusals);
+  for (const [place, item] of stale.entries())
+    refusals.set(item, refusalOfStale(locked, required(presented[place]), resultOf));
   return {
-    settled: items.map((item) => resultOf.get(item) ?? { refusal: required(ordered.conflicts.get(item)) }),
+    settled: items.map((item) => resultOf.get(item) ?? { refusal: required(refusals.get(item)) }),
     running: running.map((item) => required(confirmations.get(item) ?? refusals.get(item))),
   };
 };
@@ -138,23 +136,18 @@ const hasReservation = ({ leases }: LockedTasks): boolean => {
   return false;
 };
 
-const refuseRunning = async (
-  { sql }: TaskTransaction,
-  { tasks, queues }: LockedTasks,
-  running: readonly NamedMember[],
-  { leases, conflicts }: OrderedReports,
-): Promise<Map<NamedMember, ItemRefusal>> => {
-  const accepted = new Set(leases.flatMap(({ named }) => named));
-  const refused = running.filter((item) => !accepted.has(item));
-  const presented = await withTokenStates(sql, tasks, queues, refused);
-  return new Map(
-    refused.map((item, place) => {
-      const check = checkToken(required(presented[place]).state, item.leaseToken);
-      // A token that was current has lost its lease to an earlier call of this transaction.
-      const failed = check.kind === 'current' ? ({ kind: 'lease_lost' } as const) : check;
-      return [item, conflicts.get(item) ?? refusalOf(item.id, failed)];
-    }),
-  );
+/** The refusal of a running member that its lease no longer has, perhaps because this transaction has settled it. */
+const refusalOfStale = (
+  locked: LockedTasks,
+  { id, leaseToken, state }: NamedMember & { readonly state: TokenState },
+  results: ReadonlyMap<SettleItem, SettleResult | undefined>,
+): ItemRefusal => {
+  let stateNow = state;
+  for (const [item, result] of results)
+    if (item.id === id && result?.refusal === null)
+      stateNow = tokenStateAfter(state, endedLeaseOf(locked, { item, outcome: result.outcome }), leaseToken);
+  const check = checkToken(stateNow, leaseToken);
+  return refusalOf(id, check.kind === 'current' ? { kind: 'lease_lost' } : check);
 };
 
 /** Begins the attempts of the reserved members that were reported. It changes the locked tasks into leased ones. */

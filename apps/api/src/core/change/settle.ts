@@ -121,7 +121,10 @@ const decideItem = (locked: LockedTasks, task: LockedTask, item: SettleItem): Ou
   }
 };
 
-const endedLeaseOf = (locked: LockedTasks, { item, outcome }: Accepted): EndedLease => ({
+export const endedLeaseOf = (
+  locked: LockedTasks,
+  { item, outcome }: Pick<Accepted, 'item' | 'outcome'>,
+): EndedLease => ({
   token: item.leaseToken,
   settledOutcome: outcome.kind === 'returned' || outcome.kind === 'deleted' ? null : outcome.kind,
   isTaskKept: keepsTask(locked, outcome),
