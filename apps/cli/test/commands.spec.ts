@@ -380,12 +380,13 @@ describe('The command line: breakers and tags', () => {
   it('explains a suspect that waits, and the suspect that runs', async () => {
     const queue = await tasks.makeQueue();
     const [first, second] = await tasks.enqueueBatch(queue, [{}, {}]);
-    await byHand(spool, 'UPDATE tasks SET lapses = 2 WHERE id IN (?)', [[first.id, second.id]]);
+    await byHand(spool, 'UPDATE tasks SET lapses = 4 WHERE id IN (?)', [[first.id, second.id]]);
     await tasks.dequeue(queue, { workerId: 'careful', max: 2 });
     const { stdout } = await cli.run(['tasks', 'explain', second.id]);
-    expect(stdout).toContain(`only one such suspect at a time: ${first.id} at careful.`);
+    expect(stdout).toContain(`waits for other suspects to end: ${first.id} at careful.`);
     expect(stdout).toMatch(/it runs +when a worker without a suspect dequeues/);
     expect((await cli.run(['tasks', 'explain', first.id])).stdout).toMatch(/it runs +now/);
+    expect((await cli.run(['next', queue])).stdout).toMatch(new RegExp(`${second.id} .* suspect`));
   });
 
   it('sets and opens a breaker, and explains a task that it finds by a tag', async () => {

@@ -49,7 +49,9 @@ export const cause = z.object({
   suspect: z
     .literal(true)
     .optional()
-    .describe('Present if the task is a suspect, and the limit is that of one suspect per worker.'),
+    .describe(
+      'Present if the task is a suspect that waits for other suspects to end, and not for a limit of its queue.',
+    ),
   limit: z.int().optional().describe('How many tasks may run at once.'),
   holders: z
     .array(z.object({ taskId, workerId: z.string() }))

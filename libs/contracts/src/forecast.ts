@@ -19,6 +19,7 @@ export const laterTask = z.object({
   at: timestampOut
     .nullable()
     .describe('When the reason stops applying. Null if that does not depend on the time.'),
+  suspect: cause.shape.suspect,
 });
 export type LaterTask = z.infer<typeof laterTask>;
 

@@ -70,6 +70,15 @@ export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   return held.some(isSuspect) ? 'shared' : 'any';
 };
 
+/** Of suspects in order, those that one dequeue skips if its worker has this room. */
+export const waitingSuspects = <Task extends Waiting>(
+  suspects: readonly Task[],
+  room: SuspectRoom,
+): Task[] => {
+  const [share = []] = shareOut(suspects, [{ max: suspects.length, holder: '' }], new Map([['', room]]));
+  return suspects.slice(share.length);
+};
+
 /**
  * Divides tasks among requests, and keeps their order within each share. A request gets suspects up to the first for
  * which its holder has no room, so that the suspects behind an isolated one cannot keep it waiting for ever (R33). A

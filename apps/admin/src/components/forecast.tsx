@@ -113,7 +113,9 @@ const NextTasks = ({ queue }: { readonly queue: string }) => (
         <ul aria-label="Later">
           {later.map((task) => (
             <NextTask key={task.id} task={task}>
-              {reasonTexts[task.reason]}{' '}
+              {task.suspect === true
+                ? 'is a suspect, and waits for other suspects to end'
+                : reasonTexts[task.reason]}{' '}
               {task.at !== null && (
                 <>
                   (<RelativeTime at={task.at} />)

@@ -49,7 +49,10 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     'Falls behind',
     n('drainMs') === 0 ? waiting(n('backlog')) : `the backlog takes ${formatDuration(n('drainMs'))}`,
   ],
-  'long-wait': (n) => ['Tasks start late', waiting(n('backlog'))],
+  'long-wait': (n) => [
+    n('suspects') > 0 ? 'Suspects run one at a time' : 'Tasks start late',
+    waiting(n('backlog')),
+  ],
   'expired-tasks': (n) => [`${tasks(n('expired'))} expired`, 'in the last hour'],
   'long-lease': (n) => [
     formatCounted(n('leases'), 'task runs long', 'tasks run long'),

@@ -29,6 +29,7 @@ import { type LateSchedule, readLateSchedules } from './schedules.js';
 import { readSlowQueues, type SlowQueue } from './slow-queues.js';
 import { readClock } from './sql.js';
 import { readStalledThreads, type StalledThread } from './stalled-threads.js';
+import { type ReadySuspect, readWaitingSuspects } from './waiting-suspects.js';
 import { readWorkerFacts, type WorkerFacts } from './worker-attempts.js';
 
 /** A stored schedule whose specs a new schedule could not have. */
@@ -74,6 +75,7 @@ export interface QueueFacts extends Pick<
   readonly workerAttempts?: readonly WorkerFacts[] | undefined;
   readonly expiries?: Expiries | undefined;
   readonly filling?: Filling | undefined;
+  readonly waitingSuspects?: readonly ReadySuspect[] | undefined;
 }
 
 /** An error group in which a task died lately, with its deaths by hour, oldest first. */
@@ -282,6 +284,10 @@ const readQueueFacts = async (
   const workerAttempts = await readWorkerFacts(sql, failingIds);
   const expiries = await readExpiries(sql, ids, nowMs);
   const fillings = await readFillings(sql, numbers, nowMs);
+  const suspects = await readWaitingSuspects(
+    sql,
+    numbers.filter(({ tasks }) => tasks.ready > 0).map(({ id }) => id),
+  );
   return numbers.flatMap((queue): QueueFacts[] => {
     const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
     const record = records.get(id);
@@ -316,6 +322,7 @@ const readQueueFacts = async (
         workerAttempts: workerAttempts.get(id),
         expiries: expiries.get(id),
         filling: fillings.get(id),
+        waitingSuspects: suspects.get(id),
       },
     ];
   });

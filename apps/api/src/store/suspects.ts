@@ -16,9 +16,9 @@ export const pushWorkerPrefix = 'push:';
 export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${queueId}`;
 
 const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
-const isSuspect = `t.lapses >= ${suspectLapses}`;
+export const isSuspect = `t.lapses >= ${suspectLapses}`;
 /** As `isIsolated` of the engine, for a task whose running attempt is counted already. */
-const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
+export const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
 const selectLastHeld = `
   SELECT h.worker_id, ${runsIsolated} AS is_isolated FROM suspect_holders h FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.task_id AND ${isSuspect}
@@ -35,13 +35,6 @@ const upsert = (count: number, change: string): string => `
 const updateLapses = `
   UPDATE ${rowTable({ id: 'BIGINT', lapses: 'INT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.lapses = j.lapses`;
-const selectLapses = 'SELECT lapses, attempt, max_attempts FROM tasks WHERE id = ?';
-const selectHeldAtWorkers = `
-  SELECT /* scan: the leases, for an operator who asks about a suspect */ l.worker_id, l.task_id, l.queue_id
-  FROM leases l ${withSuspect}
-  WHERE (? OR ${runsIsolated}) AND (l.queue_id = ? OR l.worker_id NOT LIKE '${pushWorkerPrefix}%'
-    AND EXISTS (SELECT 1 FROM workers w WHERE w.queue_id = ? AND w.worker_id = l.worker_id))
-  ORDER BY l.worker_id, l.task_id LIMIT ?`;
 const isStale = 'h.locked_at < NOW(3) - INTERVAL 1 HOUR';
 const selectStale = `
   SELECT /* scan: one row for each worker that has lately met a suspect */ h.worker_id FROM suspect_holders h
@@ -52,7 +45,6 @@ const deleteStale = `
 
 interface HolderRow {
   worker_id: Buffer;
-  task_id: string;
   queue_id: number;
 }
 
@@ -63,17 +55,6 @@ export const storeLapses = (
 ): void => {
   if (tasks.length > 0)
     sql.defer(updateLapses, [JSON.stringify(tasks.map(({ id, lapses }) => ({ id, lapses })))]);
-};
-
-/** What decides whether a task is a suspect, and whether it is isolated; null if it is not live. */
-export const readLapses = async (
-  sql: Sql,
-  id: string,
-): Promise<{ lapses: number; attempt: number; maxAttempts: number } | null> => {
-  const [row] = await sql.rows<{ lapses: number; attempt: number; max_attempts: number }>(selectLapses, [id]);
-  return row === undefined
-    ? null
-    : { lapses: row.lapses, attempt: row.attempt, maxAttempts: row.max_attempts };
 };
 
 /** The rooms as far as the last suspects show them. A holder with the room `any` may still hold earlier ones. */
@@ -123,20 +104,6 @@ export const storeHolders = (
   const rows = holders.flatMap(({ holder, taskId }) => [Buffer.from(holder, 'utf8'), BigInt(taskId)]);
   if (holders.length > 0) sql.defer(upsert(holders.length, 'task_id = VALUES(task_id)'), rows);
 };
-
-/** Up to `count` suspects, of any queue, that workers of a queue hold and that leave them no room for a suspect of it. */
-export const findSuspectsInTheWay = async (
-  sql: Sql,
-  { queueId, isIsolated }: { readonly queueId: number; readonly isIsolated: boolean },
-  count: number,
-): Promise<{ workerId: string; taskId: string; queueId: number }[]> =>
-  (await sql.rows<HolderRow>(selectHeldAtWorkers, [isIsolated ? 1 : 0, queueId, queueId, count])).map(
-    (row) => ({
-      workerId: row.worker_id.toString('utf8'),
-      taskId: row.task_id,
-      queueId: row.queue_id,
-    }),
-  );
 
 /** Deletes up to `limit` rows that have not been used for an hour, and whose suspects have ended. */
 export const pruneHolders = async (sql: Sql, limit: number): Promise<void> => {

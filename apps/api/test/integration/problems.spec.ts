@@ -207,6 +207,27 @@ describe('The problems', () => {
     expect(problem).toMatchObject({ severity: 'warning', numbers: { backlog: 1 } });
   });
 
+  it('have suspects that wait, also for a suspect of another queue, until it has ended', async () => {
+    const [queue, other] = [await here.makeQueue(), await here.makeQueue()];
+    const [running, waiting] = [await here.enqueue(other), await here.enqueueBatch(queue, repeat(2))];
+    await byHand(spool, 'UPDATE tasks SET lapses = 4 WHERE id IN (?)', [
+      [running, ...waiting].map(({ id }) => id),
+    ]);
+    const worker = { workerId: freshName('worker') };
+    const held = await here.dequeue(other, worker);
+    expect(await here.dequeue(queue, worker)).toEqual([]);
+    await spool.call('GET', '/v1/workers');
+    const [problem] = await untilKinds(queue, ['long-wait']);
+    expect(problem).toMatchObject({
+      severity: 'warning',
+      taskId: waiting[0].id,
+      numbers: { suspects: 2 },
+      message: expect.stringContaining('2 suspects that wait for other suspects to end'),
+    });
+    await here.complete(held);
+    expect((await readNow(queue)).items).toEqual([]);
+  });
+
   it('have a schedule that cannot be run', async () => {
     const queue = await here.makeQueue();
     const name = freshName('late');

@@ -238,6 +238,7 @@ describe('R33: a suspect', () => {
     const worker = newWorker();
     await here.dequeue(queue, worker);
     await here.dequeue(other, worker);
+    await spool.call('GET', '/v1/workers');
     const cause = { code: 'in_progress_limit', suspect: true, limit: 1 };
     expect(await here.explain(second)).toMatchObject({
       causes: [{ ...cause, taskId: second, holders: [{ taskId: first, workerId: worker.workerId }] }],
@@ -246,6 +247,26 @@ describe('R33: a suspect', () => {
     expect((await here.explain(third)).causes).toEqual([
       { ...cause, taskId: third, queue: other, holders: [] },
     ]);
+  });
+
+  it('that a dequeue would skip is not among the next tasks', async () => {
+    const queue = await makeQueue();
+    const suspects = await makeSuspects(queue, repeat(150));
+    const { id: fresh } = await here.enqueue(queue);
+    const next = async () => (await spool.call('GET', `/v1/queues/${queue}/next?limit=5`)).body;
+    expect(idsOf((await next()).items)).toEqual([suspects[0], fresh]);
+    await here.dequeue(queue, newWorker(1));
+    const { items, later } = await next();
+    expect(idsOf(items)).toEqual([fresh]);
+    expect(later[0]).toMatchObject({ id: suspects[1], reason: 'in_progress_limit', suspect: true, at: null });
+  });
+
+  it('explains its wait behind an isolated suspect, and has none in front of it', async () => {
+    const queue = await makeQueue();
+    const ids = await makeSuspects(queue, [{}, {}, { maxAttempts: 3 }, {}], 2);
+    await here.dequeue(queue, newWorker(1));
+    const explained = await Promise.all(ids.slice(1).map((id) => here.explain(id)));
+    expect(explained.map(({ causes }) => causes.some(({ suspect }) => suspect))).toEqual([false, true, true]);
   });
 
   it('whose lease ended at maxRunMs has an error that names both causes', async () => {

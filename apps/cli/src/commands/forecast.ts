@@ -19,12 +19,12 @@ interface ForecastOptions {
   readonly maxInProgress?: number;
 }
 
-const nextColumns: readonly Column<TaskSummary & Partial<Pick<LaterTask, 'reason' | 'at'>>>[] = [
+const nextColumns: readonly Column<TaskSummary & Partial<Pick<LaterTask, 'reason' | 'at' | 'suspect'>>>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'PRIORITY', value: ({ priority }) => priority, align: 'right' },
-  { title: 'WAITS', value: ({ reason }) => reason ?? 'no' },
+  { title: 'WAITS', value: ({ reason, suspect }) => (suspect === true ? 'suspect' : (reason ?? 'no')) },
   { title: 'UNTIL', value: ({ at }) => formatTime(at ?? null) },
 ];
 

@@ -164,7 +164,7 @@ const describeCause = (cause: Cause): string => {
       return `The queue ${queue ?? ''} is paused.`;
     case 'in_progress_limit':
       if (cause.suspect === true)
-        return `Task ${taskId ?? ''} has lapsed twice in a row, and a worker runs only one such suspect at a time${named === '' ? '' : `: ${named}`}.`;
+        return `Task ${taskId ?? ''} is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : `: ${named}`}.`;
       return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${named}.`;
     case 'rate_limit':
       return `${limited} ${withTime('has reached its rate limit until', until)}.`;

@@ -1,6 +1,6 @@
 /**
  * The default ids. A task that ends the process takes the tasks of all its workers along, so they share an id, by which
- * Spool gives the process one suspect at a time (R33). Workers of one queue differ, because Spool stores their types by id.
+ * Spool keeps the suspects of the process apart (R33). Workers of one queue differ, because Spool stores their types by id.
  */
 let ofProcess: string | undefined;
 const inUse = new Set<string>();

@@ -38,7 +38,7 @@ export const describeLimit = (
     return `the breaker of ${limited} is ramping up and allows ${limit ?? ''} in progress`;
   const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
   if (suspect === true)
-    return `a worker runs only one suspect at a time, and this task is a suspect after two lapses in a row${named === '' ? '' : ` (${named})`}`;
+    return `this task is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : ` (${named})`}`;
   return `${limited} is at its limit of ${limit ?? ''} in progress (${named})`;
 };
 

@@ -23,6 +23,7 @@ import {
   findPauses,
   findRefusedPushes,
   findUnhandledTypes,
+  findWaitingSuspects,
 } from './queue-problems.js';
 import { findInvalidSchedules, findLateSchedules } from './schedule-problems.js';
 import { findOldSnapshots } from './snapshot-problems.js';
@@ -56,7 +57,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'late-schedule': findLateSchedules,
   'invalid-schedule': findInvalidSchedules,
   'falling-behind': findFallingBehind,
-  'long-wait': findLongWaits,
+  'long-wait': (facts) => [...findWaitingSuspects(facts), ...findLongWaits(facts)],
   'expired-tasks': findExpiredTasks,
   'long-lease': findLongLeases,
   'old-snapshot': findOldSnapshots,

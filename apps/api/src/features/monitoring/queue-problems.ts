@@ -144,6 +144,24 @@ export const findLongWaits: Check = ({ queues, nowMs }) =>
     }),
   );
 
+/** It is a kind of long wait, because programs of earlier releases know every kind. */
+export const findWaitingSuspects: Check = ({ queues, nowMs }) =>
+  queues.filter(isFlowing).flatMap((queue) => {
+    const { waitingSuspects: waiting = [] } = queue;
+    if (waiting[0] === undefined) return [];
+    const waitedMs = Math.max(0, ...waiting.map(({ readyAtMs }) => nowMs - readyAtMs));
+    const problem = ofQueue(queue, {
+      kind: 'long-wait',
+      severity: waitedMs >= criticalWaitMs ? 'critical' : 'warning',
+      since: sinceOf(queue, nowMs, waitedMs),
+      message:
+        `${queue.name} has ${counted(waiting.length, 'suspect that waits', 'suspects that wait')} for other suspects to end, ` +
+        `the oldest for ${inWords(waitedMs)}: after repeated crashes, such tasks run one at a time.`,
+      numbers: { suspects: waiting.length, backlog: waiting.length, oldestReadyAgeMs: waitedMs },
+    });
+    return { ...problem, taskId: waiting[0].id };
+  });
+
 /** A member that waits in its thread may be scheduled for much later, so it is named apart. */
 const stoppedText = (count: number, { tasks }: QueueFacts): string =>
   count === 0

@@ -1,7 +1,6 @@
 import type { Cause } from '@spool/contracts';
-import { isIsolated, isSuspect } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { findSuspectsInTheWay, readLapses } from '../../store/suspects.js';
+import { findSuspectsInTheWay } from '../../store/waiting-suspects.js';
 
 const shownHolders = 10;
 
@@ -13,12 +12,11 @@ export const causesOfSuspect = async (
   sql: Sql,
   { id, queueId, queue }: { readonly id: string; readonly queueId: number; readonly queue: string },
 ): Promise<Cause[]> => {
-  const task = await readLapses(sql, id);
-  if (task === null || !isSuspect(task)) return [];
-  const found = await findSuspectsInTheWay(sql, { queueId, isIsolated: isIsolated(task) }, shownHolders);
+  const found = await findSuspectsInTheWay(sql, queueId, id);
   if (found.length === 0) return [];
   const holders = found
     .filter((one) => one.queueId === queueId)
+    .slice(0, shownHolders)
     .map(({ taskId, workerId }) => ({ taskId, workerId }));
   return [{ code: 'in_progress_limit', suspect: true, taskId: id, queue, limit: 1, holders }];
 };

@@ -47,6 +47,7 @@ import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
 import { readFirstTokens } from '../../store/first-runs.js';
 import { hasMemberIn } from '../../store/thread-views.js';
 import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads.js';
+import { findFirstUnsuspected, findSkippedSuspects } from '../../store/waiting-suspects.js';
 
 const most = limits.lookAheadTasks;
 
@@ -362,12 +363,12 @@ const positionOf = ({ id, readyPriority, eligibleAtMs }: TaskRecord): ReadyPosit
   rank: rankOf(readyPriority, eligibleAtMs ?? 0),
 });
 
-const toLaterResponse = (task: TaskRecord, why: Pick<LaterTask, 'reason' | 'at'>): LaterTask => ({
+const toLaterResponse = (task: TaskRecord, why: Pick<LaterTask, 'reason' | 'at' | 'suspect'>): LaterTask => ({
   ...toTaskSummaryResponse(task),
   ...why,
 });
 
-/** Plays a dequeue of `max` tasks without a lock (R14, R20, L1 to L3). `changed` are ready tasks as a change leaves them. */
+/** Plays a dequeue of `max` tasks without a lock (R14, R20, R33, L1 to L3). `changed` are ready tasks as a change leaves them. */
 const playDequeue = async (
   sql: Sql,
   queue: QueueRecord,
@@ -383,16 +384,18 @@ const playDequeue = async (
     (left, right) => comparePositions(positionOf(left), positionOf(right)),
   );
   await allowances.load(ready);
-  const allowed = queue.isPaused ? [] : allowances.admit(ready).slice(0, allowances.of(wholeQueue));
+  const skipped = await findSkippedSuspects(sql, queue.id, idsOf(ready));
+  const offered = queue.isPaused ? [] : ready.filter(({ id }) => !skipped.has(id));
+  const allowed = allowances.admit(offered).slice(0, allowances.of(wholeQueue));
+  const whyNot = (task: TaskRecord): Pick<LaterTask, 'reason' | 'at' | 'suspect'> => {
+    if (queue.isPaused) return { reason: 'queue_paused', at: null };
+    if (skipped.has(task.id)) return { reason: 'in_progress_limit', at: null, suspect: true };
+    return allowances.refusalOf(task, allowed);
+  };
   const refused = ready.filter((task) => !allowed.includes(task)).slice(0, limits.lookAheadTasks);
   return {
     allowed: allowed.slice(0, max),
-    refused: refused.map((task) =>
-      toLaterResponse(
-        task,
-        queue.isPaused ? { reason: 'queue_paused', at: null } : allowances.refusalOf(task, allowed),
-      ),
-    ),
+    refused: refused.map((task) => toLaterResponse(task, whyNot(task))),
   };
 };
 
@@ -404,7 +407,8 @@ const findFirstReady = async (
   count: number,
 ): Promise<string[]> => {
   const step = { queueId: queue.id, after: firstPosition, entries: count };
-  if (!queue.hasHadLimits) return idsOf(await findReady(sql, step));
+  const behindSuspects = await findFirstUnsuspected(sql, queue.id, count);
+  if (!queue.hasHadLimits) return idsOf([...(await findReady(sql, step)), ...behindSuspects]);
   const open = [];
   for await (const lanes of allowances.openLanes(count)) if (open.push(...lanes) >= count) break;
   const firstOf = async (lanes: Parameters<typeof findParked>[2]) =>
@@ -414,7 +418,7 @@ const findFirstReady = async (
     firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, allowances.of(limitKey)) }))),
     firstOf((await findLanes(sql, step)).map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
   ]);
-  return idsOf(found.flat());
+  return idsOf([...found.flat(), ...behindSuspects]);
 };
 
 /** The tasks that a queue hands out next. The later ones are ready tasks that it holds back, then the others by time. */

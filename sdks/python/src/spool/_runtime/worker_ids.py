@@ -1,7 +1,7 @@
 """The default ids of workers.
 
 A task that ends the process takes the tasks of all its workers along, so they share an id, by which
-Spool gives the process one suspect at a time. Workers of one queue differ, because Spool stores
+Spool keeps the suspects of the process apart. Workers of one queue differ, because Spool stores
 their types by id.
 """
 

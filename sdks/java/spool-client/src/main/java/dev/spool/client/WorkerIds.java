@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The default ids. A task that ends the JVM takes the tasks of all its workers along, so they share
- * an id, by which Spool gives the JVM one suspect at a time. Workers of one queue differ, because
+ * an id, by which Spool keeps the suspects of the JVM apart. Workers of one queue differ, because
  * Spool stores their types by id.
  */
 final class WorkerIds {
