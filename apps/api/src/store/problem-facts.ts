@@ -75,7 +75,6 @@ export interface QueueFacts extends Pick<
   readonly workerAttempts?: readonly WorkerFacts[] | undefined;
   readonly expiries?: Expiries | undefined;
   readonly filling?: Filling | undefined;
-  readonly waitingSuspects?: readonly ReadySuspect[] | undefined;
 }
 
 /** An error group in which a task died lately, with its deaths by hour, oldest first. */
@@ -93,6 +92,8 @@ export interface ProblemFacts {
   readonly stalls: readonly StalledThread[];
   /** By queue id, for the queues that have a task which has failed. */
   readonly failing: ReadonlyMap<number, FailingWork>;
+  /** By queue id, in the order of the queue. */
+  readonly waitingSuspects: ReadonlyMap<number, readonly ReadySuspect[]>;
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
   readonly invalidSchedules: readonly InvalidSchedule[];
@@ -284,10 +285,6 @@ const readQueueFacts = async (
   const workerAttempts = await readWorkerFacts(sql, failingIds);
   const expiries = await readExpiries(sql, ids, nowMs);
   const fillings = await readFillings(sql, numbers, nowMs);
-  const suspects = await readWaitingSuspects(
-    sql,
-    numbers.filter(({ tasks }) => tasks.ready > 0).map(({ id }) => id),
-  );
   return numbers.flatMap((queue): QueueFacts[] => {
     const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
     const record = records.get(id);
@@ -322,7 +319,6 @@ const readQueueFacts = async (
         workerAttempts: workerAttempts.get(id),
         expiries: expiries.get(id),
         filling: fillings.get(id),
-        waitingSuspects: suspects.get(id),
       },
     ];
   });
@@ -351,6 +347,10 @@ export const readProblemFacts = async (
   );
   const stalls = await readStalledThreads(sql, { queues, leases, retries, nowMs }, walk);
   const failing = await readFailingWork(sql, queues, nowMs);
+  const waitingSuspects = await readWaitingSuspects(
+    sql,
+    queues.filter(({ tasks }) => tasks.ready > 0).map(({ id }) => id),
+  );
   const errors = await readErrors(sql, nowMs);
   const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
   const channelFailures = await readChannelFailures(sql);
@@ -364,6 +364,7 @@ export const readProblemFacts = async (
     retries,
     stalls,
     failing,
+    waitingSuspects,
     errors,
     lateSchedules,
     operations,

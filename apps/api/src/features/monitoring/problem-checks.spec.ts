@@ -56,6 +56,7 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     leases: [],
     retries: [],
     stalls: [],
+    waitingSuspects: new Map(),
     slowQueues: [],
     blockedJoins: [],
     oldestTransaction: null,

@@ -145,9 +145,9 @@ export const findLongWaits: Check = ({ queues, nowMs }) =>
   );
 
 /** It is a kind of long wait, because programs of earlier releases know every kind. */
-export const findWaitingSuspects: Check = ({ queues, nowMs }) =>
+export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =>
   queues.filter(isFlowing).flatMap((queue) => {
-    const { waitingSuspects: waiting = [] } = queue;
+    const waiting = waitingSuspects.get(queue.id) ?? [];
     if (waiting[0] === undefined) return [];
     const waitedMs = Math.max(0, ...waiting.map(({ readyAtMs }) => nowMs - readyAtMs));
     const problem = ofQueue(queue, {
