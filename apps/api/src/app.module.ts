@@ -20,6 +20,7 @@ import { registerPoolMetrics } from './database/connection-pool.js';
 import { databaseServerOf, readDataSourceOptions } from './database/data-source.js';
 import { Database, UrgentDatabase, urgentPoolSize } from './database/database.js';
 import { LivenessProbe } from './database/liveness.js';
+import { LongReads } from './database/long-reads.js';
 import type { OpenedDataSources } from './database/opened-data-sources.js';
 import { readCursorKey } from './database/server/schema.js';
 import { ActivityService } from './features/access/activity.service.js';
@@ -190,6 +191,7 @@ const services: Provider[] = [
   LeaseCheckService,
   Claims,
   LongPollQueues,
+  LongReads,
   Notifier,
   OperationPreviewService,
   OperationsService,

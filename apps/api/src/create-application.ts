@@ -17,6 +17,7 @@ import { useLoopbackCookies } from './http/loopback-cookies.js';
 import { type Config, ConfigError, databaseUrlWarnings } from './config/config.js';
 import { databaseServerOf } from './database/data-source.js';
 import type { Database } from './database/database.js';
+import { LongReads } from './database/long-reads.js';
 import { OpenedDataSources } from './database/opened-data-sources.js';
 import { type DatabaseWait, prepareDatabase, whenDatabaseWorks } from './database/prepare-database.js';
 import { useHooks } from './http/admission.js';
@@ -78,6 +79,7 @@ const buildApplication = async (
   useBodyParser(server);
   useResponseHeaders(server);
   useLoopbackCookies(server, parts.config.publicUrl);
+  server.decorate<LongReads>('longReads', app.get(LongReads));
   useHooks(server, {
     access: app.get(AccessControl),
     lastKnownCallers: new LastKnownCallers(app.get(AccessControl)),

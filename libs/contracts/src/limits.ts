@@ -86,6 +86,8 @@ export const limits = {
   exportIds: 500,
   /** Of one replica. */
   exportsPerCaller: 10,
+  /** A read that takes longer counts as long, and a replica runs only a few of those at once. */
+  shortReadMs: 500,
   eventStreams: 1_000,
   eventStreamsPerCaller: 50,
   eventQueues: 1_000,

@@ -1,7 +1,7 @@
 import { createHmac, hash } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
-import type { Database } from '../database/database.js';
+import type { Reads } from '../database/long-reads.js';
 import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
 import { readSessionToken } from '../shared/credentials.js';
@@ -129,7 +129,7 @@ export const runOnce = async <Result extends object>(
 
 /** Runs a transaction as {@link runOnce} does. */
 export const writeOnce = <Result extends object>(
-  database: Database,
+  database: Pick<Reads, 'write'>,
   idempotency: Idempotency | null,
   work: (sql: Sql) => Promise<Result>,
 ): Promise<Result> => database.write((sql) => runOnce(sql, idempotency, () => work(sql)));

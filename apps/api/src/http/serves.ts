@@ -5,10 +5,18 @@ import { RouteConfig } from '@nestjs/platform-fastify';
 import { changesSomething, type ChangingRoute, issueMessage, isTooLarge, type Route } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
+import type { LongReads, Reads } from '../database/long-reads.js';
 import { type AuditContext, auditContextOf, type Caller } from '../shared/caller.js';
 import { payloadTooLarge, type RequestIssue, SpoolError, validationFailed } from '../shared/spool-error.js';
 import { openResponseOf } from './admission.js';
 import { type Idempotency, readIdempotency } from './idempotency.js';
+import { readingCallOf } from './reading-call.js';
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    longReads: LongReads;
+  }
+}
 
 const mostIssues = 100;
 
@@ -97,6 +105,8 @@ export interface Call<Called extends Route> {
   readonly idempotency: Idempotency | null;
   /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
+  /** The database for a list, a search or any other read that can take long. */
+  readonly reads: Reads;
   readonly headers: IncomingHttpHeaders;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
@@ -153,6 +163,11 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
 
   get disconnected(): AbortSignal {
     return openResponseOf(this.request).disconnected;
+  }
+
+  get reads(): Reads {
+    const call = readingCallOf(`${this.caller.name} ${this.route.path}`, this, this.disconnected);
+    return this.request.server.longReads.of(call);
   }
 
   setStatus(status: number): void {

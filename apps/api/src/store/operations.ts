@@ -96,8 +96,8 @@ const attentionTo = (operation: OperationRecord): number => {
 const countCreation = 'UPDATE operation_creations SET count = count + 1 WHERE id = 1';
 
 /**
- * Lets one transaction at a time create an operation, so that each sees the tasks that earlier ones cover; the first lock
- * of the transaction. It writes the row that it locks: in a cluster, only two writes of a row conflict.
+ * Lets one transaction at a time commit a restart or a deletion, so that each can look for the tasks that earlier ones
+ * cover. Releases up to 0.5.0 hold this lock during every creation. It writes the row that it locks: in a cluster, only two writes of a row conflict.
  */
 export const lockCreation = async (sql: Sql): Promise<void> => {
   await sql.change(countCreation);

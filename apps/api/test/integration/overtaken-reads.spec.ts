@@ -8,7 +8,6 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { claimTasks } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
-import { ScanPacer } from '../../src/core/scan-pacer.js';
 import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -72,17 +71,8 @@ const overtaken = (moment: RegExp, happen: () => Promise<unknown>): Database =>
 
 const tasksOf = (database: Database): TasksService => {
   const { app } = spool.application;
-  const service = new TasksService(
-    database,
-    app.get(TaskTransactions),
-    app.get(WorkersSeen),
-    app.get(Cursors),
-  );
-  return Object.assign(service, { pacer: app.get(ScanPacer) });
+  return new TasksService(database, app.get(TaskTransactions), app.get(WorkersSeen), app.get(Cursors));
 };
-
-const threadsOf = (database: Database): ThreadsService =>
-  new ThreadsService(database, spool.application.app.get(Cursors), spool.application.app.get(ScanPacer));
 
 const lookAtLive = /FROM tasks t/;
 
@@ -101,7 +91,9 @@ describe('A read of several tables', () => {
       const { queue, held } = await setUpHeld();
       const end = async () => await calls.complete([held]);
       const query = { limit: 200, ...(what === 'all tasks' ? {} : { queue }) };
-      const { items } = await tasksOf(overtaken(lookAtLive, end)).list(query, everyone);
+      const { items } = await spool.application.app
+        .get(TasksService)
+        .list(query, everyone, overtaken(lookAtLive, end));
       const found = items.filter(({ id }) => id === held.id);
       expect(found.map(({ state }) => state)).toEqual(['IN_PROGRESS']);
       expect((await calls.task(held.id)).state).toBe('COMPLETED');
@@ -122,13 +114,17 @@ describe('A read of several tables', () => {
     const threadId = freshName('thread');
     const { held } = await setUpHeld(threadId);
     const fail = async () => await calls.fail([held]);
-    const threads = (moment: RegExp) => threadsOf(overtaken(moment, fail));
-    const history = await threads(/FROM leases l/).listHistory({ threadId, limit: 50 }, everyone);
+    const threads = spool.application.app.get(ThreadsService);
+    const history = await threads.listHistory(
+      { threadId, limit: 50 },
+      everyone,
+      overtaken(/FROM leases l/, fail),
+    );
     expect(history.items.map(({ attempt, outcome }) => [attempt, outcome])).toEqual([[1, null]]);
     const again = await calls.takeOne(held.queue);
     const end = async () => await calls.complete([again]);
-    const listing = threadsOf(overtaken(/FROM threads t/, end));
-    const { items } = await listing.list({ threadId, sort: 'oldest', limit: 50 }, everyone);
+    const listing = overtaken(/FROM threads t/, end);
+    const { items } = await threads.list({ threadId, sort: 'oldest', limit: 50 }, everyone, listing);
     expect(items).toEqual([
       expect.objectContaining({ inProgress: expect.objectContaining({ id: held.id }) }),
     ]);
@@ -154,7 +150,7 @@ describe('A task that an undo brings back between the reads of two tables', () =
     const { queue, held } = await setUpHeld();
     await calls.fail([held], { retryable: false });
     const { app, transactions } = await undoneAfter(/dead_tasks d/, 'restart', queue);
-    const service = new DeadTasksService(spool.database, transactions, app.get(Redaction), app.get(Cursors));
+    const service = new DeadTasksService(transactions, app.get(Redaction), app.get(Cursors));
     expect(await service.restart({ ids: [held.id] }, testAuditContext())).toMatchObject([{ status: 'ok' }]);
   });
 

@@ -238,7 +238,7 @@ const connect = () => {
     exchanges: new ExchangeService(transactions, dequeues, claims),
     tasks: new TasksService(database, transactions, workers, cursors),
     holds: new ThreadHoldsService(database, transactions, cursors),
-    deadTasks: new DeadTasksService(database, transactions, new Redaction([]), cursors),
+    deadTasks: new DeadTasksService(transactions, new Redaction([]), cursors),
     operations: new OperationsService(database, notifier, cursors, new Redaction([])),
     schedules: new SchedulesService(database, cursors, new Redaction([])),
     scheduleRuns: new ScheduleRunsService(database, transactions, cursors),
@@ -301,7 +301,12 @@ const dieInThread = async (count: number): Promise<string[]> => {
 };
 
 const beginOperation = (action: 'restart' | 'delete', ids: readonly string[]) =>
-  service.operations.create(operationRequest.parse({ action, filter: { ids: [...ids] } }), audit, null);
+  service.operations.create(
+    operationRequest.parse({ action, filter: { ids: [...ids] } }),
+    audit,
+    null,
+    service.database,
+  );
 
 const step = (operationId: string) =>
   service.transactions.run({ kind: 'operation' }, (transaction) =>
@@ -309,7 +314,12 @@ const step = (operationId: string) =>
   );
 
 const doAndUndo = async (request: object): Promise<void> => {
-  const { id, total } = await service.operations.create(operationRequest.parse(request), audit, null);
+  const { id, total } = await service.operations.create(
+    operationRequest.parse(request),
+    audit,
+    null,
+    service.database,
+  );
   expect(await step(id)).toEqual({ done: total, failed: 0 });
   await service.operations.command(id, 'undo', audit);
   expect(await step(id)).toEqual({ undone: total });
@@ -561,15 +571,21 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       await failForGood(1, 'stopping');
       for (const action of ['retry', 'skip']) await doAndUndo({ action, filter: { queue: 'stopping' } });
       await step(
-        (await service.operations.create(operationRequest.parse({ action: 'drop', filter: {} }), audit, null))
-          .id,
+        (
+          await service.operations.create(
+            operationRequest.parse({ action: 'drop', filter: {} }),
+            audit,
+            null,
+            service.database,
+          )
+        ).id,
       );
       await enqueue([{ threadId: 'stopped' }], 'stopping');
       await failForGood(1, 'stopping');
       const batch = newTaskBatch.parse({ tasks: [{ payload: 1 }], join: { task: { payload: 1 } } });
       await service.enqueues.enqueueBatch('orders', { ...batch, audit, idempotency: null });
       const erasure = operationRequest.parse({ action: 'erase', filter: {} });
-      await step((await service.operations.create(erasure, audit, null)).id);
+      await step((await service.operations.create(erasure, audit, null, service.database)).id);
     },
     'operations',
     'queues',

@@ -32,7 +32,6 @@ import type { TaskTransaction } from './task-transactions.js';
  */
 export const lockOrder = [
   'idempotency_keys',
-  'operation_creations',
   'operations',
   'schedules',
   'queues',
@@ -49,6 +48,7 @@ export const lockOrder = [
   'breakers',
   'finished_tasks',
   'operation_tasks',
+  'operation_creations',
   'error_group_folds',
   'error_groups',
   'change_marks',

@@ -6,7 +6,7 @@ import {
   hiddenValue,
   type Page,
 } from '@spool/contracts';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -61,15 +61,12 @@ const windowEntries = [300, 2_000, 4_000, 4_000];
 /** Reads the part of the audit log that tells a reader what was done to its queues. */
 @Injectable()
 export class ActivityService {
-  constructor(
-    private readonly database: Database,
-    private readonly cursors: Cursors,
-  ) {}
+  constructor(private readonly cursors: Cursors) {}
 
   /** A page of changes, newest first. A long search ends early: its page is short and has a cursor. Throws `queue_not_found`. */
-  list(query: ActivityQuery, caller: Caller): Promise<Page<AuditEntry>> {
+  list(query: ActivityQuery, caller: Caller, reads: Reads): Promise<Page<AuditEntry>> {
     const page = this.cursors.page('activity', query, [timeValue, idValue]);
-    return this.database.read(async (sql) => {
+    return reads.read(async (sql) => {
       if (query.queue !== undefined) await findVisibleQueue(sql, caller, query.queue);
       const found: AuditHead[] = [];
       let before = page.after && { atMs: page.after[0], id: page.after[1] };

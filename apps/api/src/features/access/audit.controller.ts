@@ -13,12 +13,12 @@ export class AuditController {
   ) {}
 
   @Serves(routes.listAudit)
-  list({ query, caller }: Call<typeof routes.listAudit>) {
-    return this.auditLog.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listAudit>) {
+    return this.auditLog.list(query, caller, reads);
   }
 
   @Serves(routes.listActivity)
-  listActivity({ query, caller }: Call<typeof routes.listActivity>) {
-    return this.activity.list(query, caller);
+  listActivity({ query, caller, reads }: Call<typeof routes.listActivity>) {
+    return this.activity.list(query, caller, reads);
   }
 }

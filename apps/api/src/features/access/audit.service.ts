@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { AuditEntry, AuditQuery, Page } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import { type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
@@ -12,25 +12,24 @@ import { actorsOf, targetsOf } from './audit-filters.js';
 /** Reads the audit log. */
 @Injectable()
 export class AuditService {
-  constructor(
-    private readonly database: Database,
-    private readonly cursors: Cursors,
-  ) {}
+  constructor(private readonly cursors: Cursors) {}
 
   /** A page of entries, newest first. */
-  async list(query: AuditQuery, caller: Caller): Promise<Page<AuditEntry>> {
+  async list(query: AuditQuery, caller: Caller, reads: Reads): Promise<Page<AuditEntry>> {
     requireEveryQueue(caller);
     const page = this.cursors.page('audit', query, [timeValue, idValue]);
     const { rows } = page;
     const before = page.after && { atMs: page.after[0], id: page.after[1] };
-    const found = await this.database.read(async (sql) => {
+    const found = await reads.read(async (sql) => {
       const { targets, taskId } = await targetsOf(sql, query.target);
       const actors = await actorsOf(sql, query.actor);
       return await Promise.all(
         actors.flatMap((actor) => {
           const selection = { ...query, actor, before, rows };
-          const reads = targets.map((target) => selectAudit(sql, { ...selection, target }));
-          return taskId === undefined ? reads : [...reads, selectAuditMentions(sql, taskId, selection)];
+          const ofTargets = targets.map((target) => selectAudit(sql, { ...selection, target }));
+          return taskId === undefined
+            ? ofTargets
+            : [...ofTargets, selectAuditMentions(sql, taskId, selection)];
         }),
       );
     });

@@ -20,23 +20,24 @@ export class DeadTasksController {
   ) {}
 
   @Serves(routes.listDeadTasks)
-  list({ query, caller }: Call<typeof routes.listDeadTasks>) {
-    return this.deadTasks.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listDeadTasks>) {
+    return this.deadTasks.list(query, caller, reads);
   }
 
   @Serves(routes.getDeadTaskHistogram)
-  getHistogram({ query, caller }: Call<typeof routes.getDeadTaskHistogram>) {
-    return this.histogram.get(query, caller);
+  getHistogram({ query, caller, reads }: Call<typeof routes.getDeadTaskHistogram>) {
+    return this.histogram.get(query, caller, reads);
   }
 
   @Serves(routes.exportDeadTasks)
   async export(call: Call<typeof routes.exportDeadTasks>): Promise<string | Readable> {
-    const { query, caller, request, reply } = call;
+    const { query, caller, request, reply, reads } = call;
     const body =
       request.method === 'HEAD'
         ? ''
         : await this.exports.open(query, auditedRead('dead-task.export', caller, request), {
             request,
+            reads,
             disconnected: openResponseOf(request).closed,
           });
     reply.headers({
@@ -48,13 +49,13 @@ export class DeadTasksController {
   }
 
   @Serves(routes.listDeadTaskGroups)
-  listGroups({ query, caller }: Call<typeof routes.listDeadTaskGroups>) {
-    return this.groups.list(query, caller);
+  listGroups({ query, caller, reads }: Call<typeof routes.listDeadTaskGroups>) {
+    return this.groups.list(query, caller, reads);
   }
 
   @Serves(routes.getDeadTaskGroup)
-  getGroup({ params, caller }: Call<typeof routes.getDeadTaskGroup>) {
-    return this.groups.get(params.group, caller);
+  getGroup({ params, caller, reads }: Call<typeof routes.getDeadTaskGroup>) {
+    return this.groups.get(params.group, caller, reads);
   }
 
   @Serves(routes.updateDeadTaskGroup)

@@ -14,7 +14,7 @@ import { deleteDeadTasks } from '../../core/change/delete.js';
 import { lockForRestart, readDeparted, restartDead } from '../../core/change/restart.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { ScanPacer } from '../../core/scan-pacer.js';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { toDeadTaskResponse } from '../../http/task-presenter.js';
@@ -37,17 +37,16 @@ export class DeadTasksService {
   @Inject(ScanPacer) declare private readonly pacer: ScanPacer;
 
   constructor(
-    private readonly database: Database,
     private readonly transactions: TaskTransactions,
     private readonly redaction: Redaction,
     private readonly cursors: Cursors,
   ) {}
 
   /** A page of dead tasks, newest death first. A slow search ends early: its page is short and has a cursor. */
-  list(query: DeadTaskQuery, caller: Caller): Promise<SearchedPage<DeadTask>> {
+  list(query: DeadTaskQuery, caller: Caller, reads: Reads): Promise<SearchedPage<DeadTask>> {
     this.redaction.checkSearch(query.q);
     const page = this.cursors.page('dead-tasks', query, [timeValue, idValue]);
-    const search = this.database.read(async (sql) => {
+    const search = reads.read(async (sql) => {
       const { rows, searchedUpTo } = await selectDeadTasks(sql, {
         ...(await deadSelectionOf(sql, query, caller)),
         before: page.after && { diedAtMs: page.after[0], id: page.after[1] },

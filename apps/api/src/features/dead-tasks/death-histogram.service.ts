@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type DeadTaskFilter, type DeadTaskHistogram, limits } from '@spool/contracts';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import { Redaction } from '../../http/redaction.js';
 import type { Caller } from '../../shared/caller.js';
 import { dayMs, isoTime, secondMs } from '../../shared/time.js';
@@ -24,15 +24,12 @@ const bucketsBetween = (firstMs: number, lastMs: number) => {
 /** Counts dead tasks by their time of death. */
 @Injectable()
 export class DeathHistogramService {
-  constructor(
-    private readonly database: Database,
-    private readonly redaction: Redaction,
-  ) {}
+  constructor(private readonly redaction: Redaction) {}
 
   /** A bound that the filter leaves open is that of the matching deaths. Throws `queue_not_found`. */
-  get(filter: DeadTaskFilter, caller: Caller): Promise<DeadTaskHistogram> {
+  get(filter: DeadTaskFilter, caller: Caller, reads: Reads): Promise<DeadTaskHistogram> {
     this.redaction.checkSearch(filter.q);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       const selection = await deadSelectionOf(sql, filter, caller);
       const entries = selection.texts === undefined ? limits.histogramTasks : limits.histogramTextTasks;
       const window = await readDeathWindow(sql, selection, entries);

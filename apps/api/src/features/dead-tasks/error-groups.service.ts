@@ -10,6 +10,7 @@ import {
 } from '@spool/contracts';
 import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
@@ -39,11 +40,11 @@ export class ErrorGroupsService {
   ) {}
 
   /** A page of the groups that have dead tasks. Throws `queue_not_found`. */
-  async list(query: DeadTaskGroupQuery, caller: Caller): Promise<Page<DeadTaskGroup>> {
+  async list(query: DeadTaskGroupQuery, caller: Caller, reads: Reads): Promise<Page<DeadTaskGroup>> {
     const page = this.cursors.page('dead-task-groups', query, [numberValue, timeValue, hexValue]);
     const { queue, q, status, sort = 'count' } = query;
     await this.folding.catchUp();
-    return await this.database.read(async (sql) => {
+    return await reads.read(async (sql) => {
       const rows = await selectErrorGroups(sql, {
         ...(await deadSelectionOf(sql, { queue, q }, caller)),
         status,
@@ -61,9 +62,9 @@ export class ErrorGroupsService {
   }
 
   /** Throws `not_found`. */
-  async get(group: string, caller: Caller): Promise<DeadTaskGroup> {
+  async get(group: string, caller: Caller, reads: Reads): Promise<DeadTaskGroup> {
     await this.folding.catchUp();
-    return await this.database.read(async (sql) => {
+    return await reads.read(async (sql) => {
       const record = await readErrorGroup(sql, group);
       const covered = record !== null && coversQueue(caller, record.queue) ? [record] : [];
       const [response] = await toGroupResponses(sql, covered);

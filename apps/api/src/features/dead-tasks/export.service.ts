@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { type DeadTaskExportQuery, limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import { StreamCallers } from '../../http/access-control.js';
 import { Redaction } from '../../http/redaction.js';
 import type { AuditContext, Caller } from '../../shared/caller.js';
@@ -30,6 +31,7 @@ const callerCheckMs = 1_000;
 interface Export {
   readonly selection: Omit<DeadTaskSelection, 'rows'>;
   readonly writer: ExportWriter;
+  readonly reads: Reads;
   /** Runs before each read, and throws if the export must end. */
   readonly check: () => Promise<void>;
 }
@@ -56,18 +58,22 @@ export class DeadTaskExportService {
   async open(
     query: DeadTaskExportQuery,
     audit: AuditContext,
-    { request, disconnected }: { readonly request: FastifyRequest; readonly disconnected: AbortSignal },
+    {
+      request,
+      disconnected,
+      reads,
+    }: { readonly request: FastifyRequest; readonly disconnected: AbortSignal; readonly reads: Reads },
   ): Promise<Readable> {
     const { format, ...filter } = query;
     const { caller } = audit;
     this.redaction.checkSearch(filter.q);
-    const selection = await this.database.read(async (sql) => {
+    const selection = await reads.read(async (sql) => {
       const to = Math.min(filter.to ?? Infinity, (await readClock(sql)) + 1);
       return await narrowByTag(sql, await deadSelectionOf(sql, { ...filter, to }, caller));
     });
     this.checkRoomFor(caller);
     const check = this.checkOf(request, caller, disconnected);
-    const parts = withOpenEnds(this.partsOf({ selection, writer: exportWriters[format], check }));
+    const parts = withOpenEnds(this.partsOf({ selection, writer: exportWriters[format], reads, check }));
     const stream = Readable.from(parts, { objectMode: false });
     this.streams.set(stream, caller.name);
     // An error may come before the response listens for it.
@@ -128,20 +134,20 @@ export class DeadTaskExportService {
     };
   }
 
-  private async *partsOf({ selection, writer, check }: Export): AsyncGenerator<string> {
+  private async *partsOf({ selection, writer, reads, check }: Export): AsyncGenerator<string> {
     yield writer.head;
     const order = new ExportOrder();
     let after: ExportWindow['end'] = null;
     do {
       await check();
       const range: ExportedRange = { selection, after };
-      const { window, threads } = await this.database.readSnapshot(async (sql) => {
+      const { window, threads } = await reads.readSnapshot(async (sql) => {
         const found = await readExportWindow(sql, selection, range.after);
         return { window: found, threads: await order.readNewThreads(sql, range, found) };
       });
       for (const batch of batchesWithin(order.linesOf(window, threads), partBytes, ({ bytes }) => bytes)) {
         await check();
-        const whole = await this.database.readSnapshot((sql) => readWholeDeadTasks(sql, idsOf(batch)));
+        const whole = await reads.readSnapshot((sql) => readWholeDeadTasks(sql, idsOf(batch)));
         yield whole.map((task) => writer.lineOf(toExported(task, this.redaction))).join('');
       }
       after = window.end;

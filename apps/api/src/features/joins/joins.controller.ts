@@ -8,8 +8,8 @@ export class JoinsController {
   constructor(private readonly joins: JoinsService) {}
 
   @Serves(routes.listJoins)
-  list({ query, caller }: Call<typeof routes.listJoins>) {
-    return this.joins.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listJoins>) {
+    return this.joins.list(query, caller, reads);
   }
 
   @Serves(routes.getJoin)
@@ -18,8 +18,8 @@ export class JoinsController {
   }
 
   @Serves(routes.explainJoin)
-  explain({ params, caller }: Call<typeof routes.explainJoin>) {
-    return this.joins.explain(params.id, caller);
+  explain({ params, caller, reads }: Call<typeof routes.explainJoin>) {
+    return this.joins.explain(params.id, caller, reads);
   }
 
   @Serves(routes.deleteJoin)

@@ -8,6 +8,7 @@ import {
   type Page,
 } from '@spool/contracts';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
@@ -35,9 +36,9 @@ export class JoinsService {
   ) {}
 
   /** Throws `queue_not_found`. */
-  list(query: JoinQuery, caller: Caller): Promise<Page<Join>> {
+  list(query: JoinQuery, caller: Caller, reads: Reads): Promise<Page<Join>> {
     const page = this.cursors.page('joins', query, [idValue]);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       const queueIds = await visibleQueueIds(sql, caller, query.queue);
       const records = await listJoins(sql, {
         queueIds,
@@ -63,8 +64,8 @@ export class JoinsService {
   }
 
   /** What a join waits for, beginning with what needs an operator. Throws `join_not_found`. */
-  explain(id: string, caller: Caller): Promise<JoinExplanation> {
-    return this.database.readSnapshot(async (sql) => {
+  explain(id: string, caller: Caller, reads: Reads): Promise<JoinExplanation> {
+    return reads.readSnapshot(async (sql) => {
       const { state, waitForDead } = await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller);
       if (state === 'closed') return { causes: [], others: 0 };
       const { live, inDlq } = (await readJoinTotals(sql, [id])).get(id) ?? noJoinTotals;

@@ -9,8 +9,8 @@ export class StatisticsController {
   constructor(private readonly statistics: StatisticsService) {}
 
   @Serves(routes.getStatistics)
-  get({ query, caller }: Call<typeof routes.getStatistics>) {
-    return this.statistics.get(query, caller);
+  get({ query, caller, reads }: Call<typeof routes.getStatistics>) {
+    return this.statistics.get(query, caller, reads);
   }
 
   @Serves(routes.createDeploy)
@@ -19,7 +19,7 @@ export class StatisticsController {
   }
 
   @Serves(routes.listQueueActivity)
-  listActivity({ query, caller }: Call<typeof routes.listQueueActivity>) {
-    return this.statistics.listActivity(query, caller);
+  listActivity({ query, caller, reads }: Call<typeof routes.listQueueActivity>) {
+    return this.statistics.listActivity(query, caller, reads);
   }
 }

@@ -12,6 +12,7 @@ import {
 } from '@spool/contracts';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -48,9 +49,9 @@ export class StatisticsService {
   ) {}
 
   /** The statistics of a queue, or of all that the caller covers. Throws `queue_not_found`, `validation_failed`. */
-  async get(query: StatisticsQuery, caller: Caller): Promise<Statistics> {
+  async get(query: StatisticsQuery, caller: Caller, reads: Reads): Promise<Statistics> {
     await this.recorder.flushIfStale();
-    return await this.database.read(async (sql) => {
+    return await reads.read(async (sql) => {
       const visibleIds = await visibleQueueIds(sql, caller, query.queue);
       const queueIds = visibleIds ?? [everyQueueId];
       const steps = stepsOf(query, await readClock(sql));
@@ -86,11 +87,12 @@ export class StatisticsService {
   async listActivity(
     query: { limit: number; cursor?: string | undefined },
     caller: Caller,
+    reads: Reads,
   ): Promise<Page<QueueActivity>> {
     const page = this.cursors.page('queue-activity', query, [queueNameValue]);
     const after = page.after?.[0] ?? '';
     await this.recorder.flushIfStale();
-    return await this.database.read(async (sql) => {
+    return await reads.read(async (sql) => {
       const queues = (await listQueues(sql)).filter(({ name }) => name > after && coversQueue(caller, name));
       const queueIds = queues.slice(0, query.limit).map(({ id }) => id);
       const nowMs = await readClock(sql);

@@ -7,7 +7,7 @@ import {
   type PreviewedThread,
   type PreviewPaging,
 } from '@spool/contracts';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import type { Caller } from '../../shared/caller.js';
@@ -44,21 +44,25 @@ import { selectionOf, withSearchedIds } from './operation-selection.js';
 @Injectable()
 export class OperationPreviewService {
   constructor(
-    private readonly database: Database,
     private readonly cursors: Cursors,
     private readonly redaction: Redaction,
   ) {}
 
   /** The effect that the request would have now, and a page of the threads that it would change. */
-  async preview(request: OperationRequest, paging: PreviewPaging, caller: Caller): Promise<OperationPreview> {
+  async preview(
+    request: OperationRequest,
+    paging: PreviewPaging,
+    caller: Caller,
+    reads: Reads,
+  ): Promise<OperationPreview> {
     const { action, filter, first } = request;
     this.redaction.checkSearch(filter.q, '/filter/q');
     const scope = { action, ...filter, ...(first !== undefined && { first }), ...paging };
     const page = this.cursors.page('operation-preview', scope, [hexValue]);
-    const nowMs = await this.database.read(readClock);
+    const nowMs = await reads.read(readClock);
     const untilNow = { ...request, filter: { ...filter, to: Math.min(filter.to ?? nowMs, nowMs) } };
-    const searched = await withSearchedIds(this.database, untilNow, caller);
-    return await this.database.readSnapshot(async (sql) => {
+    const searched = await withSearchedIds(reads, untilNow, caller);
+    return await reads.readSnapshot(async (sql) => {
       const selection = await selectionOf(sql, searched, caller);
       const finalTasks = await findFinalTasks(sql, untilNow, caller);
       const counted = await countByQueue(sql, selection);

@@ -1,6 +1,6 @@
 /** What a request selects. A preview and a creation select in the same way, so their counts can be compared. */
 import { actionTraits, compileDeadFilter, limits, type OperationRequest, unitOf } from '@spool/contracts';
-import type { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
@@ -31,17 +31,17 @@ export interface SearchedRequest extends OperationRequest {
 }
 
 /**
- * Finds the matches of a search by text, which reads every trace. That happens once and before the transaction, because
- * a creation holds up those of other operators. Throws `validation_failed` for too many matches.
+ * Finds the matches of a search by text, which reads every trace. That happens once and before the transaction, so
+ * that no snapshot grows old. Throws `validation_failed` for too many matches.
  */
 export const withSearchedIds = async (
-  database: Database,
+  reads: Reads,
   request: OperationRequest,
   caller: Caller,
 ): Promise<SearchedRequest> => {
   if (compileDeadFilter(request.filter.q ?? '').texts.length === 0) return { ...request, searchedIds: null };
   const max = limits.pickedTasks;
-  const searchedIds = await database.read(async (sql) =>
+  const searchedIds = await reads.read(async (sql) =>
     findDeadIds(sql, await deadSelectionOf(sql, request.filter, caller), max),
   );
   if (searchedIds.length <= max) return { ...request, searchedIds };

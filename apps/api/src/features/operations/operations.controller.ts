@@ -14,25 +14,26 @@ export class OperationsController {
 
   @Serves(routes.createOperation)
   async create(call: Call<typeof routes.createOperation>) {
-    const { body, query, caller, audit, idempotency } = call;
-    if (body.dryRun) return this.previews.preview(body, query, caller);
-    const operation = await this.operations.create(body, audit, idempotency);
+    const { body, query, caller, audit, idempotency, reads } = call;
+    if (body.dryRun) return this.previews.preview(body, query, caller, reads);
+    const operation = await this.operations.create(body, audit, idempotency, reads);
     call.setStatus(202);
     return operation;
   }
 
   @Serves(routes.purgeQueue)
-  purge({ params, body, audit, idempotency }: Call<typeof routes.purgeQueue>) {
+  purge({ params, body, audit, idempotency, reads }: Call<typeof routes.purgeQueue>) {
     return this.operations.create(
       { action: 'purge', filter: params, dryRun: false, ...body },
       audit,
       idempotency,
+      reads,
     );
   }
 
   @Serves(routes.listOperations)
-  list({ query, caller }: Call<typeof routes.listOperations>) {
-    return this.operations.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listOperations>) {
+    return this.operations.list(query, caller, reads);
   }
 
   @Serves(routes.getOperation)
@@ -41,8 +42,8 @@ export class OperationsController {
   }
 
   @Serves(routes.listOperationTasks)
-  listTasks({ params, query, caller }: Call<typeof routes.listOperationTasks>) {
-    return this.operations.listTasks(params.id, query, caller);
+  listTasks({ params, query, caller, reads }: Call<typeof routes.listOperationTasks>) {
+    return this.operations.listTasks(params.id, query, caller, reads);
   }
 
   @Serves(routes.pauseOperation)

@@ -17,6 +17,7 @@ import {
 import { countWaiting, decideCommand, hasEnded, type OperationCommand } from '@spool/thread-engine';
 import { Notifier } from '../../core/transaction/notifier.js';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { Redaction } from '../../http/redaction.js';
@@ -41,7 +42,6 @@ import {
 } from '../../store/operation-tasks.js';
 import {
   insertOperation,
-  lockCreation,
   lockOperation,
   markOperationChanged,
   type OperationRecord,
@@ -53,6 +53,7 @@ import {
 } from '../../store/operations.js';
 import { visibleQueueIds } from '../../store/queues.js';
 import { noteErasure } from '../../store/recent-attempts.js';
+import { RivalOperations } from '../../store/rival-operations.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
@@ -85,20 +86,21 @@ export class OperationsService {
     request: OperationRequest,
     audit: AuditContext,
     idempotency: Idempotency | null,
+    reads: Reads,
   ): Promise<Operation> {
     this.redaction.checkSearch(request.filter.q, '/filter/q');
-    const searched = await withSearchedIds(this.database, request, audit.caller);
-    const operation = await writeOnce(this.database, idempotency, (sql) => createIn(sql, searched, audit));
+    const searched = await withSearchedIds(reads, request, audit.caller);
+    const operation = await writeOnce(reads, idempotency, (sql) => createIn(sql, searched, audit));
     this.notifier.notifyOperation();
     return operation;
   }
 
   /** A page of the operations whose every queue the caller covers, newest first. Throws `queue_not_found`. */
-  list(query: OperationQuery, caller: Caller): Promise<Page<Operation>> {
+  list(query: OperationQuery, caller: Caller, reads: Reads): Promise<Page<Operation>> {
     const page = this.cursors.page('operations', query, [idValue]);
     const { rows } = page;
     const belowId = page.after?.[0] ?? null;
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       if (query.queue !== undefined) await visibleQueueIds(sql, caller, query.queue);
       const { queuePatterns } = caller;
       const records = await selectOperations(sql, { ...query, queuePatterns, belowId, rows });
@@ -125,9 +127,14 @@ export class OperationsService {
   }
 
   /** A page of an operation's tasks in the order of their processing. Throws `operation_not_found`. */
-  listTasks(id: string, query: OperationTaskQuery, caller: Caller): Promise<Page<OperationTask>> {
+  listTasks(
+    id: string,
+    query: OperationTaskQuery,
+    caller: Caller,
+    reads: Reads,
+  ): Promise<Page<OperationTask>> {
     const page = this.cursors.page('operation-tasks', { id, ...query }, [numberValue]);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       await findOperation(sql, id, caller);
       const rows = await selectOperationTasks(sql, {
         operationId: id,
@@ -237,9 +244,9 @@ const checkCount = ({ action, maxCount }: OperationRequest, total: number): void
 };
 
 const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext): Promise<Operation> => {
-  await lockCreation(sql);
   const { caller } = audit;
-  if (request.action === 'erase') requireReplicasWith(sql, 'erasure');
+  const rivals =
+    actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
   // Final tasks go before the selection, which then finds those of the joins that have closed meanwhile.
   const finalTasks = await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller));
   const selection = await selectionOf(sql, request, caller);
@@ -280,6 +287,9 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   if (created === null) throw operationNotFound(id);
   const record = { ...created, total: covered + erased.length, done: erased.length };
   storeOperation(sql, record);
+  // The rows that all queues share are locked only now, because the selection can take long.
+  await rivals?.exclude(record);
+  if (action === 'erase') requireReplicasWith(sql, 'erasure');
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
   recordCreation(sql, audit, record);

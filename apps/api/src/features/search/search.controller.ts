@@ -13,13 +13,13 @@ export class SearchController {
   ) {}
 
   @Serves(routes.searchTasks)
-  findTasks({ query, caller }: Call<typeof routes.searchTasks>) {
-    return this.search.findTasks(query, caller);
+  findTasks({ query, caller, reads }: Call<typeof routes.searchTasks>) {
+    return this.search.findTasks(query, caller, reads);
   }
 
   @Serves(routes.getSuggestions)
-  suggest({ query, caller }: Call<typeof routes.getSuggestions>) {
-    return this.search.suggest(query.text, caller);
+  suggest({ query, caller, reads }: Call<typeof routes.getSuggestions>) {
+    return this.search.suggest(query.text, caller, reads);
   }
 
   @Serves(routes.listViews)

@@ -13,7 +13,7 @@ import {
   type TaskSummary,
 } from '@spool/contracts';
 import { ScanPacer } from '../../core/scan-pacer.js';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
@@ -40,7 +40,6 @@ import { threadKeyOf } from '../../store/threads.js';
 @Injectable()
 export class SearchService {
   constructor(
-    private readonly database: Database,
     private readonly cursors: Cursors,
     private readonly redaction: Redaction,
     private readonly pacer: ScanPacer,
@@ -50,12 +49,12 @@ export class SearchService {
    * A page of the tasks that match a valid filter, newest first. A slow search ends early: its page is short and has a
    * cursor. Throws `queue_not_found`, and `validation_failed` for a search in payloads that have hidden values.
    */
-  async findTasks(query: SearchQuery, caller: Caller): Promise<SearchedPage<FoundTask>> {
+  async findTasks(query: SearchQuery, caller: Caller, reads: Reads): Promise<SearchedPage<FoundTask>> {
     const { values, texts } = compileFilter(query.q);
     const inPayload = texts.find(({ field }) => field === 'payload')?.text;
     this.redaction.checkSearch(query.q);
     const page = this.cursors.page('search', query, [idValue]);
-    const search = this.database.readSnapshot(async (sql) => {
+    const search = reads.readSnapshot(async (sql) => {
       const { queue, threadId, ...exact } = values;
       const { rows, searchedDownTo, lookedBackTo } = await searchTasks(sql, {
         ...exact,
@@ -78,8 +77,8 @@ export class SearchService {
   }
 
   /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
-  suggest(text: string, caller: Caller): Promise<Suggestions> {
-    return this.database.readSnapshot(async (sql) => {
+  suggest(text: string, caller: Caller, reads: Reads): Promise<Suggestions> {
+    return reads.readSnapshot(async (sql) => {
       const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;

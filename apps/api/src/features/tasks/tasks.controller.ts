@@ -44,8 +44,8 @@ export class TasksController {
   }
 
   @Serves(routes.listTasks)
-  list({ query, caller }: Call<typeof routes.listTasks>) {
-    return this.tasks.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listTasks>) {
+    return this.tasks.list(query, caller, reads);
   }
 
   @Serves(routes.getTask)
@@ -59,8 +59,8 @@ export class TasksController {
   }
 
   @Serves(routes.getTaskChain)
-  chain({ params, caller }: Call<typeof routes.getTaskChain>) {
-    return this.tasks.chain(params.id, caller);
+  chain({ params, caller, reads }: Call<typeof routes.getTaskChain>) {
+    return this.tasks.chain(params.id, caller, reads);
   }
 
   @Serves(routes.rescheduleTask)

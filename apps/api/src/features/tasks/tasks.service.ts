@@ -24,6 +24,7 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { TransactionConflict } from '../../database/database-error.js';
 import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import {
   toAttemptResponses,
@@ -88,9 +89,9 @@ export class TasksService {
   }
 
   /** A page of tasks, newest first. A slow search ends early: its page is short and has a cursor. */
-  list(query: TaskQuery, caller: Caller): Promise<SearchedPage<TaskSummary>> {
+  list(query: TaskQuery, caller: Caller, reads: Reads): Promise<SearchedPage<TaskSummary>> {
     const page = this.cursors.page('tasks', query, [idValue]);
-    const search = this.database.readSnapshot(async (sql) => {
+    const search = reads.readSnapshot(async (sql) => {
       const { queue, threadId, state: states, ...filters } = query;
       const selection = {
         ...filters,
@@ -129,8 +130,8 @@ export class TasksService {
   }
 
   /** The tasks before and after a task. Throws `task_not_found`. */
-  chain(id: string, caller: Caller): Promise<TaskChain> {
-    return this.database.readSnapshot((sql) => new ChainReader(sql, caller).read(id));
+  chain(id: string, caller: Caller, reads: Reads): Promise<TaskChain> {
+    return reads.readSnapshot((sql) => new ChainReader(sql, caller).read(id));
   }
 
   /** Gives an ENQUEUED task another time (R3) or priority (R20). Throws `task_not_found`, `task_not_enqueued`. */

@@ -9,12 +9,12 @@ export class ForecastsController {
   constructor(private readonly forecasts: ForecastsService) {}
 
   @Serves(routes.getNextTasks)
-  next({ params, query, caller }: Call<typeof routes.getNextTasks>) {
-    return this.forecasts.next(params.queue, query.limit, caller);
+  next({ params, query, caller, reads }: Call<typeof routes.getNextTasks>) {
+    return this.forecasts.next(params.queue, query.limit, caller, reads);
   }
 
   @Serves(routes.forecast)
-  forecast({ body, caller }: Call<typeof routes.forecast>) {
-    return this.forecasts.forecast(body, caller);
+  forecast({ body, caller, reads }: Call<typeof routes.forecast>) {
+    return this.forecasts.forecast(body, caller, reads);
   }
 }

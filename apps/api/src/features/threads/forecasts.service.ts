@@ -20,7 +20,7 @@ import {
 } from '@spool/thread-engine';
 import { Allowances } from '../../core/claim/allowances.js';
 import { predictSideEffects } from '../../core/change/side-effects.js';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
@@ -54,18 +54,16 @@ const most = limits.lookAheadTasks;
 /** Looks ahead in one snapshot. It locks and writes nothing. */
 @Injectable()
 export class ForecastsService {
-  constructor(private readonly database: Database) {}
-
   /** The tasks that a queue hands out next, and the first that it holds back. Throws `queue_not_found`. */
-  next(queueName: string, limit: number, caller: Caller): Promise<NextTasks> {
-    return this.database.readSnapshot(async (sql) =>
+  next(queueName: string, limit: number, caller: Caller, reads: Reads): Promise<NextTasks> {
+    return reads.readSnapshot(async (sql) =>
       readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),
     );
   }
 
   /** The effect that a change would have now. Throws `queue_not_found`, `thread_not_found`, `conflict`. */
-  forecast(request: ForecastRequest, caller: Caller): Promise<Forecast> {
-    return this.database.readSnapshot(async (sql) => {
+  forecast(request: ForecastRequest, caller: Caller, reads: Reads): Promise<Forecast> {
+    return reads.readSnapshot(async (sql) => {
       const nowMs = await readClock(sql);
       const { tasks, threads, complete } = await select(sql, request, caller);
       const copies = await copyThreads(sql, threads);

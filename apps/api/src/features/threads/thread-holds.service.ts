@@ -15,6 +15,7 @@ import { JobBatches } from '../../core/transaction/job-batches.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse } from '../../http/task-presenter.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
@@ -74,9 +75,9 @@ export class ThreadHoldsService {
   }
 
   /** A page of the holds of queues that the caller covers, oldest first. Throws `queue_not_found`. */
-  list(query: HeldThreadQuery, caller: Caller): Promise<HeldThreadPage> {
+  list(query: HeldThreadQuery, caller: Caller, reads: Reads): Promise<HeldThreadPage> {
     const page = this.cursors.page('thread-holds', query, [timeValue, hexValue]);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       const { holds, total } = await selectHolds(sql, {
         queueIds: await visibleQueueIds(sql, caller, query.queue),
         keys: query.threadId === undefined ? null : await threadKeysOf(sql, query.threadId),

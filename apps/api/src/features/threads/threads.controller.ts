@@ -13,38 +13,38 @@ export class ThreadsController {
   ) {}
 
   @Serves(routes.listThreads)
-  list({ query, caller }: Call<typeof routes.listThreads>) {
-    return this.threads.list(query, caller);
+  list({ query, caller, reads }: Call<typeof routes.listThreads>) {
+    return this.threads.list(query, caller, reads);
   }
 
   @Serves(routes.getThread)
-  get({ params, query, caller }: Call<typeof routes.getThread>) {
-    return this.threads.get(params.threadId, query.queue, caller);
+  get({ params, query, caller, reads }: Call<typeof routes.getThread>) {
+    return this.threads.get(params.threadId, query.queue, caller, reads);
   }
 
   @Serves(routes.listMembers)
-  listMembers({ params, query, caller }: Call<typeof routes.listMembers>) {
-    return this.threads.listMembers({ ...query, ...params }, caller);
+  listMembers({ params, query, caller, reads }: Call<typeof routes.listMembers>) {
+    return this.threads.listMembers({ ...query, ...params }, caller, reads);
   }
 
   @Serves(routes.listMembersByQuery)
-  listMembersByQuery({ query, caller }: Call<typeof routes.listMembersByQuery>) {
-    return this.threads.listMembers(query, caller);
+  listMembersByQuery({ query, caller, reads }: Call<typeof routes.listMembersByQuery>) {
+    return this.threads.listMembers(query, caller, reads);
   }
 
   @Serves(routes.listThreadHistory)
-  listHistory({ params, query, caller }: Call<typeof routes.listThreadHistory>) {
-    return this.threads.listHistory({ ...query, ...params }, caller);
+  listHistory({ params, query, caller, reads }: Call<typeof routes.listThreadHistory>) {
+    return this.threads.listHistory({ ...query, ...params }, caller, reads);
   }
 
   @Serves(routes.listThreadHistoryByQuery)
-  listHistoryByQuery({ query, caller }: Call<typeof routes.listThreadHistoryByQuery>) {
-    return this.threads.listHistory(query, caller);
+  listHistoryByQuery({ query, caller, reads }: Call<typeof routes.listThreadHistoryByQuery>) {
+    return this.threads.listHistory(query, caller, reads);
   }
 
   @Serves(routes.listThreadHolds)
-  listHolds({ query, caller }: Call<typeof routes.listThreadHolds>) {
-    return this.holds.list(query, caller);
+  listHolds({ query, caller, reads }: Call<typeof routes.listThreadHolds>) {
+    return this.holds.list(query, caller, reads);
   }
 
   @Serves(routes.holdThread)

@@ -13,7 +13,7 @@ import {
 } from '@spool/contracts';
 import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } from '@spool/thread-engine';
 import { ScanPacer } from '../../core/scan-pacer.js';
-import { Database } from '../../database/database.js';
+import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
@@ -53,15 +53,14 @@ import { threadKeyOf } from '../../store/threads.js';
 @Injectable()
 export class ThreadsService {
   constructor(
-    private readonly database: Database,
     private readonly cursors: Cursors,
     private readonly pacer: ScanPacer,
   ) {}
 
   /** A page of the threads that have a member in a queue that the caller may read. Throws `queue_not_found`. */
-  list(query: ThreadQuery, caller: Caller): Promise<Page<ThreadSummary>> {
+  list(query: ThreadQuery, caller: Caller, reads: Reads): Promise<Page<ThreadSummary>> {
     const page = this.cursors.page('threads', query, [timeValue, hexValue]);
-    const search = this.database.readSnapshot(async (sql) => {
+    const search = reads.readSnapshot(async (sql) => {
       const { threads, searchedTo } = await searchThreads(sql, {
         sort: query.sort,
         threadId: query.threadId ?? null,
@@ -83,8 +82,8 @@ export class ThreadsService {
   }
 
   /** A thread with a member that the caller may read. Throws `thread_not_found`, `queue_not_found`. */
-  get(threadId: string, queueName: string | undefined, caller: Caller): Promise<Thread> {
-    return this.database.readSnapshot(async (sql) => {
+  get(threadId: string, queueName: string | undefined, caller: Caller, reads: Reads): Promise<Thread> {
+    return reads.readSnapshot(async (sql) => {
       const key = threadKeyOf(await threadScopeNamed(sql, caller, queueName), threadId);
       const queueIds = await visibleQueueIds(sql, caller, undefined);
       const thread = await readThread(sql, key);
@@ -99,9 +98,9 @@ export class ThreadsService {
   }
 
   /** A page of a thread's members in running order; the member IN_PROGRESS is where its time places it. Throws `thread_not_found`. */
-  listMembers(query: MemberByThreadQuery, caller: Caller): Promise<Page<ThreadMember>> {
+  listMembers(query: MemberByThreadQuery, caller: Caller, reads: Reads): Promise<Page<ThreadMember>> {
     const page = this.cursors.page('thread-members', query, [timeValue, idValue]);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       const threadKey = threadKeyOf(await threadScopeNamed(sql, caller, query.queue), query.threadId);
       const queueIds = await visibleQueueIds(sql, caller, undefined);
       const thread = await readThread(sql, threadKey);
@@ -123,7 +122,7 @@ export class ThreadsService {
    * A page of the runs in queues that the caller covers, newest first, as long as their tasks are kept. The history of a
    * thread that has ended is readable as well. Throws `queue_not_found`.
    */
-  listHistory(query: HistoryByThreadQuery, caller: Caller): Promise<ThreadHistory> {
+  listHistory(query: HistoryByThreadQuery, caller: Caller, reads: Reads): Promise<ThreadHistory> {
     const page = this.cursors.page('thread-history', query, [
       timeValue,
       idValue,
@@ -132,7 +131,7 @@ export class ThreadsService {
       numberValue,
       idValue,
     ]);
-    return this.database.readSnapshot(async (sql) => {
+    return reads.readSnapshot(async (sql) => {
       const threadScope = await threadScopeNamed(sql, caller, query.queue);
       const threadKey = threadKeyOf(threadScope, query.threadId);
       const queues = await visibleQueuesOfScope(sql, threadScope, caller);

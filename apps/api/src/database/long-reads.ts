@@ -1,0 +1,115 @@
+import { Injectable } from '@nestjs/common';
+import { limits } from '@spool/contracts';
+import { unavailable } from '../shared/spool-error.js';
+import { Database, UrgentDatabase } from './database.js';
+import type { Sql } from './pipelined-session.js';
+import { type PlaceRequest, ReadPlaces } from './read-places.js';
+import { ReadEnded, ReadWatch } from './read-watch.js';
+
+type Work<Result> = (sql: Sql) => Promise<Result>;
+
+/** The database for a call whose work grows with the stored data. The work may run twice. */
+export interface Reads {
+  read<Result>(work: Work<Result>): Promise<Result>;
+  readSnapshot<Result>(work: Work<Result>): Promise<Result>;
+  /** For a change that reads much. Once it has a place, it goes on even if its caller leaves. */
+  write<Result>(work: Work<Result>): Promise<Result>;
+}
+
+export interface ReadingCall extends Pick<PlaceRequest, 'line' | 'queue'> {
+  /** Fires when the caller has left, or has closed its sending side. */
+  readonly left: AbortSignal;
+}
+
+type Run<Result> = (watch: ReadWatch) => Promise<Result>;
+
+const callerLeft = (): Error => unavailable('The caller has left.');
+
+/**
+ * Keeps long reads from using up the connections of a replica. Nobody knows beforehand which read will be long, so each
+ * begins as a short one. If it outlasts that and there is no room for another long read, it is ended, waits for room,
+ * and begins again.
+ */
+@Injectable()
+export class LongReads {
+  private readonly places: ReadPlaces;
+
+  constructor(
+    private readonly database: Database,
+    private readonly urgent: UrgentDatabase,
+  ) {
+    this.places = new ReadPlaces(database.pool.size);
+  }
+
+  of(call: ReadingCall): Reads {
+    const { database } = this;
+    const watched =
+      <Result>(work: Work<Result>, watch: ReadWatch): Work<Result> =>
+      (sql) =>
+        watch.during(() => work(sql));
+    return {
+      read: (work) => this.run(call, true, (watch) => database.read(watched(work, watch), watch)),
+      readSnapshot: (work) =>
+        this.run(call, true, (watch) => database.readSnapshot(watched(work, watch), watch)),
+      write: (work) =>
+        this.run(call, false, (watch) => database.write(watched(work, watch), undefined, watch)),
+    };
+  }
+
+  private async run<Result>(call: ReadingCall, endsWithCaller: boolean, run: Run<Result>): Promise<Result> {
+    for (let isLong = false; ; isLong = true) {
+      const place = await this.waitForPlace(call, isLong);
+      try {
+        return await this.runInPlace(place, endsWithCaller ? call.left : null, run);
+      } catch (error) {
+        if (!(error instanceof ReadEnded)) throw error;
+        if (call.left.aborted) throw callerLeft();
+      } finally {
+        this.places.release(place);
+      }
+    }
+  }
+
+  private waitForPlace({ line, queue, left }: ReadingCall, isLong: boolean): Promise<PlaceRequest> {
+    return new Promise((resolve, reject) => {
+      const leave = (): void => {
+        this.places.release(place);
+        reject(callerLeft());
+      };
+      const begin = (): void => {
+        left.removeEventListener('abort', leave);
+        resolve(place);
+      };
+      const place: PlaceRequest = { line, queue, isLong, begin };
+      left.addEventListener('abort', leave, { once: true });
+      this.places.request(place);
+      if (left.aborted && !this.places.isRunning(place)) leave();
+    });
+  }
+
+  /** A short read is always finished, because a caller that has closed its sending side may still want the response. */
+  private async runInPlace<Result>(
+    place: PlaceRequest,
+    left: AbortSignal | null,
+    run: Run<Result>,
+  ): Promise<Result> {
+    let timer: NodeJS.Timeout | undefined;
+    const end = (): void => watch.end();
+    const becomeLong = (): void => {
+      if (left?.aborted !== true && (place.isLong || this.places.prolong(place)))
+        left?.addEventListener('abort', end);
+      else end();
+    };
+    // The time begins with the first packet, since a wait for a connection says nothing about the read.
+    const watch = new ReadWatch(
+      (work) => this.urgent.read(work),
+      () => (timer ??= setTimeout(becomeLong, place.isLong ? 0 : limits.shortReadMs)),
+    );
+    try {
+      return await run(watch);
+    } finally {
+      clearTimeout(timer);
+      left?.removeEventListener('abort', end);
+    }
+  }
+}

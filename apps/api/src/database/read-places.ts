@@ -1,0 +1,78 @@
+/** A read that wants one of the connections that reads may hold. */
+export interface PlaceRequest {
+  /** Reads with the same key wait in a line of their own, and the lines take turns. */
+  readonly line: string;
+  /** The queue that it reads; null for several or unknown ones. */
+  readonly queue: string | null;
+  readonly isLong: boolean;
+  readonly begin: () => void;
+}
+
+/** Long reads leave this many places to short reads, if the pool is large enough. */
+const shortPlaces = 2;
+
+/** Shares half of a pool among reads. Each queue has at most one long read, and so have all reads without a queue. */
+export class ReadPlaces {
+  private readonly places: number;
+  private readonly running = new Set<PlaceRequest>();
+  private readonly long = new Map<string | null, PlaceRequest>();
+  private readonly waitingLong = new Set<PlaceRequest>();
+  private readonly lines = new Map<string, Set<PlaceRequest>>();
+
+  constructor(poolSize: number) {
+    this.places = Math.max(1, Math.floor(poolSize / 2));
+  }
+
+  /** Calls `begin` when the read has a place, which may be at once. */
+  request(read: PlaceRequest): void {
+    if (read.isLong) this.waitingLong.add(read);
+    else this.lines.set(read.line, (this.lines.get(read.line) ?? new Set()).add(read));
+    this.fill();
+  }
+
+  isRunning(read: PlaceRequest): boolean {
+    return this.running.has(read);
+  }
+
+  /** Counts a read as long, if there is room for that. */
+  prolong(read: PlaceRequest): boolean {
+    if (this.long.has(read.queue) || this.long.size >= Math.max(1, this.places - shortPlaces)) return false;
+    this.long.set(read.queue, read);
+    return true;
+  }
+
+  /** Forgets a read that runs or waits. */
+  release(read: PlaceRequest): void {
+    this.running.delete(read);
+    this.waitingLong.delete(read);
+    if (this.long.get(read.queue) === read) this.long.delete(read.queue);
+    const line = this.lines.get(read.line);
+    if (line?.delete(read) === true && line.size === 0) this.lines.delete(read.line);
+    this.fill();
+  }
+
+  private fill(): void {
+    while (this.running.size < this.places) {
+      const next = this.takeLong() ?? this.takeShort();
+      if (next === undefined) return;
+      this.running.add(next);
+      next.begin();
+    }
+  }
+
+  private takeLong(): PlaceRequest | undefined {
+    const next = [...this.waitingLong].find((read) => this.prolong(read));
+    if (next !== undefined) this.waitingLong.delete(next);
+    return next;
+  }
+
+  private takeShort(): PlaceRequest | undefined {
+    const [line = new Set<PlaceRequest>()] = this.lines.values();
+    const [next] = line;
+    if (next === undefined) return undefined;
+    line.delete(next);
+    this.lines.delete(next.line);
+    if (line.size > 0) this.lines.set(next.line, line);
+    return next;
+  }
+}
