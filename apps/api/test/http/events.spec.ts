@@ -37,25 +37,22 @@ describe('A listener', () => {
     const startedAt = performance.now();
     const listener = await listenThere();
     const queue = await makeQueue();
-    await listener.untilChanged('queues', queue);
-    await here.enqueueBatch(queue, [{}, { threadId: freshName('thread') }]);
-    await listener.untilChanged('tasks', queue);
-    const [later] = await here.enqueueBatch(queue, [{ delayMs: 86_400_000 }]);
-    await listener.untilChanged('tasks', queue);
+    await listener.untilCreated(queue);
+    const expectChange = (kind, act) => listener.expectChange(here, kind, queue, act);
+    let later, first;
+    await expectChange('tasks', () => here.enqueueBatch(queue, [{}, { threadId: freshName('thread') }]));
+    await expectChange('tasks', async () => (later = await here.enqueue(queue, { delayMs: 86_400_000 })));
     const inAnHour = { scheduledAt: new Date(Date.now() + 3_600_000).toISOString() };
-    await here.call('PATCH', `/v1/tasks/${later?.id}`, inAnHour);
-    await listener.untilChanged('tasks', queue);
-    const [first] = await here.dequeue(queue);
-    await listener.untilChanged('tasks', queue);
-    if (first !== undefined) await here.fail([first]);
-    await listener.untilChanged('dead-tasks', queue);
-    const [group] = await here.deadGroups(queue);
-    await here.call('PATCH', `/v1/dead-tasks/groups/${group?.group}`, { status: 'resolved' });
-    await listener.untilChanged('dead-tasks', queue);
-    await here.call('POST', `/v1/queues/${queue}/pause`, {});
-    await listener.untilChanged('queues', queue);
-    // Eight events have seven intervals.
-    expect(performance.now() - startedAt).toBeGreaterThan(6_900);
+    await expectChange('tasks', () => here.call('PATCH', `/v1/tasks/${later.id}`, inAnHour));
+    await expectChange('tasks', async () => (first = await here.takeOne(queue)));
+    await expectChange('dead-tasks', () => here.fail([first]));
+    const [{ group }] = await here.deadGroups(queue);
+    await expectChange('dead-tasks', () =>
+      here.call('PATCH', `/v1/dead-tasks/groups/${group}`, { status: 'resolved' }),
+    );
+    await expectChange('queues', () => here.pause(queue));
+    // Each of the seven changes has waited for two events.
+    expect(performance.now() - startedAt).toBeGreaterThan(13_800);
   });
 
   it('receives no change of a queue that it does not cover', async () => {
@@ -63,24 +60,21 @@ describe('A listener', () => {
     const listener = await listen(sibling.url, bearer(key));
     const everyone = await listenThere();
     const hidden = await makeQueue('hidden');
-    await here.enqueue(hidden);
-    await everyone.untilChanged('tasks', hidden);
+    await everyone.expectChange(here, 'tasks', hidden, () => here.enqueue(hidden));
     const seen = await makeQueue('shop');
-    const changes = await listener.untilChanged('queues', seen);
+    const changes = await listener.untilCreated(seen);
     expect(changes.flatMap(({ queues }) => queues)).toEqual(changes.map(() => seen));
   });
 
   it('that reconnects receives the changes that it missed', async () => {
-    const listener = await listenThere();
-    const queue = await makeQueue();
-    await listener.untilChanged('queues', queue);
-    await here.enqueue(queue);
+    const [listener, witness] = [await listenThere(), await listenThere()];
+    await makeQueue();
     const { id } = await listener.next('change');
     await listener.close();
-    await here.complete(await here.dequeue(queue));
+    const missed = await makeQueue();
+    await witness.untilCreated(missed);
     const again = await listenThere({ 'last-event-id': id ?? '' });
-    const changes = await again.untilChanged('tasks', queue);
-    expect(changes.flatMap(({ queues }) => queues)).toContain(queue);
+    expect(await again.untilCreated(missed)).toContainEqual({ kind: 'queues', queues: [missed] });
   });
 
   it.each(['0123456789abcdef-1', 'nonsense', '-', 'x'.repeat(1_000)])(
@@ -117,7 +111,7 @@ describe('A stream of events', () => {
     const shutOut = await Promise.all(credentials.map((headers) => listen(sibling.url, headers)));
     const everyone = await listenThere();
     const before = await makeQueue();
-    await Promise.all([...shutOut, everyone].map((listener) => listener.untilChanged('queues', before)));
+    await Promise.all([...shutOut, everyone].map((listener) => listener.untilCreated(before)));
 
     await Promise.all([
       spool.call('DELETE', `/v1/api-keys/${revoked.id}`),
@@ -129,7 +123,7 @@ describe('A stream of events', () => {
     ]);
 
     const after = await makeQueue();
-    await everyone.untilChanged('queues', after);
+    await everyone.untilCreated(after);
     for (const listener of shutOut) {
       expect((await listener.next('end')).data).toEqual({ reason: 'unauthenticated' });
       await listener.ended;

@@ -4,6 +4,7 @@ import type { NewTaskInput, Problem } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, countRows } from '@spool/test-bed/support/database-faults.js';
 import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import {
   makeDead,
   OperationCalls,
@@ -13,6 +14,7 @@ import {
 } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { type FailureOptions, hourMs, idsOf, okOf, repeat } from '@spool/test-bed/support/task-calls.js';
+import { StepOperations } from '../../src/features/operations/step-operations.job.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import { EventListener } from '../support/event-stream.js';
 
@@ -209,11 +211,22 @@ describe('A listener on another replica', () => {
       headers: { authorization: `Bearer ${spool.apiKey}` },
     });
     const { queue } = await makeDlq(repeat(3));
-    const { id } = await operations.create({ action: 'restart', filter: { queue }, canary: 1 });
-    await listener.untilChanged('operations', queue);
-    await operations.untilState(id, 'canary');
-    await operations.command(id, 'pause');
-    await listener.untilChanged('operations', queue);
+    const expectChange = (act) => listener.expectChange(here, 'operations', queue, act);
+    const starts = await Promise.all(spool.applications().map((one) => stopJobs(one, StepOperations)));
+    const startSteps = () => starts.forEach((start) => start());
+    let id;
+    try {
+      await expectChange(async () => {
+        ({ id } = await operations.create({ action: 'restart', filter: { queue }, canary: 1 }));
+      });
+      await expectChange(async () => {
+        startSteps();
+        await operations.untilState(id, 'canary');
+      });
+    } finally {
+      startSteps();
+    }
+    await expectChange(() => operations.command(id, 'pause'));
     await listener.close();
   });
 });

@@ -250,8 +250,7 @@ describe('Three replicas behind docker/haproxy.cfg', () => {
     const listener = await EventListener.open(proxy.url, {
       headers: { authorization: `Bearer ${group.apiKey}` },
     });
-    await calls.enqueue(queue);
-    expect(await listener.untilChanged('tasks', queue)).not.toEqual([]);
+    await listener.expectChange(calls, 'tasks', queue, () => calls.enqueue(queue));
     await listener.close();
   });
 

@@ -1,4 +1,5 @@
 import { changeEvent, type ChangeEvent } from '@spool/contracts';
+import type { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 
 /** One event of a stream. */
 export interface ReceivedEvent {
@@ -54,8 +55,25 @@ export class EventListener {
     }
   }
 
-  /** Waits for a change of this kind in this queue; returns all changes until then. */
-  async untilChanged(kind: string, queue: string): Promise<ChangeEvent['changes']> {
+  /** Waits for the creation of a queue; returns all changes until then. */
+  untilCreated(queue: string): Promise<ChangeEvent['changes']> {
+    return this.untilNamed('queues', queue);
+  }
+
+  /** Runs `act`, and waits for a change of this kind in this queue that no earlier call has caused. */
+  async expectChange(
+    calls: TaskCalls,
+    kind: string,
+    queue: string,
+    act: () => Promise<unknown>,
+  ): Promise<void> {
+    // The event of a new queue comes with or behind those of all earlier changes.
+    await this.untilCreated(await calls.makeQueue({}, 'marker'));
+    await act();
+    await this.untilNamed(kind, queue);
+  }
+
+  private async untilNamed(kind: string, queue: string): Promise<ChangeEvent['changes']> {
     const changes: ChangeEvent['changes'] = [];
     for (;;) {
       changes.push(...changeEvent.parse((await this.next('change')).data).changes);
