@@ -45,6 +45,7 @@ import {
 } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
+import { answerWithinMs } from './unanswered-calls.js';
 
 const itemResult = z.object({
   status: z.enum(['ok', 'error']),
@@ -234,7 +235,6 @@ const toHttpRequest = (request: CallRequest): HttpRequest => {
   return requestForExchange(queue, items, claim);
 };
 
-const defaultTimeoutMs = 10_000;
 /** Keeps clients from spinning while no replica runs. */
 const pauseAfterFailureMs = 20;
 
@@ -273,7 +273,7 @@ export class RecordingClient {
     >,
     private readonly random: Random,
     /** The time without a response after which it hangs up. */
-    private readonly timeoutMs = defaultTimeoutMs,
+    private readonly timeoutMs = answerWithinMs,
   ) {}
 
   /** Enqueues tasks, all or nothing. */
@@ -378,22 +378,28 @@ export class RecordingClient {
     return { status: 'answered', response, reason: null };
   }
 
-  private async fetch(
+  private fetch(
     url: string,
     { method, path, body, headers }: Omit<HttpRequest, 'read'>,
     timeoutMs: number,
   ): Promise<{ status: number; text: string }> {
-    const response = await fetch(`${url}${path}`, {
-      method,
-      headers: {
-        ...this.installation.credentials,
-        ...(body !== undefined && { 'content-type': 'application/json' }),
-        ...headers,
+    return this.installation.recorder.unanswered.watch(
+      `${method} ${url}${path}`,
+      timeoutMs,
+      async (signal) => {
+        const response = await fetch(`${url}${path}`, {
+          method,
+          headers: {
+            ...this.installation.credentials,
+            ...(body !== undefined && { 'content-type': 'application/json' }),
+            ...headers,
+          },
+          body: JSON.stringify(body),
+          signal,
+        });
+        return { status: response.status, text: await response.text() };
       },
-      body: JSON.stringify(body),
-      signal: AbortSignal.timeout(timeoutMs),
-    });
-    return { status: response.status, text: await response.text() };
+    );
   }
 }
 
@@ -410,11 +416,16 @@ const operationTaskPage = pageOf(operationTask);
 /** A 503 response is retried for this long. */
 const retryTimeoutMs = 30_000;
 const retryPauseMs = 100;
+/** Longer than any fault, because these calls must not fail. */
+const readerTimeoutMs = 60_000;
 
 /** Calls an installation outside of its history. */
 export class ApiReader {
   constructor(
-    private readonly installation: Pick<Installation, 'runningIndexes' | 'urlOf' | 'credentials'>,
+    private readonly installation: Pick<
+      Installation,
+      'recorder' | 'runningIndexes' | 'urlOf' | 'credentials'
+    >,
   ) {}
 
   /** All tasks of a queue, in one state or in any. */
@@ -556,13 +567,19 @@ export class ApiReader {
   private async fetchFromReplica(method: string, path: string, body?: object): Promise<Response> {
     const url = this.installation.urlOf(this.installation.runningIndexes[0] ?? 0);
     if (url === null) throw new Error('No replica is running.');
-    return await fetch(`${url}${path}`, {
-      method,
-      headers: {
-        ...this.installation.credentials,
-        ...(body !== undefined && { 'content-type': 'application/json' }),
-      },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-    });
+    return await this.installation.recorder.unanswered.watch(
+      `${method} ${url}${path}`,
+      readerTimeoutMs,
+      (signal) =>
+        fetch(`${url}${path}`, {
+          method,
+          headers: {
+            ...this.installation.credentials,
+            ...(body !== undefined && { 'content-type': 'application/json' }),
+          },
+          ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+          signal,
+        }),
+    );
   }
 }

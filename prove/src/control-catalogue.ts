@@ -189,8 +189,8 @@ export const controls: readonly Control[] = [
     name: 'a lapse does not count as an attempt',
     layers: wrongApi(
       'features/leases/expire-leases.job.js',
-      'const outcomes = failed.map((task)=>{',
-      "const outcomes = failed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>{",
+      'const outcomes = failed.map((task)=>',
+      "const outcomes = failed.map((task)=>({ kind: 'returned', id: task.id, scheduledAtMs: locked.nowMs, attempt: task.attempt - 1 })); void ((task)=>",
     ),
     reason: /^order: /,
     trouble: 'none',
@@ -759,5 +759,15 @@ export const controls: readonly Control[] = [
     reason: /^model: [^]*was handed out, the model says/,
     trouble: 'none',
     workload: 'commands',
+  },
+  {
+    name: 'an enqueue gets no response',
+    layers: wrongApi(
+      'features/tasks/tasks.controller.js',
+      'if (task === undefined) throw',
+      'if (Number(task.id) % 50 === 0) await new Promise(()=>{}); if (task === undefined) throw',
+    ),
+    reason: /^unanswered: /,
+    trouble: 'none',
   },
 ];

@@ -116,8 +116,12 @@ export const injectAll = async <Of extends FaultTarget>(
     if (fault === undefined || (turn >= faults.length && !hasTimeFor(fault))) break;
     await pause(quietMs);
     started.push({ fault: fault.name, fromMs: nowMs() });
-    await fault.inject(context);
-    await untilReady(context.installation);
+    const injectAndRecover = async (): Promise<void> => {
+      await fault.inject(context);
+      await untilReady(context.installation);
+    };
+    if (fault.stallsNothing === true) await injectAndRecover();
+    else await context.installation.recorder.unanswered.excuseDuring(injectAndRecover);
   }
   return started.map((one, index) => ({ ...one, untilMs: started[index + 1]?.fromMs ?? nowMs() }));
 };

@@ -27,6 +27,8 @@ export interface Fault<Of extends FaultTarget = FaultContext> {
   readonly name: string;
   /** The approximate duration, with the recovery. */
   readonly durationMs: number;
+  /** Set if the running replicas must respond to every call meanwhile. */
+  readonly stallsNothing?: true;
   /** Causes the fault and ends it. */
   inject(context: Of): Promise<void>;
 }
@@ -47,6 +49,7 @@ export const dequeueAndHangUp = async (
 
 const hangUps = (calls: number, durationMs: number): Fault => ({
   name: `${calls} clients disconnect during a dequeue`,
+  stallsNothing: true,
   durationMs,
   inject: async (context) => {
     for (let number = 0; number < calls; number += 1) {
@@ -87,6 +90,7 @@ const slowDown = async ({ network }: FaultContext, throughput: Throughput, durat
 /** COMMITs that take effect without a response, and COMMITs that do not, in turn. */
 export const cutEitherSide: Fault<FaultTarget> = {
   name: '20 connections break just before or after a COMMIT',
+  stallsNothing: true,
   durationMs: 2_000,
   inject: (context) => cutCommits(context, ['after', 'before']),
 };
@@ -123,11 +127,13 @@ export const networkFaults: readonly Fault[] = [
   },
   {
     name: '20 connections break before the database receives a COMMIT',
+    stallsNothing: true,
     durationMs: 2_000,
     inject: (context) => cutCommits(context, ['before']),
   },
   {
     name: '20 connections break before Spool receives the response to a COMMIT',
+    stallsNothing: true,
     durationMs: 2_000,
     inject: (context) => cutCommits(context, ['after']),
   },
@@ -163,6 +169,7 @@ export const networkFaults: readonly Fault[] = [
 /** SIGKILL of a random replica, which is started again after 1 s. */
 export const killedReplica: Fault<FaultTarget> = {
   name: 'SIGKILL of a replica',
+  stallsNothing: true,
   durationMs: 3_000,
   inject: async (context) => {
     const index = context.random.pick(context.installation.indexes) ?? 0;
@@ -175,6 +182,7 @@ export const killedReplica: Fault<FaultTarget> = {
 /** SIGTERM of a random replica, as in a roll-out. */
 export const stoppedReplica: Fault<FaultTarget> = {
   name: 'SIGTERM of a replica',
+  stallsNothing: true,
   durationMs: 4_000,
   inject: async ({ installation, random }) => {
     const index = random.pick(installation.indexes) ?? 0;

@@ -1,4 +1,5 @@
 import type { Backoff } from '@spool/oracle/installation.js';
+import { UnansweredCalls } from './unanswered-calls.js';
 
 /** Characters that a careless conversion changes: quotes, a backslash, characters of two, three and four bytes. */
 const delicateText = '"\\ é\u2028😀';
@@ -195,6 +196,7 @@ export const setClock = (offsetMs = 0): void => {
 /** Records the calls of all clients. */
 export class Recorder {
   readonly entries: Entry[] = [];
+  readonly unanswered = new UnansweredCalls();
   /** When the undo of an operation was first requested, by the operation's id. */
   readonly undosStartedAtMs = new Map<string, number>();
   private readonly discarded = new Set<number>();

@@ -241,13 +241,19 @@ export class Installation {
   }
 }
 
-/** Reports every repair, every refused lease and every inconsistency of the rows as a finding. */
-export const checkRows = async (
+/** Reports unanswered calls, every repair, every refused lease and every inconsistency of the rows as findings. */
+export const checkInstallation = async (
   installation: Installation,
 ): Promise<{ findings: Finding[]; recoveries: RecoveryCounts }> => {
   const recoveries = await installation.recoveries();
   const { repairs, refusedLeases } = recoveries;
   const findings: Finding[] = [];
+  const { unexcused } = installation.recorder.unanswered;
+  if (unexcused.length > 0)
+    findings.push({
+      rule: 'unanswered',
+      text: `${unexcused.length} calls to healthy replicas got no response in time, the first ${unexcused[0]}`,
+    });
   if (repairs > 0) findings.push({ rule: 'repaired', text: `the reconciliation repaired ${repairs} rows` });
   if (refusedLeases > 0)
     findings.push({ rule: 'refused', text: `the lease's key refused a second lease ${refusedLeases} times` });

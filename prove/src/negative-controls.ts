@@ -10,7 +10,7 @@ import { ExpiryTraffic } from './expiry-traffic.js';
 import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
-import { checkRows, type Installation } from './installation.js';
+import { checkInstallation, type Installation } from './installation.js';
 import { JoinTraffic } from './join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { leaveDeadEntries, underSnapshot } from './open-snapshot.js';
@@ -186,8 +186,8 @@ const runOn = async (
   }
   const stuck = await traffic.drain(drainMs);
   const { findings } = await checkTraffic(installation, stuck);
-  const { findings: rowFindings } = await checkRows(installation);
-  return [...findings, ...rowFindings];
+  const { findings: others } = await checkInstallation(installation);
+  return [...findings, ...others];
 };
 
 const runUnderSnapshot = (installation: Installation, seed: number): Promise<Finding[]> =>

@@ -2,8 +2,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Counts, Finding } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
+import { answerWithinMs } from './unanswered-calls.js';
 
-const timeoutMs = 10_000;
 const pauseAfterFailureMs = 20;
 const insistMs = 60_000;
 
@@ -18,7 +18,10 @@ export class RestCaller {
   readonly calls: { path: string; body: object; fromMs: number; status: number | null; text: string }[] = [];
 
   constructor(
-    private readonly installation: Pick<Installation, 'runningIndexes' | 'urlOf' | 'credentials'>,
+    private readonly installation: Pick<
+      Installation,
+      'recorder' | 'runningIndexes' | 'urlOf' | 'credentials'
+    >,
     private readonly random: Random,
   ) {}
 
@@ -60,16 +63,21 @@ export class RestCaller {
     const { installation, random } = this;
     const url = installation.urlOf(random.pick(installation.runningIndexes) ?? 0);
     if (url === null) return null;
-    const { idempotencyKey } = options;
+    const { idempotencyKey, timeoutMs = answerWithinMs } = options;
     const headers = {
       ...installation.credentials,
       ...(body !== null && { 'content-type': 'application/json' }),
       ...(idempotencyKey !== undefined && { 'idempotency-key': idempotencyKey }),
     };
     try {
-      const signal = AbortSignal.timeout(options.timeoutMs ?? timeoutMs);
-      const response = await fetch(`${url}${path}`, { method, headers, body, signal });
-      return { status: response.status, text: await response.text() };
+      return await installation.recorder.unanswered.watch(
+        `${method} ${url}${path}`,
+        timeoutMs,
+        async (signal) => {
+          const response = await fetch(`${url}${path}`, { method, headers, body, signal });
+          return { status: response.status, text: await response.text() };
+        },
+      );
     } catch {
       return null;
     }

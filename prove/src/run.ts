@@ -2,7 +2,7 @@ import { DatabaseServer, type ServerKind } from '@spool/test-bed/database-server
 import { writeHistory } from './failed-histories.js';
 import type { Finding } from './history.js';
 import {
-  checkRows,
+  checkInstallation,
   Installation,
   type InstallationOptions,
   noRecoveries,
@@ -84,7 +84,7 @@ const runStage = async (
       onClose,
     });
     for (const installation of opened) {
-      const checked = await checkRows(installation);
+      const checked = await checkInstallation(installation);
       findings.push(...checked.findings);
       recoveries.push(checked.recoveries);
     }

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { ApiReader } from '../src/clients.js';
+import { Recorder } from '../src/history.js';
 
 let server: Server;
 let statuses: number[];
@@ -23,7 +24,12 @@ afterEach(() => {
 const createReader = (): ApiReader => {
   const address = server.address();
   const port = typeof address === 'object' ? address?.port : undefined;
-  return new ApiReader({ runningIndexes: [0], urlOf: () => `http://127.0.0.1:${port}`, credentials: {} });
+  return new ApiReader({
+    recorder: new Recorder(),
+    runningIndexes: [0],
+    urlOf: () => `http://127.0.0.1:${port}`,
+    credentials: {},
+  });
 };
 
 describe('The API reader', () => {
