@@ -2,7 +2,7 @@ import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
 import type { QueueRecord } from './queues.js';
-import { deferRows, deletionById, idValues, lockOldest, rowTable } from './sql.js';
+import { byIds, deferRows, deletionById, idValues, lockOldest, rowTable } from './sql.js';
 import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
 
 const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
@@ -15,8 +15,10 @@ const copyLiveToOutcomes = `
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
 const selectExpired = `
-  SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
+  SELECT id FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+const selectExpiredById = `
+  SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (PRIMARY) WHERE id IN (?) AND expires_at < NOW(3)`;
 const deleteOutcomes = deletionById('awaited_endings');
 
 /** Whether an ended task of a queue may be gone before a waiting read finds it. */
@@ -70,7 +72,7 @@ export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void =>
 
 /** Deletes up to `limit` expired copies; returns how many. */
 export const pruneAwaitedOutcomes = async (sql: Sql, limit: number): Promise<number> => {
-  const ids = idsOf(await lockOldest<{ id: string }>(sql, selectExpired, limit));
+  const ids = idsOf(await lockOldest(sql, [selectExpired, []], byIds(selectExpiredById), limit));
   deleteAwaitedOutcomes(sql, ids);
   return ids.length;
 };

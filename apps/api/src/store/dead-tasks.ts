@@ -4,7 +4,7 @@ import { idsOf } from '../shared/collections.js';
 import { sqlTime } from '../shared/time.js';
 import { noteDeaths, noteRemovals } from './error-group-changes.js';
 import { isAwaitedByJoin } from './joins.js';
-import { idList, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
+import { byIds, idList, idTable, lockOldest, rowLists, rowTable, textOrNull } from './sql.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedFrom, carriedInto } from './tasks.js';
@@ -71,10 +71,7 @@ const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
   SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
   WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin}) ORDER BY d.died_at LIMIT ?`;
-const lockSomeById = `
-  SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) LIMIT ? FOR UPDATE SKIP LOCKED`;
-/** So many replicas can prune the dead tasks of one queue at once. */
-const batchesFound = 4;
+const selectTagsById = 'SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
 
 const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   id: row.id,
@@ -146,11 +143,11 @@ export const lockExpiredDead = async (
     limit,
   }: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
 ): Promise<TaggedTask[]> => {
-  const found = await sql.rows<{ id: string }>(selectExpiredDead, [
-    queueId,
-    new Date(beforeMs),
-    batchesFound * limit,
-  ]);
-  if (found.length === 0) return [];
-  return await sql.rows<TaggedTask>(lockSomeById, [idValues(found.map(({ id }) => id)), limit]);
+  const values = [queueId, new Date(beforeMs)];
+  return await lockOldest<{ readonly id: string }, TaggedTask>(
+    sql,
+    [selectExpiredDead, values],
+    byIds(selectTagsById),
+    limit,
+  );
 };

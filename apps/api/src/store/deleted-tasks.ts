@@ -1,7 +1,7 @@
 /** The ids of tasks that were deleted lately. A replica may still hold their errors, and must not write them (R8). */
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import { idList, idTable, lockOldest, rowLists, rowTable } from './sql.js';
+import { byIds, idList, idTable, lockOldest, rowLists, rowTable } from './sql.js';
 
 /** The response to a push can arrive a whole timeout after the deletion. */
 const keptSeconds = (2 * limits.pushTimeoutMs) / 1_000;
@@ -21,9 +21,11 @@ const selectGone = `
   WHERE t.id IS NULL AND d.id IS NULL AND f.id IS NULL`;
 const selectSince = `
   SELECT 1 FROM deleted_tasks FORCE INDEX (deleted_tasks_by_queue) WHERE queue_id = ? AND deleted_at >= ? LIMIT 1`;
+const isOld = `deleted_at < NOW(3) - INTERVAL ${keptSeconds} SECOND`;
 const selectOld = `
-  SELECT task_id, queue_id FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age)
-  WHERE deleted_at < NOW(3) - INTERVAL ${keptSeconds} SECOND ORDER BY deleted_at LIMIT ?`;
+  SELECT task_id AS id FROM deleted_tasks FORCE INDEX (deleted_tasks_by_age) WHERE ${isOld} ORDER BY deleted_at LIMIT ?`;
+const selectOldById = `
+  SELECT task_id AS id, queue_id FROM deleted_tasks FORCE INDEX (PRIMARY) WHERE task_id IN (?) AND ${isOld}`;
 const deleteById = `DELETE x FROM ${idTable} j STRAIGHT_JOIN deleted_tasks x FORCE INDEX (PRIMARY) ON x.task_id = j.id`;
 
 export interface DeletedTask {
@@ -54,7 +56,7 @@ export const hasDeletedSince = async (sql: Sql, queueId: number, sinceMs: number
 
 /** Deletes up to `limit` old ids; returns how many. */
 export const pruneDeleted = async (sql: Sql, limit: number): Promise<number> => {
-  const rows = await lockOldest<{ task_id: string }>(sql, selectOld, limit);
-  if (rows.length > 0) sql.defer(deleteById, [idList(rows.map((row) => row.task_id))]);
+  const rows = await lockOldest(sql, [selectOld, []], byIds(selectOldById), limit);
+  if (rows.length > 0) sql.defer(deleteById, [idList(rows.map(({ id }) => id))]);
   return rows.length;
 };

@@ -3,7 +3,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { sqlTime } from '../shared/time.js';
 import { EntityRows, HexColumn, TimeColumn } from './columns.js';
 import type { DeletedTask } from './deleted-tasks.js';
-import { idList, idTable, rowLists, rowTable } from './sql.js';
+import { idList, idTable, lockOldest, type Prepared, rowLists, rowTable } from './sql.js';
 
 /** The changes of dead tasks in the journal. A return is no death: it makes no group regress. */
 const steps = { death: 1, removal: -1, return: 2, unquote: 0 } as const;
@@ -52,13 +52,14 @@ const insertUnquotes = `
   ON DUPLICATE KEY UPDATE times = 0`;
 const selectAny = 'SELECT 1 FROM error_group_changes WHERE task_id > 0 LIMIT 1';
 const lockFold = 'SELECT id FROM error_group_folds WHERE id = 1 FOR UPDATE';
-const lockChanges = `
-  SELECT ${changeRows.select('c')} FROM error_group_changes c FORCE INDEX (PRIMARY)
-  WHERE c.task_id > 0 ORDER BY c.task_id, c.died_at, c.step LIMIT ? FOR UPDATE SKIP LOCKED`;
-const deleteChanges = `
-  DELETE c FROM ${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', step: 'INT' })} j
+const selectFirstKeys = `
+  SELECT task_id, died_at, step FROM error_group_changes FORCE INDEX (PRIMARY)
+  WHERE task_id > 0 ORDER BY task_id, died_at, step LIMIT ?`;
+const changesByKey = `${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', step: 'INT' })} j
   STRAIGHT_JOIN error_group_changes c FORCE INDEX (PRIMARY)
     ON c.task_id = j.id AND c.died_at = j.died AND c.step = j.step`;
+const selectChanges = `SELECT ${changeRows.select('c')} FROM ${changesByKey}`;
+const deleteChanges = `DELETE c FROM ${changesByKey}`;
 
 /** Records deaths in the journal: inserts, so that no two deaths wait for each other's row. */
 export const noteDeaths = (sql: Sql, ids: readonly string[]): void => {
@@ -89,9 +90,25 @@ export const holdGroupFold = async (sql: Sql): Promise<void> => {
   await sql.rows(lockFold);
 };
 
+interface KeyRow {
+  task_id: string;
+  died_at: Date;
+  step: number;
+}
+
+const byKeys = (rows: readonly KeyRow[]): Prepared => [
+  selectChanges,
+  [
+    JSON.stringify(
+      rows.map(({ task_id: id, died_at: diedAt, step }) => ({ id, died: sqlTime(diedAt.getTime()), step })),
+    ),
+  ],
+];
+
 /** Takes some committed changes out of the journal, without those of transactions that are still open. */
 export const takeGroupChanges = async (sql: Sql, limit: number): Promise<GroupChange[]> => {
-  const changes = (await sql.rows<Record<string, unknown>>(lockChanges, [limit])).map(changeRows.entityOf);
+  const rows = await lockOldest<KeyRow, Record<string, unknown>>(sql, [selectFirstKeys, []], byKeys, limit);
+  const changes = rows.map(changeRows.entityOf);
   const keys = changes.map(({ taskId, diedAtMs, step }) => ({ id: taskId, died: sqlTime(diedAtMs), step }));
   for (const list of rowLists(keys)) await sql.change(deleteChanges, [list]);
   return changes;

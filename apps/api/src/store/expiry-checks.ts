@@ -17,10 +17,11 @@ const upsertChecks =
   'INSERT INTO expiry_checks (task_id, check_at) VALUES ? ON DUPLICATE KEY UPDATE check_at = VALUES(check_at)';
 const deleteById = `
   DELETE /* any order */ c FROM ${idTable} j STRAIGHT_JOIN expiry_checks c FORCE INDEX (PRIMARY) ON c.task_id = j.id`;
+/** The id breaks ties, so that all replicas cut a backlog into the same batches. OceanBase returns ties in any order. */
 const selectDue = (order: 'ASC' | 'DESC'): string => `
   SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = c.task_id
-  WHERE c.check_at <= NOW(3) ORDER BY c.check_at ${order} LIMIT ?`;
+  WHERE c.check_at <= NOW(3) ORDER BY c.check_at ${order}, c.task_id ${order} LIMIT ?`;
 const updateTasksById = `
   UPDATE ${rowTable({ id: 'BIGINT', expires: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.expiry = j.expires`;

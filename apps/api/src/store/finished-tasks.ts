@@ -4,7 +4,17 @@ import { idsOf } from '../shared/collections.js';
 import { sqlTime, sqlTimeOrNull } from '../shared/time.js';
 import { noteReturns } from './error-group-changes.js';
 import { leaseKeyOfTask } from './leases.js';
-import { deferRows, idList, idTable, idValues, rowLists, rowTable, textOrNull } from './sql.js';
+import {
+  byIds,
+  deferRows,
+  idList,
+  idTable,
+  idValues,
+  lockOldest,
+  rowLists,
+  rowTable,
+  textOrNull,
+} from './sql.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedColumns, carriedFrom, carriedInto } from './tasks.js';
 
@@ -83,9 +93,10 @@ const copyFinishedToDead = `
   FROM ${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', grouped: 'CHAR(16) CHARACTER SET ascii' })} j
   STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 const deleteFinishedById = `DELETE f FROM ${joinById}`;
+const isExpired = 'queue_id = ? AND state = ? AND finished_at < ?';
 const selectExpiredFinished = `
-  SELECT id, tags FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
-  WHERE queue_id = ? AND state = ? AND finished_at < ? ORDER BY finished_at LIMIT ? FOR UPDATE SKIP LOCKED`;
+  SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end) WHERE ${isExpired} ORDER BY finished_at LIMIT ?`;
+const selectExpiredById = `SELECT id, tags FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ${isExpired}`;
 
 /** A finished task: how it ended, and the id that it continues under. */
 export interface FinishedRecord extends TaggedTask {
@@ -194,8 +205,13 @@ export const lockExpiredFinished = async (
     readonly limit: number;
   },
 ): Promise<TaggedTask[]> => {
-  const parameters = [which.queueId, finishedState[which.state], new Date(which.beforeMs), which.limit];
-  return await sql.rows<TaggedTask>(selectExpiredFinished, parameters);
+  const values = [which.queueId, finishedState[which.state], new Date(which.beforeMs)];
+  return await lockOldest<{ readonly id: string }, TaggedTask>(
+    sql,
+    [selectExpiredFinished, values],
+    byIds(selectExpiredById, ...values),
+    which.limit,
+  );
 };
 
 /** The first entry of each queue in the index, and a lookup of the queue. */

@@ -1,7 +1,7 @@
 import { limits } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { HexBytes } from '../database/statement-text.js';
-import { deletionByKey, keyValues, lockOldest } from './sql.js';
+import { deletionByKey, keyValues, lockOldest, type Prepared } from './sql.js';
 
 const expiry = `NOW(3) + INTERVAL ${limits.idempotencyKeyMs / 1_000} SECOND`;
 const lockKeys = (count: number): string => `
@@ -15,8 +15,11 @@ const storeResults = (count: number): string => `
   INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
   ON DUPLICATE KEY UPDATE result = VALUES(result)`;
 const selectExpired = `
-  SELECT digest, LENGTH(result) AS bytes FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
+  SELECT digest FROM idempotency_keys FORCE INDEX (idempotency_keys_by_expiry)
   WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+const selectExpiredByDigest = `
+  SELECT digest, LENGTH(result) AS bytes FROM idempotency_keys FORCE INDEX (PRIMARY)
+  WHERE digest IN (?) AND expires_at < NOW(3)`;
 const deleteKeys = deletionByKey('idempotency_keys', 'digest');
 
 /**
@@ -43,9 +46,14 @@ export const storeIdempotentResults = (sql: Sql, results: ReadonlyMap<string, Bu
   );
 };
 
+const byDigests = (rows: readonly { digest: Buffer }[]): Prepared => [
+  selectExpiredByDigest,
+  [keyValues(rows.map(({ digest }) => digest.toString('hex')))],
+];
+
 /** Deletes up to `limit` expired keys; returns how many. */
 export const pruneIdempotencyKeys = async (sql: Sql, limit: number): Promise<number> => {
-  const rows = await lockOldest<{ digest: Buffer }>(sql, selectExpired, limit);
+  const rows = await lockOldest(sql, [selectExpired, []], byDigests, limit);
   if (rows.length > 0) sql.defer(...deleteKeys(rows.map(({ digest }) => digest.toString('hex'))));
   return rows.length;
 };

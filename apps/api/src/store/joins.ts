@@ -2,6 +2,7 @@ import type { FinalTask, JoinCounts, JoinState, NewJoin } from '@spool/contracts
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf, indexBy } from '../shared/collections.js';
 import {
+  byIds,
   bytesOrNull,
   type Condition,
   idValues,
@@ -67,8 +68,10 @@ const selectWaiting = `
   WHERE wait_for_dead = 1`;
 const selectQueuesOfJoins = 'SELECT /* scan: one entry per queue */ DISTINCT queue_id FROM joins';
 const selectClosedBefore = `
-  SELECT id, state FROM joins FORCE INDEX (joins_by_end)
+  SELECT id FROM joins FORCE INDEX (joins_by_end)
   WHERE queue_id = ? AND closed_at < ? ORDER BY closed_at LIMIT ?`;
+const selectClosedById =
+  'SELECT id, state FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND closed_at IS NOT NULL';
 const deleteById = 'DELETE FROM joins WHERE id = ?';
 
 /** The condition for a dead task `d` that an open join waits for (J3). */
@@ -185,6 +188,13 @@ export const lockClosedJoins = async (
   beforeMs: number,
   limit: number,
 ): Promise<string[]> =>
-  idsOf(await lockOldest<{ id: string }>(sql, selectClosedBefore, limit, [queueId, new Date(beforeMs)]));
+  idsOf(
+    await lockOldest(
+      sql,
+      [selectClosedBefore, [queueId, new Date(beforeMs)]],
+      byIds(selectClosedById),
+      limit,
+    ),
+  );
 
 export const removeJoin = (sql: Sql, id: string): void => sql.defer(deleteById, [BigInt(id)]);

@@ -40,9 +40,10 @@ const upsertHolds = `
   INSERT INTO thread_holds (${columns}) VALUES ?
   ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
 const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
+/** The key breaks ties, so that all replicas cut a backlog into the same batches. */
 const selectExpired = (order: 'ASC' | 'DESC'): string => `
   SELECT thread_key, thread_id, scope_queue_id, queue_id FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
-  WHERE expires_at <= NOW(3) ORDER BY expires_at ${order} LIMIT ?`;
+  WHERE expires_at <= NOW(3) ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
 const selectOfScope = `
   SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
 const countByQueue = `

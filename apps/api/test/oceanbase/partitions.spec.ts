@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it, jest } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
@@ -43,6 +44,17 @@ describe('On OceanBase', () => {
     await here.enqueueBatch(await here.makeQueue(), repeat(500));
     for (const partition of ['p0', 'p15'])
       expect(await readRows(spool, `SELECT id FROM tasks PARTITION (${partition}) LIMIT 1`)).toHaveLength(1);
+  });
+
+  it('the manual names the tables that have partitions', async () => {
+    const page = readFileSync(new URL('../../../../docs/running/oceanbase.md', import.meta.url), 'utf8');
+    const named = /These tables have 16 partitions.*/.exec(page)?.[0].match(/(?<=`)\w+(?=`)/g);
+    const rows = await readRows<{ name: string }>(
+      spool,
+      `SELECT table_name AS name FROM information_schema.partitions WHERE table_schema = DATABASE()
+       GROUP BY table_name HAVING COUNT(*) = 16`,
+    );
+    expect(rows.map(({ name }) => name).sort()).toEqual(named);
   });
 
   it('each step of a task writes a fixed number of partitions', async () => {
