@@ -4,8 +4,9 @@ import type { Sql } from '../database/pipelined-session.js';
 import type { Caller } from '../shared/caller.js';
 import { validationFailed } from '../shared/spool-error.js';
 import type { DeadTaskSelection } from './dead-task-search.js';
-import { threadKeysOf, visibleQueueIds } from './queues.js';
+import { visibleQueueIds } from './queues.js';
 import { readClock } from './sql.js';
+import { threadKeysOf } from './thread-scopes.js';
 
 type Filter = DeadTaskFilter & Pick<DeadTaskSelection, 'ids' | 'joinId'>;
 type FlatFilter = Filter & Pick<DeadTaskSelection, 'texts'>;

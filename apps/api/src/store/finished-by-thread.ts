@@ -6,7 +6,7 @@ import { finishedState } from './finished-tasks.js';
 import { keyList, keyTable, msOrNull, type Prepared, textOrNull } from './sql.js';
 
 const byThread = 'FORCE INDEX (finished_tasks_by_thread)';
-const selectHours = `SELECT /* scan: one entry per hour */ DISTINCT finished_hour FROM finished_tasks ${byThread}`;
+export const selectHours = `SELECT /* scan: one entry per hour */ DISTINCT finished_hour FROM finished_tasks ${byThread}`;
 
 /** The tables that give the finished tasks `t` of threads. With ranges in place of joins, many hours and keys make a scan. */
 export const finishedOfThreads = (threadKeys: readonly string[]): Prepared => [

@@ -6,7 +6,7 @@ import { type Caller, coversEveryQueue, coversQueue } from '../shared/caller.js'
 import { queueNotFound } from '../shared/spool-error.js';
 import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from './columns.js';
 import { readClock } from './sql.js';
-import { threadKeyOf, type ThreadScope } from './threads.js';
+import type { ThreadScope } from './threads.js';
 
 const laterDefaults = defaultsOfStoredQueues();
 
@@ -216,22 +216,6 @@ export const visibleQueueIds = async (
   if (queueName !== undefined) return [(await findVisibleQueue(sql, caller, queueName)).id];
   if (coversEveryQueue(caller)) return null;
   return (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
-};
-
-const keepsOwnThreads = ({ configuration }: QueueRecord): boolean => configuration.threadScope === 'queue';
-
-/** The ended tasks of a queue keep their keys when its `threadScope` changes. */
-export const mayHaveKeptOwnThreads = (queue: QueueRecord): boolean =>
-  keepsOwnThreads(queue) || queue.version > 1;
-
-/** The keys under which tasks of a thread id are stored: the installation's, and those of queues with ids of their own. */
-export const threadKeysOf = async (
-  sql: Sql,
-  threadId: string,
-  hasOwnKeys = keepsOwnThreads,
-): Promise<string[]> => {
-  const scopes = [0, ...(await listQueues(sql)).filter(hasOwnKeys).map(({ id }) => id)];
-  return scopes.map((scope) => threadKeyOf(scope, threadId));
 };
 
 /** The scope of thread ids that a request means: a named queue's own, where it keeps such, else the installation's. */

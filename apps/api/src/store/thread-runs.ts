@@ -3,6 +3,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { type CompletionSelection, readFinishedHours, selectCompletions } from './finished-by-thread.js';
 import { idValues, msOrNull, textOrNull } from './sql.js';
 import { taskTables } from './task-views.js';
+import type { ThreadPart } from './thread-scopes.js';
 
 /** One attempt of a task of a thread; the running one has neither end nor outcome. */
 export interface ThreadRunRecord {
@@ -24,7 +25,8 @@ export interface RunPosition {
 }
 
 /** A page of ended runs. */
-export interface RunSelection extends CompletionSelection {
+export interface RunSelection extends Pick<CompletionSelection, 'fromMs' | 'rows'> {
+  readonly parts: readonly ThreadPart[];
   readonly before: RunPosition;
 }
 
@@ -88,8 +90,10 @@ const newestFirst = (left: ThreadRunRecord, right: ThreadRunRecord): number =>
   compareTaskIds(right.taskId, left.taskId) ||
   right.attempt - left.attempt;
 
-/** Ended runs of a thread, newest end first. */
-export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promise<ThreadRunRecord[]> => {
+const selectRunsOfPart = async (
+  sql: Sql,
+  selection: RunSelection & ThreadPart,
+): Promise<ThreadRunRecord[]> => {
   const { queueIds, before, rows } = selection;
   if (queueIds.length === 0) return [];
   const key = Buffer.from(selection.threadKey, 'hex');
@@ -110,7 +114,15 @@ export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promi
   const completed = (await selectCompletions(sql, await readFinishedHours(sql), selection)).map(
     ({ id, ...run }): ThreadRunRecord => ({ taskId: id, outcome: 'completed', error: null, ...run }),
   );
-  return [...failed.map(toRecord), ...completed].sort(newestFirst).slice(0, rows);
+  return [...failed.map(toRecord), ...completed];
+};
+
+/** Ended runs of a thread, newest end first. */
+export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promise<ThreadRunRecord[]> => {
+  const runs = await Promise.all(
+    selection.parts.map((part) => selectRunsOfPart(sql, { ...selection, ...part })),
+  );
+  return runs.flat().sort(newestFirst).slice(0, selection.rows);
 };
 
 const selectRestarts = taskTables

@@ -17,11 +17,10 @@ import {
   findQueue,
   listQueues,
   type QueueRecord,
-  mayHaveKeptOwnThreads,
-  threadKeysOf,
   threadScopeOf,
   visibleQueueIds,
 } from '../../store/queues.js';
+import { threadKeysOf } from '../../store/thread-scopes.js';
 import { readClock } from '../../store/sql.js';
 import { findLinkedIds } from './erasure.js';
 
@@ -64,14 +63,13 @@ export const selectionOf = async (
       { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
     ]);
   const { queue, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
-  const hasOwnKeys = action === 'erase' ? mayHaveKeptOwnThreads : undefined;
   const tagged = await narrowByTag(sql, {
     ...filters,
     ids: searchedIds ?? filters.ids,
     action,
     queueIds: await visibleQueueIds(sql, caller, queue),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
-    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId, hasOwnKeys),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   });
   const matching = await narrowSelection(sql, tagged);
   if (first !== undefined) return { ...matching, ids: await findFirstIds(sql, matching, first) };

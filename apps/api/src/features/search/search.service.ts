@@ -22,19 +22,13 @@ import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/finished-by-thread.js';
 import { readPayloadMatches } from '../../store/payload-matches.js';
-import {
-  listQueues,
-  type QueueRecord,
-  threadKeysOf,
-  threadScopeOf,
-  visibleQueueIds,
-} from '../../store/queues.js';
+import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues.js';
+import { readThreadParts, threadKeysOf } from '../../store/thread-scopes.js';
 import { readClock } from '../../store/sql.js';
 import { searchTasks } from '../../store/task-search.js';
 import { findTagsWithValue } from '../../store/task-tags.js';
 import { readTask, type TaskRecord } from '../../store/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/thread-views.js';
-import { threadKeyOf } from '../../store/threads.js';
 
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()
@@ -157,9 +151,11 @@ const findEndedThreads = async (
   for (const { scopeQueueId } of live) scopes.delete(scopeQueueId);
   const found = await Promise.all(
     [...scopes].map(async ([scopeQueueId, ofScope]) => {
-      const queueIds = ofScope.map(({ id }) => id);
-      const hasEnded = await hasEndedTask(sql, threadKeyOf(scopeQueueId, threadId), queueIds);
-      return hasEnded ? [{ threadId, scopeQueueId, size: 0 }] : [];
+      const parts = await readThreadParts(sql, { scope: scopeQueueId, threadId }, ofScope);
+      const ended = await Promise.all(
+        parts.map(({ threadKey, queueIds }) => hasEndedTask(sql, threadKey, queueIds)),
+      );
+      return ended.includes(true) ? [{ threadId, scopeQueueId, size: 0 }] : [];
     }),
   );
   return found.flat();

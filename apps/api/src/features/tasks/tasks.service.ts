@@ -42,13 +42,8 @@ import { markChanged } from '../../store/changes.js';
 import { readDeathHolds, readGoneDeadTasks } from '../../store/death-holds.js';
 import { findOperationOfDead } from '../../store/pending-operations.js';
 import { readFailedAttempts } from '../../store/failed-attempts.js';
-import {
-  findQueue,
-  hasLimits,
-  readVisibleQueues,
-  threadKeysOf,
-  visibleQueueIds,
-} from '../../store/queues.js';
+import { findQueue, hasLimits, readVisibleQueues, visibleQueueIds } from '../../store/queues.js';
+import { threadKeysOf } from '../../store/thread-scopes.js';
 import { searchTasks } from '../../store/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../../store/task-views.js';
 import { readThread, type ThreadView } from '../../store/thread-views.js';

@@ -34,11 +34,11 @@ import {
   findVisibleQueue,
   type QueueRecord,
   readQueues,
-  threadKeysOf,
   threadScopeNamed,
   threadScopeOf,
   visibleQueueIds,
 } from '../../store/queues.js';
+import { threadKeysOf } from '../../store/thread-scopes.js';
 import { findNotReady, findReady, firstPosition } from '../../store/ready-index.js';
 import { readClock } from '../../store/sql.js';
 import { searchTasks } from '../../store/task-search.js';

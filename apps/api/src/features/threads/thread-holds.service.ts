@@ -31,13 +31,8 @@ import { isoTime } from '../../shared/time.js';
 import { type AuditedAction, recordAudit } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
 import { readGoneDeadTasks } from '../../store/death-holds.js';
-import {
-  readQueues,
-  threadKeysOf,
-  threadScopeNamed,
-  threadScopeOf,
-  visibleQueueIds,
-} from '../../store/queues.js';
+import { readQueues, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../../store/queues.js';
+import { threadKeysOf } from '../../store/thread-scopes.js';
 import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../../store/thread-holds.js';
 import { findQueueOfMember } from '../../store/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads.js';

@@ -26,7 +26,6 @@ import {
   type QueueRecord,
   readQueues,
   threadScopeNamed,
-  threadScopeOf,
   visibleQueueIds,
 } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
@@ -40,6 +39,7 @@ import {
   selectThreadRuns,
   type ThreadRunRecord,
 } from '../../store/thread-runs.js';
+import { readThreadParts } from '../../store/thread-scopes.js';
 import {
   countDeadOfThread,
   hasMemberIn,
@@ -84,15 +84,22 @@ export class ThreadsService {
   /** A thread with a member that the caller may read. Throws `thread_not_found`, `queue_not_found`. */
   get(threadId: string, queueName: string | undefined, caller: Caller, reads: Reads): Promise<Thread> {
     return reads.readSnapshot(async (sql) => {
-      const key = threadKeyOf(await threadScopeNamed(sql, caller, queueName), threadId);
+      const scope = await threadScopeNamed(sql, caller, queueName);
+      const key = threadKeyOf(scope, threadId);
       const queueIds = await visibleQueueIds(sql, caller, undefined);
       const thread = await readThread(sql, key);
       if (thread === null || !(await hasMemberIn(sql, key, queueIds))) throw threadNotFound(threadId);
+      const parts = await readThreadParts(sql, { scope, threadId }, [
+        ...(await queuesOfCaller(sql, caller)).values(),
+      ]);
+      const dead = await Promise.all(
+        parts.map((part) => countDeadOfThread(sql, part.threadKey, part.queueIds)),
+      );
       return {
         ...toThreadSummaryResponse(thread, await readRelated(sql, [thread]), caller, queueIds),
         next: toNextStepResponse(thread, caller),
         ...(await forecastFailure(sql, thread.inProgress, caller)),
-        deadCount: await countDeadOfThread(sql, key, queueIds),
+        deadCount: dead.reduce((sum, count) => sum + count, 0),
       };
     });
   }
@@ -134,12 +141,15 @@ export class ThreadsService {
     return reads.readSnapshot(async (sql) => {
       const threadScope = await threadScopeNamed(sql, caller, query.queue);
       const threadKey = threadKeyOf(threadScope, query.threadId);
-      const queues = await visibleQueuesOfScope(sql, threadScope, caller);
+      const queues = await queuesOfCaller(sql, caller);
+      const parts = await readThreadParts(sql, { scope: threadScope, threadId: query.threadId }, [
+        ...queues.values(),
+      ]);
       const queueIds = [...queues.keys()];
       const running = page.after === null ? await readRunning(sql, threadKey, queueIds) : null;
       const [endedAtMs, taskId, attempt] = page.after ?? positionOf(latestRun);
       const before = { endedAtMs, taskId, attempt };
-      const searched = { threadKey, queueIds, before, fromMs: query.from ?? 0, rows: page.rows };
+      const searched = { parts, before, fromMs: query.from ?? 0, rows: page.rows };
       const ended = await selectThreadRuns(sql, searched);
       const later =
         page.after === null ? await readEarliestWaiting(sql, threadKey, queueIds) : turnOf(page.after);
@@ -221,15 +231,8 @@ const forecastFailure = async (
   return { ifItFails: retryOrder === 'block' ? { ...retry, blocksThread: true } : retry };
 };
 
-/** The queues that the caller covers, of those whose tasks have thread ids of this scope. */
-const visibleQueuesOfScope = async (
-  sql: Sql,
-  threadScope: number,
-  caller: Caller,
-): Promise<ReadonlyMap<number, QueueRecord>> => {
-  const queues = (await listQueues(sql)).filter(
-    (queue) => threadScopeOf(queue) === threadScope && coversQueue(caller, queue.name),
-  );
+const queuesOfCaller = async (sql: Sql, caller: Caller): Promise<ReadonlyMap<number, QueueRecord>> => {
+  const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
   return new Map(queues.map((queue) => [queue.id, queue]));
 };
 
