@@ -73,14 +73,14 @@ describe('A bulk action', () => {
     await expectShown(page.getByText('obsolete'));
   });
 
-  it('that came second names the first, and whom to ask if that one is hidden', async () => {
+  it('that came second names the first, unless that one is hidden', async () => {
     const [queue, foreign] = [await calls.makeQueue(), await calls.makeQueue()];
     const ids = [...(await makeDead(calls, foreign, [{}])), ...(await makeDead(calls, queue, repeat(2)))];
     const session = await signInNew(stage.spool, { role: 'operator', queues: [queue] });
     const page = await stage.open(`/dlq/plan?queue=${queue}`, session);
     await expectShown(button(page, 'Restart 2 tasks'));
-    const other = await takeTasks(ids);
-    const advice = page.getByText(`You cannot open that operation, so ask ${other.createdBy}.`);
+    await takeTasks(ids);
+    const advice = page.getByText('an operation that you may not see. Ask an administrator about it.');
 
     await button(page, 'Restart 2 tasks').click();
 
@@ -91,7 +91,7 @@ describe('A bulk action', () => {
     await rowsOf(page, 'Errors').getByRole('link').first().click();
     await expectShown(advice);
     await button(page, `Restart ${ids[1]}`).click();
-    await expectShown(toast(page, `The task waits for its turn in operation ${other.id}`));
+    await expectShown(toast(page, 'The task waits for its turn in an operation that you may not see'));
     await stage.open(`/tasks/${ids[1]}`, session);
     await expectShown(advice);
   });

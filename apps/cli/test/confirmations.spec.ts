@@ -54,6 +54,16 @@ describe('The command line', () => {
     expect(await calls.deadTasks({ queue })).toHaveLength(4);
   });
 
+  it('counts running tasks in its question, so that their failure does not refuse the operation', async () => {
+    const queue = await calls.makeQueue();
+    await calls.enqueueBatch(queue, repeat(3));
+    const running = await calls.dequeue(queue, { max: 2 });
+    const { code, shown } = await answer(`bulk cancel --queue ${queue}`, 'y', () => calls.fail(running));
+    expect(shown).toContain(`(3 of ${queue})? That includes 2 tasks that are running or being retried.`);
+    expect(code).toBe(0);
+    expect(await calls.tasks({ queue, state: 'CANCELLED' })).toHaveLength(3);
+  });
+
   it('lists, exports, restarts and deletes the matches of a search', async () => {
     const queue = await calls.makeQueue();
     await makeDead(calls, queue, repeat(3), { error: { message: 'Failed', stack: 'Caused by: Deadlock' } });

@@ -30,6 +30,12 @@ export const needsTypedCount = ({ action, filter }: Planned, count: number): boo
 export const isTypedCount = (typed: string, count: number): boolean =>
   typed.trim().replaceAll(/[,.'\s](?=\d{3})/g, '') === String(count);
 
+/** Says that a previewed count includes tasks that do not match at this moment; null if it includes none. */
+export const describeReturning = ({ mayReturn = 0 }: Pick<OperationPreview, 'mayReturn'>): string | null =>
+  mayReturn === 0
+    ? null
+    : `That includes ${mayReturn.toLocaleString('en')} ${mayReturn === 1 ? 'task that is' : 'tasks that are'} running or being retried. Such a task is changed only if it matches when the operation starts.`;
+
 export const describeExcess = (action: OperationAction, maxCount: number): string =>
   `The filter now selects more than the confirmed ${maxCount.toLocaleString('en')} ${unitOf(action)}${maxCount === 1 ? '' : 's'}. Nothing was changed.`;
 

@@ -88,6 +88,10 @@ export const limits = {
   exportsPerCaller: 10,
   /** A read that takes longer counts as long, and a replica runs only a few of those at once. */
   shortReadMs: 500,
+  /** The threads with a task that stays dead, which the preview of a restart compares. */
+  previewSplitThreads: 10_000,
+  /** A failed task that is due within this time counts in a preview, because it may soon match the filter. */
+  previewReturnMs: 60_000,
   eventStreams: 1_000,
   eventStreamsPerCaller: 50,
   eventQueues: 1_000,

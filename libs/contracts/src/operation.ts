@@ -387,7 +387,12 @@ export const operationPreview = z.object({
   action: operationAction,
   takenAt: timestampOut,
   total: count,
-  eligible: count,
+  eligible: count.describe('How many tasks or threads the operation would change, including `mayReturn`.'),
+  mayReturn: count
+    .optional()
+    .describe(
+      'How many of the eligible tasks do not match at this moment, because they are running or between two attempts. The operation changes only those that match when you create it.',
+    ),
   notEligible: z.array(ineligibility),
   pendingIn: pendingOperations.describe('Up to ten of the operations behind `in_another_operation`.'),
   messages: z

@@ -1,4 +1,3 @@
-import { SpoolProblem } from '@spool/client';
 import { describePending, type PendingOperation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useOperation } from '../api/operations.js';
@@ -18,26 +17,14 @@ const PendingSentence = ({
   readonly lead: string;
   readonly operation: PendingOperation;
 }) => {
-  const { data, error } = useOperation(operation.id);
-  const name = <IsolatedText text={describePending(operation)} />;
-  const isHidden = error instanceof SpoolProblem && error.code === 'operation_not_found';
+  const { data } = useOperation(operation.id);
   return (
     <p>
       {lead}{' '}
-      {isHidden ? (
-        name
-      ) : (
-        <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
-          {name}
-        </Link>
-      )}
+      <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
+        <IsolatedText text={describePending(operation)} />
+      </Link>
       .{data?.state === 'paused' && ' That operation is paused. Resume it, or cancel it to free its tasks.'}
-      {isHidden && (
-        <>
-          {' '}
-          You cannot open that operation, so ask <IsolatedText text={operation.createdBy} />.
-        </>
-      )}
     </p>
   );
 };
@@ -47,9 +34,15 @@ export const PendingNotice = ({ lead, operations }: PendingProps) =>
   operations !== undefined && (
     <section className="hold-notice" aria-label="Other operations">
       <div>
-        {operations.map((operation) => (
-          <PendingSentence key={operation.id} lead={lead} operation={operation} />
-        ))}
+        {operations.map((operation) =>
+          operation.hidden === true ? (
+            <p key="hidden">
+              {lead} {describePending(operation)}. Ask an administrator about it.
+            </p>
+          ) : (
+            <PendingSentence key={operation.id} lead={lead} operation={operation} />
+          ),
+        )}
       </div>
     </section>
   );

@@ -142,6 +142,10 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Number of deployments that a response with statistics lists': ['statisticsDeploys'],
   "Number of samples of a queue's depth over the last hour": ['activityDepths'],
   'Number of hours for which an error group shows its deaths per hour': ['groupHours'],
+  "Number of threads with a task that stays dead, in which a restart's preview looks for `earlierDead`": [
+    'previewSplitThreads',
+  ],
+  'Time within which a failed task must be due to count in `mayReturn` of a preview': ['previewReturnMs'],
   'Number of buckets in the histogram of dead tasks over time': ['histogramBuckets'],
   'Number of dead tasks that Spool reads for the histogram of a search by text': ['histogramTextTasks'],
   'Number of dead tasks that Spool reads for the histogram of dead tasks, newest first': ['histogramTasks'],

@@ -1,17 +1,18 @@
-import type {
-  DeadLetterRecord,
-  DeadTask,
-  DeathHold,
-  EndedJoin,
-  ItemRefusal,
-  LeasedTask,
-  NextStep,
-  RunningResult,
-  ScheduledBy,
-  shownAttributes,
-  TaskAttempt,
-  TaskSummary,
-  ThreadHold,
+import {
+  type DeadLetterRecord,
+  type DeadTask,
+  type DeathHold,
+  type EndedJoin,
+  type ItemRefusal,
+  type LeasedTask,
+  type NextStep,
+  type RunningResult,
+  type ScheduledBy,
+  type shownAttributes,
+  type TaskAttempt,
+  type TaskSummary,
+  type ThreadHold,
+  redactionMark,
 } from '@spool/contracts';
 import { isExpiredAt } from '@spool/thread-engine';
 import type { Confirmation } from '../core/change/report.js';
@@ -106,6 +107,9 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
     task.deadLetter === null ? null : (JSON.parse(task.deadLetter) as DeadLetterRecord),
   ),
 });
+
+/** The JSON text in place of a stored payload, for a caller without the permission `read`. */
+export const hiddenPayload = JSON.stringify(redactionMark);
 
 /** A task with its payload and result. */
 export const toTaskResponse = (task: TaskRecord, texts: TaskTexts) => ({

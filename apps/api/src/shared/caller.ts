@@ -45,6 +45,9 @@ export const coversQueue = (caller: Caller, queueName: string): boolean =>
 /** Whether a caller covers every queue, so that no filter is needed. */
 export const coversEveryQueue = (caller: Caller): boolean => caller.queuePatterns.includes('*');
 
+/** Whether a caller may see stored payloads and errors, which the responses to some changes contain. */
+export const mayRead = (caller: Caller): boolean => caller.permissions.has('read');
+
 /** Whether a caller may set every secret of queues and schedules, so that it may learn whether one would change. */
 export const mayCompareSecrets = (caller: Caller): boolean =>
   caller.permissions.has('admin') && coversEveryQueue(caller);

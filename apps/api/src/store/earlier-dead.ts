@@ -1,5 +1,5 @@
 /** Finds the dead tasks that a restart or a retry would pass: those that first ran before one of its tasks. */
-import type { OperationPreview } from '@spool/contracts';
+import { limits, type OperationPreview } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { deadTaskSearch } from './dead-task-search.js';
 import { byFirstRun, firstRunColumns, withFirstTokens } from './first-runs.js';
@@ -8,7 +8,6 @@ import { isDeadTaskTaken } from './pending-operations.js';
 import { keyList, keyTable, type Prepared } from './sql.js';
 
 const threadsInSample = 10;
-const maxListedThreads = 100_000;
 
 const joinDead =
   'STRAIGHT_JOIN dead_tasks t FORCE INDEX (dead_tasks_by_thread) ON t.thread_key = k.thread_key';
@@ -16,33 +15,55 @@ const joinDead =
 const inCoveredQueues = ({ coveredQueueIds }: OperationSelection) =>
   deadTaskSearch({ queueIds: coveredQueueIds, threadKeys: null, before: null });
 
-/** A select of thread keys that is cheap to repeat: its result, unless that is too long for a statement. */
-const settled = async (sql: Sql, [select, values]: Prepared): Promise<Prepared> => {
-  const rows = await sql.rows<{ thread_key: Buffer }>(
-    `${select} /* scan: every dead task of the selected threads */ LIMIT ?`,
-    [...values, maxListedThreads + 1],
-  );
-  if (rows.length > maxListedThreads) return [select, values];
-  return [
-    `SELECT UNHEX(j.hex) AS thread_key FROM ${keyTable} j`,
-    [keyList(rows.map((row) => row.thread_key.toString('hex')))],
-  ];
+const readThreadKeys = async (sql: Sql, [select, values]: Prepared): Promise<string[]> => {
+  const rows = await sql.rows<{ thread_key: Buffer }>(`${select} /* scan: until the limit */ LIMIT ?`, [
+    ...values,
+    limits.previewSplitThreads,
+  ]);
+  return rows.map((row) => row.thread_key.toString('hex'));
+};
+
+const selectOneBeyond =
+  'SELECT /* scan: until the offset */ id FROM dead_tasks FORCE INDEX (dead_tasks_by_death) LIMIT 1 OFFSET ?';
+
+/**
+ * Threads that keep a dead task, among them those of the selection. Most threads come back whole, and cost no look at
+ * their attempts. If most dead tasks are selected, one pass over the table is cheaper than a look into each thread.
+ */
+const findSplitThreads = async (
+  sql: Sql,
+  selection: OperationSelection,
+  selected: number,
+  isRestarted: string,
+): Promise<string[]> => {
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const covered = inCoveredQueues(selection);
+  const staysDead = `${covered.condition} AND t.thread_key IS NOT NULL AND NOT (${isRestarted})`;
+  const values = [...covered.parameters, ...parameters];
+  if ((await sql.rows(selectOneBeyond, [2 * selected])).length === 0) {
+    const select = `SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (PRIMARY) WHERE ${staysDead}`;
+    const keys = await readThreadKeys(sql, [select, values]);
+    if (keys.length < limits.previewSplitThreads) return keys;
+  }
+  return await readThreadKeys(sql, [
+    `SELECT DISTINCT t.thread_key FROM (
+       SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
+     ${joinDead} WHERE ${staysDead}`,
+    [...parameters, ...values],
+  ]);
 };
 
 /** The `id` of the earliest task that stays dead, for each thread in which a restart passes one. */
-const passedByRestart = async (sql: Sql, selection: OperationSelection): Promise<Prepared> => {
-  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+const passedByRestart = async (
+  sql: Sql,
+  selection: OperationSelection,
+  selected: number,
+): Promise<Prepared> => {
+  const { condition, parameters } = deadTaskSearch({ ...selection, before: null });
   const covered = inCoveredQueues(selection);
   const isRestarted = `(${condition} AND NOT ${isDeadTaskTaken}) IS TRUE`;
-  // Most threads come back whole, and cost no look at their attempts.
-  const selectSplit = `
-    SELECT DISTINCT t.thread_key FROM (
-      SELECT DISTINCT t.thread_key FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}) k
-    ${joinDead} WHERE ${covered.condition} AND NOT (${isRestarted})`;
-  const [splitThreads, splitValues] = await settled(sql, [
-    selectSplit,
-    [...parameters, ...covered.parameters, ...parameters],
-  ]);
+  const splitThreads = `SELECT UNHEX(j.hex) AS thread_key FROM ${keyTable} j`;
+  const splitValues = [keyList(await findSplitThreads(sql, selection, selected, isRestarted))];
   const dead: Prepared = [
     `SELECT ${firstRunColumns}, ${isRestarted} AS is_restarted FROM (${splitThreads}) k ${joinDead} WHERE ${covered.condition}`,
     [...parameters, ...splitValues, ...covered.parameters],
@@ -86,10 +107,14 @@ interface EarlierRow {
 export const findEarlierDead = async (
   sql: Sql,
   selection: OperationSelection,
+  selected: number,
 ): Promise<OperationPreview['earlierDead']> => {
   const { action, queueIds } = selection;
   if (queueIds?.length === 0 || (action !== 'restart' && action !== 'retry-now')) return undefined;
-  const [passed, parameters] = await (action === 'restart' ? passedByRestart : passedByRetry)(sql, selection);
+  const [passed, parameters] =
+    action === 'restart'
+      ? await passedByRestart(sql, selection, selected)
+      : await passedByRetry(sql, selection);
   const statement = `
     SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
       SELECT g.id, COUNT(*) OVER () AS threads FROM (${passed}) g ORDER BY g.id LIMIT ${threadsInSample}) e

@@ -177,6 +177,7 @@ export interface LinkedTask {
   readonly id: string;
   readonly table: TaskTable;
   readonly queue: string;
+  readonly queueId: number;
   readonly threadKey: string | null;
   /** The tasks that it restarts or copies, and the one that restarts or copies it. They may be gone. */
   readonly linkedIds: readonly string[];
@@ -186,6 +187,7 @@ interface LinkedRow {
   id: string;
   source: TaskTable;
   name: string;
+  queue_id: number;
   thread_key: Buffer | null;
   restarted_from: string | null;
   dead_letter: string | null;
@@ -197,7 +199,7 @@ export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise
   if (ids.length === 0) return [];
   const selects = sources.map((source) =>
     selectFrom(
-      `t.id, '${source.table}' AS source, q.name, t.thread_key, t.restarted_from, t.dead_letter, ${source.successor} AS successor_id`,
+      `t.id, '${source.table}' AS source, q.name, t.queue_id, t.thread_key, t.restarted_from, t.dead_letter, ${source.successor} AS successor_id`,
       fromIndex(source),
       hasId(ids),
     ),
@@ -209,6 +211,7 @@ export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise
       id: row.id,
       table: row.source,
       queue: row.name,
+      queueId: row.queue_id,
       threadKey: hexOrNull(row.thread_key),
       linkedIds: [row.restarted_from, originId, row.successor_id].filter((id) => id !== null),
     };
@@ -249,10 +252,11 @@ const selectIds = async (sql: Sql, selection: ErasureSelection): Promise<string[
   return idsOf(await sql.rows<{ id: string }>(select, parameters));
 };
 
-/** The existing follow-ups of up to `limit` selected tasks that are not selected themselves. */
+/** The existing follow-ups of up to `limit` selected tasks that are in covered queues, and not selected themselves. */
 export const findRemainingFollowUps = async (
   sql: Sql,
   selection: ErasureSelection,
+  coveredQueueIds: readonly number[] | null,
   limit: number,
 ): Promise<string[]> => {
   if (selection.queueIds?.length === 0) return [];
@@ -269,7 +273,8 @@ export const findRemainingFollowUps = async (
     const ids = followUpIds.filter((id) => named?.has(id) ?? true);
     const selected = new Set(await selectIds(sql, { ...selection, ids, linkedIds: [] }));
     const others = followUpIds.filter((id) => !selected.has(id) && !linked.has(id));
-    for (const { id } of await readLinkedTasks(sql, others)) remaining.add(id);
+    for (const { id, queueId } of await readLinkedTasks(sql, others))
+      if (coveredQueueIds?.includes(queueId) ?? true) remaining.add(id);
   }
   return [...remaining].sort(compareTaskIds);
 };

@@ -14,6 +14,8 @@ export interface WaitingFinalTask {
 export interface FinalTaskSearch {
   /** The queues of the final tasks; null for every queue. */
   readonly queueIds: readonly number[] | null;
+  /** The queues of the batches, which decide who sees a join; null for every queue. */
+  readonly coveredQueueIds: readonly number[] | null;
   /** The times bound the creation of the join. */
   readonly from: number | undefined;
   readonly to: number | undefined;
@@ -32,11 +34,12 @@ const insertErased =
 /** In the order of their joins' ids, without a lock. */
 export const findWaitingFinalTasks = async (
   sql: Sql,
-  { queueIds, from, to, matches }: FinalTaskSearch,
+  { queueIds, coveredQueueIds, from, to, matches }: FinalTaskSearch,
 ): Promise<WaitingFinalTask[]> => {
   if (queueIds?.length === 0) return [];
   const conditions: Condition[] = [[`state = 'open'`]];
   if (queueIds !== null) conditions.push(['final_queue_id IN (?)', queueIds]);
+  if (coveredQueueIds !== null) conditions.push(['queue_id IN (?)', coveredQueueIds]);
   if (from !== undefined) conditions.push(['created_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['created_at < ?', new Date(to)]);
   const select = `

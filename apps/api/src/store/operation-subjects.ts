@@ -1,5 +1,6 @@
 import {
   actionTraits,
+  limits,
   type OperationAction,
   type OperationFilter,
   type OperationParameters,
@@ -18,7 +19,7 @@ import { noQueueName, noTaskId, outcomeNumber } from './operation-tasks.js';
 import { findPendingOperations, isDeadTaskTaken } from './pending-operations.js';
 import { hasFailed, selectRetried } from './retried-members.js';
 import { type Condition, idValues, keyValues, type Prepared, textOrNull, valuesOf, whereOf } from './sql.js';
-import { liveConditions, sharedConditions } from './task-conditions.js';
+import { liveConditions, phaseConditions, sharedConditions } from './task-conditions.js';
 import { fromView } from './task-views.js';
 
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
@@ -353,8 +354,46 @@ interface QueueRow {
 }
 
 /** Counts what a selection finds, by queue. */
-export const countByQueue = async (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
-  const { table, parameters, isExcluded } = subjectsOf(selection);
+export const countByQueue = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> =>
+  countSubjects(sql, subjectsOf(selection));
+
+/** Whether a task that has run can get into a phase without an operator. */
+const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
+  paused: 'q.paused = 1',
+  waiting: 'q.paused = 0 AND t.thread_key IS NOT NULL',
+  backoff: 'q.paused = 0',
+  scheduled: 'FALSE',
+  ready: 'q.paused = 0',
+};
+
+const isRetriedSoon = `t.attempt > 0 AND t.scheduled_at <= NOW(3) + INTERVAL ${limits.previewReturnMs * 1_000} MICROSECOND`;
+
+/**
+ * Counts the ENQUEUED tasks of a selection together with those that are between its states: a failing task runs, waits
+ * for its retry, is ready, and runs again. One statement counts both, so a task that changes meanwhile counts once.
+ */
+export const countWithReturning = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
+  const { action, phase } = selection;
+  const matchesNow = [
+    phase === undefined ? 'TRUE' : phaseConditions[phase],
+    ...(action === 'retry-now'
+      ? [hasFailed[0], '(t.thread_key IS NOT NULL OR t.scheduled_at > NOW(3))']
+      : []),
+  ].join(' AND ');
+  const isRetrying = `(l.slot IS NOT NULL OR ${isRetriedSoon})`;
+  const mayReturn = `${isRetrying} AND ${phase === undefined ? 'TRUE' : canReachPhase[phase]}`;
+  const [select, parameters] = liveTasks(withQueues(selection), [[`(${matchesNow} OR ${mayReturn})`]]);
+  return countSubjects(sql, {
+    table: `/* scan: everything that the filter selects */ (${select}) t`,
+    parameters,
+    isExcluded: 'FALSE',
+  });
+};
+
+const countSubjects = async (
+  sql: Sql,
+  { table, parameters, isExcluded }: ReturnType<typeof subjectsOf>,
+): Promise<SelectedOfQueue[]> => {
   const statement = `
     SELECT q.name, q.paused, c.count, c.excluded, c.without_thread FROM (
       SELECT f.queue_id, COUNT(*) AS count, SUM(f.excluded) AS excluded, SUM(f.is_free AND NOT f.excluded) AS without_thread

@@ -1,7 +1,10 @@
 /** The restarts and deletions in which dead tasks wait for their turn. Other operations leave such tasks out. */
 import type { PendingOperation } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../shared/caller.js';
+import { idsOf } from '../shared/collections.js';
 import { outcomeNumber } from './operation-tasks.js';
+import { readCoveredQueues } from './operations.js';
 import type { Prepared } from './sql.js';
 
 const withOperation = `operation_tasks p FORCE INDEX (operation_tasks_by_task)
@@ -27,6 +30,21 @@ export const findPendingOperations = async (
   );
   if (rows.length === 0) return undefined;
   return rows.map(({ id, action, created_by: by }) => ({ id, action, createdBy: by.toString('utf8') }));
+};
+
+/** The texts are empty and not absent, because programs written for release 0.5.0 rely on them. */
+const hiddenOperations: PendingOperation = { id: '', action: '', createdBy: '', hidden: true };
+
+/** Replaces the operations that the caller may not see by one entry, which says only that there are some. */
+export const hidePending = async (
+  sql: Sql,
+  pending: PendingOperation[] | undefined,
+  caller: Caller,
+): Promise<PendingOperation[] | undefined> => {
+  if (pending === undefined || coversEveryQueue(caller)) return pending;
+  const queues = await readCoveredQueues(sql, idsOf(pending));
+  const shown = pending.filter(({ id }) => queues.get(id)?.every((name) => coversQueue(caller, name)));
+  return shown.length === pending.length ? shown : [...shown, hiddenOperations];
 };
 
 export const findOperationOfDead = (sql: Sql, taskId: string): Promise<PendingOperation[] | undefined> =>

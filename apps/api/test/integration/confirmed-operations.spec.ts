@@ -2,14 +2,19 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { makeDead, setUpOperations, workOff } from '@spool/test-bed/support/operation-calls.js';
+import {
+  makeDead,
+  OperationCalls,
+  setUpOperations,
+  workOff,
+} from '@spool/test-bed/support/operation-calls.js';
 import { repeat } from '@spool/test-bed/support/task-calls.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
-const { pickedTasks } = limits;
+const { pickedTasks, previewSplitThreads } = limits;
 
 afterEach(() => expectConsistent(spool));
-afterEach(() => void Object.assign(limits, { pickedTasks }));
+afterEach(() => void Object.assign(limits, { pickedTasks, previewSplitThreads }));
 
 const post = (request) => spool.call('POST', '/v1/operations', request);
 const refusal = { status: 409, body: { code: 'conflict', errors: [{ path: '/maxCount' }] } };
@@ -64,7 +69,78 @@ describe('R25: an operation with maxCount', () => {
   );
 });
 
-it('A dead task, its group and a late operation name the operation that has the task', async () => {
+describe('R25: the count of a preview during an outage', () => {
+  /** Two tasks run, two wait for their retry, and two are due again. One of each has a thread. */
+  const setUpOutage = async () => {
+    const queue = await here.makeQueue({ maxAttempts: 10 });
+    const enqueuePair = (name) => here.enqueueBatch(queue, [{}, { threadId: `${queue}-${name}` }]);
+    await enqueuePair('running');
+    const running = await here.dequeue(queue, { max: 2 });
+    await enqueuePair('backoff');
+    await here.fail(await here.dequeue(queue, { max: 2 }), { retryAfterMs: 50_000 });
+    await enqueuePair('due');
+    await here.fail(await here.dequeue(queue, { max: 2 }), { retryAfterMs: 0 });
+    return { queue, running };
+  };
+
+  it.each([
+    [{ action: 'cancel' }, undefined, 2],
+    [{ action: 'purge' }, undefined, 2],
+    [{ action: 'prioritize', priority: 1 }, undefined, 2],
+    [{ action: 'reschedule', scheduledAt: '2099-01-01T00:00:00Z' }, undefined, 2],
+    [{ action: 'retry-now' }, undefined, 3],
+    [{ action: 'retry-now' }, 'backoff', 4],
+    [{ action: 'cancel' }, 'backoff', 4],
+  ])('of %j in the phase %s holds when running tasks fail again', async (given, phase, mayReturn) => {
+    const { queue, running } = await setUpOutage();
+    const request = { ...given, filter: { queue, phase } };
+    const preview = await operations.preview(request);
+    expect(preview).toMatchObject({
+      total: 6,
+      eligible: 6,
+      mayReturn,
+      queues: [{ count: 6 }],
+      withoutThread: 3,
+    });
+
+    await here.fail([...running, ...(await here.dequeue(queue, { max: 2 }))], { retryAfterMs: 50_000 });
+
+    expect(await operations.run({ ...request, maxCount: preview.eligible })).toMatchObject({ total: 6 });
+  });
+
+  it('leaves out tasks that cannot match soon', async () => {
+    const { queue, running } = await setUpOutage();
+    const countOf = async (filter) => {
+      const { eligible, mayReturn } = await operations.preview({
+        action: 'cancel',
+        filter: { queue, ...filter },
+      });
+      return [eligible, mayReturn];
+    };
+    for (const filter of [{ phase: 'scheduled' }, { phase: 'paused' }, { type: 'other' }])
+      expect(await countOf(filter)).toEqual([0, undefined]);
+    await here.fail(running, { retryAfterMs: limits.previewReturnMs * 2 });
+    expect(await countOf({ phase: 'ready' })).toEqual([4, 2]);
+  });
+});
+
+it('R29: a preview looks for earlier dead tasks in a limited number of threads', async () => {
+  const queue = await here.makeQueue();
+  for (const type of ['earlier', 'later'])
+    await makeDead(
+      here,
+      queue,
+      ['a', 'b', 'c'].map((name) => ({ type, threadId: `${queue}-${name}` })),
+    );
+  const countThreads = async () =>
+    (await operations.preview({ action: 'restart', filter: { queue, type: 'later' } })).earlierDead
+      ?.threadCount;
+  expect(await countThreads()).toBe(3);
+  limits.previewSplitThreads = 2;
+  expect(await countThreads()).toBe(2);
+});
+
+it('A dead task, its group and a late operation name the operation that has the task, unless it is hidden', async () => {
   const [queue, foreign] = [await here.makeQueue(), await here.makeQueue()];
   const ids = [...(await makeDead(here, queue, repeat(5))), ...(await makeDead(here, foreign, [{}]))];
   const other = await pauseRestart(queue, { ids });
@@ -73,12 +149,20 @@ it('A dead task, its group and a late operation name the operation that has the 
   const pendingIn = async (path) => (await call('GET', `/v1/${path}`)).body.pendingIn;
 
   expect((await call('GET', `/v1/operations/${other.id}`)).status).toBe(404);
-  expect(await pendingIn(`tasks/${ids[4]}`)).toEqual([other]);
-  expect(await pendingIn(`dead-tasks/groups/${group}`)).toEqual([other]);
-  expect(await operations.run({ action: 'restart', filter: { ids: [ids[4]] } })).toMatchObject({
-    total: 0,
-    pendingIn: [other],
-  });
+  const hidden = [{ id: '', action: '', createdBy: '', hidden: true }];
+  for (const path of [`tasks/${ids[4]}`, `dead-tasks/groups/${group}`]) {
+    expect((await spool.call('GET', `/v1/${path}`)).body.pendingIn).toEqual([other]);
+    expect(await pendingIn(path)).toEqual(hidden);
+  }
+  const request = { action: 'restart', filter: { queue, ids: [ids[4]] } } as const;
+  const late = await operations.run(request);
+  expect(late).toMatchObject({ total: 0, pendingIn: [other] });
+  expect(await pendingIn(`operations/${late.id}`)).toEqual(hidden);
+  const limited = new OperationCalls(call);
+  expect((await limited.preview(request)).pendingIn).toEqual(hidden);
+  expect((await limited.create(request)).pendingIn).toEqual(hidden);
+  expect((await limited.list()).items.map((one) => one.pendingIn)).toEqual([hidden, hidden]);
+  expect(JSON.stringify((await call('GET', '/v1/activity')).body)).not.toContain(other.createdBy);
   await elsewhere.command(other.id, 'cancel');
   expect(await pendingIn(`tasks/${ids[4]}`)).toBeUndefined();
 });

@@ -331,7 +331,10 @@ describe('R30: retry now', () => {
     await here.fail([await here.takeOne(queue)], { retryAfterMs: hourMs });
     await here.enqueueBatch(queue, [{ delayMs: hourMs }, { delayMs: hourMs, threadId: freshName('order') }]);
     expect(await retryNow({ queue })).toMatchObject({ total: 1, done: 1 });
-    expect(await operations.preview({ action: 'retry-now', filter: { queue } })).toMatchObject({ total: 0 });
+    expect(await operations.preview({ action: 'retry-now', filter: { queue } })).toMatchObject({
+      total: 1,
+      mayReturn: 1,
+    });
     expect(await typesRun(queue)).toEqual(['failed']);
   });
 

@@ -663,7 +663,8 @@ const transitions: Record<TransactionPurpose['kind'], readonly [() => Promise<un
       for (const { id, leaseToken } of await dequeue(1))
         await service.logs.append(id, { leaseToken, lines: [{ level: 'info', message: 'working' }] }, audit);
       await dieInThread(1);
-      for (const { group } of (await service.groups.list({ limit: 10 }, audit.caller)).items)
+      for (const { group } of (await service.groups.list({ limit: 10 }, audit.caller, service.database))
+        .items)
         await service.groups.update(group, { status: 'resolved' }, audit);
       const configuration = queueConfiguration.parse({ threadScope: 'queue', breaker: {} });
       await service.queues.put('passing', configuration, { kind: 'none' }, audit);

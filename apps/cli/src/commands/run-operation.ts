@@ -5,6 +5,7 @@ import {
   createConfirmed,
   describeExcess,
   describePending,
+  describeReturning,
   needsTypedCount,
   selectionTimeoutMs,
   type Operation,
@@ -97,7 +98,19 @@ export const checkMaxCount = (action: OperationAction, count: number, { maxCount
   if (maxCount !== undefined && count > maxCount) throw tooMany(action, maxCount);
 };
 
-/** With `--yes` nobody has seen a count, so only `--max-count` bounds the operation. */
+/**
+ * With `--yes` nobody has confirmed a count, so `--max-count` is the bound. Without that option, the preview still bounds
+ * what cannot be undone. An erasure is the exception, because it must also remove the copies that are made meanwhile.
+ */
+const maxCountOf = (
+  action: OperationAction,
+  eligible: number,
+  { yes, maxCount }: RunOptions,
+): number | undefined => {
+  if (yes !== true) return eligible;
+  return maxCount ?? (actionTraits[action].isFinal === true && action !== 'erase' ? eligible : undefined);
+};
+
 const createAsPreviewed = async (
   { client }: CommandContext,
   request: NewOperation,
@@ -105,7 +118,7 @@ const createAsPreviewed = async (
   options: RunOptions,
 ): Promise<Operation> => {
   const { to = takenAt } = request.filter;
-  const maxCount = options.yes === true ? options.maxCount : eligible;
+  const maxCount = maxCountOf(request.action, eligible, options);
   const operation = await createConfirmed(client.operations, {
     ...request,
     filter: { ...request.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt },
@@ -145,7 +158,10 @@ export const runOperation = async (
   warnOfPending(context, preview);
   warnOfEarlierDead(context, preview);
   warnOfSideEffects(output, preview);
-  if (options.dryRun === true) return await output.result(preview, `This would ${doing} ${subjects}.`);
+  const returning = describeReturning(preview);
+  const caveat = returning === null ? '' : ` ${returning}`;
+  if (options.dryRun === true)
+    return await output.result(preview, `This would ${doing} ${subjects}.${caveat}`);
   // An erasure without tasks still removes the quoted errors of tasks that are no longer retained.
   if (eligible === 0 && action !== 'erase') return await output.result(preview, 'There are none.');
   const verb = doing.charAt(0).toUpperCase() + doing.slice(1);
@@ -154,7 +170,7 @@ export const runOperation = async (
     coversEverything(filter) && request.first === undefined
       ? ` That is every ${subject} in all of your queues.`
       : '';
-  const question = `${verb}${isFinal === true ? ' for good' : ''} ${subjects}?${reach}`;
+  const question = `${verb}${isFinal === true ? ' for good' : ''} ${subjects}?${reach}${caveat}`;
   await output.confirm(question, options, needsTypedCount(request, eligible) ? eligible : undefined);
   const operation = await createAsPreviewed(context, request, preview, options);
   if (operation.total < eligible) warnOfPending(context, operation);

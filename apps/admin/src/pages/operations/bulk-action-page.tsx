@@ -1,5 +1,6 @@
 import { Loader } from '@mantine/core';
 import {
+  describeReturning,
   actionTraits,
   coversEverything,
   describeSideEffects,
@@ -61,6 +62,7 @@ const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'qu
 
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount } = preview;
+  const returning = describeReturning(preview);
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
     ...(unitOf(action) === 'task' && {
@@ -79,6 +81,7 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
           </div>
         ))}
       </dl>
+      {returning !== null && <p className="section-text">{returning}</p>}
       {notEligible.map(({ code, count }) => (
         <p className="section-text" key={code}>
           {formatCount(count)} excluded: {exclusionReasons[code]}.

@@ -32,6 +32,8 @@ interface TouchedJoin {
   readonly id: string;
   readonly count: number;
   readonly isOpen: boolean;
+  /** The queue of its batch, which decides who sees it. */
+  readonly queueId: number;
   /** How many of the tasks that it waits for leave. */
   readonly lost: number;
   readonly closes: boolean;
@@ -54,13 +56,13 @@ const readTouchedJoins = async (sql: Sql, groups: readonly SelectedOfJoin[]): Pr
       readJoinTotals(sql, idsOf(batch)),
     ]);
     for (const { id, count, live = 0, inDlq = 0 } of batch) {
-      const { state: joinState, waitsForDead = false } = joins.get(id) ?? {};
+      const { state: joinState, waitsForDead = false, queueId = 0 } = joins.get(id) ?? {};
       const before = totals.get(id) ?? noJoinTotals;
       const isOpen = joinState === 'open';
       const lost = isOpen ? live + (waitsForDead ? inDlq : 0) : 0;
       const closes =
         lost > 0 && isJoinOver({ live: before.live - live, inDlq: before.inDlq - inDlq, waitsForDead });
-      touched.push({ id, count, isOpen, lost, closes });
+      touched.push({ id, count, isOpen, queueId, lost, closes });
     }
   }
   return touched;
@@ -76,14 +78,21 @@ const sumOf = <Name extends string>(
 export const sampled = (all: readonly string[]): { count: number; sample: string[] } | undefined =>
   all.length === 0 ? undefined : { count: all.length, sample: all.slice(0, sampleSize) };
 
-const effectsOfLeaving = (joins: readonly TouchedJoin[]): SideEffects => ({
+const effectsOfLeaving = (
+  joins: readonly TouchedJoin[],
+  coveredQueueIds: Change['coveredQueueIds'],
+): SideEffects => ({
   leaveJoin: sumOf(joins, 'lost'),
-  closedJoins: sampled(idsOf(joins.filter(({ closes }) => closes))),
+  closedJoins: sampled(
+    idsOf(joins.filter(({ closes, queueId }) => closes && (coveredQueueIds?.includes(queueId) ?? true))),
+  ),
 });
 
 interface Change {
   readonly action: OperationAction;
   readonly scheduledAt?: number | undefined;
+  /** Only the joins and follow-ups of these queues are named; null for every queue. */
+  readonly coveredQueueIds: readonly number[] | null;
   /** The joins whose final tasks an erasure deletes. */
   readonly deletedJoinIds?: readonly string[];
 }
@@ -94,7 +103,7 @@ const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
 /** The side effects of an action on some tasks; undefined for none. */
 export const predictSideEffects = async (
   sql: Sql,
-  { action, scheduledAt, deletedJoinIds = [] }: Change,
+  { action, scheduledAt, coveredQueueIds, deletedJoinIds = [] }: Change,
   selection: ChangedTasks['selection'],
 ): Promise<SideEffects | undefined> => {
   if (action === 'reschedule' && scheduledAt !== undefined) {
@@ -108,10 +117,12 @@ export const predictSideEffects = async (
       .filter(({ joinId }) => !deleted.has(joinId))
       .map((group) => ({ ...group, count: group.live + group.inDlq }));
     return unlessEmpty({
-      ...effectsOfLeaving(await readTouchedJoins(sql, leaving)),
+      ...effectsOfLeaving(await readTouchedJoins(sql, leaving), coveredQueueIds),
       endedHolds: sumOf(erased, 'holds'),
       erasedFinalTasks: sampled(deletedJoinIds),
-      remainingFollowUps: sampled(await findRemainingFollowUps(sql, selection, limits.batchItems)),
+      remainingFollowUps: sampled(
+        await findRemainingFollowUps(sql, selection, coveredQueueIds, limits.batchItems),
+      ),
     });
   }
   const movement = movements[action];
@@ -123,7 +134,7 @@ export const predictSideEffects = async (
     movement.leaves ? groups.map((group) => ({ ...group, [lowered]: group.count })) : groups,
   );
   return unlessEmpty({
-    ...effectsOfLeaving(joins),
+    ...effectsOfLeaving(joins, coveredQueueIds),
     ...(movement.returns && {
       returnWithoutJoin: sumOf(
         joins.filter(({ isOpen, closes }) => !isOpen || closes),

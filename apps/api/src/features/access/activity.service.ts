@@ -111,11 +111,15 @@ const visibleOf = async (
   });
 };
 
-/** A schedule may have come from a queue that the caller does not cover, and a hold names its author. */
+/**
+ * A schedule may have come from a queue that the caller does not cover, and so may the side effects of an
+ * operation. A hold and a pending operation name their authors.
+ */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
   if (state === null) return null;
-  const { heldBy: _heldBy, ...shown } = state;
-  const { queue } = shown;
+  const { heldBy: _heldBy, pendingIn: _pendingIn, sideEffects, ...others } = state;
+  const shown = sideEffects !== undefined && coversEveryQueue(caller) ? { ...others, sideEffects } : others;
+  const { queue } = state;
   return typeof queue === 'string' && !coversQueue(caller, queue) ? { queue: hiddenValue } : shown;
 };
 

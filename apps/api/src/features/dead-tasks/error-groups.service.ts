@@ -12,7 +12,7 @@ import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
+import { type AuditContext, type Caller, coversQueue, mayRead } from '../../shared/caller.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -27,6 +27,7 @@ import {
   readGroupHours,
   storeGroupStatus,
 } from '../../store/error-groups.js';
+import { hidePending } from '../../store/pending-operations.js';
 import { readClock } from '../../store/sql.js';
 import { groupsWithRootCauses } from './root-causes.js';
 
@@ -73,7 +74,7 @@ export class ErrorGroupsService {
       return {
         ...response,
         messages: await readSomeMessages(sql, tasks),
-        pendingIn: await findSomeOperations(sql, tasks),
+        pendingIn: await hidePending(sql, await findSomeOperations(sql, tasks), caller),
       };
     });
   }
@@ -99,7 +100,7 @@ export class ErrorGroupsService {
       });
       const [response] = await toGroupResponses(sql, [after]);
       if (response === undefined) throw groupNotFound(group);
-      return response;
+      return mayRead(audit.caller) ? response : { ...response, message: '', rootCause: undefined };
     });
   }
 }

@@ -42,6 +42,7 @@ export const findFinalTasks = async (
   action === 'erase'
     ? await findWaitingFinalTasks(sql, {
         queueIds: await visibleQueueIds(sql, caller, filter.queue),
+        coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
         from: filter.from,
         to: filter.to,
         matches: (task) => matches(filter, task),
@@ -70,7 +71,11 @@ export const sideEffectsOf = async (
   finalTasks: readonly WaitingFinalTask[],
 ): Promise<SideEffects | undefined> => {
   const deletedJoinIds = finalTasks.map(({ joinId }) => joinId);
-  const effects = await predictSideEffects(sql, { ...request, deletedJoinIds }, selection);
+  const effects = await predictSideEffects(
+    sql,
+    { ...request, deletedJoinIds, coveredQueueIds: selection.coveredQueueIds },
+    selection,
+  );
   if (request.action !== 'erase') return effects;
   const remainingSchedules = sampled(await findSchedules(sql, request.filter, selection.queueIds));
   return remainingSchedules === undefined ? effects : { ...effects, remainingSchedules };

@@ -10,7 +10,7 @@ import {
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Redaction } from '../../http/redaction.js';
-import type { Caller } from '../../shared/caller.js';
+import { type Caller, mayRead } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -22,11 +22,13 @@ import { readLeases } from '../../store/leases.js';
 import {
   countByQueue,
   countThreadsTouched,
+  countWithReturning,
   findOtherOperations,
   type OperationSelection,
   type SelectedOfQueue,
   selectSample,
 } from '../../store/operation-subjects.js';
+import { hidePending } from '../../store/pending-operations.js';
 import { listQueues } from '../../store/queues.js';
 import {
   countRanPast,
@@ -38,7 +40,7 @@ import {
 import { readClock } from '../../store/sql.js';
 import { readThreads, threadKeyOf } from '../../store/threads.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
-import { selectionOf, withSearchedIds } from './operation-selection.js';
+import { resolveFilter, selectionOf, withSearchedIds } from './operation-selection.js';
 
 /** Predicts the effect of an operation (a dry run). */
 @Injectable()
@@ -66,14 +68,20 @@ export class OperationPreviewService {
       const selection = await selectionOf(sql, searched, caller);
       const finalTasks = await findFinalTasks(sql, untilNow, caller);
       const counted = await countByQueue(sql, selection);
+      const selected = sumOf(counted, 'count');
+      const possible =
+        actionTraits[action].subject === 'enqueued task'
+          ? withReturning(counted, await countWithReturning(sql, await resolveFilter(sql, searched, caller)))
+          : counted;
       const totals = {
         action,
         takenAt: isoTime(nowMs),
-        ...toTotals(action, await withFinalTasks(sql, counted, finalTasks)),
+        ...toTotals(action, await withFinalTasks(sql, possible, finalTasks)),
+        mayReturn: sumOf(possible, 'count') - selected || undefined,
         pendingIn: counted.some(({ excluded }) => excluded > 0)
-          ? await findOtherOperations(sql, selection)
+          ? await hidePending(sql, await findOtherOperations(sql, selection), caller)
           : undefined,
-        earlierDead: page.after === null ? await findEarlierDead(sql, selection) : undefined,
+        earlierDead: page.after === null ? await findEarlierDead(sql, selection, selected) : undefined,
         sideEffects:
           page.after === null ? await sideEffectsOf(sql, request, selection, finalTasks) : undefined,
       };
@@ -91,7 +99,7 @@ export class OperationPreviewService {
       return {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
-        messages: await readSomeMessages(sql, selection),
+        messages: mayRead(caller) ? await readSomeMessages(sql, selection) : undefined,
         lookedBackTo,
         threads: { items: threads, nextCursor },
         heldThreads: action === 'delete' ? await countHeldBySelected(sql, selection) : undefined,
@@ -121,12 +129,34 @@ const withFinalTasks = async (
       withoutThread: withoutThread + tasks.filter(({ hasThread }) => !hasThread).length,
     });
   }
-  return [...byName.values()].sort((left, right) => ((left.queue ?? '') < (right.queue ?? '') ? -1 : 1));
+  return sortedByName(byName.values());
 };
 
+/** Neither count contains the other: a retry also selects the other failed members of its threads (R30). */
+const withReturning = (
+  counted: readonly SelectedOfQueue[],
+  possible: readonly SelectedOfQueue[],
+): readonly SelectedOfQueue[] => {
+  const byName = new Map(counted.map((one) => [one.queue, one]));
+  for (const one of possible) {
+    const selected = byName.get(one.queue) ?? one;
+    const withoutThread = Math.max(one.withoutThread, selected.withoutThread);
+    const withThread = Math.max(one.count - one.withoutThread, selected.count - selected.withoutThread);
+    byName.set(one.queue, { ...one, withoutThread, count: withoutThread + withThread });
+  }
+  return sortedByName(byName.values());
+};
+
+const sortedByName = (counted: Iterable<SelectedOfQueue>): SelectedOfQueue[] =>
+  [...counted].sort((left, right) => ((left.queue ?? '') < (right.queue ?? '') ? -1 : 1));
+
+type Counted = 'count' | 'excluded' | 'withoutThread';
+
+const sumOf = (counted: readonly SelectedOfQueue[], name: Counted): number =>
+  counted.reduce((total, queue) => total + queue[name], 0);
+
 const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) => {
-  const sum = (name: 'count' | 'excluded' | 'withoutThread'): number =>
-    counted.reduce((total, queue) => total + queue[name], 0);
+  const sum = (name: Counted): number => sumOf(counted, name);
   const code = action === 'release' ? 'held_by_death' : 'in_another_operation';
   return {
     total: sum('count'),

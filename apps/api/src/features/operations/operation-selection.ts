@@ -2,7 +2,7 @@
 import { actionTraits, compileDeadFilter, limits, type OperationRequest, unitOf } from '@spool/contracts';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import { type Caller, coversQueue, mayRead, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { deadSelectionOf, flattenSearch } from '../../store/dead-task-filter.js';
 import { findDeadIds, narrowByTag } from '../../store/dead-task-search.js';
@@ -31,14 +31,20 @@ export interface SearchedRequest extends OperationRequest {
 
 /**
  * Finds the matches of a search by text, which reads every trace. That happens once and before the transaction, so
- * that no snapshot grows old. Throws `validation_failed` for too many matches.
+ * that no snapshot grows old. Throws `validation_failed` for too many matches, and `forbidden`.
  */
 export const withSearchedIds = async (
   reads: Reads,
   request: OperationRequest,
   caller: Caller,
 ): Promise<SearchedRequest> => {
-  if (compileDeadFilter(request.filter.q ?? '').texts.length === 0) return { ...request, searchedIds: null };
+  const { texts } = compileDeadFilter(request.filter.q ?? '');
+  if (texts.length === 0) return { ...request, searchedIds: null };
+  if (!mayRead(caller) && texts.some(({ field }) => ['word', 'error', 'payload'].includes(field)))
+    throw new SpoolError(
+      'forbidden',
+      'A search in errors or payloads needs the permission "read", because its matches reveal their text.',
+    );
   const max = limits.pickedTasks;
   const searchedIds = await reads.read(async (sql) =>
     findDeadIds(sql, await deadSelectionOf(sql, request.filter, caller), max),
@@ -46,6 +52,24 @@ export const withSearchedIds = async (
   if (searchedIds.length <= max) return { ...request, searchedIds };
   const message = `A search by text can select ${max.toLocaleString('en')} dead tasks, and this one matches more. Add a queue or a time, or select by error group or error type instead.`;
   throw validationFailed([{ path: '/filter/q', message }]);
+};
+
+/** The filter of a request with the queues and the threads that its names stand for. Throws `queue_not_found`. */
+export const resolveFilter = async (
+  sql: Sql,
+  request: SearchedRequest,
+  caller: Caller,
+): Promise<OperationSelection> => {
+  const { action, searchedIds } = request;
+  const { queue, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
+  return await narrowByTag(sql, {
+    ...filters,
+    ids: searchedIds ?? filters.ids,
+    action,
+    queueIds: await visibleQueueIds(sql, caller, queue),
+    coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+  });
 };
 
 /**
@@ -62,16 +86,7 @@ export const selectionOf = async (
     throw validationFailed([
       { path: '/until', message: 'This time is in the past. Send a later time, or leave it out.' },
     ]);
-  const { queue, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
-  const tagged = await narrowByTag(sql, {
-    ...filters,
-    ids: searchedIds ?? filters.ids,
-    action,
-    queueIds: await visibleQueueIds(sql, caller, queue),
-    coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
-    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
-  });
-  const matching = await narrowSelection(sql, tagged);
+  const matching = await narrowSelection(sql, await resolveFilter(sql, request, caller));
   if (first !== undefined) return { ...matching, ids: await findFirstIds(sql, matching, first) };
   const max = limits.operationTasks;
   const count = searchedIds?.length ?? (await countSelected(sql, matching, max + 1));

@@ -21,7 +21,13 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { Redaction } from '../../http/redaction.js';
-import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import {
+  type AuditContext,
+  type Caller,
+  coversEveryQueue,
+  coversQueue,
+  requireSharedThreads,
+} from '../../shared/caller.js';
 import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
@@ -51,6 +57,7 @@ import {
   type StoredParameters,
   storeOperation,
 } from '../../store/operations.js';
+import { hidePending } from '../../store/pending-operations.js';
 import { visibleQueueIds } from '../../store/queues.js';
 import { noteErasure } from '../../store/recent-attempts.js';
 import { RivalOperations } from '../../store/rival-operations.js';
@@ -105,7 +112,7 @@ export class OperationsService {
       const { queuePatterns } = caller;
       const records = await selectOperations(sql, { ...query, queuePatterns, belowId, rows });
       return page.of(
-        await toOperationResponses(sql, records),
+        await toOperationResponses(sql, records, caller),
         (operation) => operation,
         ({ id }) => [id],
       );
@@ -172,7 +179,7 @@ const findOperation = async (sql: Sql, id: string, caller: Caller): Promise<Oper
 };
 
 const toVisibleResponse = async (sql: Sql, record: OperationRecord, caller: Caller): Promise<Operation> => {
-  const [operation] = await toOperationResponses(sql, [record]);
+  const [operation] = await toOperationResponses(sql, [record], caller);
   const queues = (await readCoveredQueues(sql, [record.id])).get(record.id) ?? [];
   if (operation === undefined || !queues.every((name) => coversQueue(caller, name)))
     throw operationNotFound(record.id);
@@ -180,17 +187,39 @@ const toVisibleResponse = async (sql: Sql, record: OperationRecord, caller: Call
 };
 
 /** Operations with their queues and with the outcomes of the restarted tasks so far. */
-const toOperationResponses = async (sql: Sql, records: readonly OperationRecord[]): Promise<Operation[]> => {
+const toOperationResponses = async (
+  sql: Sql,
+  records: readonly OperationRecord[],
+  caller: Caller,
+): Promise<Operation[]> => {
   const ids = records.map(({ id }) => id);
   const counts = await readOperationCounts(sql, ids);
   const queues = await readCoveredQueues(sql, ids);
-  return records.flatMap((record) => {
+  const operations = records.flatMap((record) => {
     const counted = counts.get(record.id);
     if (counted === undefined) return [];
     const snapshot = snapshotOf(record, counted);
     const verified = { ...snapshot.ended, waiting: countWaiting(snapshot) };
     return [toOperationResponse(record, verified, queues.get(record.id) ?? [])];
   });
+  return await Promise.all(operations.map((operation) => withoutHidden(sql, operation, caller)));
+};
+
+/** The creator may cover more queues than the caller, so the lists that were stored for the creator are left out. */
+const withoutHidden = async (sql: Sql, operation: Operation, caller: Caller): Promise<Operation> => {
+  if (coversEveryQueue(caller)) return operation;
+  const { sideEffects, pendingIn, createdBy } = operation;
+  const lists = {
+    closedJoins: undefined,
+    erasedFinalTasks: undefined,
+    remainingFollowUps: undefined,
+    remainingSchedules: undefined,
+  };
+  return {
+    ...operation,
+    pendingIn: await hidePending(sql, pendingIn, caller),
+    sideEffects: createdBy === caller.name ? sideEffects : sideEffects && { ...sideEffects, ...lists },
+  };
 };
 
 const toOperationResponse = (
@@ -247,8 +276,11 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const { caller } = audit;
   const rivals =
     actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
+  const waiting = await findFinalTasks(sql, request, caller);
+  // The first erasure locks a row that all queues need. It does so after its selection, unless it must lock joins first.
+  if (waiting.length > 0) requireReplicasWith(sql, 'erasure');
   // Final tasks go before the selection, which then finds those of the joins that have closed meanwhile.
-  const finalTasks = await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller));
+  const finalTasks = await eraseFinalTasks(sql, waiting);
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
@@ -276,6 +308,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
     selection,
     Math.min(limits.operationTasks, maxCount + 1),
   );
+  if (action === 'erase' && waiting.length === 0) requireReplicasWith(sql, 'erasure');
   // The members of a join that was created meanwhile may be covered, and their erasure would close it.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
   checkCount(request, covered + erased.length);
@@ -287,9 +320,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   if (created === null) throw operationNotFound(id);
   const record = { ...created, total: covered + erased.length, done: erased.length };
   storeOperation(sql, record);
-  // The rows that all queues share are locked only now, because the selection can take long.
   await rivals?.exclude(record);
-  if (action === 'erase') requireReplicasWith(sql, 'erasure');
   await markOperationChanged(sql, id);
   if (action === 'erase') await noteErasure(sql, selection.queueIds);
   recordCreation(sql, audit, record);

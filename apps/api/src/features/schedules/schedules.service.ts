@@ -20,6 +20,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { RedactedJson } from '../../http/json.js';
 import { Redaction } from '../../http/redaction.js';
 import { checkPrecondition, type Precondition } from '../../http/responses.js';
+import { hiddenPayload } from '../../http/task-presenter.js';
 import { validate } from '../../http/serves.js';
 import {
   type AuditContext,
@@ -27,6 +28,7 @@ import {
   coversQueue,
   mayCompareSecrets,
   requireSharedThreads,
+  mayRead,
 } from '../../shared/caller.js';
 import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
@@ -120,7 +122,7 @@ export class SchedulesService {
       requireSpecs(configuration, before.record);
       const queue = await lockVisibleQueue(sql, configuration, audit.caller);
       await this.store(sql, { name, before, configuration, queue, audit });
-      return toScheduleResponse(await readAgain(sql, name));
+      return toChangedResponse(await readAgain(sql, name), audit.caller);
     });
   }
 
@@ -243,7 +245,7 @@ export class SchedulesService {
         before: { paused: isPaused, note },
         after: { paused: state.isPaused, note: state.note },
       });
-      return toScheduleResponse(await readAgain(sql, name));
+      return toChangedResponse(await readAgain(sql, name), audit.caller);
     });
   }
 
@@ -449,6 +451,9 @@ const mergeSchedule = (
     task: { ...current.task, payload: currentPayload, ...task },
   });
 };
+
+const toChangedResponse = (schedule: WholeSchedule, caller: Caller): Schedule =>
+  toScheduleResponse(mayRead(caller) ? schedule : { ...schedule, payload: hiddenPayload });
 
 const toScheduleResponse = ({ record, queue, payload, latest }: WholeSchedule): Schedule => {
   const { task, ...configuration } = configurationOut(record.configuration);

@@ -27,20 +27,27 @@ import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import {
+  hiddenPayload,
   toAttemptResponses,
   toHoldResponse,
   toNextStepResponse,
   toTaskResponse,
   toTaskSummaryResponse,
 } from '../../http/task-presenter.js';
-import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
+import {
+  type AuditContext,
+  type Caller,
+  coversQueue,
+  mayRead,
+  requireSharedThreads,
+} from '../../shared/caller.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { SpoolError, taskNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { recordAudit, recordAuditOfTasks } from '../../store/audit-log.js';
 import { markChanged } from '../../store/changes.js';
 import { readDeathHolds, readGoneDeadTasks } from '../../store/death-holds.js';
-import { findOperationOfDead } from '../../store/pending-operations.js';
+import { findOperationOfDead, hidePending } from '../../store/pending-operations.js';
 import { readFailedAttempts } from '../../store/failed-attempts.js';
 import { findQueue, hasLimits, readVisibleQueues, visibleQueueIds } from '../../store/queues.js';
 import { threadKeysOf } from '../../store/thread-scopes.js';
@@ -76,7 +83,10 @@ export class TasksService {
         ...toTaskResponse(task, texts),
         history,
         followUpIds: task.state === 'COMPLETED' ? await readFollowUpIds(sql, id) : undefined,
-        pendingIn: task.state === 'DEAD' ? await findOperationOfDead(sql, id) : undefined,
+        pendingIn:
+          task.state === 'DEAD'
+            ? await hidePending(sql, await findOperationOfDead(sql, id), caller)
+            : undefined,
         holds: (await readDeathHolds(sql, [task])).get(id),
         ...(trace === null ? {} : { traceId: trace.traceId }),
       };
@@ -271,7 +281,8 @@ const rescheduleIn = async (
     before: requestedOf(task),
     after: requestedOf(changed),
   });
-  return toTaskResponse(changed, texts);
+  if (mayRead(audit.caller)) return toTaskResponse(changed, texts);
+  return toTaskResponse({ ...changed, error: null, deadLetter: null }, { ...texts, payload: hiddenPayload });
 };
 
 const deleteIn = async (

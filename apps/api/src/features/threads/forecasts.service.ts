@@ -77,7 +77,7 @@ export class ForecastsService {
           ...(await playLimits(sql, request, caller)),
           ...(await playPriority(sql, request, tasks, copies)),
         ],
-        sideEffects: await sideEffectsOf(sql, request, tasks),
+        sideEffects: await sideEffectsOf(sql, request, tasks, caller),
       };
     });
   }
@@ -87,12 +87,17 @@ const sideEffectsOf = async (
   sql: Sql,
   { action, scheduledAt }: ForecastRequest,
   tasks: readonly TaskRecord[],
+  caller: Caller,
 ): Promise<Forecast['sideEffects']> => {
   if (action === 'limits' || action === 'priority' || tasks.length === 0) return undefined;
   // A forecast deletes live tasks, which an operation calls a purge.
   return await predictSideEffects(
     sql,
-    { action: action === 'delete' ? 'purge' : action, scheduledAt },
+    {
+      action: action === 'delete' ? 'purge' : action,
+      scheduledAt,
+      coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
+    },
     { taskIds: idsOf(tasks) },
   );
 };
