@@ -10,6 +10,7 @@ import { buffer } from 'node:stream/consumers';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import type { CreatedApiKey } from '@spool/contracts';
 import { setUpFolder, until } from '@spool/test-bed/support/eventually.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { commandLine, commandLineOf, failingStream } from './support/command-line.js';
@@ -99,6 +100,62 @@ const behindGateway = async (intercepts: (...given: Parameters<RequestListener>)
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return commandLine({ SPOOL_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
 };
+
+it('spool alerts set keeps the settings of a newer Spool, and leaves out its state', async () => {
+  const known = { type: 'slack', minSeverity: 'warning', queues: ['*'], from: null, to: [] };
+  const state = { name: 'ops', url: '(hidden)', lastSentAt: null, failingSince: null, error: null };
+  const stored = { ...known, ...state, quietHours: { from: 22 }, sentToday: 3 };
+  const accepted = [];
+  const newer = await behindGateway((request, response) => {
+    const send = (status, body) =>
+      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+    const errors = [{ path: '/sentToday', message: 'There is no "sentToday" here.' }];
+    void buffer(request).then((bytes) => {
+      if (request.method === 'GET') return send(200, { items: [stored] });
+      const body = JSON.parse(bytes.toString());
+      if ('sentToday' in body)
+        return send(400, {
+          type: 'x',
+          title: 'x',
+          status: 400,
+          code: 'validation_failed',
+          detail: 'x',
+          requestId: 'x',
+          errors,
+        });
+      accepted.push(body);
+      return send(200, stored);
+    });
+    return true;
+  });
+  expect((await newer.run(['alerts', 'set', 'ops', '--min-severity', 'critical'])).code).toBe(0);
+  expect(accepted).toEqual([
+    { type: 'slack', minSeverity: 'critical', queues: ['*'], quietHours: { from: 22 } },
+  ]);
+});
+
+it.each([
+  ['dead delete', 2],
+  ['bulk purge', 1],
+  ['bulk erase', undefined],
+  ['bulk cancel', undefined],
+])('spool %s --yes bounds its operation by %s', async (command, maxCount) => {
+  const queue = await tasks.makeQueue();
+  await makeDead(tasks, queue, [{}, {}]);
+  await tasks.enqueue(queue);
+  const sent = [];
+  const watched = await behindGateway((request) => {
+    const parts = [];
+    request.on('data', (part) => parts.push(part)).pause();
+    request.on(
+      'end',
+      () => request.method === 'POST' && sent.push(JSON.parse(Buffer.concat(parts).toString())),
+    );
+    return false;
+  });
+  expect((await watched.run([...command.split(' '), '--queue', queue, '--yes', '--no-wait'])).code).toBe(0);
+  expect(sent.filter(({ dryRun }) => !dryRun).map((body) => body.maxCount)).toEqual([maxCount]);
+});
 
 describe('The command line behind a sign-in page', () => {
   it.each(['enqueue orders 1', 'queues', 'tail', 'work orders --exec true'])(

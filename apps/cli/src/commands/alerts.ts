@@ -1,6 +1,6 @@
+import { SpoolProblem } from '@spool/client';
 import {
   alertChannel,
-  splitUnknown,
   alertChannelType,
   healthProblemKind,
   healthProblemSeverity,
@@ -16,7 +16,6 @@ import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, ReportedError, usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
-import { describeUnknown } from './later-settings.js';
 import { printSigningSecret } from './push.js';
 
 const channelColumns: readonly Column<AlertChannel>[] = [
@@ -58,6 +57,29 @@ interface ChannelOptions {
   readonly to?: string[];
 }
 
+type Client = CommandContext['client'];
+
+/**
+ * A PUT resets what it leaves out, so it repeats the members that only a newer Spool knows. A response does not tell
+ * settings from state, but a refusal names the members that are no settings.
+ */
+const putKeepingUnknown = async (
+  { alerts }: Client,
+  name: string,
+  stored: AlertChannel | undefined,
+  settings: Parameters<Client['alerts']['putChannel']>[1],
+): Promise<AlertChannel> => {
+  const unknown = Object.entries(stored ?? {}).filter(([member]) => !(member in alertChannel.shape));
+  try {
+    return await alerts.putChannel(name, { ...Object.fromEntries(unknown), ...settings });
+  } catch (error) {
+    if (!(error instanceof SpoolProblem) || error.code !== 'validation_failed') throw error;
+    const kept = unknown.filter(([member]) => !error.errors.some(({ path }) => path === `/${member}`));
+    if (kept.length === unknown.length) throw error;
+    return await alerts.putChannel(name, { ...Object.fromEntries(kept), ...settings });
+  }
+};
+
 const setChannel = async ({ client, output }: CommandContext, name: string, options: ChannelOptions) => {
   const stored = (await client.alerts.listChannels()).items.find((channel) => channel.name === name);
   const type = options.type ?? stored?.type;
@@ -67,11 +89,8 @@ const setChannel = async ({ client, output }: CommandContext, name: string, opti
     throw usageError(
       'To create a channel or change its type, give --type and either --address or --address-file.',
     );
-  const { unknownPaths } = splitUnknown(alertChannel, stored);
-  if (unknownPaths.length > 0)
-    output.warning(`${describeUnknown(unknownPaths)} Those that are settings of ${name} get their defaults.`);
   const mail = type === 'email' ? stored : undefined;
-  const channel = await client.alerts.putChannel(name, {
+  const channel = await putKeepingUnknown(client, name, stored, {
     type,
     url,
     minSeverity: options.minSeverity ?? stored?.minSeverity,

@@ -16,6 +16,8 @@ const justAfter = (task: DeadTask | undefined): string | undefined =>
 
 /** Finds new deaths by the database's times alone, because this machine's clock may differ. */
 export class DeathWatch {
+  /** Deaths from this time on are new; undefined if no task was dead at the start. */
+  startedAt: string | undefined;
   private from: string | undefined;
   private next: { readonly from: string | undefined; readonly notBeforeMs: number } | null = null;
   private seenIds: ReadonlySet<string> = new Set();
@@ -30,6 +32,7 @@ export class DeathWatch {
   async read(): Promise<DeadTask[]> {
     if (this.next === null) {
       this.from = justAfter(await this.findNewest());
+      this.startedAt = this.from;
       this.next = { from: this.from, notBeforeMs: 0 };
       return [];
     }

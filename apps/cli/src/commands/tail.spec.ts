@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { DeadTask, TaskSummary } from '@spool/contracts';
+import type { TaskSummary } from '@spool/contracts';
+import type { Death } from './departed-deaths.js';
 import { TaskComparison } from './tail.js';
 
 const task = (id: string, state: TaskSummary['state'], attempt = 0): TaskSummary => ({
@@ -15,17 +16,12 @@ const task = (id: string, state: TaskSummary['state'], attempt = 0): TaskSummary
   scheduledAt: '2026-11-30T01:00:00.000Z',
   enqueuedAt: '2026-11-30T01:00:00.000Z',
 });
-const dead = (id: string, diedAt: string): DeadTask => ({
-  ...task(id, 'DEAD', 5),
-  diedAt,
-  error: { type: null, message: 'broken' },
-  group: '0123456789abcdef',
-});
+const dead = (id: string, diedAt: string): Death => ({ at: diedAt, task: task(id, 'DEAD', 5) });
 const seenAt = '2026-11-30T02:00:00.000Z';
 
 const changesBetween = (
-  before: [TaskSummary[], DeadTask[]],
-  now: [TaskSummary[], DeadTask[]],
+  before: [TaskSummary[], Death[]],
+  now: [TaskSummary[], Death[]],
 ): [string, string][] => {
   const comparison = new TaskComparison();
   expect(comparison.compare(...before, seenAt)).toEqual([]);

@@ -1,9 +1,11 @@
-import { compareTaskIds, limits, type DeadTask, type TaskSummary } from '@spool/contracts';
+import { SpoolProblem } from '@spool/client';
+import { compareTaskIds, limits, type TaskSummary } from '@spool/contracts';
 import { Option, type Command } from 'commander';
-import { subcommand } from '../arguments.js';
+import { readAll, subcommand } from '../arguments.js';
 import { whenAllowed, withContext, type CommandContext } from '../context.js';
 import { escapeText, formatError, styled, truncate, type Output, type Style } from '../terminal.js';
 import { DeathWatch } from './death-watch.js';
+import { DepartedDeaths, type Death } from './departed-deaths.js';
 
 const tailEventKinds = [
   'enqueued',
@@ -48,7 +50,7 @@ const changeOf = (now: TaskSummary, before: TaskSummary | undefined): TailEventK
     case 'CANCELLED':
       return ends[now.state];
     case 'DEAD':
-      // Deaths come from the list of dead tasks, which has tasks of any age.
+      // Deaths come from lists of their own, which have tasks of any age.
       return null;
     default:
       // A state of a later release.
@@ -68,9 +70,9 @@ export class TaskComparison {
   private tasks: ReadonlyMap<string, TaskSummary> | null = null;
 
   /** Returns the new deaths and the changes since the previous reading, if there was one, in order of time. */
-  compare(tasks: readonly TaskSummary[], newDeaths: readonly DeadTask[], seenAt: string): TailEvent[] {
-    const deaths = newDeaths.map((task): TailEvent => ({ at: task.diedAt, what: 'died', task }));
-    const events = [...this.compareTasks(tasks, seenAt), ...deaths];
+  compare(tasks: readonly TaskSummary[], newDeaths: readonly Death[], seenAt: string): TailEvent[] {
+    const deaths = newDeaths.map(({ at, task }): TailEvent => ({ at, what: 'died', task }));
+    const events = [...deaths, ...this.compareTasks(tasks, seenAt)];
     return events.sort((left, right) => (left.at < right.at ? -1 : left.at > right.at ? 1 : 0));
   }
 
@@ -117,6 +119,45 @@ const lineOf = ({ at, what, task }: TailEvent, { columns, terminal }: Output): s
   return `${styled(terminal.stdout, styles[what] ?? 'reset', head)}${cut}`;
 };
 
+/** Returns a function that reads the deaths since its previous call. */
+const watchDeaths = (context: CommandContext, queue: string | undefined, { thread, type }: TailOptions) => {
+  const { client, signal } = context;
+  const filter = { queue, threadId: thread };
+  const watch = new DeathWatch(
+    (query) => whenAllowed(context, () => client.deadTasks.list({ ...filter, ...query }, { signal })),
+    type,
+  );
+  const departed = new DepartedDeaths({
+    list: (query) => whenAllowed(context, () => client.tasks.list({ ...filter, type, ...query }, { signal })),
+    get: (id) =>
+      whenAllowed(context, () => client.tasks.get(id, { signal })).catch((error: unknown) => {
+        if (error instanceof SpoolProblem && error.code === 'task_not_found') return null;
+        throw error;
+      }),
+  });
+  return async (): Promise<Death[]> => {
+    const dead = await watch.read();
+    return [
+      ...dead.map((task) => ({ at: task.diedAt, task })),
+      ...(await departed.read(dead, watch.startedAt)),
+    ];
+  };
+};
+
+const warnOfDiscards = async (context: CommandContext, queue: string | undefined): Promise<void> => {
+  const { client, output, signal } = context;
+  const queues = await readAll((paging) =>
+    whenAllowed(context, () => client.queues.list(paging, { signal })),
+  );
+  const names = queues
+    .filter(({ name, deadLetter }) => deadLetter.mode === 'discard' && name === (queue ?? name))
+    .map(({ name }) => name);
+  if (names.length > 0)
+    output.warning(
+      `Deaths in ${names.join(', ')} are not printed, because Spool keeps no record of a discarded task. To see their errors, use spool queues show.`,
+    );
+};
+
 const follow = async (
   context: CommandContext,
   queue: string | undefined,
@@ -125,16 +166,14 @@ const follow = async (
   const { client, output, signal } = context;
   const filter = { queue, threadId: options.thread };
   const comparison = new TaskComparison();
-  const watch = new DeathWatch(
-    (query) => whenAllowed(context, () => client.deadTasks.list({ ...filter, ...query }, { signal })),
-    options.type,
-  );
+  const readDeaths = options.only?.includes('died') === false ? null : watchDeaths(context, queue, options);
+  if (readDeaths !== null) await warnOfDiscards(context, queue);
   for await (const event of client.events.follow({ signal })) {
     const [tasks, deaths] = await Promise.all([
       whenAllowed(context, () =>
         client.tasks.list({ ...filter, type: options.type, limit: limits.listItems }, { signal }),
       ),
-      options.only?.includes('died') === false ? [] : watch.read(),
+      readDeaths?.() ?? [],
     ]);
     const changes = comparison.compare(tasks.items, deaths, new Date().toISOString());
     if (event.kind === 'ready') output.note('Following. Ctrl-C ends it.');
@@ -152,7 +191,7 @@ export const addTail = (program: Command): void => {
   subcommand(
     program,
     'tail [queue]',
-    'Print live events: every task that dies, and every change of the newest 200 tasks',
+    'Print live events: the tasks that die, and every change of the newest 200 tasks',
   )
     .option('--thread <id>', 'only in this thread')
     .option('--type <type>', 'only tasks of this type')

@@ -1,0 +1,56 @@
+import { describe, expect, it } from '@jest/globals';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
+import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { commandLineOf } from './support/command-line.js';
+
+const spool = setUpSpool();
+const calls = new TaskCalls(spool.call);
+const cli = commandLineOf(spool);
+
+const follow = async (queue: string) => {
+  const tail = cli.start('tail', queue, '--only', 'died');
+  await tail.untilPrinted('Following.');
+  return tail;
+};
+
+const printedIds = async (tail) => {
+  tail.signal('SIGINT');
+  return (await tail.ended()).stdout.match(/(?<=task )\d+/g);
+};
+
+const restart = (ids) => spool.call('POST', '/v1/dead-tasks/restart', { ids });
+
+describe('spool tail', () => {
+  it('prints each forwarded death once, also beyond the newest tasks', async () => {
+    const queue = await calls.makeQueue({ deadLetter: { mode: 'forward', queue: await calls.makeQueue() } });
+    await makeDead(calls, queue, [{}]);
+    const tail = await follow(queue);
+    const ids = await makeDead(calls, queue, repeat(450));
+    await tail.untilPrinted(`task ${ids[0]} of ${queue}, broken`);
+    const [last] = await makeDead(calls, queue, [{}]);
+    await tail.untilPrinted(`task ${last} of`);
+    expect(await printedIds(tail)).toEqual([...ids, last]);
+  });
+
+  it('prints a death that was restarted at once, and no death twice or from before its start', async () => {
+    const queue = await calls.makeQueue();
+    const [earlier] = await makeDead(calls, queue, [{}]);
+    const tail = await follow(queue);
+    const [printed] = await makeDead(calls, queue, [{}]);
+    await tail.untilPrinted(`task ${printed} of`);
+    tail.signal('SIGSTOP');
+    const [brief] = await makeDead(calls, queue, [{}]);
+    await restart([earlier, printed, brief]);
+    tail.signal('SIGCONT');
+    await tail.untilPrinted(`task ${brief} of`);
+    expect(await printedIds(tail)).toEqual([printed, brief]);
+  });
+
+  it('warns that it cannot print discarded deaths', async () => {
+    const queue = await calls.makeQueue({ deadLetter: { mode: 'discard' } });
+    const tail = await follow(queue);
+    tail.signal('SIGINT');
+    expect((await tail.ended()).stderr).toContain(`Deaths in ${queue} are not printed`);
+  });
+});
