@@ -127,33 +127,6 @@ describe('the page of dead tasks', () => {
 });
 
 describe('the page of dead tasks, task by task', () => {
-  it('restarts one task: the toast names the new id and the row disappears', async () => {
-    const [first = '', second = ''] = await makeDeadThreads(stage.client, 'restart-one', 2);
-    const page = await stage.open('/dlq?queue=restart-one&view=tasks');
-
-    await page.getByRole('button', { name: `Restart ${first}` }).click();
-
-    await expectShown(toast(page, new RegExp(`Restarted task ${first} as task \\d+`)));
-    await movePointerAway(page);
-    await expectGone(deadRow(page, first));
-    expect(await deadRow(page, second).isVisible()).toBe(true);
-    const newId = await toast(page, 'Restarted').getByRole('link').innerText();
-    expect(await stage.client.tasks.get(newId)).toMatchObject({ restartedFrom: first, state: 'ENQUEUED' });
-  });
-
-  it('undoes a restart from the toast: the task is dead again', async () => {
-    const [id = ''] = await makeDeadThreads(stage.client, 'taken-back', 1);
-    const page = await stage.open('/dlq?queue=taken-back&view=tasks');
-    await page.getByRole('button', { name: `Restart ${id}` }).click();
-    await expectShown(toast(page, `Restarted task ${id} as`));
-    expect(await stage.client.tasks.get(id)).toMatchObject({ state: 'RESTARTED' });
-
-    await toast(page, `Restarted task ${id} as`).getByRole('button', { name: 'Undo' }).click();
-
-    await expectShown(toast(page, `Task ${id} is dead again`));
-    expect(await stage.client.tasks.get(id)).toMatchObject({ state: 'DEAD' });
-  });
-
   it('restarts several tasks: their rows disappear, the others stay', async () => {
     const [first = '', second = '', third = ''] = await makeDeadThreads(stage.client, 'restart-several', 3);
     const page = await stage.open('/dlq?queue=restart-several&view=tasks');

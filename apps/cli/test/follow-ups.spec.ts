@@ -1,3 +1,4 @@
+// @slow It starts many processes for an optional feature.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';

@@ -1,3 +1,4 @@
+// @slow It starts many processes for an optional feature.
 import { describe, expect, it } from '@jest/globals';
 import type { Join, Page, TaskSummary } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';

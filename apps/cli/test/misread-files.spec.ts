@@ -1,3 +1,4 @@
+// @slow It starts many processes for rare mistakes.
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';

@@ -1,3 +1,4 @@
+// @slow It tests a rare behaviour of clients.
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';

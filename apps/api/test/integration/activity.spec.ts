@@ -1,3 +1,4 @@
+// @slow It tests a detail of monitoring.
 import { describe, expect, it } from '@jest/globals';
 import { auditEntry, operation, pageOf } from '@spool/contracts';
 import { callerForQueues, signInNew } from '@spool/test-bed/support/callers.js';

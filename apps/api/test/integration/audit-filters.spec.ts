@@ -1,3 +1,4 @@
+// @slow It tests a detail of the audit log.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { SpoolClient } from '@spool/client';
 import { auditEntry, pageOf } from '@spool/contracts';

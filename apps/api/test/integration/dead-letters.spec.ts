@@ -1,4 +1,3 @@
-// @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { deadTask, limits, pageOf, type Problem } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';

@@ -1,4 +1,3 @@
-// @slow It has many cases on a real database.
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';

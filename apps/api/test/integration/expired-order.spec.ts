@@ -1,3 +1,4 @@
+// @slow It tests a corner of expiry.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';

@@ -1,3 +1,4 @@
+// @slow It concerns only upgrades.
 import { describe, expect, it } from '@jest/globals';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';

@@ -1,3 +1,4 @@
+// @slow It tests extreme values.
 import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { signInAdmin } from '@spool/test-bed/support/callers.js';

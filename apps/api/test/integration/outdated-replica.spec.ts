@@ -1,3 +1,4 @@
+// @slow It concerns only upgrades.
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';

@@ -1,3 +1,4 @@
+// @slow It stages rare races.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { setUpStore, sharesOf } from '@spool/test-bed/support/bare-store.js';

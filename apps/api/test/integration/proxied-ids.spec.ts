@@ -1,3 +1,4 @@
+// @slow It concerns only databases behind a proxy.
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { expect, it } from '@jest/globals';

@@ -1,3 +1,4 @@
+// @slow It tests a detail of monitoring.
 import { describe, expect, it } from '@jest/globals';
 import { limits, pushResponses, recentErrors } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';

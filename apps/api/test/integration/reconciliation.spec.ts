@@ -1,3 +1,4 @@
+// @slow Only damaged rows need these repairs.
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { pino } from 'pino';
 import { z } from 'zod';

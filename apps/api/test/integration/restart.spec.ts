@@ -1,4 +1,3 @@
-// @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { limits, type Problem } from '@spool/contracts';
 import { byHand } from '@spool/test-bed/support/database-faults.js';

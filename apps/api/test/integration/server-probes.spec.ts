@@ -1,3 +1,4 @@
+// @slow Few changes touch the probes of the server.
 import { describe, expect, it } from '@jest/globals';
 import { createConnection } from 'mysql2/promise';
 import { createTestDatabase, forAllTests } from '@spool/test-bed/support/spool.js';

@@ -1,4 +1,3 @@
-// @slow It has many cases on a real database.
 import { describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';
 import * as fc from 'fast-check';

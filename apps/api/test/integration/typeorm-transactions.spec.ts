@@ -1,3 +1,4 @@
+// @slow Few changes touch the query runner.
 import { describe, expect, it } from '@jest/globals';
 import type { EntitySubscriberInterface } from 'typeorm';
 import { countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';

@@ -1,3 +1,4 @@
+// @slow Tracing is optional.
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

@@ -1,3 +1,4 @@
+// @slow It tests rare changes of a queue under a worker.
 import { describe, expect, it } from '@jest/globals';
 import { SpoolClient, type WorkerBehaviour, type WorkerTask } from '@spool/client';
 import { until } from '@spool/test-bed/support/eventually.js';
