@@ -58,6 +58,13 @@ describe('One run of retention removes all but a locked row', () => {
       (id) => [1 + (id % 2), String(id), id],
       "queue_id = 1 AND dedup_key = '0'",
     ],
+    ['awaited_endings', 'id, record, payload, expires_at', (id) => [id, '{}', '1'], 'id = 0'],
+    [
+      'rate_buckets',
+      'queue_id, limit_key, missing_tokens, counted_at, expires_at',
+      (id) => [1, String(id), 1, '2019-01-01'],
+      "queue_id = 1 AND limit_key = '0'",
+    ],
     ['deleted_tasks', 'queue_id, task_id, deleted_at', (id) => [1, id], 'task_id = 0'],
   ])('of %s', async (table, columns, valuesOf, oldest) => {
     const rows = Array.from({ length: 1_100 }, (_, id) => [
