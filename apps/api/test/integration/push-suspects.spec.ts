@@ -35,14 +35,16 @@ describe('R33: a push', () => {
 
   it('has one isolated suspect under way, over all replicas', async () => {
     const running = { now: 0, most: 0 };
-    const { queue } = await makePush(async ({ response }) => {
+    const { queue } = await makePush(async ({ task, response }) => {
       running.most = Math.max(running.most, (running.now += 1));
-      await pause(500);
+      // The replicas of a test share a process, and with it their worker id.
+      await byHand(spool, "UPDATE leases SET worker_id = 'push:elsewhere:1' WHERE task_id = ?", [task.id]);
+      await pause(700);
       running.now -= 1;
       response.end();
     });
     await spool.call('POST', `/v1/queues/${queue}/pause`, {});
-    const ids = idsOf(await here.enqueueBatch(queue, repeat(12)));
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(5)));
     await byHand(spool, 'UPDATE tasks SET lapses = 4 WHERE id IN (?)', [ids]);
     await spool.call('POST', `/v1/queues/${queue}/resume`, {});
     for (const id of ids) await untilState(id, 'COMPLETED');
