@@ -48,7 +48,7 @@ describe.each([
     expect(await get(`threads/${threadId}?queue=${queue}`)).toMatchObject({ deadCount: 1 });
     const [latest] = await workOff(calls, queue);
     const first = await get(`thread-history?${filter}&limit=2`);
-    const rest = await idsAt(`thread-history?${filter}&limit=2&cursor=${first.nextCursor}`);
+    const rest = await idsAt(`thread-history?${filter}&limit=2&cursor=${String(first.nextCursor)}`);
     expect([...first.items.map(({ taskId }) => taskId), ...rest]).toEqual([latest, dead, completed]);
     expect(await idsAt(`threads/${threadId}/history`)).toEqual(
       after === 'installation' ? [latest, dead, completed] : [dead, completed],

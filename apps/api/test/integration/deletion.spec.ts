@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { byHand, countRows, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { expireLeases, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
@@ -10,6 +10,7 @@ import {
   setUpReplicas,
   type TaskLease,
 } from '@spool/test-bed/support/task-calls.js';
+import { UrgentDatabase } from '../../src/database/database.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 
@@ -168,8 +169,10 @@ describe('A deletion during another change', () => {
     const lockingLeases = '%FROM leases l FORCE INDEX (PRIMARY)';
     const deleted = here.delete([id]);
     await outside.untilBlocked(lockingLeases);
+    // A keepalive does not wait in the database. It skips the locked lease, and tries again.
+    const tries = countStatements(spool.application.app.get(UrgentDatabase), /FROM leases l .* SKIP LOCKED/);
     const prolonged = here.keepalive([held]);
-    await outside.untilBlocked(lockingLeases, 2);
+    await until('a second try of the keepalive', () => tries() >= 2);
     await outside.end();
     expect(await deleted).toMatchObject([{ id, status: 'ok' }]);
     expect(await prolonged).toMatchObject([{ id, status: 'error', code: 'task_not_found' }]);
