@@ -66,6 +66,30 @@ export const plan: readonly PlannedWorkload[] = [
     size: { short: 0.2, full: 1 },
   },
   {
+    workload: 'settings-in-many-queues',
+    sides: binlog,
+    rounds: { short: 3, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'settings-on-three-replicas',
+    sides: binlog,
+    rounds: { short: 0, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'large-payloads',
+    sides: binlog,
+    rounds: { short: 0, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
+    workload: 'steady-load-with-limits',
+    sides: binlog,
+    rounds: { short: 0, full: 3 },
+    size: { short: 0.2, full: 1 },
+  },
+  {
     workload: 'steady-load',
     sides: binlog,
     moreSides: [...spool, 'groupmq-fsync'],

@@ -107,6 +107,7 @@ const counters = {
   statements: 'Questions',
   commits: 'Com_commit',
   'logged transactions': 'Binlog_cache_use',
+  'waits for a row lock': 'Innodb_row_lock_waits',
 };
 
 const readStatus = async (url: string): Promise<Map<string, number>> => {

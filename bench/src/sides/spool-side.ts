@@ -17,6 +17,8 @@ import {
 } from './side.js';
 import path from 'node:path';
 
+export type QueueSettings = NonNullable<Parameters<SpoolClient['queues']['put']>[1]>;
+
 /** The queue of every workload. */
 export const queue = 'bench';
 const retryAfterMs = 100;
@@ -75,9 +77,9 @@ export class SpoolSide implements OrdinarySide {
     this.balanced.push(await this.openReplica());
   }
 
-  /** Creates queues with the default configuration, and starts replicas until there are so many. */
-  async prepare(queues: readonly string[], replicas: number): Promise<void> {
-    for (const name of queues) await this.client.queues.put(name);
+  /** Creates queues, and starts replicas until there are so many. */
+  async prepare(queues: readonly string[], replicas: number, settings: QueueSettings = {}): Promise<void> {
+    for (const name of queues) await this.client.queues.put(name, settings);
     while (this.replicas.length < replicas) await this.openReplica();
   }
 

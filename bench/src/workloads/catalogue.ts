@@ -18,6 +18,7 @@ import { sharedRetention } from './growth/shared-retention.js';
 import { isolation } from './isolation.js';
 import { largeJoin } from './join.js';
 import { hour, idle, mixed } from './latency.js';
+import { largePayloads } from './large-payloads.js';
 import { libraries } from './libraries.js';
 import { libraryInManyQueues, pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { maxLive } from './max-live.js';
@@ -25,8 +26,9 @@ import { threadMemory } from './memory.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { postToHandler } from './plain-http.js';
 import { plainRequests } from './plain-requests.js';
+import { queueSettings } from './queue-settings.js';
 import { snapshotInOneThread, snapshotInThreads, snapshotWithoutThreads } from './snapshot.js';
-import { steadyLoad } from './steady-load.js';
+import { steadyLoad, steadyLoadWithLimits } from './steady-load.js';
 import {
   failures,
   freeTasks,
@@ -95,9 +97,13 @@ export const workloads = {
   'max-live': onSpool(maxLive),
   'requests-in-many-queues': onSpool(requestsInManyQueues(1)),
   'requests-on-three-replicas': onSpool(requestsInManyQueues(3)),
+  'settings-in-many-queues': onSpool(queueSettings({ queueCount: 64, replicas: 1 })),
+  'settings-on-three-replicas': onSpool(queueSettings({ queueCount: 8, replicas: 3 })),
+  'large-payloads': onSpool(largePayloads),
   'push-in-many-queues': runnable(pushInManyQueues, openPushingSide),
   'steady-load': runnable(steadyLoad(3), openQueuesSide),
   'steady-load-on-one-replica': runnable(steadyLoad(1), openQueuesSide),
+  'steady-load-with-limits': onSpool(steadyLoadWithLimits),
   isolation: onSpool(isolation(1)),
   'isolation-on-three-replicas': onSpool(isolation(3)),
   'library-in-many-queues': runnable(libraryInManyQueues, openQueuesSide),

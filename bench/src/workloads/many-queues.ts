@@ -2,20 +2,15 @@ import { Ledger } from '../ledger.js';
 import { ratioReading, type Reading, sized, type SizedReading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
 import { RestCaller } from '../sides/rest-caller.js';
-import { callInAnyOrder, callOneByOne, type PushingSide, type QueuesSide } from '../sides/side.js';
-import { type SpoolSide, taskInput } from '../sides/spool-side.js';
-import { type BenchTask, readTask, TaskGenerator } from '../task.js';
+import { callOneByOne, type PushingSide, type QueuesSide } from '../sides/side.js';
+import type { SpoolSide } from '../sides/spool-side.js';
 import { chosenOf } from '../variants.js';
 import { Arrivals } from './arrivals.js';
 import { Parts } from './parts.js';
 import { callers, elapsedMsOf, exchangeAll, measureWarm } from './plain-http.js';
 import { countText, queueNames } from './queue-names.js';
+import { drainInBatches, fillInBatches, Spread } from './spread.js';
 import { rateOf, scaled, type Workload } from './workload.js';
-
-/** Every caller gets the same number of threads. */
-const threadCount = 16 * callers;
-const batchSize = 500;
-const batchesInFlight = 8;
 
 interface Measured {
   readonly rate: Reading;
@@ -40,50 +35,6 @@ const compare = async (
   }
   return all;
 };
-
-/** Tasks in new threads. Each thread has one caller and one queue, whatever the number of queues. */
-class Spread {
-  private static readonly generator = new TaskGenerator();
-  private static count = 0;
-  readonly queues: readonly string[];
-  readonly tasks: readonly BenchTask[];
-
-  constructor(taskCount: number, queueCount: number) {
-    this.queues = queueNames(queueCount);
-    this.tasks = Spread.generator.spread(taskCount, threadCount, `spread-${++Spread.count}`);
-  }
-
-  callerOf(task: BenchTask): number {
-    return this.threadOf(task) % callers;
-  }
-
-  queueOf(task: BenchTask): string {
-    return inTurn(this.queues, this.threadOf(task));
-  }
-
-  private threadOf({ number }: BenchTask): number {
-    return (number - (this.tasks[0]?.number ?? 0)) % threadCount;
-  }
-}
-
-const fillInBatches = ({ client }: SpoolSide, spread: Spread, more: Pick<BenchTask, 'type'>): Promise<void> =>
-  callInAnyOrder(spread.queues, batchesInFlight, async (queue) => {
-    const own = spread.tasks.filter((task) => spread.queueOf(task) === queue);
-    const inputs = own.map((task) => taskInput({ ...more, ...task }));
-    while (inputs.length > 0) await client.tasks.enqueueBatch(queue, inputs.splice(0, batchSize));
-  });
-
-const drainInBatches = ({ client }: SpoolSide, { queues }: Spread, ledger: Ledger): Promise<void> =>
-  callInAnyOrder(queues, batchesInFlight, async (queue) => {
-    const dequeue = { workerId: 'batches', max: batchSize };
-    let complete: { id: string; leaseToken: string }[] = [];
-    do {
-      const { tasks } = await client.tasks.exchange(queue, { complete, dequeue });
-      for (const { payload } of tasks) ledger.begin(readTask(payload));
-      for (const { payload } of tasks) ledger.end(readTask(payload), 'completed');
-      complete = tasks.map(({ id, leaseToken }) => ({ id, leaseToken }));
-    } while (complete.length > 0);
-  });
 
 const callMetrics = {
   enqueue: 'enqueued',
@@ -119,7 +70,7 @@ class PlainCalls {
       );
       await drainInBatches(side, spread, ledger);
     } else {
-      await fillInBatches(side, spread, call === 'types' ? { type } : {});
+      await fillInBatches(side, spread, () => (call === 'types' ? { type } : {}));
       const placeOf = (worker: number) => ({
         rest: inTurn(rests, worker),
         queueName: inTurn(queues, worker),

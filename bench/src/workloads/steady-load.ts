@@ -1,7 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { startProfiles } from '../profiles.js';
-import { type Reading, sized } from '../readings.js';
+import { ratioReading, type Reading, sized } from '../readings.js';
 import type { Endpoint, QueuesSide } from '../sides/side.js';
+import { SpoolQueues } from '../sides/spool-queues.js';
+import type { SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorShare, startProcessorTime } from '../task-costs.js';
 import { chosenOf, durationMsOf } from '../variants.js';
 import { secondsText } from './latency.js';
@@ -63,3 +65,33 @@ export const steadyLoad = (replicas: number): Workload<QueuesSide> => ({
     };
   },
 });
+
+const limitedLoad = 100;
+
+export const steadyLoadWithLimits: Workload<SpoolSide> = {
+  title: `${limitedLoad} tasks per second in ${queues.length} limited queues, 3 replicas`,
+  purpose: 'How much longer a task waits when its queue has a `maxInProgress` that is never reached.',
+  async run(spool, size, endpoint, choice) {
+    const side = new SpoolQueues(spool);
+    await side.prepare([], 3);
+    const durationMs = durationMsOf(fullDurationMs, size, choice);
+    const [readings, violations]: [Reading[], string[]] = [[], []];
+    for (const [part, limits] of [
+      ['without a limit', {}],
+      ['with a limit', { maxInProgress: 1_000 }],
+    ] as const) {
+      const names = queues.map((name) => `${name}-${Object.keys(limits).length}`);
+      await spool.prepare(names, 3, { limits });
+      const traffic = new Traffic(side, names);
+      const stopWorkers = traffic.startWorkers();
+      await traffic.run(limitedLoad, durationMs);
+      await pause(restMs);
+      readings.push(...(await measure(side, endpoint, part, () => traffic.run(limitedLoad, durationMs))));
+      violations.push(...(await stopWorkers()), ...traffic.violations());
+    }
+    const [plain, limited] = readings.filter(({ metric }) => metric.endsWith('median'));
+    if (plain !== undefined && limited !== undefined)
+      readings.push(ratioReading('time to the start: with a limit ÷ without', limited, plain));
+    return { readings: sized(secondsText(durationMs / 1_000), readings), violations };
+  },
+};

@@ -44,7 +44,10 @@ export class Traffic {
   private delaysMs: number[] = [];
   private sent = 0;
 
-  constructor(private readonly side: QueuesSide) {}
+  constructor(
+    private readonly side: QueuesSide,
+    private readonly names = queues,
+  ) {}
 
   private readonly handle = async (payload: unknown): Promise<void> => {
     const task = readTask(payload);
@@ -59,7 +62,7 @@ export class Traffic {
 
   /** Returns the function that stops the workers, and resolves with their errors. */
   startWorkers(): () => Promise<string[]> {
-    const stops = queues.flatMap((queue) =>
+    const stops = this.names.flatMap((queue) =>
       Array.from({ length: workersPerQueue }, () => this.side.startWorker(queue, slots, this.handle)),
     );
     return async () => {
@@ -122,11 +125,11 @@ export class Traffic {
   }
 
   private async runTask(drawn: number): Promise<void> {
-    const task = this.generator.next(`thread-${++this.sent}`);
+    const task = this.generator.next(`${this.names[0]}-${++this.sent}`);
     const finished = new Promise<void>((finish) => {
       this.unfinished.set(task.number, { sentAtMs: performance.now(), finish });
     });
-    await this.side.add(task, inTurn(queues, Math.floor(drawn * queues.length)));
+    await this.side.add(task, inTurn(this.names, Math.floor(drawn * this.names.length)));
     await finished;
   }
 }
