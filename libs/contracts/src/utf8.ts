@@ -1,4 +1,5 @@
 const longestUtf8PerCodeUnit = 3;
+const beyondAscii = /[\u0080-\uFFFF]/;
 
 /** Whether the surrogate at an index has its counterpart. */
 const isSurrogatePair = (text: string, index: number): boolean => {
@@ -10,7 +11,7 @@ const isSurrogatePair = (text: string, index: number): boolean => {
 
 /** The length of a text in UTF-8 bytes. A text that cannot exceed `enough` bytes is not counted exactly. */
 export const utf8Bytes = (text: string, enough = 0): number => {
-  if (text.length * longestUtf8PerCodeUnit <= enough) return text.length;
+  if (text.length * longestUtf8PerCodeUnit <= enough || !beyondAscii.test(text)) return text.length;
   let bytes = text.length;
   for (let index = 0; index < text.length; index += 1) {
     const unit = text.charCodeAt(index);

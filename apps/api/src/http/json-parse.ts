@@ -1,6 +1,8 @@
+import { isUtf8 } from 'node:buffer';
 import { limits, PreparedJson } from '@spool/contracts';
 import { markNumbers, prepareExact } from '../shared/exact-json.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
+import { parseCompact } from './compact-json.js';
 import { jsonMembers, JsonScan, type KeptNumbers } from './json-scan.js';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -87,6 +89,18 @@ const prepare = (task: unknown): unknown => {
   return task;
 };
 
+/** A smaller part has too few values for {@link parseCompact} to gain anything. */
+const compactFromBytes = 1_024;
+
+const tryCompact = (
+  text: string,
+  { keptNumbers }: Pick<JsonPart, 'keptNumbers'>,
+  isBatch: boolean,
+): unknown =>
+  text.length < compactFromBytes
+    ? null
+    : parseCompact(text, { isBatch, keepsNumbers: keptNumbers !== 'none' });
+
 /** A smaller body is parsed in one go, as one payload of that size would be. */
 const onePartBytes = limits.payloadBytes;
 /** How long a body may keep the event loop at a time. */
@@ -117,6 +131,11 @@ class Turns {
 /** Parses a body or an item of a batch in steps, so that keepalives are not kept waiting. */
 const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown> => {
   const text = decode(part.bytes, part.path);
+  const compact = tryCompact(text, part, false);
+  if (compact !== null) {
+    await turns.next();
+    return prepare(compact);
+  }
   const value = parseText(text, part.path);
   await turns.next();
   checkMembers(part, value);
@@ -174,6 +193,26 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
   if (bytes.length > onePartBytes)
     return scan.items.length === 0 ? await parseLarge(part) : await parseBatch(bytes, scan);
   const text = decode(part.bytes, part.path);
+  return (scan.items.length > 0 ? tryCompact(text, part, true) : null) ?? parseWhole(text, part);
+};
+
+/** Whether a body that is no batch is large enough for {@link parseUnscanned} to gain, and too small to exceed a bound. */
+export const mayStayUnscanned = (bytes: number): boolean =>
+  bytes >= compactFromBytes && bytes <= onePartBytes;
+
+/** The same as {@link parseBody} for a body that `scan` has not seen. Only an unusual or invalid body needs the scan. */
+export const parseUnscanned = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
+  const compact = isUtf8(bytes) ? tryCompact(bytes.toString('utf8'), scan, false) : null;
+  if (compact !== null) return compact;
+  scan.write(bytes);
+  return await parseBody(scan.end(), scan);
+};
+
+/** Parses scanned JSON that is no request, so that a member named `payload` is nothing special. Throws `validation_failed`. */
+export const parseValue = (bytes: Buffer, { members, keptNumbers }: JsonScan): unknown =>
+  parseWhole(decode(bytes, ''), { bytes, members, path: '', keptNumbers });
+
+const parseWhole = (text: string, part: JsonPart): unknown => {
   const value = parseText(text, part.path);
   checkMembers(part, value);
   if (part.keptNumbers === 'members') keepNumbers(value, text);

@@ -20,7 +20,7 @@ const otherNumberBytes: ReadonlySet<number> = new Set([minus, 0x2b, 0x45, 0x65])
 
 /** A double keeps any 15 decimal digits. */
 const exactCharacters = 15;
-const numberForm = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
+export const numberForm = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
 
 /** The issue of a number. A short text that is no number in JSON has none here, because the parser rejects it. */
 const findLoss = (text: string): string | null => {

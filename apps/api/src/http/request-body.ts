@@ -3,7 +3,7 @@ import type { Readable } from 'node:stream';
 import { bodyBytesOf, limits } from '@spool/contracts';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { SpoolError } from '../shared/spool-error.js';
-import { invalidBody, parseBody, turnMs } from './json-parse.js';
+import { invalidBody, mayStayUnscanned, parseBody, parseUnscanned, turnMs } from './json-parse.js';
 import { JsonScan } from './json-scan.js';
 import { asksForExactNumbers, checkNumbersHeader } from './numbers-header.js';
 
@@ -32,7 +32,7 @@ export interface ArrivingBody {
   readonly mostBytes: number;
   /** Counts bytes that are kept in memory. May throw. */
   readonly addBytes: (bytes: number) => void;
-  readonly scan: JsonScan;
+  readonly scan: Pick<JsonScan, 'write' | 'end'>;
 }
 
 /**
@@ -103,6 +103,11 @@ const takeBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): Buffer =
   return scan.end();
 };
 
+const collector = (): ArrivingBody['scan'] => {
+  const chunks: Buffer[] = [];
+  return { write: (chunk) => void chunks.push(chunk), end: () => Buffer.concat(chunks) };
+};
+
 /** Encodings that would change the body's bytes. An encoded body is refused by the name of its encoding. */
 const checkEncoding = ({ headers }: FastifyRequest): void => {
   const { 'content-encoding': content = 'identity', 'transfer-encoding': transfer = 'chunked' } = headers;
@@ -124,15 +129,19 @@ const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): P
   checkEncoding(request);
   checkNumbersHeader(request.headers);
   const mostBytes = bodyBytesOf(request.routeOptions.config.spoolRoute);
-  if (Number(request.headers['content-length'] ?? 0) > mostBytes) throw tooLarge(mostBytes);
+  const declaredBytes = Number(request.headers['content-length'] ?? 0);
+  if (declaredBytes > mostBytes) throw tooLarge(mostBytes);
+  const isBatch = mostBytes === limits.requestBodyBytes;
   const scan = new JsonScan(
-    mostBytes === limits.requestBodyBytes ? 'batch' : 'one',
+    isBatch ? 'batch' : 'one',
     asksForExactNumbers(request.headers) ? 'members' : 'none',
   );
+  const scansLater = !isBatch && mayStayUnscanned(declaredBytes);
   const addBytes = (bytes: number): void => request.load?.addBytes(bytes);
-  const body = { stream, mostBytes, addBytes, scan };
+  const body = { stream, mostBytes, addBytes, scan: scansLater ? collector() : scan };
   const hasArrived = stream.complete && !stream.destroyed && stream.readableLength <= smallBodyBytes;
-  return await parseBody(hasArrived ? takeBody(body) : await readBody(body), scan);
+  const bytes = hasArrived ? takeBody(body) : await readBody(body);
+  return await (scansLater ? parseUnscanned(bytes, scan) : parseBody(bytes, scan));
 };
 
 /** Reads bodies of JSON and of its merge patch, with any parameters. Other types get 415. */

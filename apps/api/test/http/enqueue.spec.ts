@@ -116,6 +116,17 @@ const enqueue = async (payload: string) => {
   const text = `{"tasks":[${filler},{"payload":${payload}}]}`;
   const batch = await spool.call<Problem>('POST', `/v1/queues/${queue}/tasks/batch`, text);
   expect(batch.status).toBe(one.status);
+  // A body of some kilobytes is checked without being parsed.
+  const padded = await spool.call<Problem>(
+    'POST',
+    `/v1/queues/${queue}/tasks`,
+    `{"payload":${payload}}`.padEnd(2_000),
+  );
+  expect([padded.status, padded.body.errors, padded.body.payload]).toEqual([
+    one.status,
+    one.body.errors,
+    one.body.payload,
+  ]);
   if (one.status === 201) {
     const { id } = task.parse(one.body);
     const response = await fetch(`${spool.url}/v1/tasks/${id}`, {

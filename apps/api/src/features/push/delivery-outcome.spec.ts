@@ -25,6 +25,7 @@ describe('The response of a receiver', () => {
     ['{"id":12345678901234567890}', '{"id":12345678901234567890}'],
     ['{"result": [1e400, 19.90]}', '{"result":[1e400,19.90]}'],
     ['[19.90]', '[19.9]'],
+    [`{"payload":[${'1,'.repeat(1_000)}1]}`, `{"payload":[${'1,'.repeat(1_000)}1]}`],
     ['1e400,"a":1', undefined],
     ['1'.repeat(limits.numberCharacters + 1), undefined],
     ['{"a":1,"a":2}', undefined],
@@ -32,12 +33,12 @@ describe('The response of a receiver', () => {
     ['['.repeat(101) + ']'.repeat(101), undefined],
     [JSON.stringify('x'.repeat(limits.resultBytes - 2)), JSON.stringify('x'.repeat(limits.resultBytes - 2))],
     [JSON.stringify('x'.repeat(limits.resultBytes - 1)), undefined],
-  ])('completes, with a result only if a worker could send it (%#)', async (body, result) => {
-    expect(await answered(201, body)).toEqual({ kind: 'completed', result, mayStillRun: false });
+  ])('completes, with a result only if a worker could send it (%#)', (body, result) => {
+    expect(answered(201, body)).toEqual({ kind: 'completed', result, mayStillRun: false });
   });
 
-  it('has no result where its body broke off', async () => {
-    expect(await answered(200, '12', { isWhole: false, hasEnded: false })).toEqual({
+  it('has no result where its body broke off', () => {
+    expect(answered(200, '12', { isWhole: false, hasEnded: false })).toEqual({
       kind: 'completed',
       result: undefined,
       mayStillRun: true,
@@ -51,27 +52,24 @@ describe('The response of a receiver', () => {
     [503, 1_000, true],
     [408, 999, false],
     [408, 1_000, true],
-  ])(
-    '%d after %d ms is retried, and its handler may still run: %p',
-    async (status, durationMs, mayStillRun) => {
-      expect(await answered(status, `${'x'.repeat(1_023)}ü`, { durationMs })).toMatchObject({
-        error: { type: `HTTP_${status}`, message: 'x'.repeat(1_023) },
-        retryable: true,
-        mayStillRun,
-      });
-    },
-  );
+  ])('%d after %d ms is retried, and its handler may still run: %p', (status, durationMs, mayStillRun) => {
+    expect(answered(status, `${'x'.repeat(1_023)}ü`, { durationMs })).toMatchObject({
+      error: { type: `HTTP_${status}`, message: 'x'.repeat(1_023) },
+      retryable: true,
+      mayStillRun,
+    });
+  });
 
-  it('is the handler’s own where it has Spool-Retry', async () => {
-    expect(await answered(502, '', { headers: { 'spool-retry': 'later' } })).toMatchObject({
+  it('is the handler’s own where it has Spool-Retry', () => {
+    expect(answered(502, '', { headers: { 'spool-retry': 'later' } })).toMatchObject({
       retryable: true,
       mayStillRun: false,
     });
   });
 
-  it('has a date in Retry-After that counts by its own clock', async () => {
+  it('has a date in Retry-After that counts by its own clock', () => {
     const headers = { date: 'Tue, 01 Dec 2020 00:00:00 GMT', 'retry-after': 'Tue, 01 Dec 2020 00:02:00 GMT' };
-    expect(await answered(503, '', { headers })).toMatchObject({ retryAfterMs: 120_000 });
+    expect(answered(503, '', { headers })).toMatchObject({ retryAfterMs: 120_000 });
   });
 
   it.each([

@@ -8,7 +8,7 @@ import {
   parseRetryAfter,
 } from '@spool/contracts';
 import type { Answer, PostResult } from '../../outbound/answer.js';
-import { parseBody } from '../../http/json-parse.js';
+import { parseValue } from '../../http/json-parse.js';
 import { JsonScan, type KeptNumbers } from '../../http/json-scan.js';
 import { parseExact, prepareExact } from '../../shared/exact-json.js';
 
@@ -55,11 +55,11 @@ export const retryAfterMsOf = (header: string | undefined, nowMs: number): numbe
   return delayMs >= minRetryAfterMs ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
 };
 
-const parseResult = async (body: Buffer, numbers: KeptNumbers): Promise<CompleteItem['result']> => {
+const parseResult = (body: Buffer, numbers: KeptNumbers): CompleteItem['result'] => {
   try {
     const scan = new JsonScan('one', numbers);
     scan.write(body);
-    const value = await parseBody(scan.end(), scan);
+    const value = parseValue(scan.end(), scan);
     return completeItem.shape.result.parse(
       numbers === 'all' ? prepareExact(parseExact(body.toString())) : value,
     );
@@ -69,9 +69,9 @@ const parseResult = async (body: Buffer, numbers: KeptNumbers): Promise<Complete
 };
 
 /** A body is a result if a call of complete would accept it as one: without `Spool-Numbers`, or else with it (N3). */
-const resultOf = async ({ body, isWhole }: Answer): Promise<CompleteItem['result']> => {
+const resultOf = ({ body, isWhole }: Answer): CompleteItem['result'] => {
   if (!isWhole || body.length === 0) return undefined;
-  return (await parseResult(body, 'none')) ?? (await parseResult(body, 'all'));
+  return parseResult(body, 'none') ?? parseResult(body, 'all');
 };
 
 /** No gateway knows the header `Spool-Retry`, so a response with it is the handler's own. */
@@ -81,10 +81,10 @@ const mayStillRunAfter = ({ status, headers, hasEnded }: Answer, durationMs: num
   return !hasEnded || (isOfGateway && headers['spool-retry'] === undefined);
 };
 
-export const outcomeOf = async (
+export const outcomeOf = (
   result: PostResult,
   { nowMs, durationMs }: { readonly nowMs: number; readonly durationMs: number },
-): Promise<DeliveryOutcome> => {
+): DeliveryOutcome => {
   if (result.kind === 'refused') return { kind: 'refused', reason: result.message };
   if (result.kind !== 'answered') {
     const error = { type: errorTypes[result.kind], message: result.message };
@@ -98,8 +98,7 @@ export const outcomeOf = async (
   }
   const { status, headers } = result;
   const mayStillRun = mayStillRunAfter(result, durationMs);
-  if (status >= 200 && status < 300)
-    return { kind: 'completed', result: await resultOf(result), mayStillRun };
+  if (status >= 200 && status < 300) return { kind: 'completed', result: resultOf(result), mayStillRun };
   return {
     kind: 'failed',
     error: {

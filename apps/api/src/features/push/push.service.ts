@@ -114,7 +114,7 @@ export class PushService {
     );
     receiver.endpoint.close();
     const durationMs = Math.round(performance.now() - startedAtMs);
-    const outcome = await outcomeOf(result, { nowMs: Date.now(), durationMs });
+    const outcome = outcomeOf(result, { nowMs: Date.now(), durationMs });
     const refusal = outcome.kind === 'refused' ? { type: 'ADDRESS_REFUSED', message: outcome.reason } : null;
     return {
       delivered: outcome.kind === 'completed',

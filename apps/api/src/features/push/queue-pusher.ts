@@ -126,7 +126,7 @@ export class QueuePusher implements SlotHost {
     const durationMs = performance.now() - startedAtMs;
     // The slots whose responses arrived together then report in one transaction.
     await endOfTurn();
-    const outcome = await outcomeOf(result, { nowMs: Date.now(), durationMs });
+    const outcome = outcomeOf(result, { nowMs: Date.now(), durationMs });
     const averageMs = this.averageMs ?? durationMs;
     this.averageMs = averageMs + (durationMs - averageMs) * weightOfLatest;
     this.parts.observe(outcome, durationMs);

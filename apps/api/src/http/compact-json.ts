@@ -1,0 +1,223 @@
+/**
+ * A payload is stored as the text that `JSON.stringify(JSON.parse(sent))` returns. For an ordinary payload, one pass over
+ * the text can check it and write the same text, without building its thousands of values. This module gives up on
+ * anything unusual or invalid, so the ordinary parser still decides every refusal and its message.
+ */
+import { findNumberTextIssue, isPlainNumber, limits, PreparedJson } from '@spool/contracts';
+import { jsonMembers, numberForm } from './json-scan.js';
+
+const space = 0x20;
+const quote = 0x22;
+const comma = 0x2c;
+const zero = 0x30;
+const nine = 0x39;
+const colon = 0x3a;
+const openBracket = 0x5b;
+const backslash = 0x5c;
+const closeBracket = 0x5d;
+const openBrace = 0x7b;
+const closeBrace = 0x7d;
+const point = 0x2e;
+const literals: ReadonlyMap<number, string> = new Map(
+  ['true', 'false', 'null'].map((word) => [word.charCodeAt(0), word]),
+);
+/** Each key is compared with all earlier keys of its object. */
+const mostKeys = 200;
+/** A double keeps any 15 decimal digits. */
+const exactDigits = 15;
+
+const isDigit = (code: number): boolean => code >= zero && code <= nine;
+const isSpace = (code: number): boolean => code === space || code === 0x0a || code === 0x0d || code === 0x09;
+/** A digit, a point, a sign or the letter of an exponent. */
+const isOfNumber = (code: number): boolean =>
+  isDigit(code) || code === point || code === 0x2d || code === 0x2b || code === 0x65 || code === 0x45;
+
+export interface Compacting {
+  /** Whether the body has lists of items, whose members hold JSON values too. */
+  readonly isBatch: boolean;
+  readonly keepsNumbers: boolean;
+}
+
+/** Each method reads one part of the text, and returns false to give up. */
+class Compactor {
+  /** The compact texts of the JSON members. The output has `[0]` in place of the first, and so on. */
+  readonly members: string[] = [];
+  private at = 0;
+  private output = '';
+  /** The text before this place is in the output. */
+  private copied = 0;
+  /** The hashes of the keys of all open objects. */
+  private readonly keyHashes: number[] = [];
+  private keyCount = 0;
+
+  constructor(
+    private readonly text: string,
+    private readonly options: Compacting,
+  ) {}
+
+  run(): string | null {
+    if (this.next() !== openBrace || !this.object(1, true) || !Number.isNaN(this.next())) return null;
+    return this.takeOutput();
+  }
+
+  /** `hasItems`: the value is a member of a batch's body, or an element of such a member. */
+  private value(depth: number, hasItems = false): boolean {
+    const code = this.next();
+    if (code === quote) return this.string();
+    if (code === openBrace) return this.object(depth + 1, hasItems && depth === 2);
+    if (code === openBracket) return this.array(depth + 1, hasItems && depth === 1);
+    if (isOfNumber(code)) return this.number();
+    const literal = literals.get(code);
+    if (literal === undefined || !this.text.startsWith(literal, this.at)) return false;
+    this.at += literal.length;
+    return true;
+  }
+
+  /** `isTask`: the object is the body or an item of a batch, so its `payload`, `result` and `progress` are taken out. */
+  private object(depth: number, isTask: boolean): boolean {
+    this.at += 1;
+    if (depth > limits.payloadLevels) return false;
+    if (this.take(closeBrace)) return true;
+    const firstKey = this.keyCount;
+    do {
+      if (this.next() !== quote) return false;
+      const start = this.at + 1;
+      if (!this.key(firstKey)) return false;
+      const isJsonMember = isTask && jsonMembers.has(this.text.slice(start, this.at - 1));
+      if (!this.take(colon)) return false;
+      if (!(isJsonMember ? this.jsonMember(depth) : this.value(depth, depth === 1 && this.options.isBatch)))
+        return false;
+    } while (this.take(comma));
+    this.keyCount = firstKey;
+    return this.take(closeBrace);
+  }
+
+  private array(depth: number, hasItems: boolean): boolean {
+    this.at += 1;
+    if (depth > limits.payloadLevels) return false;
+    if (this.take(closeBracket)) return true;
+    do if (!this.value(depth, hasItems)) return false;
+    while (this.take(comma));
+    return this.take(closeBracket);
+  }
+
+  private jsonMember(depth: number): boolean {
+    const code = this.next();
+    if (code !== openBrace && code !== openBracket) return this.value(depth);
+    const before = this.takeOutput();
+    if (!this.value(depth)) return false;
+    const index = this.members.push(this.takeOutput()) - 1;
+    this.output = `${before}[${index}]`;
+    return true;
+  }
+
+  private key(firstKey: number): boolean {
+    const { text, keyHashes } = this;
+    let at = this.at + 1;
+    // JavaScript moves keys that are whole numbers to the front of their object.
+    if (isDigit(text.charCodeAt(at)) || this.keyCount - firstKey === mostKeys) return false;
+    let hash = 0;
+    for (let code = text.charCodeAt(at); code !== quote; code = text.charCodeAt(++at)) {
+      if (!(code >= space) || code === backslash) return false;
+      hash = (Math.imul(hash, 131) + code) & 0x3fff_ffff;
+    }
+    this.at = at + 1;
+    // Two keys with one hash are probably the same key, which the parser reports.
+    for (let key = firstKey; key < this.keyCount; key += 1) if (keyHashes[key] === hash) return false;
+    keyHashes[this.keyCount++] = hash;
+    return true;
+  }
+
+  private string(): boolean {
+    const { text, at: start } = this;
+    let at = start + 1;
+    let hasEscapes = false;
+    for (let code = text.charCodeAt(at); code !== quote; code = text.charCodeAt(++at)) {
+      // Behind the end of the text, the code is NaN.
+      if (!(code >= space)) return false;
+      if (code !== backslash) continue;
+      hasEscapes = true;
+      at += 1;
+    }
+    this.at = at + 1;
+    if (!hasEscapes) return true;
+    try {
+      this.replace(start, JSON.stringify(JSON.parse(text.slice(start, this.at))));
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  private number(): boolean {
+    const { text, at: start } = this;
+    let at = start;
+    while (isDigit(text.charCodeAt(at))) at += 1;
+    const startsWithZero = text.charCodeAt(start) === zero;
+    let isShortest = at === start + 1 || (at > start && !startsWithZero);
+    if (text.charCodeAt(at) === point) {
+      do at += 1;
+      while (isDigit(text.charCodeAt(at)));
+      const last = text.charCodeAt(at - 1);
+      isShortest &&= !startsWithZero && last !== zero && last !== point;
+    }
+    const end = at;
+    while (isOfNumber(text.charCodeAt(at))) at += 1;
+    this.at = at;
+    // Most numbers are short, and have no sign, exponent or spare zero. JavaScript writes those as they are.
+    if (isShortest && at === end && at - start <= exactDigits) return true;
+    const number = text.slice(start, at);
+    if (isPlainNumber(number)) return true;
+    if (this.options.keepsNumbers || !numberForm.test(number) || findNumberTextIssue(number) !== null)
+      return false;
+    this.replace(start, String(Number(number)));
+    return true;
+  }
+
+  /** Passes white space, and returns the code of the next character. */
+  private next(): number {
+    const { text, at: start } = this;
+    if (text.charCodeAt(start) > space) return text.charCodeAt(start);
+    while (isSpace(text.charCodeAt(this.at))) this.at += 1;
+    this.replace(start, '');
+    return text.charCodeAt(this.at);
+  }
+
+  private take(code: number): boolean {
+    if (this.next() !== code) return false;
+    this.at += 1;
+    return true;
+  }
+
+  /** Writes something else for the text from a place up to the present one. */
+  private replace(start: number, replacement: string): void {
+    this.output += this.text.slice(this.copied, start) + replacement;
+    this.copied = this.at;
+  }
+
+  private takeOutput(): string {
+    this.replace(this.at, '');
+    const { output } = this;
+    this.output = '';
+    return output;
+  }
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Parses a body or an item of a batch, with a {@link PreparedJson} for each JSON member that is an object or a list. Null if it gives up. */
+export const parseCompact = (text: string, options: Compacting): Record<string, unknown> | null => {
+  const compactor = new Compactor(text, options);
+  const frame = compactor.run();
+  const body: unknown = frame === null ? null : JSON.parse(frame);
+  if (!isRecord(body)) return null;
+  const lists = options.isBatch ? Object.values(body).filter((value) => Array.isArray(value)) : [];
+  for (const task of [body, ...lists.flat().filter(isRecord)])
+    for (const name of jsonMembers) {
+      const place = task[name];
+      if (Array.isArray(place))
+        task[name] = new PreparedJson(null, () => compactor.members[Number(place[0])] ?? '');
+    }
+  return body;
+};
