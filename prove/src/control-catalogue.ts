@@ -75,10 +75,9 @@ const threadLock: Layer = {
   edits: [
     api(
       'store/threads.js',
-      'export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;',
-      'export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;',
+      'const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;',
+      'const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;',
     ),
-    api('core/transaction/locked-tasks.js', 'if (locations.length === 1 && typeof', 'if (false && typeof'),
   ],
 };
 
@@ -213,14 +212,14 @@ export const controls: readonly Control[] = [
         edits: [
           api(
             'core/claim/claim.js',
-            'if (queue === undefined || queue.isPaused || requests.length === 0)',
-            'if (queue === undefined || requests.length === 0)',
+            'if (queue === undefined || queue.isPaused || group.requests.length === 0)',
+            'if (queue === undefined || group.requests.length === 0)',
           ),
         ],
       },
       {
         name: 'the look after the rows are locked',
-        edits: [api('core/claim/claim.js', 'if (queueNow.queue.isPaused)', 'if (false)')],
+        edits: [api('core/claim/claim.js', 'if (queue.isPaused)', 'if (false)')],
       },
     ],
     reason: /^R14: /,
@@ -436,16 +435,16 @@ export const controls: readonly Control[] = [
   {
     name: 'an exchange that meets a pause answers without settling',
     layers: wrongApi(
-      'core/claim/exchange.js',
-      'const results = await applyReports(transaction, reports);',
-      "const results = groups.some(({ queueName })=>transaction.cache.queueNamed(queueName)?.isPaused) && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports);",
+      'core/claim/worker-calls.js',
+      'await applyReports(transaction, reports)',
+      "groups.some(({ queueName })=>transaction.cache.queueNamed(queueName)?.isPaused) && reports.running.length === 0 ? { settled: reports.items.map(({ id })=>({ outcome: { kind: 'completed', id, result: null }, promoted: {}, refusal: null })), running: [] } : await applyReports(transaction, reports)",
     ),
     reason: /^(order|R1|R12|R13): /,
     trouble: 'pauses',
   },
   {
-    name: 'an exchange does not count the attempt of a successor',
-    layers: wrongApi('store/threads.js', 'ready === null ? 1 : 0', '0'),
+    name: 'a claim does not count the attempt',
+    layers: wrongApi('store/ready-index.js', 't.attempt = t.attempt + 1', 't.attempt = t.attempt'),
     reason: /^(order|audit|R5): /,
     trouble: 'none',
     needsMinutes: true,
@@ -532,7 +531,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'the claims of a limited queue do not take turns',
-    layers: wrongApi('core/claim/limited-claim.js', 'lockLimits(sql, queue.id);', ''),
+    layers: wrongApi('core/claim/claim.js', 'lockLimits(sql, limited);', ''),
     reason: /^L[12]: /,
     trouble: 'none',
     workload: 'limits',
@@ -542,8 +541,8 @@ export const controls: readonly Control[] = [
     name: 'a completed task keeps its slot',
     layers: wrongApi(
       'store/limit-usage.js',
-      '${fromLeases} GROUP BY',
-      'FROM (SELECT queue_id, limit_key FROM leases UNION ALL SELECT queue_id, limit_key FROM finished_tasks) l WHERE queue_id = ? GROUP BY',
+      'FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?)',
+      'FROM (SELECT queue_id, limit_key FROM leases UNION ALL SELECT queue_id, limit_key FROM finished_tasks) l WHERE queue_id IN (?)',
     ),
     reason: /^L5: /,
     trouble: 'none',
@@ -647,7 +646,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a bookmark never goes back for the tasks of other replicas',
-    layers: wrongApi('core/transaction/bookmarks.js', 'this.notice(firstMs);', ''),
+    layers: wrongApi('store/bookmarks.js', 'this.notice(firstMs);', ''),
     reason: /^stuck: another replica overlooks task/,
     trouble: 'none',
     workload: 'early-tasks',
@@ -720,7 +719,7 @@ export const controls: readonly Control[] = [
         name: 'the checks of the claim',
         edits: [
           api('store/expiry-checks.js', 't.expiry > NOW(3)', 'TRUE'),
-          api('core/claim/claim.js', '!isExpiredAt(task, queueNow.nowMs)', 'true'),
+          api('core/claim/claim.js', '!isExpiredAt(task, nowMs)', 'true'),
         ],
       },
     ],

@@ -5,7 +5,7 @@ import { ScheduleModule } from '@nestjs/schedule';
 import { getDataSourceToken, TypeOrmModule } from '@nestjs/typeorm';
 import type { Logger } from 'pino';
 import { type Config, CONFIG, serviceUrl } from './config/config.js';
-import { Claims } from './core/claim/claims.js';
+import { WorkerCalls } from './core/claim/worker-calls.js';
 import { LongPollQueues } from './core/claim/long-poll-queues.js';
 import { RefusedLeases } from './core/claim/refused-leases.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
@@ -189,7 +189,7 @@ const services: Provider[] = [
   JoinsService,
   KeepaliveService,
   LeaseCheckService,
-  Claims,
+  WorkerCalls,
   LongPollQueues,
   LongReads,
   Notifier,

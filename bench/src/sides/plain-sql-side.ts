@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { systemAuditContext } from '@spool/api/shared/caller.js';
 import type { ClaimedTask } from '@spool/api/core/claim/lease-tasks.js';
-import { exchangeTasks } from '@spool/api/core/claim/exchange.js';
+import { applyReports } from '@spool/api/core/change/report.js';
+import { claimTasks } from '@spool/api/core/claim/claim.js';
 import { arrivalOf, insertPlaced, placeTasks } from '@spool/api/core/change/insert.js';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
@@ -78,9 +79,10 @@ export class PlainSqlSide implements Side {
       ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
     );
     const requests = max === 0 ? [] : [{ max, workerId, keepaliveTimeoutMs: null }];
-    const { claims } = await this.transactions.run({ kind: 'exchange' }, (transaction) =>
-      exchangeTasks(transaction, { items, running: [] }, [{ queueName, requests }]),
-    );
+    const claims = await this.transactions.run({ kind: 'exchange' }, async (transaction) => {
+      if (items.length > 0) await applyReports(transaction, { items, running: [] });
+      return await claimTasks(transaction, [{ queueName, requests }]);
+    });
     return (await claims[0]?.shares())?.flat() ?? [];
   }
 }

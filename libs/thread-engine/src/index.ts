@@ -16,4 +16,5 @@ export * from './ordering.js';
 export * from './recurrence.js';
 export * from './repair.js';
 export * from './restart-order.js';
+export * from './room.js';
 export * from './thread.js';

@@ -1,9 +1,12 @@
-/** The reads that set and move the bookmark of a queue. Those with stoppers need a transaction. */
+/** The reads that set and move the bookmark of a queue, and the polls that begin there. Those with stoppers need a transaction. */
+import type { Database } from '../database/database.js';
 import type { Sql } from '../database/pipelined-session.js';
+import type { Bookmarks } from './bookmarks.js';
 import {
   type Bookmark,
   findReady,
   firstPosition,
+  indexStart,
   inMainLane,
   isAtBookmark,
   isDueSoon,
@@ -12,6 +15,10 @@ import {
   type PositionRow,
   priorities,
   type QueueWait,
+  readReadyTypes,
+  readWaits,
+  type ReadyStep,
+  type SeenTypes,
   stoppedAtEnds,
   waitOf,
   type WaitRow,
@@ -44,17 +51,36 @@ export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): P
   return { result: priorities.map((priority) => firstMs.get(priority) ?? Infinity), ...times };
 };
 
-/** Like `readWaits`, for queues that have a bookmark. */
-export const readWaitsAtBookmarks = async (
-  sql: Sql,
-  bookmarks: ReadonlyMap<number, Bookmark>,
+/** Reads `aheadMs` into the main lane of each queue, from its bookmark if it has one. A deleted queue is missing. */
+export const pollQueues = async (
+  database: Database,
+  bookmarks: Bookmarks,
+  queueIds: readonly number[],
   aheadMs: number,
 ): Promise<Map<number, QueueWait>> => {
-  const rows = await Promise.all(
-    [...bookmarks].map(([id, bookmark]) => {
-      const values = [id, aheadMs * 1_000, ...bookmark.map((atMs) => new Date(atMs)), id];
-      return stoppedAtEnds(sql, id, () => sql.rows<WaitRow>(selectWaitAtBookmark, values));
-    }),
+  if (queueIds.length === 0) return new Map();
+  const others = queueIds.filter((id) => !bookmarks.byQueue.has(id));
+  const marked = queueIds.filter((id) => bookmarks.byQueue.has(id));
+  const startedAtMs = performance.now();
+  const waits = await database.read((sql) => readWaits(sql, others, aheadMs));
+  for (const id of others) bookmarks.noteUse(id, (performance.now() - startedAtMs) / others.length);
+  if (marked.length === 0) return waits;
+  const rows = await database.readInTransaction((sql) =>
+    Promise.all(
+      marked.map((id) => {
+        const times = (bookmarks.of(id) ?? indexStart).map((atMs) => new Date(atMs));
+        const values = [id, aheadMs * 1_000, ...times, id];
+        return stoppedAtEnds(sql, id, () => sql.rows<WaitRow>(selectWaitAtBookmark, values));
+      }),
+    ),
   );
-  return new Map(rows.flat().map((row) => [row.queue_id, waitOf(row)]));
+  return new Map([...waits, ...rows.flat().map((row) => [row.queue_id, waitOf(row)] as const)]);
+};
+
+/** Reads the types in a step of the main lane, from the queue's bookmark if it has one. */
+export const pollTypes = (database: Database, bookmarks: Bookmarks, step: ReadyStep): Promise<SeenTypes> => {
+  const bookmark = bookmarks.of(step.queueId);
+  return bookmark === undefined
+    ? database.read((sql) => readReadyTypes(sql, step))
+    : database.readInTransaction((sql) => readReadyTypes(sql, { bookmark, ...step }));
 };

@@ -3,10 +3,11 @@ import type { Sql } from '../database/pipelined-session.js';
 import type { QueueRecord } from './queues.js';
 import { idValues, readClock } from './sql.js';
 
-const lockByQueue = 'INSERT INTO breakers (queue_id) VALUES (?) ON DUPLICATE KEY UPDATE turns = turns + 1';
+const lockByQueues = 'INSERT INTO breakers (queue_id) VALUES ? ON DUPLICATE KEY UPDATE turns = turns + 1';
 const selectByQueues =
   'SELECT /* any order */ queue_id, state FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
-const updateByQueue = 'UPDATE breakers SET state = ? WHERE queue_id = ?';
+const storeByQueues =
+  'INSERT INTO breakers (queue_id, state) VALUES ? ON DUPLICATE KEY UPDATE state = VALUES(state)';
 const deleteByQueue = 'DELETE FROM breakers WHERE queue_id = ?';
 const refundById = `
   UPDATE tasks t FORCE INDEX (PRIMARY)
@@ -22,9 +23,10 @@ export interface BreakerNow {
 /** Whether a queue is configured with a breaker. */
 export const hasBreaker = ({ configuration }: QueueRecord): boolean => configuration.breaker !== null;
 
-/** Locks the breaker of a queue, if it has one, until the transaction ends. */
-export const lockBreaker = (sql: Sql, queue: QueueRecord): void => {
-  if (hasBreaker(queue)) sql.defer(lockByQueue, [queue.id]);
+/** Locks the breakers of those queues that have one, by queue id, until the transaction ends. */
+export const lockBreakers = (sql: Sql, queues: readonly QueueRecord[]): void => {
+  const ids = [...new Set(queues.filter(hasBreaker).map(({ id }) => id))].sort((left, right) => left - right);
+  if (ids.length > 0) sql.defer(lockByQueues, [ids.map((id) => [id])]);
 };
 
 /** The breakers of those queues that have one, by queue id. Other queues cost no statement. */
@@ -49,13 +51,14 @@ export const readBreakers = async (
   );
 };
 
-/** The breaker of a queue; null if it has none. */
-export const readBreaker = async (sql: Sql, queue: QueueRecord): Promise<BreakerNow | null> =>
-  (await readBreakers(sql, [queue])).get(queue.id) ?? null;
-
-/** Writes the state of a locked breaker. */
-export const storeBreaker = (sql: Sql, queueId: number, breaker: Breaker): void =>
-  sql.defer(updateByQueue, [JSON.stringify(breaker), queueId]);
+/** Writes the states of locked breakers. */
+export const storeBreakers = (
+  sql: Sql,
+  breakers: readonly { readonly queueId: number; readonly breaker: Breaker }[],
+): void => {
+  const rows = breakers.map(({ queueId, breaker }) => [queueId, JSON.stringify(breaker)]);
+  if (rows.length > 0) sql.defer(storeByQueues, [rows]);
+};
 
 /** Deletes the state of a queue's breaker. */
 export const removeBreaker = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);

@@ -4,7 +4,6 @@ import { HexBytes } from '../database/statement-text.js';
 import { batchesWithin, indexBy } from '../shared/collections.js';
 import { sqlTime } from '../shared/time.js';
 import { type Prepared, rowTable } from './sql.js';
-import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from './tasks.js';
 import { memberColumns, memberOf, type MemberRow, type ThreadMember, type ThreadRecord } from './threads.js';
 
 /** A thread, and the members that a search for its earliest member leaves out. */
@@ -82,20 +81,20 @@ const findFromStart = async <Row>(
     : await sql.rows(earliestOfMany(selected, lock), [...values, JSON.stringify(given)]);
 };
 
-const byThread = <Other extends ThreadMember>(
+const byThread = (
   exclusions: readonly MemberExclusion[],
-  members: readonly Other[],
-): Map<string, Other | null> => {
-  const found: Map<string, Other | null> = indexBy(members, ({ threadKey }) => threadKey);
+  members: readonly ThreadMember[],
+): Map<string, ThreadMember | null> => {
+  const found: Map<string, ThreadMember | null> = indexBy(members, ({ threadKey }) => threadKey);
   for (const { threadKey } of exclusions) if (!found.has(threadKey)) found.set(threadKey, null);
   return found;
 };
 
 /** Finds the earliest member of each thread except the excluded ones, by thread key; null for none. */
-export type EarliestSearch<Other extends ThreadMember = ThreadMember> = (
+export type EarliestSearch = (
   sql: Sql,
   exclusions: readonly MemberExclusion[],
-) => Promise<Map<string, Other | null>>;
+) => Promise<Map<string, ThreadMember | null>>;
 
 /** An exclusion whose ids are all members, with the row of its locked thread. */
 export interface LineSearch extends MemberExclusion {
@@ -103,11 +102,11 @@ export interface LineSearch extends MemberExclusion {
 }
 
 /** Searches from the starts of the lines, and so passes none of the deleted entries that an old snapshot keeps. */
-export const searchFromLineStarts = async <Other extends ThreadMember>(
+export const searchFromLineStarts = async (
   sql: Sql,
   lines: readonly LineSearch[],
-  search: EarliestSearch<Other>,
-): Promise<Map<string, Other | null>> => {
+  search: EarliestSearch,
+): Promise<Map<string, ThreadMember | null>> => {
   const filled = lines.filter(({ thread, excludedIds }) => thread?.size !== excludedIds.length);
   const found = await search(
     sql,
@@ -133,30 +132,4 @@ export const readEarliestOthers: EarliestSearch = async (sql, exclusions) => {
 export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
   const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], 'FOR UPDATE');
   return byThread(exclusions, rows.map(memberOf));
-};
-
-/** The member behind a task in progress, with all that a claim needs. */
-export interface Successor extends LiveTask {
-  readonly threadKey: string;
-  /** Null where it was too large to be read ahead. */
-  readonly payload: string | null;
-}
-
-/** The most bytes of payloads that are read ahead for successors, which may not be claimed after all. */
-const readAheadBytes = 1024 * 1024;
-const successorColumns = `${liveColumns}, IF(t.payload_bytes <= ?, t.payload, NULL) AS payload`;
-
-/** Locks the same members as {@link lockEarliestOthers}, and reads them whole. */
-export const lockSuccessors: EarliestSearch<Successor> = async (sql, exclusions) => {
-  const rows = await findEarliest<LiveTaskRow & { payload: string | null }>(
-    sql,
-    exclusions,
-    [successorColumns, [Math.floor(readAheadBytes / exclusions.length)]],
-    'FOR UPDATE',
-  );
-  const successors = rows.map((row): Successor => {
-    const task = liveTaskOf(row);
-    return Object.assign(task, { threadKey: task.threadKey ?? '', payload: row.payload });
-  });
-  return byThread(exclusions, successors);
 };

@@ -1,7 +1,7 @@
-import type { ReadyPosition } from '@spool/thread-engine';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { hasClockSteppedBack } from '../database/server/commit-markers.js';
-import { idsOf } from '../shared/collections.js';
+import { groupBy, idsOf } from '../shared/collections.js';
 import {
   filterCondition,
   fromStep,
@@ -40,16 +40,16 @@ interface LaneRow extends PositionRow {
 }
 
 const selectLanes = `
-  SELECT lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
-  WHERE queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?`;
+  (SELECT ? AS part, lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
+    WHERE queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?)`;
 const fromLane = 'FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ?';
 const selectParked = (isOfTypes: string): string => `
   (SELECT lane, ${positionColumns}, payload_bytes ${fromLane} AND ${isDue} AND ${isOfTypes}
     ORDER BY ${positionColumns} LIMIT ?)`;
 const selectFirstParked = `
-  (SELECT lane, ${positionColumns} ${fromLane} AND ready_at IS NOT NULL ORDER BY ${positionColumns} LIMIT 1)`;
+  (SELECT queue_id, lane, ${positionColumns} ${fromLane} AND ready_at IS NOT NULL ORDER BY ${positionColumns} LIMIT 1)`;
 const selectKeyed = (step: ReadyStep): string => `
-  SELECT r.id FROM (SELECT id, limit_key ${fromStep(step)} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
+  SELECT r.id, r.limit_key FROM (SELECT id, limit_key ${fromStep(step)} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
 const lockForParking = `
   SELECT /* any order */ id, limit_key FROM tasks FORCE INDEX (PRIMARY)
   WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
@@ -76,9 +76,16 @@ export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
 
 const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 
-/** The lanes of a queue after a position, in order. */
-export const findLanes = async (sql: Sql, step: ReadyStep): Promise<Lane[]> =>
-  (await sql.rows<LaneRow>(selectLanes, stepValues(step))).map(laneOf);
+/** For each step, the lanes of its queue after its position, in order. */
+export const findLanes = async (sql: Sql, steps: readonly ReadyStep[]): Promise<Lane[][]> => {
+  const rows = await selectEach<LaneRow & { part: number | string }>(
+    sql,
+    selectLanes,
+    steps.map((step, part) => [part, ...stepValues(step)]),
+  );
+  const byPart = groupBy(rows, ({ part }) => Number(part));
+  return steps.map((_, part) => (byPart.get(part) ?? []).map(laneOf).sort(comparePositions));
+};
 
 /** The first `depth` tasks of each of these lanes, in no order; with a filter, the first that it takes. */
 export const findParked = async (
@@ -98,36 +105,22 @@ export const findParked = async (
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));
 };
 
-/** The ids of the tasks with a limit key in a step of the main lane. */
-export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<string[]> =>
-  idsOf(await readStep<{ id: string }>(sql, step, selectKeyed(step), stepValues(step)));
+export interface KeyedEntry {
+  readonly id: string;
+  readonly limitKey: string;
+}
+
+/** The tasks with a limit key in a step of the main lane. */
+export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<KeyedEntry[]> =>
+  (await readStep<{ id: string; limit_key: Buffer }>(sql, step, selectKeyed(step), stepValues(step))).map(
+    (row) => ({ id: row.id, limitKey: row.limit_key.toString('utf8') }),
+  );
 
 /** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys. */
 export const parkTasks = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<string[]> => {
   const rows = await sql.rows<{ id: string; limit_key: Buffer }>(lockForParking, [idValues(ids), queueId]);
   if (rows.length > 0) sql.defer(parkById, [idValues(idsOf(rows))]);
   return rows.map((row) => row.limit_key.toString('utf8'));
-};
-
-/**
- * Gives lanes the positions of their first tasks, and deletes the empty ones. It locks before it reads, so of two
- * transactions the later one sees the tasks of both.
- */
-const refreshLanes = async (sql: Sql, queueId: number, limitKeys: Iterable<string>): Promise<void> => {
-  const lanes = sortedBytes(limitKeys);
-  sql.defer(lockLanes, [lanes.map((lane) => [queueId, lane, 0, new Date(0), 0])]);
-  const firsts = await selectEach<LaneRow>(
-    sql,
-    selectFirstParked,
-    lanes.map((lane) => [queueId, lane]),
-  );
-  const filled = new Set(firsts.map(({ lane }) => lane.toString('utf8')));
-  const empty = lanes.filter((lane) => !filled.has(lane.toString('utf8')));
-  if (firsts.length > 0)
-    sql.defer(storeLanes, [
-      firsts.map((row) => [queueId, row.lane, row.ready_priority, row.ready_at, row.id]),
-    ]);
-  if (empty.length > 0) sql.defer(...deleteLanes(queueId, empty));
 };
 
 /** The lanes whose first task a transaction may have changed. It locks them all at once, at its end. */
@@ -143,10 +136,34 @@ export class ChangedLanes {
     this.byQueue.set(queueId, (this.byQueue.get(queueId) ?? new Set<string>()).add(limitKey));
   }
 
-  /** Writes the rows of the lanes. */
+  /** The keys of a queue whose rows in `lanes` may be out of date within this transaction. */
+  keysOf(queueId: number): string[] {
+    return [...(this.byQueue.get(queueId) ?? [])];
+  }
+
+  /**
+   * Gives the lanes the positions of their first tasks, and deletes the empty ones. It locks before it reads, so of two
+   * transactions the later one sees the tasks of both.
+   */
   async refresh(sql: Sql): Promise<void> {
-    for (const [queueId, limitKeys] of [...this.byQueue].sort(([left], [right]) => left - right))
-      await refreshLanes(sql, queueId, limitKeys);
+    const lanes = [...this.byQueue]
+      .sort(([left], [right]) => left - right)
+      .flatMap(([queueId, limitKeys]) => sortedBytes(limitKeys).map((lane) => [queueId, lane] as const));
+    sql.defer(lockLanes, [lanes.map((lane) => [...lane, 0, new Date(0), 0])]);
+    const firsts = await selectEach<LaneRow & { queue_id: number }>(sql, selectFirstParked, lanes);
+    if (firsts.length > 0)
+      sql.defer(storeLanes, [
+        firsts.map((row) => [row.queue_id, row.lane, row.ready_priority, row.ready_at, row.id]),
+      ]);
+    const filled = new Set(firsts.map((row) => `${row.queue_id} ${row.lane.toString('hex')}`));
+    const empty = lanes.filter(([queueId, lane]) => !filled.has(`${queueId} ${lane.toString('hex')}`));
+    for (const [queueId, ofQueue] of groupBy(empty, ([id]) => id))
+      sql.defer(
+        ...deleteLanes(
+          queueId,
+          ofQueue.map(([, lane]) => lane),
+        ),
+      );
   }
 }
 

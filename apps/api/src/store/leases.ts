@@ -139,6 +139,7 @@ export interface InsertedLeases {
 
 /** The primary key refuses a second lease of a thread or a task (R1). */
 export const insertLeases = async (sql: Sql, leases: readonly NewLease[]): Promise<InsertedLeases> => {
+  if (leases.length === 0) return { byTask: () => Promise.resolve(new Map()) };
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
   const rows = sorted.map((lease): unknown[] => [
     new HexBytes(lease.key),

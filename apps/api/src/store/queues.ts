@@ -39,7 +39,6 @@ export class QueueRecord {
 
 const queueRows = new EntityRows(QueueRecord);
 const selectByName = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.name = ?`;
-const selectByNameWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.name = ?`;
 const lockByNameShared = `${selectByName} LOCK IN SHARE MODE`;
 const selectByIds = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.id IN (?)`;
 const selectByIdsWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.id IN (?)`;
@@ -62,12 +61,6 @@ export interface QueueNow {
   readonly queue: QueueRecord;
   readonly nowMs: number;
 }
-
-/** A queue as it is now, and the database's time: one statement for a transaction that has its locks. */
-export const findQueueNow = async (sql: Sql, name: string): Promise<QueueNow | null> => {
-  const [row] = await sql.rows<{ readonly now: Date }>(selectByNameWithClock, [name]);
-  return row === undefined ? null : { queue: queueRows.entityOf(row), nowMs: row.now.getTime() };
-};
 
 /** A queue, locked against deletion until the transaction ends; taken before any insert of its tasks. */
 export const lockQueueShared = (sql: Sql, name: string): Promise<QueueRecord | null> =>

@@ -1,18 +1,16 @@
 /**
- * The statements by which claims walk and lock the ready index. One statement takes the steps of many queues, each as a
+ * The statements by which claims scan and lock the ready index. One statement takes the steps of many queues, each as a
  * numbered part of a union.
  */
 import { limits } from '@spool/contracts';
 import { comparePositions, rankOf, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { traitsOf } from '../database/server/kinds.js';
-import { batchesWithin, groupBy, idsOf } from '../shared/collections.js';
+import { batchesWithin, groupBy } from '../shared/collections.js';
 import { isUnexpired } from './expiry-checks.js';
 import {
   entriesOf,
   envelopeBytes,
   filterCondition,
-  findReady,
   positionColumns,
   positionOf,
   type PositionRow,
@@ -146,17 +144,13 @@ export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): P
   );
 };
 
-/** The same for one queue. */
-export const lockReady = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<ReadyTask[]> =>
-  (await lockReadyOfQueues(sql, [{ queueId, ids }])).flat();
-
 /** A step whose tasks are locked as it is read. */
 export interface LockStep extends ReadyStep {
   /** The tasks behind so many bytes of a response are not locked. */
   readonly maxBytes: number;
   /** Neither are larger tasks. */
   readonly maxPayloadBytes: number;
-  /** Nor those that it does not take. It needs {@link locksAsItReads}. */
+  /** Nor those that it does not take. */
   readonly filter: ReadyFilter | undefined;
 }
 
@@ -165,24 +159,6 @@ export interface LockedStep {
   readonly entries: ReadyEntry[];
   readonly tasks: ReadyTask[];
 }
-
-/** Whether one statement can read and lock a step. */
-export const locksAsItReads = (sql: Sql, { bookmark }: Pick<ReadyStep, 'bookmark'>): boolean =>
-  bookmark === undefined && traitsOf[sql.serverKind].skipsToNulls;
-
-const readThenLock = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
-  const read = await Promise.all(steps.map((step) => findReady(sql, step)));
-  const fitting = steps.map(({ queueId, maxBytes, maxPayloadBytes }, index) => {
-    let bytes = 0;
-    const fits = ({ payloadBytes }: ReadyEntry): boolean =>
-      (bytes += payloadBytes + envelopeBytes) <= maxBytes && payloadBytes <= maxPayloadBytes;
-    return { queueId, ids: idsOf(read[index]?.filter(fits) ?? []) };
-  });
-  return (await lockReadyOfQueues(sql, fitting)).map((tasks, index) => ({
-    entries: read[index] ?? [],
-    tasks,
-  }));
-};
 
 const alwaysFits = ({ entries, maxBytes, maxPayloadBytes }: LockStep): boolean =>
   entries * (Math.min(maxPayloadBytes, limits.payloadBytes) + envelopeBytes) <= maxBytes;
@@ -209,7 +185,8 @@ type StepRow = PartRow & { entry_id: string; entry_priority: number; entry_at: D
     | { id: null }
   );
 
-const lockAsRead = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
+/** Reads the entries of steps without bookmarks, and locks their tasks, except those that another transaction has locked. */
+export const lockSteps = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
   const found = await rowsOfSteps<LockStep, StepRow>(sql, steps, lockOf);
   return found.map((rows) => ({
     entries: rows
@@ -221,19 +198,4 @@ const lockAsRead = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedS
       .sort(comparePositions),
     tasks: rows.filter((row) => row.id !== null).map(readyTaskOf),
   }));
-};
-
-/** Reads the entries of steps, and locks their tasks, except those that another transaction has locked or taken. */
-export const lockSteps = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
-  const [inOne, inTwo] = await Promise.all([
-    lockAsRead(
-      sql,
-      steps.filter((step) => locksAsItReads(sql, step)),
-    ),
-    readThenLock(
-      sql,
-      steps.filter((step) => !locksAsItReads(sql, step)),
-    ),
-  ]);
-  return steps.flatMap((step) => (locksAsItReads(sql, step) ? inOne : inTwo).shift() ?? []);
 };

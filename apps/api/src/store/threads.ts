@@ -90,7 +90,7 @@ const columns =
 const fromThreads = `
   FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = t.thread_key`;
 const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
-export const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
+const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
 const selectThreadsWithCurrent = `
   SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry,
     NOW(3) AS now
@@ -110,12 +110,6 @@ const updateThreadsByKey = `
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
   SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1,
     t.line_start = j.line, t.line_decisions = j.seen + 1`;
-/** The same for one thread, without the cost of a derived table. */
-const updateThreadByKey = `
-  UPDATE /* any order */ threads t FORCE INDEX (PRIMARY)
-  SET t.front_task_id = COALESCE(?, ${insertedAt('?')}), t.size = ?, t.last_arrival_at = ?, t.decisions = t.decisions + 1,
-    t.line_start = ?, t.line_decisions = ? + 1
-  WHERE t.thread_key = ?`;
 const pinThreadsByKey =
   'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
 const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
@@ -217,14 +211,7 @@ export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void 
       line: line && sqlTimeOrNull(line.lineStartMs),
       seen: line?.decisions,
     }));
-  const [only] = rows;
-  if (only === undefined || rows.length > 1) {
-    sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
-    return;
-  }
-  const { hex, front, place, size, arrival, line, seen } = only;
-  const [id, decisions] = [front, seen].map((digits) => (digits === undefined ? null : BigInt(digits)));
-  sql.defer(updateThreadByKey, [id, place, size, arrival, line, decisions, new HexBytes(hex)]);
+  sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
 };
 
 /** Pins or unpins the current members of locked threads. */
@@ -314,36 +301,22 @@ export const readMemberPriorities = async (
 /** A waiting member that becomes its thread's current member. */
 export interface MemberPromotion {
   readonly memberId: string;
-  /** Null for a member that is claimed at once: its attempt is counted instead. */
-  readonly eligibleAtMs: number | null;
+  readonly eligibleAtMs: number;
   /** The thread's size. */
   readonly size: number;
   readonly line?: LineStart | undefined;
 }
 
-const promoteOne = `
-  UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY)
-  STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = ?, t.attempt = t.attempt + ?, h.front_task_id = t.id, h.size = ?,
-    h.line_start = ?, h.line_decisions = ?
-  WHERE t.id IN (?)`;
-const promoteMany = `
+const promoteById = `
   UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
   STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
-  SET t.ready_at = j.ready, t.attempt = t.attempt + (j.ready IS NULL), h.front_task_id = t.id, h.size = j.size,
+  SET t.ready_at = j.ready, h.front_task_id = t.id, h.size = j.size,
     h.line_start = j.line, h.line_decisions = j.seen`;
 
-/** Writes promotions: each member becomes eligible or is claimed, and its thread's row names it and the new size. */
+/** Writes promotions: each member becomes eligible, and its thread's row names it and the new size. */
 export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[]): void => {
-  const [first, ...others] = promotions;
-  if (first === undefined) return;
-  if (others.length === 0) {
-    const ready = sqlTimeOrNull(first.eligibleAtMs);
-    const line = [sqlTimeOrNull(first.line?.lineStartMs ?? null), first.line?.decisions ?? null];
-    sql.defer(promoteOne, [ready, ready === null ? 1 : 0, first.size, ...line, idValues([first.memberId])]);
-    return;
-  }
+  if (promotions.length === 0) return;
   const rows = promotions
     .toSorted((left, right) => compareTaskIds(left.memberId, right.memberId))
     .map(({ memberId, eligibleAtMs, size, line }) => ({
@@ -353,5 +326,5 @@ export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[])
       line: line && sqlTimeOrNull(line.lineStartMs),
       seen: line?.decisions,
     }));
-  sql.defer(promoteMany, [JSON.stringify(rows)]);
+  sql.defer(promoteById, [JSON.stringify(rows)]);
 };

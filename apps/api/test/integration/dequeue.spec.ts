@@ -138,12 +138,12 @@ describe('A waiting dequeue', () => {
 
   beforeAll(() => {
     looks = countStatements(spool.database, /AS queue_id, TIMESTAMPDIFF/);
-    const poll = Reflect.get(LongPollQueue.prototype, 'poll');
-    jest.spyOn(LongPollQueue.prototype, 'poll').mockImplementation(function (this: LongPollQueue) {
+    const noteReady = Reflect.get(LongPollQueue.prototype, 'noteReady');
+    jest.spyOn(LongPollQueue.prototype, 'noteReady').mockImplementation(function (this: LongPollQueue) {
       for (const [queue, wake] of wakes)
         if (wake === null && this.waitingCount > 0 && callers().find(queue) === this)
           wakes.set(queue, looks());
-      poll.call(this);
+      noteReady.call(this);
     });
   });
 

@@ -2,11 +2,9 @@ import { beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { byHand, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
-import { hourMs, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
+import { hourMs, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { IdleQueues } from '../../src/core/claim/idle-queues.js';
-import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
-import { Bookmarks, QueueBookmark } from '../../src/core/transaction/bookmarks.js';
-import { TypeFilter } from '../../src/core/transaction/type-walks.js';
+import { Bookmarks, QueueBookmark } from '../../src/store/bookmarks.js';
 import { PruneFinished } from '../../src/features/retention/prune.job.js';
 import { WorkersSeen } from '../../src/store/workers.js';
 
@@ -14,7 +12,7 @@ const { spool, sibling, here, elsewhere } = setUpReplicas();
 const delayed = { delayMs: hourMs };
 const waitMs = 20_000;
 
-// Jobs commit at any time. Such a commit would count as a claim, or end the rest of a survey.
+// Jobs commit at any time. Such a commit would count as a claim, or end the rest of a scan.
 beforeAll(async () => {
   for (const { application } of [spool, sibling]) await stopJobs(application);
 });
@@ -22,14 +20,13 @@ beforeAll(async () => {
 const makeQueues = (count: number) => Promise.all(Array.from({ length: count }, () => here.makeQueue()));
 const idOf = async (queue: string): Promise<number> =>
   (await readRows<{ id: number }>(spool, 'SELECT id FROM queues WHERE name = ?', [queue]))[0]?.id ?? 0;
-const untilIdle = (queue: string, types?: string[]) =>
-  until(
-    'an idle queue',
-    () =>
-      spool.application.app.get(LongPollQueues).find(queue, types && new TypeFilter(types))?.isIdle === true,
-  );
+const untilIdle = async (queue: string) => {
+  const [id, find] = [await idOf(queue), jest.spyOn(IdleQueues.prototype, 'find')];
+  await until('an idle queue', async () => (await find.mock.results.at(-1)?.value)?.idle.has(id) === true);
+  find.mockRestore();
+};
 
-/** Returns a function that lists the queues which are not idle. Its clock stands still, so only a change ends a survey. */
+/** Returns a function that lists the queues which are not idle. Its clock stands still, so only a change ends a scan. */
 const watch = async (queues: readonly string[], bookmarks = new Bookmarks()) => {
   const ids = await Promise.all(queues.map(idOf));
   const idleQueues = new IdleQueues(spool.database, bookmarks);
@@ -43,7 +40,7 @@ const watch = async (queues: readonly string[], bookmarks = new Bookmarks()) => 
   };
 };
 
-/** Runs a test while enough other callers wait for the replica to survey its queues. */
+/** Runs a test while enough other callers wait for the replica to scan for idle queues. */
 const amongIdleQueues = async (test: () => Promise<void>): Promise<void> => {
   const queues = await makeQueues(3);
   const polls = queues.map((queue) => here.takeOne(queue, { waitMs }));
@@ -53,7 +50,7 @@ const amongIdleQueues = async (test: () => Promise<void>): Promise<void> => {
   await Promise.all(polls);
 };
 
-describe('The survey of queues', () => {
+describe('The scan for idle queues', () => {
   it('looks into no queue that is empty, delayed, limited or paused, and rests until a commit', async () => {
     const [later, paused] = [await here.makeQueue(), await here.makeQueue()];
     const limited = await here.makeQueue({ limits: { maxInProgress: 1 } });
@@ -114,7 +111,7 @@ describe('A caller that waits in an idle queue', () => {
     amongIdleQueues(async () => {
       const queue = await here.makeQueue();
       const poll = here.takeOne(queue, { waitMs, types: ['mail'] });
-      await untilIdle(queue, ['mail']);
+      await untilIdle(queue);
       const { id } = await elsewhere.enqueue(queue, { type: 'mail', delayMs: 150 });
       expect((await poll).id).toBe(id);
     }));
@@ -133,16 +130,13 @@ describe('A caller that waits in an idle queue', () => {
       const queue = await here.makeQueue();
       const first = here.takeOne(queue, { waitMs });
       await untilIdle(queue);
-      const callers = spool.application.app.get(LongPollQueues).find(queue);
-      if (callers === undefined) throw new Error('No caller waits.');
-      // The real time for a renewal is too short for a busy machine. The unit tests of the class cover it.
-      const renewal = jest.spyOn(callers, 'awaitsRenewal', 'get').mockReturnValue(true);
-      // In a drained queue, a claim begins with a look.
-      const claims = countStatements(spool.database, /AS entry_id|q\.had_limits, q\.paused/);
+      await here.dequeue(queue, { waitMs: 100, workerId: 'renewing' });
+      const noted = jest.spyOn(spool.application.app.get(WorkersSeen), 'note');
+      const claims = countStatements(spool.database, /AS entry_id/);
       const second = here.takeOne(queue, { waitMs, workerId: 'renewing' });
-      await until('the second wait', () => callers.waitingCount === 2);
-      renewal.mockRestore();
-      expect(claims()).toBe(0);
+      await untilWaiting(spool, queue, 2);
+      expect([claims(), noted.mock.calls.length]).toEqual([0, 1]);
+      noted.mockRestore();
       await spool.application.app.get(WorkersSeen).flush();
       expect(await readRows(spool, "SELECT 1 FROM workers WHERE worker_id = 'renewing'")).toHaveLength(1);
       await elsewhere.enqueueBatch(queue, repeat(2, {}));

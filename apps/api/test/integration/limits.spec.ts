@@ -133,7 +133,9 @@ describe('L3: the limits of keys', () => {
 
   it('L5: lose no task with the row of its lane', async () => {
     const queue = await makeQueue({ limits: oneEach });
-    const { id } = await here.enqueue(queue, { limitKey: 'lost' });
+    // The second task of a key with one slot is parked.
+    const [first, { id }] = await here.enqueueBatch(queue, repeat(2, { limitKey: 'lost' }));
+    await here.delete([first.id]);
     // The reconciler of the replicas never sees the corruption: it is made and repaired in one transaction.
     const kinds = await spool.application.app
       .get(TaskTransactions)

@@ -11,7 +11,7 @@ const { spool, here, operations, elsewhere } = setUpOperations();
 afterEach(() => void jest.restoreAllMocks());
 afterEach(() => expectConsistent(spool));
 
-const type = 'troubled';
+const type = 'separated';
 const sleep = 'SELECT SLEEP(60)';
 
 /** Runs `delay` before each statement that filters by the type. */

@@ -7,7 +7,7 @@ import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { freshName, type TestSibling } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
 import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
-import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
+import { QueueBookmark } from '../../src/store/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { type Database, withDatabase } from '../../src/database/database.js';
 import { findOldestTransaction } from '../../src/database/server/open-transactions.js';

@@ -9,11 +9,11 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { claimTasks } from '../../src/core/claim/claim.js';
 import { exchangeTasks } from '../../src/core/claim/exchange.js';
-import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
+import { QueueBookmark } from '../../src/store/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransaction, TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { TypeFilter } from '../../src/core/transaction/type-walks.js';
+import { TypeFilter } from '../../src/core/transaction/type-scans.js';
 import type { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
 import { DeadTasksService } from '../../src/features/dead-tasks/dead-tasks.service.js';

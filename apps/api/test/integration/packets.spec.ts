@@ -26,24 +26,27 @@ describe('A call on a warm replica', () => {
     { kind: 'a hot thread, by type', threads: ['a'], types: [null] },
     { kind: 'many threads', threads: Array.from({ length: 50 }, (_, index) => `${index}`) },
     { kind: 'free tasks', threads: Array.from({ length: 50 }, () => null) },
-  ])('takes two packets to enqueue, dequeue, exchange and complete $kind', async ({ threads, types }) => {
-    const calls = new TaskCalls(faulty().call);
-    const queue = await calls.makeQueue({ threadScope: 'queue' });
-    const batch = threads.map((threadId) => ({ threadId }));
-    const wanted = { workerId: 'worker-1', max: batch.length };
-    await calls.enqueueBatch(queue, [...batch, ...batch]);
-    await calls.complete(await calls.dequeue(queue, wanted));
+  ])(
+    'takes two packets to enqueue, dequeue and complete $kind, and three to exchange',
+    async ({ threads, types }) => {
+      const calls = new TaskCalls(faulty().call);
+      const queue = await calls.makeQueue({ threadScope: 'queue' });
+      const batch = threads.map((threadId) => ({ threadId }));
+      const wanted = { workerId: 'worker-1', max: batch.length };
+      await calls.enqueueBatch(queue, [...batch, ...batch]);
+      await calls.complete(await calls.dequeue(queue, wanted));
 
-    const [enqueue, enqueued] = await packetsOf(() => calls.enqueueBatch(queue, [...batch, {}]));
-    const [dequeue, taken] = await packetsOf(() => calls.dequeue(queue, wanted));
-    const complete = leasesOf(taken);
-    const [exchange, { tasks }] = await packetsOf(() =>
-      calls.exchange(queue, { complete, dequeue: { ...wanted, types } }),
-    );
-    const [settling] = await packetsOf(() => calls.complete(tasks));
-    expect(idsOf(tasks)).toEqual(idsOf(enqueued.slice(0, -1)));
-    expect([enqueue, dequeue, exchange, settling]).toEqual([2, 2, 2, 2]);
-  });
+      const [enqueue, enqueued] = await packetsOf(() => calls.enqueueBatch(queue, [...batch, {}]));
+      const [dequeue, taken] = await packetsOf(() => calls.dequeue(queue, wanted));
+      const complete = leasesOf(taken);
+      const [exchange, { tasks }] = await packetsOf(() =>
+        calls.exchange(queue, { complete, dequeue: { ...wanted, types } }),
+      );
+      const [settling] = await packetsOf(() => calls.complete(tasks));
+      expect(idsOf(tasks)).toEqual(idsOf(enqueued.slice(0, -1)));
+      expect([enqueue, dequeue, exchange, settling]).toEqual([2, 2, 3, 2]);
+    },
+  );
 
   it('takes four packets to enqueue with an Idempotency-Key', async () => {
     const queue = await new TaskCalls(faulty().call).makeQueue();

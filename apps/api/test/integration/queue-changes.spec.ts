@@ -4,7 +4,7 @@ import { limits } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
-import { TypeFilter } from '../../src/core/transaction/type-walks.js';
+import { TypeFilter } from '../../src/core/transaction/type-scans.js';
 import { EndWaiters } from '../../src/features/tasks/task-wait.service.js';
 
 const { spool, here, elsewhere } = setUpReplicas();

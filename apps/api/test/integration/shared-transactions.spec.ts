@@ -14,10 +14,10 @@ import {
   setUpReplicas,
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
-import { maxSharedPayloadBytes } from '../../src/core/claim/ready-tasks.js';
-import { QueueBookmark } from '../../src/core/transaction/bookmarks.js';
+import { maxSharedPayloadBytes } from '../../src/core/claim/main-lane.js';
+import { QueueBookmark } from '../../src/store/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { exactTasks } from '../../src/core/transaction/type-walks.js';
+import { exactTasks } from '../../src/core/transaction/type-scans.js';
 import { UrgentDatabase } from '../../src/database/database.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
 import { ExpireLeases } from '../../src/features/leases/expire-leases.job.js';
@@ -67,7 +67,7 @@ const together = async (makeCalls) => {
   return { results, callers };
 };
 
-/** Queues that this replica has read, and does not take for drained. */
+/** Queues that this replica has read. */
 const makeQueues = async (...settings) => {
   const queues = await Promise.all(settings.map((one) => here.makeQueue({ backoff: noBackoff, ...one })));
   for (const queue of queues) await here.delete([(await here.enqueue(queue)).id]);
@@ -416,23 +416,140 @@ describe('An enqueue for which a caller waits', () => {
   });
 });
 
-describe('After a claim has drained a queue, the next dequeue', () => {
-  const drain = async () => {
-    const [queue] = await makeQueues({});
-    await enqueue(queue);
-    expect((await together(() => [exchange(queue)])).callers).toEqual([1]);
-    return queue;
+it('A dequeue in a queue that is known to be empty gets the task of another replica at once', async () => {
+  const [queue] = await makeQueues({});
+  expect(await exchange(queue)).toEqual([]);
+  const { id } = await elsewhere.enqueue(queue);
+  expect(await exchange(queue)).toEqual([id]);
+});
+
+describe('Claims under limits', () => {
+  const perKey = { limits: { perKey: { maxInProgress: 1 } } };
+  const allowingThree = [
+    ['maxInProgress', { limits: { maxInProgress: 3 } }],
+    ['a rate', { limits: { rate: { tasks: 1, perMs: 3_600_000, burst: 3 } } }],
+    ['the slots of a key', { limits: { perKey: { maxInProgress: 3 } } }],
+    ['the rate of a key', { limits: { perKey: { rate: { tasks: 1, perMs: 3_600_000, burst: 3 } } } }],
+  ];
+  const keyed = { type: 'a', limitKey: 'key' };
+  const countStatementsOf = async (act) => {
+    const spies = ['send', 'defer'].map((name) => jest.spyOn(PipelinedSession.prototype, name));
+    await act();
+    const texts = spies.flatMap((spy) => spy.mock.calls.map(([text]) => text));
+    for (const spy of spies) spy.mockRestore();
+    return texts;
   };
 
-  it('runs no transaction while the queue is empty', async () => {
-    const queue = await drain();
-    expect(await together(() => [exchange(queue)])).toEqual({ results: [[]], callers: [] });
+  it.each(allowingThree)(
+    'L1, L2: keep %s among overlapping types in one transaction',
+    async (_, settings) => {
+      const [queue, plain] = await makeQueues(settings, {});
+      const ids = [];
+      for (const task of repeat(9, keyed)) ids.push((await enqueue(queue, task)).id);
+      const { results, callers } = await together(() => [
+        ...[['a'], undefined, ['a', 'b']].map((types) => exchange(queue, { dequeue: { max: 2, types } })),
+        exchange(plain),
+      ]);
+      expect([results, callers]).toEqual([[ids.slice(0, 2), [ids[2]], [], []], [4]]);
+    },
+  );
+
+  it.each([...allowingThree, ['a breaker', { breaker: {} }], ['lookahead', { lookahead: 10 }]])(
+    'take as many statements for eight queues with %s as for two',
+    async (_, settings) => {
+      const statementsFor = async (count) => {
+        const queues = await makeQueues(...repeat(count, settings));
+        for (const queue of queues) await here.enqueueBatch(queue, repeat(2, keyed));
+        const held = await Promise.all(queues.map((queue) => here.dequeue(queue, { max: 1 })));
+        const texts = await countStatementsOf(async () => {
+          const { results, callers } = await together(() =>
+            queues.map((queue, place) => exchange(queue, { complete: leasesOf(held[place]) })),
+          );
+          expect([results.flat().length, callers]).toEqual([count, [count]]);
+        });
+        return texts.length;
+      };
+      expect(await statementsFor(8)).toBe(await statementsFor(2));
+    },
+  );
+
+  it('B2: hand out one probe among overlapping types', async () => {
+    const [queue] = await makeQueues({ breaker: { probeEveryMs: 60_000 } });
+    await here.enqueueBatch(queue, repeat(4, keyed));
+    await here.call('POST', `/v1/queues/${queue}/breaker/open`, {});
+    await byHand(spool, "UPDATE /* scan: a test */ breakers SET state = JSON_SET(state, '$.probedAtMs', 0)");
+    const { results } = await together(() =>
+      [['a'], undefined, ['a', 'b']].map((types) => exchange(queue, { dequeue: { types } })),
+    );
+    expect(results.map(({ length }) => length)).toEqual([1, 0, 0]);
   });
 
-  it('gets the task of another replica at once', async () => {
-    const queue = await drain();
-    const { id } = await elsewhere.enqueue(queue);
-    expect(await exchange(queue)).toEqual([id]);
+  it('share a transaction with a call that only settles, and get the slot that it frees', async () => {
+    const [queue] = await makeQueues({ limits: { maxInProgress: 1 }, breaker: {} });
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(2)));
+    const held = leasesOf(await here.dequeue(queue));
+    const complete = () => spool.application.app.get(SettleService).complete(held, audit);
+    expect(await together(() => [complete(), exchange(queue)])).toMatchObject({
+      results: [[{ status: 'ok' }], [ids[1]]],
+      callers: [2],
+    });
+  });
+
+  it('L3: park a task only when its key refuses it', async () => {
+    const [queue] = await makeQueues(perKey);
+    const ids = [];
+    for (const limitKey of ['a', 'a', 'b', 'c', 'a']) ids.push((await enqueue(queue, { limitKey })).id);
+    const parked = async () =>
+      idsOf(await readRows(spool, "SELECT id FROM tasks WHERE id IN (?) AND lane <> '' ORDER BY id", [ids]));
+    expect([await exchange(queue, { dequeue: { max: 1 } }), await parked()]).toEqual([[ids[0]], []]);
+    expect([await exchange(queue, { dequeue: { max: 1 } }), await parked()]).toEqual([
+      [ids[2]],
+      [ids[1], ids[4]],
+    ]);
+  });
+
+  it('L3: leave the parking of a long backlog to a transaction of its own', async () => {
+    const [long, plain] = await makeQueues({}, {});
+    const [first] = await here.enqueueBatch(long, repeat(1_000, keyed));
+    const last = await enqueue(long, { limitKey: 'other' });
+    await here.putQueue(long, perKey);
+    await enqueue(long, { delayMs: 60_000 });
+    const { results, callers } = await together(() => [long, plain].map((queue) => exchange(queue)));
+    expect([results, callers]).toEqual([
+      [[first.id, last.id], []],
+      [2, 1, 1],
+    ]);
+  });
+
+  it('lock no limit after the limits are removed, and still find the parked tasks', async () => {
+    const [queue] = await makeQueues(perKey);
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(3, keyed)));
+    await here.putQueue(queue, {});
+    await enqueue(queue, { delayMs: 60_000 });
+    const texts = await countStatementsOf(async () => expect(await exchange(queue)).toEqual(ids));
+    expect(texts.filter((text) => /rate_buckets|FROM leases/.test(text))).toEqual([]);
+  });
+
+  it('L1: run inside an enqueue for which callers wait', async () => {
+    const [queue] = await makeQueues({ limits: { maxInProgress: 1 } });
+    const poll = here.dequeue(queue, { waitMs: 20_000, max: 5 });
+    await untilWaiting(spool, queue);
+    const run = jest.spyOn(transactions(), 'run');
+    const [first] = await here.enqueueBatch(queue, repeat(3));
+    expect([idsOf(await poll), run.mock.calls.map(([{ kind }]) => kind)]).toEqual([[first.id], ['enqueue']]);
+  });
+
+  it('wait for a locked limit without holding up another queue, and then get their tasks', async () => {
+    const queues = await makeQueues({ limits: { maxInProgress: 5 } }, {});
+    await exchange(queues[0]);
+    const ids = idsOf(await Promise.all(queues.map((queue) => enqueue(queue))));
+    const other = await holdOpen(
+      spool,
+      "SELECT 1 FROM rate_buckets WHERE queue_id = ? AND limit_key = '' FOR UPDATE",
+      [transactions().cache.queueNamed(queues[0]).id],
+    );
+    const [blocked, beside] = queues.map((queue) => exchange(queue));
+    expect([await beside.finally(() => other.end()), await blocked]).toEqual([[ids[1]], [ids[0]]]);
   });
 });
 

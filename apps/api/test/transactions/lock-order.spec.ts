@@ -19,7 +19,7 @@ import { changeTasks } from '../../src/core/change/change-tasks.js';
 import { deleteDeadTasks } from '../../src/core/change/delete.js';
 import { failedOutcome } from '../../src/core/change/failure.js';
 import { repair } from '../../src/core/change/repair.js';
-import { Claims } from '../../src/core/claim/claims.js';
+import { WorkerCalls } from '../../src/core/claim/worker-calls.js';
 import { RefusedLeases } from '../../src/core/claim/refused-leases.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { ErrorGroupFolding } from '../../src/core/error-groups.js';
@@ -225,17 +225,17 @@ const connect = () => {
   const workers = new WorkersSeen(database);
   const cursors = new Cursors(Buffer.alloc(32));
   const refusedLeases = new RefusedLeases(transactions, logger, metrics);
-  const claims = new Claims(transactions, workers, refusedLeases);
-  const longPolls = new LongPollQueues(database, notifier, claims, metrics);
+  const calls = new WorkerCalls(transactions, workers, refusedLeases);
+  const longPolls = new LongPollQueues(database, transactions, notifier, calls, metrics);
   const dequeues = new DequeueService(transactions, longPolls, new Shutdown());
   return {
     database,
     transactions,
     dequeues,
     enqueues: new EnqueueService(transactions, new QueueStatsRecorder(database), longPolls),
-    settling: new SettleService(transactions),
+    settling: new SettleService(calls),
     keepalives: new KeepaliveService(database),
-    exchanges: new ExchangeService(transactions, dequeues, claims),
+    exchanges: new ExchangeService(transactions, dequeues, calls),
     tasks: new TasksService(database, transactions, workers, cursors),
     holds: new ThreadHoldsService(database, transactions, cursors),
     deadTasks: new DeadTasksService(transactions, new Redaction([]), cursors),

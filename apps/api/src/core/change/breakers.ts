@@ -10,17 +10,17 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
-import { idsOf } from '../../shared/collections.js';
+import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { recordAudit } from '../../store/audit-log.js';
 import {
   type BreakerNow,
   hasBreaker,
-  lockBreaker,
-  readBreaker,
+  lockBreakers,
+  readBreakers,
   refundAttempts,
-  storeBreaker,
+  storeBreakers,
 } from '../../store/breakers.js';
 import type { QueueRecord } from '../../store/queues.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
@@ -36,28 +36,33 @@ export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
  * tasks whose attempts are refunded, by id, as they are after that (B5). `endsOf` is called only for a breaker.
  */
 export const countInBreakers = async (
-  transaction: TaskTransaction,
+  { sql, stats, claimedQueues }: TaskTransaction,
   { queues }: LockedTasks,
   endsOf: () => readonly AttemptEnd[],
 ): Promise<Map<string, LockedTask>> => {
-  const guarded = [...queues.values()].filter(hasBreaker).sort((left, right) => left.id - right.id);
-  const ends = guarded.length === 0 ? [] : endsOf();
-  const refunded: LockedTask[] = [];
-  for (const queue of guarded) {
-    const ofQueue = ends.filter(({ task }) => task.queueId === queue.id);
-    if (ofQueue.length > 0) refunded.push(...(await countInBreaker(transaction.sql, queue, ofQueue)));
-  }
-  refundAttempts(transaction.sql, idsOf(refunded));
-  for (const { queueId } of refunded) transaction.stats.add(queueId, 'refunded');
+  const guarded = [...queues.values()].filter(hasBreaker);
+  const ends = groupBy(guarded.length === 0 ? [] : endsOf(), ({ task }) => task.queueId);
+  const counting = guarded.filter(({ id }) => ends.has(id));
+  // Breakers are locked in the order of their ids, so those that the claim will need cannot be locked later.
+  lockBreakers(sql, [...counting, ...claimedQueues]);
+  const found = await readBreakers(sql, counting);
+  const counted = counting.flatMap((queue) => {
+    const before = found.get(queue.id);
+    return before === undefined ? [] : countInBreaker(sql, queue, before, ends.get(queue.id) ?? []);
+  });
+  storeBreakers(sql, counted);
+  const refunded = counted.flatMap((one) => one.refunded);
+  refundAttempts(sql, idsOf(refunded));
+  for (const { queueId } of refunded) stats.add(queueId, 'refunded');
   return new Map(refunded.map((task) => [task.id, { ...task, maxAttempts: task.maxAttempts + 1 }]));
 };
 
-const countInBreaker = async (
+const countInBreaker = (
   sql: Sql,
   queue: QueueRecord,
+  { policy, breaker: before, nowMs }: BreakerNow,
   ends: readonly AttemptEnd[],
-): Promise<LockedTask[]> => {
-  const { policy, breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
+): { readonly queueId: number; readonly breaker: Breaker; readonly refunded: LockedTask[] } => {
   const ended = ends.map(({ task, failure }) => ({
     task,
     failure,
@@ -65,13 +70,12 @@ const countInBreaker = async (
     maxAttempts: task.maxAttempts,
   }));
   const { breaker: after, refunded } = decideBreaker(policy, before, ended, nowMs);
-  storeBreaker(sql, queue.id, after);
   if (after.state !== before.state) {
     const audit = systemAuditContext(after.state === 'open' ? 'queue.open-breaker' : 'queue.close-breaker');
     const reason = after.state === 'open' ? after.reason : 'a probe completed';
     recordChange(sql, audit, queue, { before, after, reason });
   }
-  return refunded.map(({ task }) => task);
+  return { queueId: queue.id, breaker: after, refunded: refunded.map(({ task }) => task) };
 };
 
 /** The state that an operator gives a breaker. */
@@ -90,14 +94,14 @@ export const commandBreaker = async (
   const { state, reason = null } = command;
   const { breaker: before, nowMs } = await loadLockedBreaker(sql, queue);
   const after = state === 'open' ? openBreaker(before, reason, nowMs) : closeBreaker(before, nowMs);
-  storeBreaker(sql, queue.id, after);
+  storeBreakers(sql, [{ queueId: queue.id, breaker: after }]);
   recordChange(sql, audit, queue, { before, after, reason });
 };
 
 const loadLockedBreaker = async (sql: Sql, queue: QueueRecord): Promise<BreakerNow> => {
-  lockBreaker(sql, queue);
-  const found = await readBreaker(sql, queue);
-  if (found !== null) return found;
+  lockBreakers(sql, [queue]);
+  const found = (await readBreakers(sql, [queue])).get(queue.id);
+  if (found !== undefined) return found;
   throw new SpoolError(
     'conflict',
     `Queue "${queue.name}" has no breaker: add "breaker" to its configuration, or pause the queue.`,

@@ -7,10 +7,11 @@ import {
 } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { deleteEndedRows } from '../../store/ended-rows.js';
 import { insertCancelled } from '../../store/finished-tasks.js';
-
+import { deleteLeases } from '../../store/leases.js';
+import { deleteTasks } from '../../store/tasks.js';
 import { type HoldRecord, storeHolds } from '../../store/thread-holds.js';
+import { deleteThreads } from '../../store/threads.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { planThreads, type ThreadBatch, type ThreadPlans } from '../transaction/thread-plans.js';
@@ -46,7 +47,7 @@ export const changeTasks = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   outcomes: readonly Outcome[],
-  { newHolds = [], advances, claimPromoted }: ChangeOptions = {},
+  { newHolds = [], advances }: ChangeOptions = {},
 ): Promise<Promotions> => {
   if (outcomes.length === 0) return new Map();
   const changes = outcomes.map((outcome) => changeOf(locked, outcome));
@@ -56,7 +57,7 @@ export const changeTasks = async (
   const threadPlans = await (advances === undefined
     ? planThreads(transaction, batches, locked)
     : planWithAdvances(transaction, locked, batches, advances));
-  const work: Work = { transaction, locked, changes, batches, threadPlans, claimPromoted };
+  const work: Work = { transaction, locked, changes, batches, threadPlans };
   countChanges(work);
   await insertDeaths(work);
   await insertCompletions(work);
@@ -68,11 +69,12 @@ export const changeTasks = async (
   await recordRestartEnds(work);
   insertFailures(work);
   const endedKeys = new Set(changes.flatMap(({ task }) => task.lease?.key ?? []));
-  deleteEndedRows(transaction.sql, {
-    taskIds: idsOf(changes.filter(isFinal)),
-    leaseKeys: [...endedKeys].filter((key) => advances?.has(key) !== true),
-    threadKeys: endedThreadsOf(threadPlans),
-  });
+  deleteTasks(transaction.sql, idsOf(changes.filter(isFinal)));
+  deleteLeases(
+    transaction.sql,
+    [...endedKeys].filter((key) => advances?.has(key) !== true),
+  );
+  deleteThreads(transaction.sql, endedThreadsOf(threadPlans));
   const promotions = await writeThreads(work);
   noteLimits(work);
   recordStats(work);
@@ -119,7 +121,7 @@ export const electHeads = async (
     isHeld: heldKeys.has(key),
   }));
   const threadPlans = await planThreads(transaction, batches, locked);
-  deleteEndedRows(transaction.sql, { taskIds: [], leaseKeys: [], threadKeys: endedThreadsOf(threadPlans) });
+  deleteThreads(transaction.sql, endedThreadsOf(threadPlans));
   await writeThreads({ transaction, locked, changes: [], batches, threadPlans });
 };
 

@@ -17,11 +17,9 @@ export interface ChangeOptions {
   readonly newHolds?: readonly HoldRecord[];
   /** The reserved members that take over the leases of their threads, by thread key. The others of these threads complete. */
   readonly advances?: ReadonlyMap<string, LockedTask>;
-  /** Chooses the ids of promoted members that the caller leases in this transaction. They never become eligible. */
-  readonly claimPromoted?: ((promotions: Promotions) => ReadonlySet<string>) | undefined;
 }
 
-export interface Work extends Pick<ChangeOptions, 'claimPromoted'> {
+export interface Work {
   readonly transaction: TaskTransaction;
   readonly locked: LockedTasks;
   readonly changes: readonly Change[];

@@ -26,10 +26,10 @@ const joinChangeOf = (locked: LockedTasks, change: FinalChange): Partial<JoinTot
 };
 
 /** Notes the slots that were freed (L6), and the lanes that tasks may have left. */
-export const noteLimits = ({ transaction: { ready, lanes }, changes }: Work): void => {
+export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: Work): void => {
   for (const { task, queue } of changes) {
     if (!queue.hasHadLimits) continue;
-    if (task.lease !== null) ready.addFreedSlot(queue.id);
+    if (task.lease !== null) freedQueueIds.add(queue.id);
     else if (task.limitKey !== null && task.eligibleAtMs !== null) lanes.add(queue.id, task.limitKey);
   }
 };

@@ -95,7 +95,7 @@ const insertFollowUps = async (
     transaction,
     fresh.map((followUp) => arrivalAfter(followUp.origin, followUp)),
   );
-  const newIds = await (await insertPlaced(transaction, inMainLane(placement), { needsIds: true })).all();
+  const newIds = await (await insertPlaced(transaction, placement, { needsIds: true })).all();
   const stored = fresh.flatMap((followUp, index) => {
     const [id, placed] = [newIds[index], placement.tasks[index]];
     return id === undefined || placed === undefined ? [] : { ...placed.row, ...followUp, id };
@@ -111,12 +111,6 @@ const insertFollowUps = async (
     promotedIds: newHeadsOf(placement, newIds),
   };
 };
-
-/** The row of a lane is written at the commit, so the claim of the same exchange would miss a parked task (R20). */
-const inMainLane = <Given extends Arrival>(placement: Placement<Given>): Placement<Given> => ({
-  ...placement,
-  tasks: placement.tasks.map(({ arrival, row }) => ({ arrival, row: { ...row, isParked: false } })),
-});
 
 const newHeadsOf = ({ tasks }: Placement<Arrival>, ids: readonly string[]): Map<string, NewHead> =>
   new Map(

@@ -2,9 +2,9 @@ import type { NewTask } from '@spool/contracts';
 import {
   eligibleAtMsAfter,
   expiryOf,
-  isLimiting,
   type Member,
   rankOf,
+  Room,
   scheduleArrival,
   scheduleRestart,
   scheduleRetryInFront,
@@ -12,7 +12,7 @@ import {
   type ThreadPlan,
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { indexBy } from '../../shared/collections.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
 import { type QueueRecord, threadScopeOf } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 import { attributesOfRequest } from '../../store/task-attributes.js';
@@ -118,7 +118,7 @@ export const placeTasks = async <Given extends Arrival>(
     arrival,
     row: rowOf(arrival, index, schedule, threadPlans),
   }));
-  return { tasks, threads, batches, threadPlans, schedule };
+  return { tasks: withExcessParked(tasks), threads, batches, threadPlans, schedule };
 };
 
 /** The second step. Unless the transaction itself needs the ids, they come with its commit, which saves a packet. */
@@ -245,17 +245,11 @@ const rowOf = (
   { plans }: ThreadPlans,
 ): PlacedTask<Arrival>['row'] => {
   const { nowMs } = schedule;
-  const { ordering, limits } = queue.configuration;
+  const { ordering } = queue.configuration;
   const scheduledAtMs = schedule.scheduledAtMs[arrival] ?? nowMs;
   const plan = thread === null ? null : plans.get(thread.key);
   const member = { kind: 'arrival', arrival, scheduledAtMs, eligibleAtMs: null } as const;
   const eligibleAtMs = plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs });
-  // A ready task with a limited key begins in the lane of its key, so that no claim has to pass it (L3).
-  const isParked =
-    attributes.limitKey !== null &&
-    isLimiting(limits.perKey) &&
-    eligibleAtMs !== null &&
-    eligibleAtMs <= nowMs;
   return {
     queueId: queue.id,
     threadKey: thread?.key ?? null,
@@ -271,8 +265,26 @@ const rowOf = (
       ttlMs === null
         ? attributes
         : { ...attributes, expiresAtMs: expiryOf({ ...attributes, ttlMs }, scheduledAtMs, nowMs) },
-    isParked,
+    isParked: false,
   };
+};
+
+/**
+ * Parks the ready tasks that their key would refuse even if none of its tasks were running, so that no claim has to pass a
+ * large batch of one key (L3). Other tasks are parked only when a claim is refused, because a lane costs more to read.
+ */
+const withExcessParked = <Given extends Arrival>(tasks: PlacedTask<Given>[]): PlacedTask<Given>[] => {
+  const keyed = tasks.filter(
+    ({ row }) => row.attributes.limitKey !== null && (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs,
+  );
+  if (keyed.length === 0) return tasks;
+  const startable = new Set<PlacedTask<Given>>();
+  for (const [{ configuration }, ofQueue] of groupBy(keyed, ({ arrival }) => arrival.queue)) {
+    const candidates = ofQueue.map((task) => ({ task, limitKey: task.row.attributes.limitKey }));
+    for (const { task } of new Room(configuration.limits).admit(candidates)) startable.add(task);
+  }
+  const excess = new Set(keyed.filter((task) => !startable.has(task)));
+  return tasks.map((task) => (excess.has(task) ? { ...task, row: { ...task.row, isParked: true } } : task));
 };
 
 const writeThreads = (

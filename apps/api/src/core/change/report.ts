@@ -3,7 +3,6 @@ import { checkToken, leaseExpiryMs, type TokenState, tokenStateAfter } from '@sp
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
-import { lockEarliestOthers } from '../../store/earliest-members.js';
 import { type Lease, passLeases } from '../../store/leases.js';
 import { markClaimed } from '../../store/ready-index.js';
 import { readStandingIds } from '../../store/reservations.js';
@@ -15,7 +14,6 @@ import {
   lockLocated,
 } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { ChangeOptions } from './changes.js';
 import { admissionOf, followUpsOf, lockFollowUpTargets } from './follow-up-targets.js';
 import { enqueueFollowUps } from './follow-ups.js';
 import { type Admission, type NamedMember, orderReports, type ReportedLease } from './report-order.js';
@@ -37,10 +35,9 @@ export interface ReportResults {
   readonly running: readonly (Confirmation | ItemRefusal)[];
 }
 
-export const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items), ...idsOf(running)];
+const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items), ...idsOf(running)];
 
-export const hasFollowUps = ({ items }: Reports): boolean =>
-  items.some((item) => followUpsOf(item).length > 0);
+const hasFollowUps = ({ items }: Reports): boolean => items.some((item) => followUpsOf(item).length > 0);
 
 /** The share of a transaction that items take. */
 export const sizeOfItems = (items: readonly SettleItem[]): number =>
@@ -63,13 +60,13 @@ export const applyReports = async (
 ): Promise<ReportResults> => {
   if (hasFollowUps(reports)) return await applyWithFollowUps(transaction, reports);
   const locked = await loadLockedTasks(transaction, idsOfReports(reports), { areLeased: true });
-  return await applyLockedReports(transaction, locked, reports);
+  return await applyInOrder(transaction, locked, reports, {});
 };
 
 const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports): Promise<ReportResults> => {
   const located = await locateLeased(transaction, idsOfReports(reports));
   const targets = await lockFollowUpTargets(transaction, reports.items, located.locations);
-  const locked = await lockLocated(transaction, located, lockEarliestOthers);
+  const locked = await lockLocated(transaction, located);
   return await applyInOrder(transaction, locked, reports, {
     admit: admissionOf(targets),
     follow: (items, settled) => {
@@ -79,16 +76,7 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
   });
 };
 
-/** The same for tasks that are locked, and items without follow-ups. */
-export const applyLockedReports = (
-  transaction: TaskTransaction,
-  locked: LockedTasks,
-  reports: Reports,
-  options?: ChangeOptions,
-): Promise<ReportResults> => applyInOrder(transaction, locked, reports, { options });
-
 interface Settling {
-  readonly options?: ChangeOptions | undefined;
   readonly admit?: Admission;
   /**
    * Gets the items whose reports are in order, with their results. It runs after the leases have passed, because an
@@ -101,10 +89,10 @@ const applyInOrder = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
   { items, running }: Reports,
-  { options = {}, admit, follow }: Settling,
+  { admit, follow }: Settling,
 ): Promise<ReportResults> => {
   if (running.length === 0 && admit === undefined && !hasReservation(locked))
-    return { settled: await settleLocked(transaction, locked, items, options), running: [] };
+    return { settled: await settleLocked(transaction, locked, items), running: [] };
   const ordered = await orderReports(transaction.sql, locked, [...items, ...running], admit);
   const named = new Set(ordered.leases.flatMap((lease) => lease.named));
   const stale = running.filter((item) => !named.has(item) && !ordered.refusals.has(item));
@@ -112,7 +100,7 @@ const applyInOrder = async (
   const accepted = items.filter((item) => !ordered.refusals.has(item));
   beginMembers(transaction, locked, ordered.leases, accepted);
   const advances = advancesOf(locked, ordered.leases);
-  const settled = await settleLocked(transaction, locked, accepted, { advances, ...options });
+  const settled = await settleLocked(transaction, locked, accepted, { advances });
   const confirmed = await passNamedLeases(transaction, locked, ordered.leases);
   const results = follow === undefined ? settled : await follow(accepted, settled);
   const confirmations = await confirmLeases(transaction, locked, confirmed);

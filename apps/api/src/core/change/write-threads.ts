@@ -105,17 +105,11 @@ const linesAfter = ({ batches, threadPlans }: Work, promotions: Promotions): Lin
     }),
   );
 
-const writePromotions = (
-  { transaction, threadPlans, claimPromoted }: Work,
-  promotions: Promotions,
-  lines: Lines,
-): void => {
-  const claimedIds = claimPromoted?.(promotions);
+const writePromotions = ({ transaction, threadPlans }: Work, promotions: Promotions, lines: Lines): void => {
   const rows = [...promotions.values()].map(({ threadKey, member, eligibleAtMs }) => {
     const size = threadPlans.plans.get(threadKey)?.size ?? 0;
     const line = lines.get(threadKey);
     transaction.counters.add(member.queueId, 'waiting', -1);
-    if (claimedIds?.has(member.id) === true) return { memberId: member.id, eligibleAtMs: null, size, line };
     transaction.ready.add(member.queueId, undefined, rankOf(member.priority, eligibleAtMs));
     return { memberId: member.id, eligibleAtMs, size, line };
   });

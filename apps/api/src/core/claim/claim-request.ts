@@ -1,6 +1,7 @@
 import type { QueueConfiguration } from '@spool/contracts';
 import type { AuditContext } from '../../shared/caller.js';
-import type { TypeFilter } from '../transaction/type-walks.js';
+import type { QueueRecord } from '../../store/queues.js';
+import type { TypeFilter } from '../transaction/type-scans.js';
 
 /** A caller's request for tasks of a queue. */
 export interface ClaimRequest {
@@ -16,8 +17,8 @@ export interface ClaimRequest {
   readonly lookahead?: number;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
-  /** Set for an exchange while other callers wait here for the same tasks. They will get what becomes ready elsewhere. */
-  readonly isBehindWaiting?: true;
+  /** Set for an exchange in a queue that is known to be empty. The callers that wait there get what others enqueue. */
+  readonly wantsOnlySuccessors?: true;
   /** Set where the audit log records the claim: it records operators, but no workers with keys. */
   readonly audit?: AuditContext;
 }
@@ -35,3 +36,7 @@ export interface ClaimGroup {
  */
 export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
   dequeueDigest !== undefined || leaseMsOf !== undefined;
+
+/** A reservation is valid only briefly (A4), so a request that may get one does not wait for the work of other queues. */
+export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: ClaimRequest): boolean =>
+  configuration.lookahead > 0 && lookahead > 0;

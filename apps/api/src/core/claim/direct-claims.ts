@@ -3,11 +3,11 @@ import { groupBy } from '../../shared/collections.js';
 import type { Arrival, PlacedTask } from '../change/insert.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { ClaimGroup } from './claim-request.js';
-import { type Claim, type ClaimResult, claimTasks, mayShareClaims } from './claim.js';
-import type { Claims } from './claims.js';
+import { type ClaimGroup, mayReserve } from './claim-request.js';
+import { type Claim, claimTasks } from './claim.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { maxSharedPayloadBytes } from './ready-tasks.js';
+import { maxSharedPayloadBytes } from './main-lane.js';
+import type { ClaimResult, WorkerCalls } from './worker-calls.js';
 
 interface WaitingGroup extends ClaimGroup {
   readonly respond: (result: Promise<ClaimResult>) => void;
@@ -19,35 +19,36 @@ interface WaitingGroup extends ClaimGroup {
  */
 export class DirectClaims {
   private groups: WaitingGroup[] = [];
-  private hasCompany = false;
+  private hasOtherQueues = false;
   private found: readonly Claim[] = [];
 
   constructor(
     private readonly longPolls: ReadonlyMap<string, LongPollQueue>,
-    private readonly claims: Claims,
+    private readonly calls: WorkerCalls,
   ) {}
 
-  /** Takes over the callers that wait for these tasks, and returns whether there are any.  */
+  /** Takes over the callers that wait for these tasks, and returns whether there are any. */
   takeCallersFor(tasks: readonly PlacedTask<Arrival>[]): boolean {
     if (this.longPolls.size === 0) return false;
-    this.hasCompany = new Set(tasks.map(({ row }) => row.queueId)).size > 1;
+    this.hasOtherQueues = new Set(tasks.map(({ row }) => row.queueId)).size > 1;
     const due = tasks.filter(
       ({ arrival: { queue }, row }) =>
         (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
         row.payloadBytes <= maxSharedPayloadBytes &&
-        !queue.isPaused &&
-        mayShareClaims(queue),
+        !queue.isPaused,
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
       const wanted = byQueue
-        .get(longPoll.queueId ?? 0)
+        .get(longPoll.queue?.id ?? 0)
         ?.find(({ row }) => longPoll.types?.has(row.type) ?? true);
-      if (wanted === undefined || longPoll.length === 0) continue;
+      // In a blocked queue, the enqueue would only wait for the lock of the limits, and then get nothing.
+      if (wanted === undefined || longPoll.length === 0 || longPoll.state === 'blocked') continue;
+      if (longPoll.requests.some((request) => mayReserve(wanted.arrival.queue, request))) continue;
       // One group per queue is enough: the commit wakes the others if tasks are left.
       byQueue.delete(wanted.row.queueId);
       const queueName = wanted.arrival.queue.name;
-      longPoll.pollBy(
+      longPoll.serveBy(
         (requests) => new Promise((respond) => this.groups.push({ queueName, requests, respond })),
       );
     }
@@ -57,7 +58,9 @@ export class DirectClaims {
   /** Must be the last work of the transaction. */
   async claim(transaction: TaskTransaction): Promise<void> {
     if (this.groups.length > 0)
-      this.found = await claimTasks(transaction, this.groups, { hasCompany: this.hasCompany });
+      this.found = await claimTasks(transaction, this.groups, {
+        isShared: this.hasOtherQueues || this.groups.length > 1,
+      });
   }
 
   /** Whether a transaction may have failed for its claims alone, so that it has to run again without them. */
@@ -70,12 +73,12 @@ export class DirectClaims {
   /** Gives the callers their tasks after the commit. */
   deliver(): void {
     for (const [index, group] of this.groups.splice(0).entries())
-      group.respond(this.claims.resultOf(group, this.found[index]));
+      group.respond(this.calls.resultOf(group, this.found[index]));
   }
 
   /** Gives the callers of a transaction that was rolled back a claim of their own. */
   giveBack(): void {
     for (const { queueName, requests, respond } of this.groups.splice(0))
-      respond(this.claims.claim(queueName, requests));
+      respond(this.calls.dequeue(queueName, requests));
   }
 }

@@ -1,5 +1,7 @@
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { pollQueues } from '../../store/bookmarked-reads.js';
+import type { Bookmarks } from '../../store/bookmarks.js';
 import { readCounters } from '../../store/counters.js';
 import {
   findQueuesWithLanes,
@@ -8,26 +10,24 @@ import {
   readQueueStates,
   scanForDue,
   type Scanned,
-} from '../../store/queue-survey.js';
+} from '../../store/idle-queues.js';
 import type { QueueWait } from '../../store/ready-index.js';
-import type { Bookmarks } from '../transaction/bookmarks.js';
-import { lookIntoEach } from './queue-waits.js';
 
-/** A survey is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
+/** The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
 const trustedForMs = 1_000;
-/** After so many searches in a row that saw commits, those of the next second survey without asking. */
+/** After so many polls in a row that saw commits, those of the next second scan without asking. */
 const busyFrom = 4;
-/** Reaches beyond the first search after {@link trustedForMs}. */
+/** Reaches beyond the first poll after {@link trustedForMs}. */
 const aheadMs = trustedForMs + 200;
-/** From this number of tasks on, a look into a queue costs less than a scan of its entries. */
+/** From this number of tasks on, a read of its first entry costs less than a scan of its entries. */
 const largeFrom = 100;
 const spareEntries = 2_000;
 const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 
-export interface Survey {
+export interface DueQueues {
   /** The versions of idle queues, by id. */
   readonly idle: ReadonlyMap<number, number>;
-  /** What a look into a queue that is not idle would find, as far as the survey has just seen that. */
+  /** When the other queues have a task, as far as the scan has just seen that. */
   readonly waits: ReadonlyMap<number, QueueWait>;
 }
 
@@ -37,14 +37,14 @@ interface Due {
   readonly waitsMs: ReadonlyMap<number, number | null>;
 }
 
-export const noSurvey: Survey = { idle: new Map(), waits: new Map() };
+export const noneIdle: DueQueues = { idle: new Map(), waits: new Map() };
 
 /**
- * Finds the queues that the search for due tasks can leave out: those that are paused, or have no task due within a
- * second. A survey reads all small queues in one scan, and its result holds until any replica commits something.
+ * Finds the queues that the poller can leave out: those that are paused, or have no task due within a
+ * second. One scan reads all small queues, and its result holds until any replica commits something.
  */
 export class IdleQueues {
-  private last = { signature: '', untilMs: 0, idle: noSurvey.idle };
+  private last = { signature: '', untilMs: 0, idle: noneIdle.idle };
   private changesInRow = 0;
   private busyUntilMs = 0;
   private states: QueueStates = { digest: '', byId: new Map() };
@@ -56,49 +56,49 @@ export class IdleQueues {
     private readonly bookmarks: Bookmarks,
   ) {}
 
-  /** `watchedIds` is called only for a new survey. A queue that the last survey did not cover is not idle. */
-  async find(watchedIds: () => readonly number[]): Promise<Survey> {
+  /** `watchedIds` is called only for a new scan. A queue that the last scan did not cover is not idle. */
+  async find(watchedIds: () => readonly number[]): Promise<DueQueues> {
     const nowMs = performance.now();
-    if (nowMs < this.busyUntilMs) return await this.survey(watchedIds());
+    if (nowMs < this.busyUntilMs) return await this.findIdle(watchedIds());
     // A bookmark that goes back uncovers tasks without a commit.
     const places = [...this.bookmarks.byQueue.values()].map((bookmark) => bookmark.at(nowMs));
     const signature = `${await this.database.read(readCommitsDigest)} ${places.join()}`;
     const hasChanged = signature !== this.last.signature;
     this.changesInRow = hasChanged ? this.changesInRow + 1 : 0;
     if (this.changesInRow >= busyFrom) this.busyUntilMs = nowMs + trustedForMs;
-    if (!hasChanged && nowMs < this.last.untilMs) return { ...noSurvey, idle: this.last.idle };
-    const survey = await this.survey(watchedIds());
-    this.last = { signature, untilMs: nowMs + trustedForMs, idle: survey.idle };
-    return survey;
+    if (!hasChanged && nowMs < this.last.untilMs) return { ...noneIdle, idle: this.last.idle };
+    const found = await this.findIdle(watchedIds());
+    this.last = { signature, untilMs: nowMs + trustedForMs, idle: found.idle };
+    return found;
   }
 
-  private async survey(queueIds: readonly number[]): Promise<Survey> {
+  private async findIdle(queueIds: readonly number[]): Promise<DueQueues> {
     let due = await this.findDue(queueIds);
     if (due.digest !== this.states.digest) {
       this.states = await this.database.readSnapshot(readQueueStates);
       due = await this.findDue(queueIds);
     }
-    if (due.digest !== this.states.digest) return noSurvey;
-    const survey = { idle: new Map<number, number>(), waits: new Map<number, QueueWait>() };
+    if (due.digest !== this.states.digest) return noneIdle;
+    const found = { idle: new Map<number, number>(), waits: new Map<number, QueueWait>() };
     for (const id of queueIds) {
       const [state, waitMs] = [this.states.byId.get(id), due.waitsMs.get(id)];
       if (state === undefined) continue;
-      if (waitMs === undefined) survey.idle.set(id, state.version);
-      else if (waitMs !== null) survey.waits.set(id, { ...state, waitMs });
+      if (waitMs === undefined) found.idle.set(id, state.version);
+      else if (waitMs !== null) found.waits.set(id, { ...state, waitMs });
     }
-    return survey;
+    return found;
   }
 
-  /** Looks into the queues that were not paused at the last read of the states. */
+  /** Reads the queues that were not paused at the last read of the states. */
   private async findDue(watchedIds: readonly number[]): Promise<Due> {
     const queueIds = watchedIds.filter((id) => this.states.byId.get(id)?.isPaused === false);
     if (this.sizes.largeIds.size > 0) await this.recount(queueIds, recountAfterMs.usual);
     const isApart = (id: number): boolean => this.sizes.largeIds.has(id) || this.bookmarks.byQueue.has(id);
     const { digest, waitsMs: scanned } = await this.scan(queueIds.filter((id) => !isApart(id)));
     if (scanned === null) await this.recount(queueIds, recountAfterMs.overflow);
-    const looked = await this.findDueInEach(scanned === null ? queueIds : queueIds.filter(isApart));
-    // A look ends at the most urgent task that is due soon, although a less urgent one may be due now.
-    return { digest, waitsMs: new Map([...(scanned ?? []), ...looked.map((id) => [id, null] as const)]) };
+    const read = await this.findDueInEach(scanned === null ? queueIds : queueIds.filter(isApart));
+    // The read of one queue ends at the most urgent task that is due soon, although a less urgent one may be due now.
+    return { digest, waitsMs: new Map([...(scanned ?? []), ...read.map((id) => [id, null] as const)]) };
   }
 
   private async scan(queueIds: readonly number[]): Promise<Scanned> {
@@ -113,7 +113,7 @@ export class IdleQueues {
   }
 
   private async findDueInEach(queueIds: readonly number[]): Promise<number[]> {
-    const waits = await lookIntoEach(this.database, this.bookmarks, queueIds, aheadMs);
+    const waits = await pollQueues(this.database, this.bookmarks, queueIds, aheadMs);
     const dueIds = queueIds.filter((id) => waits.get(id)?.waitMs !== Infinity);
     const limitedIds = queueIds.filter((id) => waits.get(id)?.hasHadLimits === true);
     if (limitedIds.length === 0) return dueIds;

@@ -54,14 +54,11 @@ export interface Chosen {
   readonly reservations: Reservations;
 }
 
-/** The leases of a transaction. Their tokens come with its commit. */
-export interface Leased {
-  /** Must not be awaited within the transaction. */
-  sharesOf(chosen: Chosen): Promise<ClaimShares>;
-}
-
-/** One statement inserts the leases of all queues, which a transaction can do only once. */
-export const leaseTasks = async (transaction: TaskTransaction, all: readonly Chosen[]): Promise<Leased> => {
+/** Inserts the leases of all queues with one statement. Returns a function that reads a group's tasks with their tokens. */
+export const insertLeasesOf = async (
+  transaction: TaskTransaction,
+  all: readonly Chosen[],
+): Promise<(chosen: Chosen) => Promise<ClaimShares>> => {
   const { sql, startedAtMs } = transaction;
   const leases = all.flatMap(({ requests, shares, queueNow, reservations }) =>
     requests.flatMap((request, index) => leasesOf(request, shares[index] ?? [], queueNow, reservations)),
@@ -69,14 +66,13 @@ export const leaseTasks = async (transaction: TaskTransaction, all: readonly Cho
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
   let reading: Promise<Map<string, Lease>> | undefined;
-  const sharesOf = async ({ shares, reservations, queueNow: { queue } }: Chosen): Promise<ClaimShares> => {
+  return async ({ shares, reservations, queueNow: { queue } }) => {
     const byTask = await (reading ??= inserted.byTask());
     const origin = { queue, startedAtMs };
     return shares.map((share) =>
       share.map((task) => claimedOf(task, byTask.get(task.id), reservations, origin)),
     );
   };
-  return { sharesOf };
 };
 
 const recordClaims = (

@@ -3,9 +3,9 @@ import { queueConfiguration } from '@spool/contracts';
 import { noAttributes } from '../../store/task-attributes.js';
 import type { ClaimedTask } from './lease-tasks.js';
 import type { ClaimRequest } from './claim-request.js';
-import type { ClaimResult } from './claim.js';
 import { LongPollQueue } from './long-poll-queue.js';
 import { type Share, Waiter } from './waiter.js';
+import type { ClaimResult } from './worker-calls.js';
 
 const record = {
   id: 7,
@@ -40,6 +40,7 @@ const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** A transaction of a queue, which the test ends. */
 interface Claim {
   readonly requests: readonly ClaimRequest[];
+  /** Without tasks, a limit holds them back. */
   give(...shares: string[][]): Promise<void>;
   /** The same, and leaves no ready task. */
   drain(...shares: string[][]): Promise<void>;
@@ -51,7 +52,6 @@ interface Claim {
 
 const setUp = () => {
   const claims: Claim[] = [];
-  const onWaiting = jest.fn();
   const queue = new LongPollQueue(
     (requests) =>
       new Promise<ClaimResult>((resolve, reject) => {
@@ -65,26 +65,24 @@ const setUp = () => {
             resolveWith({
               queue: record,
               shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
-              isUnfinished: false,
+              remainder: shares.flat().length > 0 ? 'more' : 'blocked',
             }),
           drain: (...shares) =>
             resolveWith({
               queue: record,
               shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
-              isUnfinished: false,
-              isDrained: true,
+              remainder: 'nothing',
             }),
           findNoQueue: () =>
-            resolveWith({ queue: null, shares: requests.map(() => []), isUnfinished: false }),
+            resolveWith({ queue: null, shares: requests.map(() => []), remainder: 'blocked' }),
           endUnfinished: () =>
-            resolveWith({ queue: record, shares: requests.map(() => []), isUnfinished: true }),
+            resolveWith({ queue: record, shares: requests.map(() => []), remainder: 'more' }),
           fail: (error) => {
             reject(error);
             return turn();
           },
         });
       }),
-    onWaiting,
   );
   const claimAt = (index: number): Claim => {
     const claim = claims[index];
@@ -103,7 +101,7 @@ const setUp = () => {
     queue.add(waiter);
     return caller;
   };
-  return { queue, claims, claimAt, onWaiting, add };
+  return { queue, claims, claimAt, add };
 };
 
 const workersOf = ({ requests }: Claim): string[] => requests.map(({ workerId }) => workerId);
@@ -121,7 +119,7 @@ describe('A long-poll queue', () => {
     ]);
     await claimAt(1).give(['2', '3'], ['4']);
     expect(callers.map(({ response }) => response)).toEqual([['1'], ['2', '3'], ['4']]);
-    expect([claims.length, queue.isEmpty]).toEqual([2, true]);
+    expect([claims.length, queue.isAbandoned]).toEqual([2, true]);
   });
 
   it('serves no caller before one whose request does not fit into the same transaction', async () => {
@@ -137,27 +135,26 @@ describe('A long-poll queue', () => {
   });
 
   it('responds at once to callers that do not wait, and keeps the others', async () => {
-    const { queue, claimAt, onWaiting, add } = setUp();
+    const { queue, claimAt, add } = setUp();
     const waiting = add('waiting', patient);
     await claimAt(0).give([]);
     const hasty = add('hasty');
     await claimAt(1).give([], []);
     expect([hasty.response, waiting.response]).toEqual([[], undefined]);
-    expect([queue.waitingCount, queue.queueId]).toEqual([1, record.id]);
-    expect(onWaiting).toHaveBeenCalled();
+    expect([queue.waitingCount, queue.queue?.id]).toEqual([1, record.id]);
     queue.close();
     await turn();
     expect(waiting.response).toEqual([]);
   });
 
-  it('polls when it is notified, and serves the longest waiting caller first', async () => {
+  it('claims when it is notified, and serves the longest waiting caller first', async () => {
     const { queue, claims, claimAt, add } = setUp();
     const early = add('early', patient);
     await claimAt(0).give([]);
     const late = add('late', patient);
     await claimAt(1).give([], []);
     expect(claims).toHaveLength(2);
-    queue.poll();
+    queue.noteReady();
     expect(workersOf(claimAt(2))).toEqual(['early', 'late']);
     await claimAt(2).give(['1'], []);
     expect([early.response, late.response]).toEqual([['1'], undefined]);
@@ -165,10 +162,10 @@ describe('A long-poll queue', () => {
     queue.close();
   });
 
-  it('polls again after a notice during a transaction', async () => {
+  it('claims again after a notice during a transaction', async () => {
     const { queue, claims, claimAt, add } = setUp();
     const waiting = add('waiting', patient);
-    queue.poll();
+    queue.noteReady();
     await claimAt(0).give([]);
     expect(claims).toHaveLength(2);
     await claimAt(1).give(['1']);
@@ -183,12 +180,12 @@ describe('A long-poll queue', () => {
     await claimAt(1).endUnfinished();
     await claimAt(2).give(['1']);
     await claimAt(3).give([]);
-    expect([hasty.response, other.response, queue.isEmpty]).toEqual([['1'], [], true]);
+    expect([hasty.response, other.response, queue.isAbandoned]).toEqual([['1'], [], true]);
   });
 
   it('runs no transaction without a caller', async () => {
     const { queue, claims } = setUp();
-    queue.poll();
+    queue.noteReady();
     await turn();
     expect(claims).toEqual([]);
   });
@@ -233,7 +230,7 @@ describe('After a claim has drained the queue', () => {
     for (let index = 0; index < 30; index += 1) add(`worker-${index}`, patient);
     await claimAt(0).give([]);
     await claimAt(1).drain();
-    queue.poll();
+    queue.noteReady();
     await claimAt(2).give(...claimAt(2).requests.map((_, index) => [`${index}`]));
     expect([claimAt(2).requests.length, claimAt(3).requests.length]).toEqual([8, 22]);
     await claimAt(3).drain();
@@ -250,9 +247,9 @@ describe('After a claim has drained the queue', () => {
     const { queue, claims, claimAt, add } = setUp();
     add('worker', { max: 8, ...request });
     await claimAt(0).drain();
-    queue.poll();
+    queue.noteReady();
     await claimAt(1).drain(['1']);
-    if (isNotified) queue.poll();
+    if (isNotified) queue.noteReady();
     add('worker', { max: 7, ...request, ...next });
     clock.mockRestore();
     expect(claims).toHaveLength(2 + newClaims);
@@ -283,7 +280,7 @@ describe('A waiting caller', () => {
       expect(waiting.response).toBeUndefined();
       jest.advanceTimersByTime(1);
       await turn();
-      expect([waiting.response, queue.isEmpty]).toEqual([[], true]);
+      expect([waiting.response, queue.isAbandoned]).toEqual([[], true]);
     } finally {
       jest.useRealTimers();
     }
@@ -296,8 +293,8 @@ describe('A waiting caller', () => {
     await claimAt(0).give([]);
     connection.abort();
     await turn();
-    expect([caller.response, queue.isEmpty]).toEqual([[], true]);
-    queue.poll();
+    expect([caller.response, queue.isAbandoned]).toEqual([[], true]);
+    queue.noteReady();
     expect(claims).toHaveLength(1);
   });
 
@@ -331,14 +328,14 @@ describe('A waiting caller', () => {
     const caller = add('caller', { disconnected: connection.signal });
     connection.abort();
     await claimAt(0).give(['1']);
-    expect([caller.response, claims.length, queue.isEmpty]).toEqual([[], 1, true]);
+    expect([caller.response, claims.length, queue.isAbandoned]).toEqual([[], 1, true]);
   });
 
   it('gets nothing when it had disconnected before', async () => {
     const { queue, claims, add } = setUp();
     const caller = add('caller', { ...patient, disconnected: AbortSignal.abort() });
     await turn();
-    expect([caller.response, claims.length, queue.isEmpty]).toEqual([[], 0, true]);
+    expect([caller.response, claims.length, queue.isAbandoned]).toEqual([[], 0, true]);
   });
 });
 
@@ -354,30 +351,54 @@ describe('A long-poll queue that closes', () => {
     expect([waiting.response, unserved.response]).toEqual([[], ['1']]);
     const late = add('late', patient);
     await claimAt(3).give([]);
-    expect([late.response, queue.isEmpty]).toEqual([[], true]);
+    expect([late.response, queue.isAbandoned]).toEqual([[], true]);
   });
 });
 
-describe('After a wait has ended in an idle queue, the next caller', () => {
+describe('After a wait has ended in an empty queue, the next caller', () => {
   it.each([
     { does: 'waits without a claim', newClaims: 0 },
+    { does: 'claims if it is another worker', workerId: 'another' },
     { does: 'claims if it does not wait', waitMs: 0 },
     { does: 'claims if its wait is short', waitMs: 999 },
     { does: 'claims if it comes late', afterMs: 250 },
-    { does: 'claims after a notice, even if an older search ends later', isNotified: true },
-  ])('$does', async ({ waitMs = 1_000, afterMs = 249, isNotified = false, newClaims = 1 }) => {
+    { does: 'claims after a notice, even if an older poll ends later', isNotified: true },
+  ])('$does', async ({ workerId = 'worker', waitMs = 1_000, afterMs = 249, isNotified, newClaims = 1 }) => {
     jest.useFakeTimers({ doNotFake: ['setImmediate'] });
     try {
       const { queue, claims, claimAt, add } = setUp();
       add('worker', { waitMs: 1_000 });
-      await claimAt(0).give([]);
+      await claimAt(0).drain();
       jest.advanceTimersByTime(1_000 + afterMs);
-      if (isNotified) queue.poll();
-      queue.isIdle = true;
-      add('worker', { waitMs });
+      if (isNotified) queue.noteReady();
+      queue.notePolled('empty');
+      add(workerId, { waitMs });
       expect(claims).toHaveLength(1 + newClaims);
     } finally {
       jest.useRealTimers();
     }
+  });
+});
+
+describe('A freed slot', () => {
+  it.each([
+    ['starts a claim in a blocked queue', (claim) => claim.give([]), 2],
+    ['starts no claim in an empty queue', (claim) => claim.drain(), 1],
+  ])('%s', async (_, end, count) => {
+    const { queue, claims, claimAt, add } = setUp();
+    add('worker', patient);
+    await end(claimAt(0));
+    queue.noteSlotFreed();
+    expect(claims).toHaveLength(count);
+    queue.close();
+  });
+
+  it('starts another claim behind a running one, which may have missed it', async () => {
+    const { queue, claims, claimAt, add } = setUp();
+    add('worker', patient);
+    queue.noteSlotFreed();
+    await claimAt(0).give([]);
+    expect(claims).toHaveLength(2);
+    queue.close();
   });
 });

@@ -1,27 +1,28 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
-import { RowCache } from '../transaction/row-cache.js';
+import { Bookmarks } from '../../store/bookmarks.js';
 import { Waiter } from './waiter.js';
 import { LongPollQueues } from './long-poll-queues.js';
 
 const queue = { id: 7, name: 'orders', version: 1, configuration: queueConfiguration.parse({}) };
 
-/** Lets a caller wait on a queue with a task that is due after a time. Returns the times of the looks and claims. */
+/** Lets a caller wait on a queue with a task that is due after a time. Returns the times of the polls and claims. */
 const waitForTask = async (dueInMs: number) => {
-  const [looks, claims]: [number[], number[]] = [[], []];
+  const [polls, claims]: [number[], number[]] = [[], []];
   const read = async () => {
-    looks.push(Date.now());
+    polls.push(Date.now());
     const waitMs = Math.max(0, dueInMs - Date.now());
     return new Map([[queue.id, { version: queue.version, isPaused: false, hasHadLimits: false, waitMs }]]);
   };
   const claim = async () => {
     claims.push(Date.now());
-    return { queue, shares: [Date.now() < dueInMs ? [] : [{ id: '1' }]], isUnfinished: false };
+    return { queue, shares: [Date.now() < dueInMs ? [] : [{ id: '1' }]], remainder: 'nothing' };
   };
   const parts = [
     { read },
-    { onReady: jest.fn() },
-    { claim, bookmarks: { of: jest.fn(), noteUse: jest.fn() }, cache: new RowCache() },
+    { bookmarks: new Bookmarks() },
+    { onReady: jest.fn(), onSlotFreed: jest.fn() },
+    { dequeue: claim },
     { gauge: jest.fn() },
   ] as unknown as ConstructorParameters<typeof LongPollQueues>;
   const request = { max: 1, workerId: 'worker-1', keepaliveTimeoutMs: null };
@@ -29,19 +30,19 @@ const waitForTask = async (dueInMs: number) => {
   const response = new LongPollQueues(...parts).waitIn(queue.name, waiter);
   await jest.advanceTimersByTimeAsync(20_000);
   expect(await response).toEqual([{ id: '1' }]);
-  return { looks, claims };
+  return { polls, claims };
 };
 
 describe('While a caller waits, a replica', () => {
   beforeEach(() => void jest.useFakeTimers({ now: 0 }));
   afterEach(() => void jest.useRealTimers());
 
-  it('looks for tasks every 50 ms', async () => {
-    const { looks } = await waitForTask(3_000);
-    expect(looks).toEqual(Array.from({ length: 60 }, (_, index) => 50 * (index + 1)));
+  it('polls for tasks every 50 ms', async () => {
+    const { polls } = await waitForTask(3_000);
+    expect(polls).toEqual(Array.from({ length: 60 }, (_, index) => 50 * (index + 1)));
   });
 
   it('claims a task at the millisecond at which it is due', async () => {
-    expect(await waitForTask(120)).toEqual({ looks: [50, 100, 120], claims: [0, 120] });
+    expect(await waitForTask(120)).toEqual({ polls: [50, 100, 120], claims: [0, 120] });
   });
 });

@@ -9,74 +9,58 @@ import {
   rankOf,
   wasProbed,
 } from '@spool/thread-engine';
-import type { Sql } from '../../database/pipelined-session.js';
-import { findLanes } from '../../store/lanes.js';
 import { findReady, firstPosition, type ReadyTask } from '../../store/ready-index.js';
-import { lockReady, searchSteps } from '../../store/ready-steps.js';
-import type { Allowances } from './allowances.js';
-import type { ReadySelection } from './ready-tasks.js';
+import { lockInAllLanes } from './key-lanes.js';
+import type { LockedReady, Selection } from './main-lane.js';
+import { admit } from './rooms.js';
 
 /** Several times the interval at which waiting callers of other replicas look for tasks. */
 const yieldMs = 250;
 const entriesSearchedForTypes = 1_000;
 
-export interface AllowedTasks {
-  /** Null when the main lane needs more than one transaction. */
-  readonly tasks: readonly ReadyTask[] | null;
-  readonly retryInMs?: number;
-}
-
-interface ProbeSearch {
-  readonly selection: ReadySelection;
-  readonly allowances: Allowances;
-  readonly breaker: OpenBreaker;
-  readonly dueForMs: number;
-  /** Locks the first ready tasks that the limits allow. */
-  readonly lockFirst: (wanted: number) => Promise<AllowedTasks['tasks']>;
-}
-
-export const lockProbe = async (sql: Sql, search: ProbeSearch): Promise<AllowedTasks> => {
-  const { selection, breaker, dueForMs, lockFirst } = search;
-  const lessUrgent = await lockLessUrgent(sql, search);
-  if (lessUrgent.length > 0) return { tasks: lessUrgent };
-  const tasks = await lockFirst(probeCandidates(breaker));
-  if (tasks === null) return { tasks };
-  const probe = chooseProbe(breaker, tasks);
-  if (probe === undefined) return { tasks: [] };
+export const lockProbe = async (
+  selection: Selection,
+  { breaker, dueForMs }: { readonly breaker: OpenBreaker; readonly dueForMs: number },
+): Promise<LockedReady> => {
+  const lessUrgent = await lockLessUrgent(selection, breaker);
+  if (lessUrgent.length > 0) return { tasks: lessUrgent, end: 'enough' };
+  const candidates = await lockInAllLanes({ ...selection, wanted: probeCandidates(breaker) });
+  const probe = chooseProbe(breaker, candidates.tasks);
+  if (probe === undefined) return candidates;
+  // A worker for other types may have a task that was not probed lately, and gets some time to ask for it.
   const mayYield = selection.types !== undefined && dueForMs < yieldMs && wasProbed(breaker, probe.id);
-  if (mayYield && (await hasUnprobed(sql, search))) return { tasks: [], retryInMs: yieldMs - dueForMs };
-  return { tasks: [probe] };
+  if (mayYield && (await hasUnprobed(selection, breaker)))
+    return { tasks: [], end: 'enough', retryInMs: yieldMs - dueForMs };
+  return { tasks: [probe], end: 'enough' };
 };
 
 /** The first task that is less urgent than the last probe and was not probed lately, unless it is a suspect. */
-const lockLessUrgent = async (
-  sql: Sql,
-  { selection, allowances, breaker }: ProbeSearch,
-): Promise<ReadyTask[]> => {
+const lockLessUrgent = async (selection: Selection, breaker: OpenBreaker): Promise<readonly ReadyTask[]> => {
   const { probedPriority = limits.leastUrgentPriority } = breaker;
   if (probedPriority === limits.leastUrgentPriority) return [];
-  const { queue, types } = selection;
-  const from = { queueId: queue.id, after: { rank: rankOf(probedPriority + 1, 0), id: '0' } };
+  const { transaction, reader, queue, types: filter } = selection;
   const entries = probeCandidates(breaker);
+  const step = { queueId: queue.id, after: { rank: rankOf(probedPriority + 1, 0), id: '0' }, entries };
   const ready =
-    types === undefined
-      ? await findReady(sql, { ...from, entries })
-      : (
-          await searchSteps(sql, [
-            { ...from, entries: entriesSearchedForTypes, filter: types, limit: entries },
-          ])
-        ).flatMap(({ found }) => found);
-  // Of the parked tasks, only the first of each lane is looked at.
-  const lanes = await findLanes(sql, { ...from, entries });
+    filter === undefined
+      ? await findReady(transaction.sql, step)
+      : (await reader.searchStep({ ...step, entries: entriesSearchedForTypes, filter, limit: entries }))
+          .found;
+  // Of the parked tasks, only the first of each lane is a candidate.
+  const lanes = await reader.findLanes(step);
   const [first] = [...ready, ...lanes].filter(({ id }) => !wasProbed(breaker, id)).sort(comparePositions);
-  const locked = await lockReady(sql, queue.id, first === undefined ? [] : [first.id]);
-  const tasks = locked.filter((task) => !isSuspect(task) && (types?.has(task.type) ?? true));
-  await allowances.load(tasks);
-  return allowances.admit(tasks);
+  const locked = await reader.lockIds(queue.id, first === undefined ? [] : [first.id]);
+  return await admit(
+    selection,
+    locked.filter((task) => !isSuspect(task) && (filter?.has(task.type) ?? true)),
+  );
 };
 
-const hasUnprobed = async (sql: Sql, { selection, breaker }: ProbeSearch): Promise<boolean> => {
-  const step = { queueId: selection.queue.id, after: firstPosition, entries: probeCandidates(breaker) };
-  const [ready, lanes] = await Promise.all([findReady(sql, step), findLanes(sql, step)]);
+const hasUnprobed = async (
+  { transaction, reader, queue }: Selection,
+  breaker: OpenBreaker,
+): Promise<boolean> => {
+  const step = { queueId: queue.id, after: firstPosition, entries: probeCandidates(breaker) };
+  const [ready, lanes] = await Promise.all([findReady(transaction.sql, step), reader.findLanes(step)]);
   return [...ready, ...lanes].some(({ id }) => !wasProbed(breaker, id));
 };

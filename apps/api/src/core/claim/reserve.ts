@@ -1,5 +1,5 @@
 import { limits } from '@spool/contracts';
-import { decideReservation, reservationSize, type ReservationTerms } from '@spool/thread-engine';
+import { decideReservation, reservationSize, type ReservationTerms, type Room } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { type QueueNow, readQueues } from '../../store/queues.js';
@@ -12,15 +12,13 @@ import {
   type ReservedMember,
 } from '../../store/reservations.js';
 import { readClock } from '../../store/sql.js';
-import type { Allowances } from './allowances.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
-import type { TypeFilter } from '../transaction/type-walks.js';
+import type { ClaimRequest } from './claim-request.js';
 
-/** The tasks that one request gets, and what it asks for behind them. */
-export interface ReservingShare {
-  readonly tasks: readonly ReadyTask[];
-  readonly lookahead: number | undefined;
-  readonly types: TypeFilter | undefined;
+/** The tasks of each request, by position. */
+interface Shares {
+  readonly requests: readonly ClaimRequest[];
+  readonly shares: readonly (readonly ReadyTask[])[];
 }
 
 export interface Reservations {
@@ -45,11 +43,12 @@ interface Wish {
 export const reserveMembers = async (
   { sql, cache }: TaskTransaction,
   queueNow: QueueNow,
-  shares: readonly ReservingShare[],
-  allowances: Allowances | undefined,
+  { requests, shares }: Shares,
+  room: Room,
 ): Promise<Reservations> => {
-  const wishes = shares.flatMap((share) => wishesOf(share, queueNow));
-  if (wishes.length === 0 || allowances?.mayReserve === false) return noReservations;
+  if (queueNow.queue.configuration.lookahead === 0) return noReservations;
+  const wishes = requests.flatMap((request, index) => wishesOf(request, shares[index] ?? [], queueNow));
+  if (wishes.length === 0 || !room.mayReserve) return noReservations;
   const { id } = queueNow.queue;
   // The deferred writes of an exchange go first, so that their time does not age the reservations.
   if (wishes.length > 1) await readClock(sql);
@@ -60,16 +59,19 @@ export const reserveMembers = async (
   ]);
   const queue = queues.get(id);
   if (queue?.isPaused !== false || queue.configuration.lookahead === 0) return noReservations;
-  const claimed = shares.flatMap(({ tasks }) => tasks);
-  const locked = await lockToReserve(sql, idsOf(fittingBeside(claimed, found.flat())));
+  const locked = await lockToReserve(sql, idsOf(fittingBeside(shares.flat(), found.flat())));
   const members = wishes.flatMap(({ task, terms }, place) =>
     decideReservation(task, unchangedOf(found[place] ?? [], locked), terms),
   );
-  const allowed = allowances?.spendOnReserved(members, queueNow.nowMs) ?? members;
+  const allowed = room.takeReserved(members, queueNow.nowMs);
   return { members: groupBy(allowed, ({ threadKey }) => threadKey), confirmedAtMs };
 };
 
-const wishesOf = ({ tasks, lookahead = 0, types }: ReservingShare, { queue, nowMs }: QueueNow): Wish[] => {
+const wishesOf = (
+  { lookahead = 0, types }: ClaimRequest,
+  tasks: readonly ReadyTask[],
+  { queue, nowMs }: QueueNow,
+): Wish[] => {
   const members = tasks.flatMap((task) =>
     task.threadKey === null || task.isPossiblyRun ? [] : [{ task, threadKey: task.threadKey }],
   );

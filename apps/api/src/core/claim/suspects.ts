@@ -25,7 +25,7 @@ export class Suspects {
 
   /**
    * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects, and
-   * this returns the tasks that it would not find that way: the admitted suspects, and the successors of an exchange.
+   * this returns the suspects that it keeps.
    */
   async keptOf(sql: Sql, tasks: readonly ReadyTask[]): Promise<ReadyTask[] | null> {
     if (!tasks.some(isSuspect)) return null;
@@ -35,7 +35,7 @@ export class Suspects {
     const shared = new Set(shareOut(tasks, this.requests, this.rooms).flat());
     this.areLeft = tasks.some((task) => isSuspect(task) && !shared.has(task));
     if (!this.areLeft) return null;
-    return tasks.filter((task) => (isSuspect(task) ? shared.has(task) : task.eligibleAtMs === null));
+    return tasks.filter((task) => isSuspect(task) && shared.has(task));
   }
 
   /**

@@ -30,7 +30,7 @@ interface PendingCall<Call, Result> {
   readonly reject: (error: unknown) => void;
 }
 
-/** The longest that calls wait for company, so that a batch which waits for a lock does not hold them up. */
+/** The longest that calls wait for further calls, so that a batch which waits for a lock does not hold them up. */
 const maxGatherMs = 20;
 
 /**

@@ -1,11 +1,11 @@
 import { isBlocked, isDatabaseDown } from '../../database/database-error.js';
-import type { Patience } from './queue-batcher.js';
+import type { LockWatch } from './queue-batcher.js';
 import type { TaskTransactions } from './task-transactions.js';
 
 export interface JobWork<Item> {
   readonly keyOf: (item: Item) => string;
   /** Runs one transaction, and returns how much it has done. */
-  readonly run: (items: readonly Item[], patience: Patience) => Promise<number>;
+  readonly run: (items: readonly Item[], watch: LockWatch) => Promise<number>;
   /** Of these keys, those that no other replica has done or is doing. Needless if `run` skips locked rows. */
   readonly findUntaken?: (keys: readonly string[]) => Promise<ReadonlySet<string>>;
   /** Gets an item that has failed alone. The item stays due. */
@@ -27,7 +27,7 @@ export class JobBatches<Item> {
   private lastLook: Promise<unknown> = Promise.resolve();
 
   constructor(
-    private readonly transactions: Pick<TaskTransactions, 'troubled' | 'spansQueues'>,
+    private readonly transactions: Pick<TaskTransactions, 'separated' | 'spansQueues'>,
     private readonly work: JobWork<Item>,
   ) {}
 
@@ -69,7 +69,7 @@ export class JobBatches<Item> {
   private waitBeside(item: Item): void {
     const key = this.work.keyOf(item);
     this.waitingKeys.add(key);
-    void this.transactions.troubled.connections
+    void this.transactions.separated.connections
       .use(allJobs, () => this.work.run([item], { isWatched: false }))
       .catch((error: unknown) => (isDatabaseDown(error) ? undefined : this.work.onFailure(item, error)))
       .catch(() => undefined)

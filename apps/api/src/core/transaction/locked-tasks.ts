@@ -2,13 +2,11 @@ import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import {
-  type EarliestSearch,
   lockEarliestOthers,
   type MemberExclusion,
   searchFromLineStarts,
 } from '../../store/earliest-members.js';
 import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases.js';
-import { lockMember, type MemberLocks } from '../../store/member-locks.js';
 import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues.js';
 import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks.js';
 import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads.js';
@@ -111,7 +109,7 @@ export interface LockedTask extends LiveTask {
 }
 
 /** Everything that a decision about some live tasks depends on, locked and then read. */
-export interface LockedTasks<Other extends ThreadMember = ThreadMember> {
+export interface LockedTasks {
   readonly nowMs: number;
   readonly queues: ReadonlyMap<number, QueueRecord>;
   /** The queues that dead tasks are forwarded to, by name, locked against deletion. */
@@ -121,7 +119,7 @@ export interface LockedTasks<Other extends ThreadMember = ThreadMember> {
   /** The leases of these threads and tasks, by key; one may hold a member that is not among the tasks. */
   readonly leases: ReadonlyMap<string, Lease>;
   /** The earliest member of each thread that is not among the tasks, where it was read; null for none. */
-  readonly earliestOthers: ReadonlyMap<string, Other | null>;
+  readonly earliestOthers: ReadonlyMap<string, ThreadMember | null>;
 }
 
 /**
@@ -133,8 +131,7 @@ export const loadLockedTasks = async (
   ids: readonly string[],
   { areLeased }: { readonly areLeased: boolean },
 ): Promise<LockedTasks> => {
-  if (areLeased)
-    return await lockLocated(transaction, await locateLeased(transaction, ids), lockEarliestOthers);
+  if (areLeased) return await lockLocated(transaction, await locateLeased(transaction, ids));
   const locations = await locateCached(transaction, ids);
   return await lockLocated(transaction, { locations, forwardTargets: null });
 };
@@ -142,7 +139,7 @@ export const loadLockedTasks = async (
 /** Live tasks that one packet can lock. */
 export interface LocatedTasks {
   readonly locations: readonly TaskLocation[];
-  /** Null where no task can die. */
+  /** Null where no task is expected to end, so that neither these nor the members behind the tasks are needed. */
   readonly forwardTargets: ForwardTargets | null;
 }
 
@@ -156,19 +153,18 @@ export const locateLeased = async (
   return { locations, forwardTargets: await lockForwardTargets(transaction, queueIds) };
 };
 
-/** The second step. Statements that the caller adds in the same turn travel in its packet, behind the locks. */
-export const lockLocated = async <Other extends ThreadMember>(
+/** The second step. */
+export const lockLocated = async (
   transaction: TaskTransaction,
   { locations, forwardTargets }: LocatedTasks,
-  lockOthers?: EarliestSearch<Other>,
-): Promise<LockedTasks<Other>> => {
+): Promise<LockedTasks> => {
   const { sql, cache } = transaction;
   const queueIds = locations.map(({ queueId }) => queueId);
   const exclusions = exclusionsOf(locations);
   const [{ threads, tasks, earliestOthers, leases }, { queues, nowMs }] = await Promise.all([
-    cache.bookmarks.isPurgeBehind && lockOthers !== undefined
-      ? lockRowsThenOthers(sql, locations, exclusions, lockOthers)
-      : lockRows(sql, locations, exclusions, lockOthers),
+    cache.bookmarks.isPurgeBehind && forwardTargets !== null
+      ? lockRowsThenOthers(sql, locations, exclusions)
+      : lockRows(sql, locations, exclusions, forwardTargets !== null),
     readQueuesNow(sql, queueIds),
   ]);
   cache.noteQueues(queues.values());
@@ -185,25 +181,19 @@ export const lockLocated = async <Other extends ThreadMember>(
   };
 };
 
-const lockRows = async <Other extends ThreadMember>(
+const lockRows = async (
   sql: Sql,
   locations: readonly TaskLocation[],
   exclusions: readonly MemberExclusion[],
-  lockOthers: EarliestSearch<Other> | undefined,
-): Promise<MemberLocks & Pick<LockedTasks<Other>, 'earliestOthers'>> => {
-  const others = async () => (await lockOthers?.(sql, exclusions)) ?? new Map<string, Other>();
-  const [only] = locations;
-  if (locations.length === 1 && typeof only?.threadKey === 'string') {
-    const [locks, earliestOthers] = await Promise.all([lockMember(sql, only.id, only.threadKey), others()]);
-    return { earliestOthers, ...locks };
-  }
+  needsOthers: boolean,
+): Promise<Pick<LockedTasks, 'threads' | 'leases' | 'earliestOthers'> & { tasks: Map<string, LiveTask> }> => {
   const [threads, tasks, earliestOthers, leases] = await Promise.all([
     lockThreads(
       sql,
       exclusions.map(({ threadKey }) => threadKey),
     ),
     lockTasks(sql, idsOf(locations)),
-    others(),
+    lockEarliestOthers(sql, needsOthers ? exclusions : []),
     lockLeases(
       sql,
       locations.map(({ id, threadKey }) => leaseKeyOf(id, threadKey)),
@@ -213,19 +203,18 @@ const lockRows = async <Other extends ThreadMember>(
 };
 
 /** The rows of the threads say where their lines start, so the members behind take a packet of their own. */
-const lockRowsThenOthers = async <Other extends ThreadMember>(
+const lockRowsThenOthers = async (
   sql: Sql,
   locations: readonly TaskLocation[],
   exclusions: readonly MemberExclusion[],
-  lockOthers: EarliestSearch<Other>,
-): ReturnType<typeof lockRows<Other>> => {
-  const locks = await lockRows<Other>(sql, locations, exclusions, undefined);
+): ReturnType<typeof lockRows> => {
+  const locks = await lockRows(sql, locations, exclusions, false);
   const lines = exclusions.map(({ threadKey, excludedIds }) => ({
     threadKey,
     excludedIds: excludedIds.filter((id) => locks.tasks.get(id)?.threadKey === threadKey),
     thread: locks.threads.get(threadKey),
   }));
-  return { ...locks, earliestOthers: await searchFromLineStarts(sql, lines, lockOthers) };
+  return { ...locks, earliestOthers: await searchFromLineStarts(sql, lines, lockEarliestOthers) };
 };
 
 const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => {

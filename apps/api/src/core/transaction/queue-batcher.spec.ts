@@ -5,7 +5,7 @@ import { stallMs } from '../../database/stall-watch.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { bytesPerWeight, maxSharedWeight, QueueBatcher } from './queue-batcher.js';
-import { TroubledQueues, troubleMs } from './troubled-queues.js';
+import { SeparatedQueues, separatedMs } from './separated-queues.js';
 
 let nowMs = 0;
 beforeEach(() => void jest.spyOn(performance, 'now').mockImplementation(() => nowMs));
@@ -19,11 +19,11 @@ const setUp = ({ poolSize = 10, spansQueues = true } = {}) => {
   const responses = {};
   const work = (calls, { isWatched }) =>
     new Promise((resolve, reject) => running.push({ calls, isWatched, resolve, reject }));
-  const batcher = new QueueBatcher({ troubled: new TroubledQueues(poolSize), spansQueues }, work, {
+  const batcher = new QueueBatcher({ separated: new SeparatedQueues(poolSize), spansQueues }, work, {
     queueOf: ({ name }) => name[0],
     sizeOf: ({ size = 1 }) => size,
     bytesOf: ({ bytes = 0 }) => bytes,
-    companyOf: ({ company = 'all' }) => company,
+    sharingOf: ({ sharing = 'all-queues' }) => sharing,
     keyOf: ({ name, skipsLocks }) => `${name[0]} ${skipsLocks}`,
     skipsLocks: ({ skipsLocks }) => skipsLocks,
   });
@@ -75,8 +75,8 @@ describe('The calls of several queues', () => {
   it.each([
     ['many tasks', { size: maxSharedWeight + 1 }],
     ['many bytes', { bytes: maxSharedWeight * bytesPerWeight }],
-    ['no company', { company: 'own' }],
-    ['an unread queue', { company: 'unread' }],
+    ['its own queue', { sharing: 'own-queue' }],
+    ['an unread queue', { sharing: 'unknown-queues' }],
   ])('leave out a call with %s', async (_, more) => {
     const { submit, transactions } = setUp();
     await submit('a1', { name: 'b1', ...more }, { name: 'c1', size: maxSharedWeight });
@@ -112,20 +112,20 @@ describe('A refused call', () => {
     await commit('a1 c1');
     expect(responses).toEqual({ a1: 'done a1', b1: 'queue_full', c1: 'done c1' });
     for (const _ of ['first', 'second']) {
-      nowMs += troubleMs - 1;
+      nowMs += separatedMs - 1;
       await submit('a2', 'b2', 'b3');
       await refuse('b2 b3', 'b2', full);
       expect(transactions()).toEqual(['a2', 'b3']);
       await Promise.all([commit('a2'), commit('b3')]);
     }
-    nowMs += troubleMs;
+    nowMs += separatedMs;
     await submit('a4', 'b4');
     expect(transactions()).toEqual(['a4 b4']);
   });
 
   it('of a missing queue gives that name no transactions of its own', async () => {
     const { submit, commit, refuse, transactions } = setUp();
-    const calls = ['x1', 'y1'].map((name) => ({ name, company: 'unread' }));
+    const calls = ['x1', 'y1'].map((name) => ({ name, sharing: 'unknown-queues' }));
     await submit(...calls);
     await refuse('x1 y1', 'x1', queueNotFound('x'));
     await commit('y1');
@@ -166,7 +166,7 @@ describe('After a shared transaction has failed', () => {
     await fail('a1 b1 c1', stalled);
     await Promise.all([commit('a1'), commit('c1'), fail('b1', stalled)]);
     expect(running).toMatchObject([{ calls: [{ name: 'b1' }], isWatched: false }]);
-    nowMs += 2 * troubleMs;
+    nowMs += 2 * separatedMs;
     // The wait renews the mark by a timer.
     await pause(2 * stallMs + 10);
     await submit('a2', 'b2', 'c2', { name: 'b3', skipsLocks: true });
@@ -196,6 +196,6 @@ it('Blocked queues take at most half of the connections', async () => {
 
 it('No transaction is watched where queues share none', async () => {
   const { submit, running } = setUp({ spansQueues: false });
-  await submit('a1', { name: 'b1', company: 'own' });
+  await submit('a1', { name: 'b1', sharing: 'own-queue' });
   expect(running.map(({ isWatched }) => isWatched)).toEqual([false, false]);
 });

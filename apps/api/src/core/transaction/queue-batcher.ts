@@ -5,13 +5,13 @@ import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { KeyedCallBatchers, taskBatches } from './call-batcher.js';
 import type { TaskTransactions } from './task-transactions.js';
-import type { TroubledQueues } from './troubled-queues.js';
+import type { SeparatedQueues } from './separated-queues.js';
 
 /**
- * Whose transactions a call may share: those of all queues, of the queues that this replica has not read yet, or of its
- * own queue alone. Most unread queues of a flood do not exist, and the calls of known queues should not run again for them.
+ * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their own:
+ * in a flood of calls, most such queues do not exist, and each refusal would roll back the calls of known queues.
  */
-export type Company = 'all' | 'unread' | 'own';
+export type Sharing = 'all-queues' | 'unknown-queues' | 'own-queue';
 
 export interface QueueBatcherOptions<Call> {
   readonly queueOf: (call: Call) => string;
@@ -19,21 +19,21 @@ export interface QueueBatcherOptions<Call> {
   readonly keyOf?: (call: Call) => string;
   readonly sizeOf: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
-  readonly companyOf: (call: Call) => Company;
+  readonly sharingOf: (call: Call) => Sharing;
   /** Such a call goes on while its queue is blocked. Its key must differ from those of the other calls. */
   readonly skipsLocks?: (call: Call) => boolean;
 }
 
-/** How the transaction of a batch waits for locks. */
-export type Patience = Required<Pick<TransactionPurpose, 'isWatched'>>;
+/** Whether the transaction of a batch is interrupted when it waits for a lock. */
+export type LockWatch = Required<Pick<TransactionPurpose, 'isWatched'>>;
 
 /** While the open calls of a queue weigh more, further calls get transactions of their own. A task weighs 1. */
 export const maxSharedWeight = 100;
 export const bytesPerWeight = 2_048;
-/** The queues of a failed transaction stay apart for this time, in which the queue that caused it shows itself. */
-const sortingOutMs = 1_000;
-/** A queue with many small calls stays apart for this time, or its calls would be divided among twice the transactions. */
-const crowdedMs = 500;
+/** The queues of a failed transaction are separated for this time, in which the queue that caused the failure fails alone. */
+const afterFailureMs = 1_000;
+/** A queue with many small calls is separated for this time, or its calls would be divided among twice the transactions. */
+const whenBusyMs = 500;
 /** The tasks in the transactions of one queue on a replica (L8). */
 const maxSizeAtOnce = taskBatches.batchSize * taskBatches.largeBatchesAtOnce;
 
@@ -42,14 +42,14 @@ interface Entry<Call> {
   readonly queueName: string;
   readonly weight: number;
   /** A call that runs again moves down this list, and never back, so it ends. */
-  stage: 'new' | 'apart' | 'blocked';
+  stage: 'new' | 'separated' | 'blocked';
 }
 
 type Outcome<Result> = { readonly result: Result } | { readonly error: unknown } | 'again';
 type Outcomes<Call, Result> = Map<Entry<Call>, Outcome<Result>>;
 
 /** A watched transaction gives up a wait for a lock. That of a blocked queue waits, on a limited number of connections. */
-type Way = 'watched' | 'unwatched' | 'blocked';
+type LockWait = 'watched' | 'unwatched' | 'blocked';
 
 /** The calls of a queue that have no response yet. */
 interface OpenCalls {
@@ -57,11 +57,11 @@ interface OpenCalls {
   readonly shared: Set<Promise<unknown>>;
 }
 
-/** The key of a batcher is a {@link Company}. That of a queue's own batcher goes on with the key of its calls. */
+/** The key of a batcher is a {@link Sharing}. That of a queue's own batcher goes on with the key of its calls. */
 const isShared = (key: string): boolean => !key.startsWith('own');
 
 /**
- * Merges the calls of all queues into shared transactions, and keeps apart each queue that would hold up the others: by
+ * Merges the calls of all queues into shared transactions, and separates each queue that would hold up the others: by
  * large calls, by refused calls, or by a wait for a lock (ADR 52).
  */
 export class QueueBatcher<Call extends object, Result> {
@@ -70,8 +70,8 @@ export class QueueBatcher<Call extends object, Result> {
 
   /** `work` runs one transaction, and returns the result of each call by position. */
   constructor(
-    private readonly transactions: Pick<TaskTransactions, 'troubled' | 'spansQueues'>,
-    private readonly work: (calls: readonly Call[], patience: Patience) => Promise<readonly Result[]>,
+    private readonly transactions: Pick<TaskTransactions, 'separated' | 'spansQueues'>,
+    private readonly work: (calls: readonly Call[], watch: LockWatch) => Promise<readonly Result[]>,
     private readonly options: QueueBatcherOptions<Call>,
   ) {
     this.batchers = new KeyedCallBatchers((key, entries) => this.run(key, entries), {
@@ -88,8 +88,9 @@ export class QueueBatcher<Call extends object, Result> {
     const open = this.openByQueue.get(entry.queueName) ?? { weight: 0, shared: new Set() };
     this.openByQueue.set(entry.queueName, open);
     open.weight += weight;
+    // A large call runs separately by its own weight, and says nothing about the next calls of its queue.
     if (weight <= maxSharedWeight && open.weight > maxSharedWeight)
-      this.troubled.setApart(entry.queueName, crowdedMs);
+      this.separated.add(entry.queueName, whenBusyMs);
     try {
       for (;;) {
         const outcome = await this.outcomeOf(entry, open);
@@ -105,12 +106,13 @@ export class QueueBatcher<Call extends object, Result> {
 
   private async outcomeOf(entry: Entry<Call>, open: OpenCalls): Promise<Outcome<Result>> {
     const { call, queueName, stage } = entry;
-    const { companyOf, keyOf } = this.options;
+    const { sharingOf, keyOf } = this.options;
     const mayShare =
-      stage === 'new' && open.weight <= maxSharedWeight && !this.transactions.troubled.isApart(queueName);
-    const company = mayShare ? companyOf(call) : 'own';
-    if (company === 'own') return await this.batchers.submit(`own ${keyOf?.(call) ?? queueName}`, entry);
-    const outcome = this.batchers.submit(company, entry);
+      stage === 'new' && open.weight <= maxSharedWeight && !this.transactions.separated.has(queueName);
+    const sharing = mayShare ? sharingOf(call) : 'own-queue';
+    if (sharing === 'own-queue')
+      return await this.batchers.submit(`own ${keyOf?.(call) ?? queueName}`, entry);
+    const outcome = this.batchers.submit(sharing, entry);
     open.shared.add(outcome);
     try {
       return await outcome;
@@ -122,35 +124,35 @@ export class QueueBatcher<Call extends object, Result> {
   private async run(key: string, batch: readonly Entry<Call>[]): Promise<Outcome<Result>[]> {
     const outcomes: Outcomes<Call, Result> = new Map();
     for (;;) {
-      // A queue may have been set apart since its call arrived.
+      // A queue may have been separated since its call arrived.
       const entries = batch.filter(
-        (entry) => !outcomes.has(entry) && (!isShared(key) || this.staysIn(entry)),
+        (entry) => !outcomes.has(entry) && (!isShared(key) || this.staysShared(entry)),
       );
       if (entries.length === 0) return batch.map((entry) => outcomes.get(entry) ?? 'again');
-      const way = this.wayOf(key, entries);
+      const wait = this.lockWaitOf(key, entries);
       try {
-        const results = await this.runTogether(key, entries, way);
+        const results = await this.runTogether(key, entries, wait);
         for (const [index, entry] of entries.entries())
           outcomes.set(entry, { result: required(results[index]) });
       } catch (error) {
         if (error instanceof CallsRefused) this.refuse(entries, error, outcomes);
-        else if (error instanceof QueueSeparated && isShared(key)) this.troubled.setApart(error.queueName);
-        else for (const entry of entries) outcomes.set(entry, this.outcomeAfter(error, way, entry, entries));
+        else if (error instanceof QueueSeparated && isShared(key)) this.separated.add(error.queueName);
+        else for (const entry of entries) outcomes.set(entry, this.outcomeAfter(error, wait, entry, entries));
       }
     }
   }
 
-  private staysIn(entry: Entry<Call>): boolean {
-    if (this.troubled.isApart(entry.queueName)) entry.stage = 'apart';
+  private staysShared(entry: Entry<Call>): boolean {
+    if (this.separated.has(entry.queueName)) entry.stage = 'separated';
     return entry.stage === 'new';
   }
 
-  private wayOf(key: string, entries: readonly Entry<Call>[]): Way {
+  private lockWaitOf(key: string, entries: readonly Entry<Call>[]): LockWait {
     const watched = this.transactions.spansQueues ? 'watched' : 'unwatched';
     if (isShared(key)) return watched;
     const { skipsLocks } = this.options;
     const isBlockedCall = ({ stage, queueName, call }: Entry<Call>): boolean =>
-      stage === 'blocked' || (this.troubled.isBlocked(queueName) && skipsLocks?.(call) !== true);
+      stage === 'blocked' || (this.separated.isBlocked(queueName) && skipsLocks?.(call) !== true);
     if (entries.some(isBlockedCall)) return 'blocked';
     // A statement of a large batch may well run for long.
     return entries.reduce((sum, { weight }) => sum + weight, 0) > maxSharedWeight ? 'unwatched' : watched;
@@ -159,15 +161,17 @@ export class QueueBatcher<Call extends object, Result> {
   private async runTogether(
     key: string,
     entries: readonly Entry<Call>[],
-    way: Way,
+    wait: LockWait,
   ): Promise<readonly Result[]> {
     const calls = entries.map(({ call }) => call);
     const { queueName } = required(entries[0]);
     const open = required(this.openByQueue.get(queueName));
+    // The queue's calls in shared transactions count too, or a full queue could exceed its limit by more (L8).
     if (!isShared(key) && open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
-    if (way !== 'blocked') return await this.work(calls, { isWatched: way === 'watched' });
-    return await this.troubled.connections.use(queueName, async () => {
-      const stillBlocked = setInterval(() => this.troubled.noteBlocked(queueName), 2 * stallMs);
+    if (wait !== 'blocked') return await this.work(calls, { isWatched: wait === 'watched' });
+    return await this.separated.connections.use(queueName, async () => {
+      // The mark would otherwise expire during a long wait, and the next call would stall a shared transaction again.
+      const stillBlocked = setInterval(() => this.separated.noteBlocked(queueName), 2 * stallMs);
       try {
         return await this.work(calls, { isWatched: false });
       } finally {
@@ -176,7 +180,7 @@ export class QueueBatcher<Call extends object, Result> {
     });
   }
 
-  /** A refusal costs the other calls a rollback, so further calls of its queue run apart. */
+  /** A refusal costs the other calls a rollback, so further calls of its queue run separately. */
   private refuse(
     entries: readonly Entry<Call>[],
     refused: CallsRefused,
@@ -186,32 +190,35 @@ export class QueueBatcher<Call extends object, Result> {
       const error = refused.errorOf(entry.call);
       if (error === undefined) continue;
       outcomes.set(entry, { error });
-      if (error.code !== 'queue_not_found') this.troubled.setApart(entry.queueName);
+      if (error.code !== 'queue_not_found') this.separated.add(entry.queueName);
     }
   }
 
   /** Throws the error where the calls are of one queue, and so have to run one by one. */
   private outcomeAfter(
     error: unknown,
-    way: Way,
+    wait: LockWait,
     entry: Entry<Call>,
     entries: readonly Entry<Call>[],
   ): Outcome<Result> {
+    // If the database is down, or the commit may have taken effect, no call may run again.
     if (!mayBeOneCallersFault(error)) return { error };
+    // The error does not say which queue caused it, so each queue tries alone.
     if (entries.some(({ queueName }) => queueName !== entry.queueName)) {
-      this.troubled.setApart(entry.queueName, sortingOutMs);
-      entry.stage = 'apart';
+      this.separated.add(entry.queueName, afterFailureMs);
+      entry.stage = 'separated';
       return 'again';
     }
     if (!isBlocked(error)) throw error;
-    this.troubled.noteBlocked(entry.queueName);
-    if (way !== 'watched') throw error;
+    this.separated.noteBlocked(entry.queueName);
+    if (wait !== 'watched') throw error;
+    // The watch has cut the wait short. The call now waits for the lock, where that holds up no other queue.
     entry.stage = 'blocked';
     return 'again';
   }
 
-  private get troubled(): TroubledQueues {
-    return this.transactions.troubled;
+  private get separated(): SeparatedQueues {
+    return this.transactions.separated;
   }
 }
 

@@ -1,8 +1,8 @@
+import { Bookmarks } from '../../store/bookmarks.js';
 import type { QueueRecord } from '../../store/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks.js';
-import { Bookmarks } from './bookmarks.js';
-import { TypeWalks } from './type-walks.js';
+import { TypeScans } from './type-scans.js';
 
 const maxQueues = 10_000;
 const maxLocations = 100_000;
@@ -22,26 +22,20 @@ interface NotedQueue extends Noted {
  * again under its locks, and starts over if an entry was stale.
  */
 export class RowCache {
-  readonly typeWalks = new TypeWalks();
+  readonly typeScans = new TypeScans();
   readonly bookmarks = new Bookmarks();
   /** The features for which a committed transaction has raised the schema floor. */
   readonly features = new Set<Feature>();
   private readonly queuesById = new Map<number, NotedQueue>();
   private readonly queuesByName = new Map<string, NotedQueue>();
   private readonly locations = new Map<string, TaskLocation & Noted>();
-  private readonly drainedQueues = new Map<number, Noted>();
   /** Stands in for the time, so that a task needs no read of the clock. */
   private prunedAtMs = performance.now();
 
   /** Forgets old entries. A replica is not told when another replica ends a task or deletes a queue. */
   prune(nowMs: number): void {
     this.prunedAtMs = nowMs;
-    const maps: Map<unknown, Noted>[] = [
-      this.queuesById,
-      this.queuesByName,
-      this.locations,
-      this.drainedQueues,
-    ];
+    const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations];
     for (const map of maps)
       for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
   }
@@ -73,21 +67,6 @@ export class RowCache {
   /** The queue of an id, or undefined. */
   queueOf(id: number): QueueRecord | undefined {
     return this.queuesById.get(id)?.queue;
-  }
-
-  /** Notes that a claim has left no ready task in a queue. */
-  noteDrained(queueId: number): void {
-    makeRoom(this.drainedQueues, maxQueues);
-    this.drainedQueues.set(queueId, { notedAtMs: this.prunedAtMs });
-  }
-
-  noteReady(queueId: number): void {
-    this.drainedQueues.delete(queueId);
-  }
-
-  /** Whether a queue probably has no ready task. */
-  isDrained(queueId: number): boolean {
-    return this.drainedQueues.has(queueId);
   }
 
   /** Caches where tasks belong. */

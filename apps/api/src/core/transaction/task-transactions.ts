@@ -6,16 +6,18 @@ import { addToJoinCounts, JoinDelta } from '../../store/join-counts.js';
 import { ChangedLanes } from '../../store/lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operation-tasks.js';
 import { QueueStats } from '../../store/queue-stats.js';
+import type { QueueRecord } from '../../store/queues.js';
+import { ReadyNotices } from '../../store/ready-notices.js';
 import { dropQuotes } from '../../store/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
 import type { WorkerCounts } from '../../store/worker-attempts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CounterShards } from './counter-shards.js';
-import { Notifier, ReadyNotices } from './notifier.js';
+import { Notifier } from './notifier.js';
 import { RowCache } from './row-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
-import { TroubledQueues } from './troubled-queues.js';
+import { SeparatedQueues } from './separated-queues.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 
 /**
@@ -33,6 +35,10 @@ export class TaskTransaction {
   /** Steps of tasks that belong to a trace. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
+  /** The limited queues in which it has ended a lease. */
+  readonly freedQueueIds = new Set<number>();
+  /** The queues in which it will claim after it has settled tasks. */
+  readonly claimedQueues: QueueRecord[] = [];
   readonly lanes = new ChangedLanes();
   readonly joins = new JoinDelta();
   /** The queues whose recent attempts may quote a task that the transaction deletes. */
@@ -64,7 +70,7 @@ export class TaskTransaction {
 export class TaskTransactions {
   readonly cache = new RowCache();
   readonly bookmarks = this.cache.bookmarks;
-  readonly troubled: TroubledQueues;
+  readonly separated: SeparatedQueues;
   private joinListener: ((ids: Iterable<string>) => void) | undefined;
 
   constructor(
@@ -73,11 +79,8 @@ export class TaskTransactions {
     private readonly recorder: QueueStatsRecorder,
     private readonly shards = new CounterShards(Math.random()),
   ) {
-    notifier.onReady((queueId, ready) => {
-      this.cache.typeWalks.notice(queueId, ready);
-      this.cache.noteReady(queueId);
-    });
-    this.troubled = new TroubledQueues(database.pool.size);
+    notifier.onReady((queueId, ready) => this.cache.typeScans.notice(queueId, ready));
+    this.separated = new SeparatedQueues(database.pool.size);
   }
 
   /**
@@ -110,8 +113,9 @@ export class TaskTransactions {
       }, purpose),
     );
     this.noteForBookmarks(transaction);
-    for (const [queueId, ready] of transaction.ready.entries()) this.cache.typeWalks.notice(queueId, ready);
-    for (const [queueId, ready] of transaction.ready.unclaimed()) this.notifier.notifyReady(queueId, ready);
+    const { ready } = transaction;
+    for (const queueId of ready.queueIds) this.notifier.notifyReady(queueId, ready.typesIn(queueId));
+    for (const queueId of transaction.freedQueueIds) this.notifier.notifySlotFreed(queueId);
     if (transaction.joins.byJoin.size > 0) this.joinListener?.(transaction.joins.byJoin.keys());
     for (const feature of transaction.newFeatures) this.cache.features.add(feature);
     this.recorder.followUps += transaction.followUps;

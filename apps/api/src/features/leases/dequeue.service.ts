@@ -5,7 +5,7 @@ import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
 import { Waiter } from '../../core/claim/waiter.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
-import { TypeFilter } from '../../core/transaction/type-walks.js';
+import { TypeFilter } from '../../core/transaction/type-scans.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
@@ -70,8 +70,9 @@ export class DequeueService {
     const { types } = request;
     // A worker of some types would keep the slots from all others.
     if (types !== undefined && this.longPolls.hasRivals(queueName, types)) return null;
-    const isBehind = isExchanging(request) && this.longPolls.find(queueName, types)?.isDrained === true;
-    return isBehind ? { ...request, isBehindWaiting: true } : request;
+    const callers = this.longPolls.find(queueName, types);
+    const isEmpty = isExchanging(request) && callers?.state === 'empty' && callers.length > 0;
+    return isEmpty ? { wantsOnlySuccessors: true, ...request } : request;
   }
 }
 

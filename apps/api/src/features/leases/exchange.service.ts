@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
 import type { ReportResults } from '../../core/change/report.js';
 import { undoClaim } from '../../core/claim/undo-claim.js';
-import { Claims } from '../../core/claim/claims.js';
+import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Claimant, claimRequestOf, DequeueService } from './dequeue.service.js';
@@ -23,7 +23,7 @@ export class ExchangeService {
   constructor(
     private readonly transactions: TaskTransactions,
     private readonly dequeues: DequeueService,
-    private readonly claims: Claims,
+    private readonly calls: WorkerCalls,
   ) {}
 
   /** Settles items and claims ready tasks. Waits only if there were neither. Throws `queue_not_found`. */
@@ -37,7 +37,7 @@ export class ExchangeService {
     const { settled, running, claim } =
       items.length + named.length === 0
         ? { settled: [], running: [], claim: null }
-        : await this.claims.exchange({ queueName, items, running: named, requests });
+        : await this.calls.exchange({ queueName, items, running: named, requests });
     const tasks = claim?.shares[0] ?? [];
     const completed = request.complete.length;
     const exchanged = {

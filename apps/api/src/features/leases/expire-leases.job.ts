@@ -14,7 +14,7 @@ import {
   type Outcome,
 } from '../../core/transaction/locked-tasks.js';
 import { JobBatches } from '../../core/transaction/job-batches.js';
-import type { Patience } from '../../core/transaction/queue-batcher.js';
+import type { LockWatch } from '../../core/transaction/queue-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { markPossiblyRun } from '../../store/reservations.js';
@@ -58,10 +58,10 @@ export class ExpireLeases implements Job {
     this.search = new LapseSearch(database, leasesPerTransaction);
     this.batches = new JobBatches(transactions, {
       keyOf: ({ key }) => key,
-      run: (leases, patience) =>
+      run: (leases, watch) =>
         this.expireTogether(
           leases.map(({ taskId }) => taskId),
-          patience,
+          watch,
         ),
       findUntaken: (keys) => database.read((sql) => findUntakenLapses(sql, keys)),
       onFailure: ({ taskId }, err) => logger.error({ err, taskId }, 'a lapsed lease could not be expired'),
@@ -84,8 +84,8 @@ export class ExpireLeases implements Job {
     return expired;
   }
 
-  private async expireTogether(taskIds: readonly string[], patience: Patience): Promise<number> {
-    const expired = await this.transactions.run({ kind: 'expire', ...patience }, async (transaction) => {
+  private async expireTogether(taskIds: readonly string[], watch: LockWatch): Promise<number> {
+    const expired = await this.transactions.run({ kind: 'expire', ...watch }, async (transaction) => {
       const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Logger } from 'pino';
-import { QueueBookmark } from '../../core/transaction/bookmarks.js';
+import { QueueBookmark } from '../../store/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { pauseFactor } from '../../core/transaction/type-walks.js';
+import { pauseFactor } from '../../core/transaction/type-scans.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { timeReadFromStart } from '../../store/bookmarked-reads.js';
@@ -42,7 +42,7 @@ export class FindSlowReads implements Job {
   readonly intervalMs = 300;
   private readonly timings = new Map<number, Timing>();
   /** The queues without a bookmark whose last timings were slow, with the number of those. */
-  private readonly suspects = new Map<number, number>();
+  private readonly candidates = new Map<number, number>();
   private reportAtMs = 0;
   private calmUntilMs = 0;
   private readonly reads;
@@ -68,7 +68,8 @@ export class FindSlowReads implements Job {
     const { bookmarks } = this.transactions;
     this.reads.inc(bookmarks.reads);
     bookmarks.reads = 0;
-    for (const queueId of [...this.suspects.keys(), ...this.busiestQueues()]) await this.timeSuspect(queueId);
+    for (const queueId of [...this.candidates.keys(), ...this.busiestQueues()])
+      await this.timeCandidate(queueId);
     for (const [queueId, last] of this.timings)
       if (last.againAtMs <= performance.now()) await this.timeAgain(queueId, last);
     if (this.timings.size === 0 || performance.now() < this.reportAtMs) return;
@@ -80,23 +81,23 @@ export class FindSlowReads implements Job {
     const isCalm = this.timings.size === 0;
     if (isCalm && performance.now() < this.calmUntilMs) return [];
     return [...this.transactions.bookmarks.usedMs]
-      .filter(([id, spentMs]) => spentMs >= usedForMs && !this.timings.has(id) && !this.suspects.has(id))
+      .filter(([id, spentMs]) => spentMs >= usedForMs && !this.timings.has(id) && !this.candidates.has(id))
       .sort(([, left], [, right]) => right - left)
       .slice(0, isCalm ? 1 : queuesPerRun)
       .map(([id]) => id);
   }
 
-  private async timeSuspect(queueId: number): Promise<void> {
+  private async timeCandidate(queueId: number): Promise<void> {
     const { byQueue, usedMs } = this.transactions.bookmarks;
-    const slowOnes = (this.suspects.get(queueId) ?? 0) + 1;
+    const slowOnes = (this.candidates.get(queueId) ?? 0) + 1;
     usedMs.delete(queueId);
-    this.suspects.delete(queueId);
+    this.candidates.delete(queueId);
     const timing = await this.time(queueId);
     const { readMs } = timing;
     this.calmUntilMs = performance.now() + calmPauseMs;
     if (readMs < slowReadMs) return;
     if (slowOnes < (readMs < certainMs ? timingsInRow.slow : 2)) {
-      this.suspects.set(queueId, slowOnes);
+      this.candidates.set(queueId, slowOnes);
       return;
     }
     this.timings.set(queueId, timing);

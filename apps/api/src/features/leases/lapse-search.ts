@@ -1,5 +1,5 @@
-import { maxDelayMs } from '../../core/transaction/bookmarks.js';
-import { pauseFactor } from '../../core/transaction/type-walks.js';
+import { maxDelayMs } from '../../store/bookmarks.js';
+import { pauseFactor } from '../../core/transaction/type-scans.js';
 import type { Database } from '../../database/database.js';
 import { inTurns } from '../../scheduler/turns.js';
 import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { maxDelayMs, type QueueBookmark } from '../../core/transaction/bookmarks.js';
+import { maxDelayMs, type QueueBookmark } from '../../store/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
-import { pauseFactor } from '../../core/transaction/type-walks.js';
+import { pauseFactor } from '../../core/transaction/type-scans.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { findFirstDue } from '../../store/bookmarked-reads.js';

@@ -8,12 +8,8 @@ import type {
   ReleaseItem,
   ReleaseResult,
 } from '@spool/contracts';
-import { applyReports, bytesOfItems, sizeOfItems } from '../../core/change/report.js';
 import type { SettleItem, SettleResult } from '../../core/change/settle.js';
-import { divideByCall } from '../../core/transaction/call-batcher.js';
-import { maxSharedWeight, QueueBatcher } from '../../core/transaction/queue-batcher.js';
-import type { RowCache } from '../../core/transaction/row-cache.js';
-import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
 
@@ -53,55 +49,23 @@ const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => 
   return { id: outcome.id, status: 'ok', scheduledAt: isoTime(outcome.scheduledAtMs), ...promoted };
 };
 
-/**
- * A call names no queue, and this replica knows only those of the tasks that it handed out. Otherwise the first task stands
- * for the queue of a small call, so that it can be kept apart too. Large calls take turns like those of one queue.
- */
-const queueOfItems = (cache: RowCache, items: readonly SettleItem[]): string => {
-  const id = items[0]?.id ?? '';
-  const location = cache.locationOf(id);
-  return (
-    (location && cache.queueOf(location.queueId))?.name ??
-    (sizeOfItems(items) > maxSharedWeight ? 'many tasks' : `task ${id}`)
-  );
-};
-
-/** Completes, fails and releases tasks. Calls that arrive together share a transaction, whatever their kind. */
+/** Completes, fails and releases tasks. */
 @Injectable()
 export class SettleService {
-  private readonly batcher: QueueBatcher<readonly SettleItem[], SettleResult[]>;
-
-  constructor(transactions: TaskTransactions) {
-    this.batcher = new QueueBatcher(
-      transactions,
-      async (calls, patience) => {
-        const purpose = { kind: 'settle', callers: calls.length, isTriedApart: true, ...patience } as const;
-        const { settled } = await transactions.run(purpose, (transaction) =>
-          applyReports(transaction, { items: calls.flat(), running: [] }),
-        );
-        return divideByCall(calls, settled);
-      },
-      {
-        queueOf: (items) => queueOfItems(transactions.cache, items),
-        sizeOf: sizeOfItems,
-        bytesOf: bytesOfItems,
-        companyOf: () => 'all',
-      },
-    );
-  }
+  constructor(private readonly calls: WorkerCalls) {}
 
   /** Completes tasks; one result an item. */
   async complete(items: readonly CompleteItem[], audit: AuditContext) {
-    return (await this.batcher.submit(completeItems(items, audit))).map(completeResultOf);
+    return (await this.calls.settle(completeItems(items, audit))).map(completeResultOf);
   }
 
   /** Fails attempts: each task is retried (R5) or dies (R6); one result an item. */
   async fail(items: readonly FailItem[], audit: AuditContext) {
-    return (await this.batcher.submit(failItems(items, audit))).map(failResultOf);
+    return (await this.calls.settle(failItems(items, audit))).map(failResultOf);
   }
 
   /** Hands tasks back without counting the attempt (R11); one result an item. */
   async release(items: readonly ReleaseItem[], audit: AuditContext) {
-    return (await this.batcher.submit(releaseItems(items, audit))).map(releaseResultOf);
+    return (await this.calls.settle(releaseItems(items, audit))).map(releaseResultOf);
   }
 }

@@ -10,10 +10,11 @@ import {
   type QueuePatch,
   usedLaterSettings,
 } from '@spool/contracts';
-import { Allowances } from '../../core/claim/allowances.js';
+import { readLimitUsage } from '../../core/limit-causes.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
 import { AddressGuard } from '../../outbound/address-guard.js';
-import { everyType, Notifier } from '../../core/transaction/notifier.js';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { everyType } from '../../store/ready-notices.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -214,9 +215,7 @@ export class QueuesService {
     const { record, ...details } = await this.database.read(async (sql) => {
       const found = await findQueue(sql, name);
       if (found === null) throw queueNotFound(name);
-      const usage = hasLimits(found.configuration)
-        ? { limitUsage: (await Allowances.read(sql, found)).usage }
-        : {};
+      const usage = hasLimits(found.configuration) ? { limitUsage: await readLimitUsage(sql, found) } : {};
       return { record: found, unhandledTypes: await readUnhandledTypes(sql, found.id), ...usage };
     });
     return { ...(await this.toResponse(record)), ...details };

@@ -124,7 +124,7 @@ export const deduplicateByQueue = async (
       });
     return deduplicated;
   } catch (error) {
-    // A replacing call has no company, so a second try of these calls changes nothing.
+    // A replacing call has its transaction to itself, so a second try of these calls changes nothing.
     if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
     const failed = parts[deduplicated.length];
     throw error instanceof SpoolError && failed !== undefined && parts.length > 1

@@ -4,7 +4,7 @@ import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
 import { QueueSeparated } from '../../core/transaction/batch-errors.js';
 import { taskBatches } from '../../core/transaction/call-batcher.js';
-import { type Company, type Patience, QueueBatcher } from '../../core/transaction/queue-batcher.js';
+import { type Sharing, type LockWatch, QueueBatcher } from '../../core/transaction/queue-batcher.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
@@ -28,9 +28,9 @@ export class EnqueueService {
     private readonly recorder: QueueStatsRecorder,
     private readonly longPolls: LongPollQueues,
   ) {
-    this.batcher = new QueueBatcher(transactions, (calls, patience) => this.runTogether(calls, patience), {
+    this.batcher = new QueueBatcher(transactions, (calls, watch) => this.runTogether(calls, watch), {
       queueOf: ({ queueName }) => queueName,
-      companyOf: (call) => this.companyOf(call),
+      sharingOf: (call) => this.sharingOf(call),
       bytesOf: ({ tasks }) => tasks.reduce((bytes, { payload }) => bytes + payload.length, 0),
       sizeOf: (call) => (runsAlone(call) ? taskBatches.batchSize : call.tasks.length),
     });
@@ -72,32 +72,32 @@ export class EnqueueService {
     }
   }
 
-  private companyOf({ queueName }: EnqueueCall): Company {
-    if (!this.transactions.spansQueues) return 'own';
-    return this.transactions.cache.queueNamed(queueName) === undefined ? 'unread' : 'all';
+  private sharingOf({ queueName }: EnqueueCall): Sharing {
+    if (!this.transactions.spansQueues) return 'own-queue';
+    return this.transactions.cache.queueNamed(queueName) === undefined ? 'unknown-queues' : 'all-queues';
   }
 
-  /** Only the small batches of queues without trouble claim for waiting callers. */
-  private async runTogether(calls: readonly EnqueueCall[], patience: Patience): Promise<EnqueueOutcome[]> {
-    if (!patience.isWatched) return await this.runOnce(calls, patience);
+  /** Only the small batches of queues that are not blocked claim for waiting callers. */
+  private async runTogether(calls: readonly EnqueueCall[], watch: LockWatch): Promise<EnqueueOutcome[]> {
+    if (!watch.isWatched) return await this.runOnce(calls, watch);
     const direct = this.longPolls.directClaims();
     try {
-      return await this.runOnce(calls, patience, direct);
+      return await this.runOnce(calls, watch, direct);
     } catch (error) {
       if (!direct.mayHaveCaused(error)) throw error;
-      if (error instanceof QueueSeparated) this.transactions.troubled.setApart(error.queueName);
+      if (error instanceof QueueSeparated) this.transactions.separated.add(error.queueName);
     } finally {
       direct.giveBack();
     }
-    return await this.runOnce(calls, patience);
+    return await this.runOnce(calls, watch);
   }
 
   private async runOnce(
     calls: readonly EnqueueCall[],
-    patience: Patience,
+    watch: LockWatch,
     direct?: DirectClaims,
   ): Promise<EnqueueOutcome[]> {
-    const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...patience } as const;
+    const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...watch } as const;
     const run = async <Result>(
       enqueue: (transaction: TaskTransaction) => Promise<Result>,
     ): Promise<Result> => {

@@ -18,7 +18,7 @@ import { changeTasks, promotedFor } from '../../core/change/change-tasks.js';
 import { queueOf } from '../../core/change/changes.js';
 import { type DeletableTasks, deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changePriorities } from '../../core/change/priorities.js';
-import { Allowances } from '../../core/claim/allowances.js';
+import { explainLimits } from '../../core/limit-causes.js';
 import { loadLockedTasks } from '../../core/transaction/locked-tasks.js';
 import { type TaskTransaction, TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { TransactionConflict } from '../../database/database-error.js';
@@ -219,7 +219,7 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
 const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => {
   const queue = await findQueue(sql, ready.queue);
   if (queue === null || !hasLimits(queue.configuration)) return [];
-  return await (await Allowances.read(sql, queue)).explain(ready);
+  return await explainLimits(sql, queue, ready);
 };
 
 /**

@@ -18,7 +18,9 @@ import {
   rankOf,
   type ReadyPosition,
 } from '@spool/thread-engine';
-import { Allowances } from '../../core/claim/allowances.js';
+import { findFirstLanes, openLanes } from '../../core/claim/key-lanes.js';
+import { admit, type QueueRoom, readRoom } from '../../core/claim/rooms.js';
+import { refusalByLimits } from '../../core/limit-causes.js';
 import { predictSideEffects } from '../../core/change/side-effects.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -28,8 +30,8 @@ import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
 import { selectDeadTasks } from '../../store/dead-task-search.js';
-import { findLanes, findParked } from '../../store/lanes.js';
-import { wholeQueue } from '../../store/limit-usage.js';
+import { findParked } from '../../store/lanes.js';
+import { ReadyReader } from '../../store/ready-reader.js';
 import {
   findVisibleQueue,
   type QueueRecord,
@@ -378,22 +380,22 @@ const playDequeue = async (
   max: number,
   changed: readonly TaskRecord[] = [],
 ): Promise<ReadyLine> => {
-  const allowances = await Allowances.read(sql, queue);
+  const room = await readRoom(sql, queue);
+  const queueRoom = { reader: new ReadyReader(sql), queue, room };
   const stored = await selectLiveTasks(
     sql,
-    await findFirstReady(sql, queue, allowances, max + limits.lookAheadTasks),
+    await findFirstReady(sql, queueRoom, max + limits.lookAheadTasks),
   );
   const ready = [...new Map([...stored, ...changed].map((task) => [task.id, task])).values()].sort(
     (left, right) => comparePositions(positionOf(left), positionOf(right)),
   );
-  await allowances.load(ready);
   const skipped = await findSkippedSuspects(sql, queue.id, idsOf(ready));
   const offered = queue.isPaused ? [] : ready.filter(({ id }) => !skipped.has(id));
-  const allowed = allowances.admit(offered).slice(0, allowances.of(wholeQueue));
+  const allowed = (await admit(queueRoom, offered)).slice(0, room.ofQueue);
   const whyNot = (task: TaskRecord): Pick<LaterTask, 'reason' | 'at' | 'suspect'> => {
     if (queue.isPaused) return { reason: 'queue_paused', at: null };
     if (skipped.has(task.id)) return { reason: 'in_progress_limit', at: null, suspect: true };
-    return allowances.refusalOf(task, allowed);
+    return refusalByLimits(room, task, allowed);
   };
   const refused = ready.filter((task) => !allowed.includes(task)).slice(0, limits.lookAheadTasks);
   return {
@@ -403,23 +405,20 @@ const playDequeue = async (
 };
 
 /** The first tasks of the main lane, of all lanes, and of the lanes whose keys allow a task (ADR 37). */
-const findFirstReady = async (
-  sql: Sql,
-  queue: QueueRecord,
-  allowances: Allowances,
-  count: number,
-): Promise<string[]> => {
+const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
+  const { queue, room } = queueRoom;
   const step = { queueId: queue.id, after: firstPosition, entries: count };
   const behindSuspects = await findFirstUnsuspected(sql, queue.id, count);
   if (!queue.hasHadLimits) return idsOf([...(await findReady(sql, step)), ...behindSuspects]);
   const open = [];
-  for await (const lanes of allowances.openLanes(count)) if (open.push(...lanes) >= count) break;
+  const firstLanes = await findFirstLanes(queueRoom, count);
+  for await (const lanes of openLanes(queueRoom, firstLanes, count)) if (open.push(...lanes) >= count) break;
   const firstOf = async (lanes: Parameters<typeof findParked>[2]) =>
     (await findParked(sql, queue.id, lanes)).sort(comparePositions).slice(0, count);
   const found = await Promise.all([
     findReady(sql, { ...step, entries: count + unparkedTasks }),
-    firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, allowances.of(limitKey)) }))),
-    firstOf((await findLanes(sql, step)).map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
+    firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, room.ofKey(limitKey)) }))),
+    firstOf(firstLanes.slice(0, count).map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
   ]);
   return idsOf([...found.flat(), ...behindSuspects]);
 };

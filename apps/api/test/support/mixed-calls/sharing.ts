@@ -4,26 +4,24 @@ import type { TestSpool } from '@spool/test-bed/support/spool.js';
 import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
 import { groupBy } from '../../../src/shared/collections.js';
 import type { Call } from './calls.js';
-import type { Stage, Trait } from './stage.js';
+import type { Stage } from './stage.js';
 
 export interface StagedCall {
   readonly stage: Stage;
   readonly call: Call;
 }
 
-const claimsApart: readonly Trait[] = ['maxInProgress', 'rate', 'perKey', 'breaker', 'lookahead'];
-
 /** Calls that arrive together begin in one transaction if this is the same for them. Null promises nothing. */
-const companyOf = ({ stage, call }: StagedCall, spansQueues: boolean): string | null => {
+const sharingOf = ({ stage, call }: StagedCall, spansQueues: boolean): string | null => {
   const { verb, queue } = call;
-  if (verb === 'settle') return 'settle';
+  if (verb === 'settle') return 'worker';
   if (!stage.state.queues.has(queue)) return null;
   if (verb === 'enqueue') {
     if (runsAlone(call)) return null;
     return spansQueues ? 'enqueue' : `enqueue ${queue}`;
   }
-  if (spansQueues && (queue !== stage.queue || !claimsApart.some((trait) => stage.has(trait))))
-    return 'claim';
+  const mayReserve = queue === stage.queue && stage.has('lookahead') && (call.dequeue?.lookahead ?? 0) > 0;
+  if (spansQueues && !mayReserve) return 'worker';
   return call.items === undefined ? null : `exchange ${queue} ${call.dequeue?.types?.join()}`;
 };
 
@@ -39,14 +37,14 @@ const waitsInLongPoll = ({ stage, call }: StagedCall, earlier: readonly StagedCa
 
 /** The numbers of calls that must share transactions, largest first. */
 export const expectedSharing = ({ application }: TestSpool, calls: readonly StagedCall[]): number[] => {
-  const { spansQueues, troubled } = application.app.get(TaskTransactions);
+  const { spansQueues, separated } = application.app.get(TaskTransactions);
   // On a busy machine, a slow statement of the set-up can set a queue apart. So does a call that runs alone, until its answer.
   const isApart = ({ stage }: StagedCall): boolean =>
-    [...stage.state.queues.keys()].some((queue) => troubled.isApart(queue)) ||
+    [...stage.state.queues.keys()].some((queue) => separated.has(queue)) ||
     calls.some((other) => other.stage === stage && runsAlone(other.call));
   const sharing = calls.filter((one, place) => !isApart(one) && !waitsInLongPoll(one, calls.slice(0, place)));
-  return [...groupBy(sharing, (one) => companyOf(one, spansQueues))]
-    .flatMap(([company, { length }]) => (company === null || length < 2 ? [] : length))
+  return [...groupBy(sharing, (one) => sharingOf(one, spansQueues))]
+    .flatMap(([key, { length }]) => (key === null || length < 2 ? [] : length))
     .sort((left, right) => right - left);
 };
 

@@ -1,17 +1,17 @@
 /** The types that callers take, and how far this replica has passed the ready tasks of other types. */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyFilter } from '../../store/ready-index.js';
-import type { ReadyTypes } from './notifier.js';
+import type { ReadyTypes } from '../../store/ready-notices.js';
 
-/** The tasks that a walk looks for. */
-export interface WalkFilter extends ReadyFilter {
+/** The tasks that a scan takes. */
+export interface ScanFilter extends ReadyFilter {
   /** Equal for filters that take the same tasks. */
   readonly key: string;
   has(type: string | null): boolean;
 }
 
 /** The types that a caller of dequeue takes; null stands for tasks without a type. */
-export class TypeFilter implements WalkFilter {
+export class TypeFilter implements ScanFilter {
   readonly key: string;
   private readonly types: ReadonlySet<string | null>;
 
@@ -32,7 +32,7 @@ export class TypeFilter implements WalkFilter {
 }
 
 /** Takes the tasks of these types, or of all, that are no suspects (R33). */
-export const withoutSuspects = (types: TypeFilter | undefined): WalkFilter => ({
+export const withoutSuspects = (types: TypeFilter | undefined): ScanFilter => ({
   key: `no suspects ${types?.key ?? ''}`,
   list: types?.list,
   skipsSuspects: true,
@@ -44,36 +44,36 @@ export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): 
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
 /** The first rank of a type that the filter takes; Infinity for none. */
-const earliestFor = (ready: ReadyTypes, filter: WalkFilter): number => {
+const earliestFor = (ready: ReadyTypes, filter: ScanFilter): number => {
   let firstRank = Infinity;
   for (const [type, rank] of ready)
     if (type === undefined || filter.has(type)) firstRank = Math.min(firstRank, rank);
   return firstRank;
 };
 
-/** A walk that passed no more tasks than this is not kept: the next one begins at the first task again. */
+/** A scan that passed no more tasks than this is not kept: the next one begins at the first task again. */
 export const exactTasks = 1_000;
-/** A walk may begin at the first task again after this many times the duration of the last. */
+/** A scan may begin at the first task again after this many times the duration of the last. */
 export const pauseFactor = 20;
 const maxKept = 200;
 
-/** One walk along the ready index of a queue, past tasks that the filter does not take. */
-export class TypeWalk {
+/** One scan along the ready index of a queue, past tasks that the filter does not take. */
+export class TypeScan {
   /** No task up to here is ready for the filter. */
   position = firstPosition;
   passedTasks = 0;
   spentMs = 0;
-  /** The walk is forgotten at this time; Infinity until it has found a task or the end. */
+  /** The scan is forgotten at this time; Infinity until it has found a task or the end. */
   validUntilMs = Infinity;
 
   constructor(
     readonly queueId: number,
-    readonly filter: WalkFilter,
+    readonly filter: ScanFilter,
   ) {}
 
-  /** A walk that goes on where this one is. */
-  resumed(): TypeWalk {
-    return Object.assign(new TypeWalk(this.queueId, this.filter), this);
+  /** A scan that goes on where this one is. */
+  resumed(): TypeScan {
+    return Object.assign(new TypeScan(this.queueId, this.filter), this);
   }
 
   /** Passes the tasks up to a position. Reading them took `spentMs`. */
@@ -90,54 +90,54 @@ export class TypeWalk {
 }
 
 /**
- * How far this replica has walked the ready index of queues for callers that dequeue by type, so that a claim does not
+ * How far this replica has scanned the ready index of queues for callers that dequeue by type, so that a claim does not
  * read again the many tasks of other types in front of its own. A task that becomes eligible among those is noticed when
- * this replica commits it. One of another replica is found when the walk begins again, after twenty times the time that
- * the walk took.
+ * this replica commits it. One of another replica is found when the scan begins again, after twenty times the time that
+ * the scan took.
  */
-export class TypeWalks {
-  private readonly kept = new Map<string, TypeWalk>();
-  /** The walks under way, with the earliest task that each has not seen: it became eligible since the walk began. */
-  private readonly running = new Map<TypeWalk, number>();
+export class TypeScans {
+  private readonly kept = new Map<string, TypeScan>();
+  /** The scans under way, with the earliest task that each has not seen: it became eligible since the scan began. */
+  private readonly running = new Map<TypeScan, number>();
 
-  /** Begins a walk: at the first task, or where the last one ended. */
-  begin(queueId: number, filter: WalkFilter, nowMs: number): TypeWalk {
+  /** Begins a scan: at the first task, or where the last one ended. */
+  begin(queueId: number, filter: ScanFilter, nowMs: number): TypeScan {
     const known = this.kept.get(keyOf(queueId, filter));
     const isValid = known !== undefined && nowMs < known.validUntilMs;
-    const walk = isValid ? known.resumed() : new TypeWalk(queueId, filter);
-    this.running.set(walk, Infinity);
-    return walk;
+    const scan = isValid ? known.resumed() : new TypeScan(queueId, filter);
+    this.running.set(scan, Infinity);
+    return scan;
   }
 
-  /** Ends a walk. `isFinished`: it has found a task or the end. */
-  end(walk: TypeWalk, isFinished: boolean, nowMs: number): void {
-    walk.goBackTo(this.running.get(walk) ?? Infinity);
-    this.running.delete(walk);
-    if (walk.passedTasks <= exactTasks) return;
-    if (isFinished) walk.validUntilMs = Math.min(walk.validUntilMs, nowMs + pauseFactor * walk.spentMs);
-    const key = keyOf(walk.queueId, walk.filter);
+  /** Ends a scan. `isFinished`: it has found a task or the end. */
+  end(scan: TypeScan, isFinished: boolean, nowMs: number): void {
+    scan.goBackTo(this.running.get(scan) ?? Infinity);
+    this.running.delete(scan);
+    if (scan.passedTasks <= exactTasks) return;
+    if (isFinished) scan.validUntilMs = Math.min(scan.validUntilMs, nowMs + pauseFactor * scan.spentMs);
+    const key = keyOf(scan.queueId, scan.filter);
     const known = this.kept.get(key);
     if (
       known !== undefined &&
       nowMs < known.validUntilMs &&
-      comparePositions(walk.position, known.position) <= 0
+      comparePositions(scan.position, known.position) <= 0
     ) {
-      known.validUntilMs = Math.min(known.validUntilMs, walk.validUntilMs);
+      known.validUntilMs = Math.min(known.validUntilMs, scan.validUntilMs);
       return;
     }
     if (known === undefined && this.kept.size >= maxKept) this.kept.clear();
-    this.kept.set(key, walk);
+    this.kept.set(key, scan);
   }
 
   /** Notes that tasks became eligible in a queue. */
   notice(queueId: number, ready: ReadyTypes): void {
     if (this.kept.size === 0 && this.running.size === 0) return;
-    for (const walk of this.kept.values())
-      if (walk.queueId === queueId) walk.goBackTo(earliestFor(ready, walk.filter));
-    for (const [walk, unseenRank] of this.running)
-      if (walk.queueId === queueId)
-        this.running.set(walk, Math.min(unseenRank, earliestFor(ready, walk.filter)));
+    for (const scan of this.kept.values())
+      if (scan.queueId === queueId) scan.goBackTo(earliestFor(ready, scan.filter));
+    for (const [scan, unseenRank] of this.running)
+      if (scan.queueId === queueId)
+        this.running.set(scan, Math.min(unseenRank, earliestFor(ready, scan.filter)));
   }
 }
 
-const keyOf = (queueId: number, filter: WalkFilter): string => `${queueId} ${filter.key}`;
+const keyOf = (queueId: number, filter: ScanFilter): string => `${queueId} ${filter.key}`;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyStep } from '../../store/ready-index.js';
-import { ReadyNotices } from '../transaction/notifier.js';
-import { exactTasks, includesFor, TypeFilter, TypeWalks } from '../transaction/type-walks.js';
-import { TypeSearch } from './type-search.js';
+import { ReadyNotices } from '../../store/ready-notices.js';
+import { exactTasks, includesFor, TypeFilter, TypeScans } from '../transaction/type-scans.js';
+import { TypePoll } from './type-poll.js';
 
 const queueId = 7;
 const mail = new TypeFilter(['mail']);
@@ -13,7 +13,7 @@ const spentMs = 10;
 
 /** Walks past tasks of other types up to a position, and finds one behind it. */
 const walkTo = (
-  walks: TypeWalks,
+  walks: TypeScans,
   position: ReadyPosition,
   { tasks = many, nowMs = 0, isFinished = true } = {},
 ): void => {
@@ -22,7 +22,7 @@ const walkTo = (
   walks.end(walk, isFinished, nowMs);
 };
 
-const startOf = (walks: TypeWalks, nowMs = 1, filter = mail): ReadyPosition => {
+const startOf = (walks: TypeScans, nowMs = 1, filter = mail): ReadyPosition => {
   const walk = walks.begin(queueId, filter, nowMs);
   const { position } = walk;
   walks.end(walk, true, nowMs);
@@ -33,13 +33,13 @@ const ready = (type: string | null | undefined, atMs: number) => new Map([[type,
 
 describe('A walk past tasks of other types', () => {
   it('begins at the first task again as long as it passes few', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     walkTo(walks, at(500), { tasks: exactTasks });
     expect(startOf(walks)).toEqual(firstPosition);
   });
 
   it('goes on behind the many that it passed, for the same types of the same queue', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     walkTo(walks, at(500));
     expect(startOf(walks, 1, new TypeFilter(['mail', 'mail']))).toEqual(at(500));
     expect(startOf(walks, 1, new TypeFilter(['fax']))).toEqual(firstPosition);
@@ -47,7 +47,7 @@ describe('A walk past tasks of other types', () => {
   });
 
   it('begins again after twenty times its duration, and an unfinished one never', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     walkTo(walks, at(500), { isFinished: false });
     expect(startOf(walks, 1_000_000)).toEqual(at(500));
     // It was finished at that time.
@@ -56,7 +56,7 @@ describe('A walk past tasks of other types', () => {
   });
 
   it('goes back for a task of its types that became eligible among those', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     walkTo(walks, at(500));
     walks.notice(queueId, ready('fax', 100));
     walks.notice(queueId, ready('mail', 501));
@@ -69,7 +69,7 @@ describe('A walk past tasks of other types', () => {
   });
 
   it('goes back for a task that became eligible while it walked', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     const walk = walks.begin(queueId, mail, 0);
     walks.notice(queueId, ready('mail', 300));
     walk.pass(at(500), many, spentMs);
@@ -78,7 +78,7 @@ describe('A walk past tasks of other types', () => {
   });
 
   it('is not set back by a slower one that walks at the same time', () => {
-    const walks = new TypeWalks();
+    const walks = new TypeScans();
     const slow = walks.begin(queueId, mail, 0);
     walkTo(walks, at(500));
     slow.pass(at(400), many, spentMs);
@@ -95,7 +95,7 @@ describe('The notices of a transaction', () => {
     notices.add(1, 'mail', 30);
     notices.add(1, null, 5);
     notices.add(2, undefined, 7);
-    expect([...notices.entries()].map(([id, types]) => [id, [...types]])).toEqual([
+    expect([...notices.queueIds].map((id) => [id, [...notices.typesIn(id)]])).toEqual([
       [
         1,
         [
@@ -128,7 +128,7 @@ interface Seen {
 const setUp = (...responses: Seen[]) => {
   const clock = { nowMs: 0 };
   const after: ReadyPosition[] = [];
-  const search = new TypeSearch();
+  const search = new TypePoll();
   const read = (step: ReadyStep) => {
     after.push(step.after);
     clock.nowMs += stepMs;

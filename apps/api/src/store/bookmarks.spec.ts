@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { rankOf } from '@spool/thread-engine';
-import { indexStart } from '../../store/ready-index.js';
+import { indexStart } from './ready-index.js';
 import { Bookmarks, maxDelayMs, QueueBookmark } from './bookmarks.js';
-import { ReadyNotices } from './notifier.js';
+import { ReadyNotices } from './ready-notices.js';
 
 const none = indexStart.map(() => Infinity);
 const only = (priority: number, atMs: number) => none.with(priority, atMs);
@@ -51,7 +51,6 @@ describe('The bookmarks of a replica', () => {
     bookmarks.byQueue.set(1, bookmark);
     ready.add(1, 'mail', rankOf(2, 9_000));
     ready.add(1, 'mail', rankOf(5, 40));
-    ready.addFreedSlot(1);
     expect(bookmarks.of(1, ready)).toEqual(
       none
         .map(() => 10_000)

@@ -1,7 +1,7 @@
 import { BlockedConnections } from './blocked-connections.js';
 
-/** How long a queue stays apart after the last sign of its trouble. */
-export const troubleMs = 5_000;
+/** How long a queue stays separated after the last reason for that. */
+export const separatedMs = 5_000;
 const sweepFrom = 1_000;
 
 /** Names that are forgotten after a time. */
@@ -27,26 +27,26 @@ class Marks {
 }
 
 /** The queues whose calls would hold up those of other queues on this replica, and so get transactions of their own. */
-export class TroubledQueues {
+export class SeparatedQueues {
   readonly connections: BlockedConnections;
-  private readonly apart = new Marks();
+  private readonly separated = new Marks();
   private readonly blocked = new Marks();
 
   constructor(poolSize: number) {
     this.connections = new BlockedConnections(poolSize);
   }
 
-  setApart(queueName: string, forMs = troubleMs): void {
-    this.apart.add(queueName, forMs);
+  add(queueName: string, forMs = separatedMs): void {
+    this.separated.add(queueName, forMs);
   }
 
-  isApart(queueName: string): boolean {
-    return this.apart.has(queueName) || this.isBlocked(queueName);
+  has(queueName: string): boolean {
+    return this.separated.has(queueName) || this.isBlocked(queueName);
   }
 
   /** Notes that a transaction of a queue has waited for a lock for long. */
   noteBlocked(queueName: string): void {
-    this.blocked.add(queueName, troubleMs);
+    this.blocked.add(queueName, separatedMs);
   }
 
   isBlocked(queueName: string): boolean {

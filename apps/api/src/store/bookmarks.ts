@@ -2,8 +2,8 @@
  * While a transaction keeps an old snapshot, the database keeps the index entries of every task that has passed. A read
  * from the start of a queue goes through them all. A bookmark lets the read begin behind them (ADR 49).
  */
-import { type Bookmark, indexStart } from '../../store/ready-index.js';
-import type { ReadyNotices } from './notifier.js';
+import { type Bookmark, indexStart } from './ready-index.js';
+import type { ReadyNotices } from './ready-notices.js';
 
 /** A task that another replica makes eligible before a bookmark is found within this time. */
 export const maxDelayMs = 5_000;
@@ -78,8 +78,7 @@ export class Bookmarks {
   /** Notes the tasks that a committed transaction has made eligible. */
   notice(ready: ReadyNotices): void {
     if (!this.isPurgeBehind) return;
-    for (const [queueId] of ready.entries())
-      this.byQueue.get(queueId)?.notice(ready.earliestIn(queueId) ?? nothing);
+    for (const queueId of ready.queueIds) this.byQueue.get(queueId)?.notice(ready.earliestIn(queueId));
   }
 
   noteUse(queueId: number, spentMs: number): void {

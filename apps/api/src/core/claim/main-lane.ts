@@ -1,0 +1,206 @@
+/** Locks the first ready tasks of a queue's main lane, which has all ready tasks that are not parked. */
+import { limits } from '@spool/contracts';
+import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
+import { countWithin, idsOf } from '../../shared/collections.js';
+import { envelopeBytes, firstPosition, type ReadyEntry, type ReadyTask } from '../../store/ready-index.js';
+import { QueueSeparated } from '../transaction/batch-errors.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import {
+  exactTasks,
+  type ScanFilter,
+  type TypeFilter,
+  type TypeScan,
+  withoutSuspects,
+} from '../transaction/type-scans.js';
+import type { QueueRoom } from './rooms.js';
+
+/** A claim beside others takes no larger task, so that their transaction reads no more than a few responses hold. */
+export const maxSharedPayloadBytes = 32 * 1_024;
+
+/** The ready tasks that a claim is to lock in one queue. */
+export interface Selection extends QueueRoom {
+  readonly transaction: TaskTransaction;
+  readonly wanted: number;
+  readonly types: TypeFilter | undefined;
+  /** Whether its transaction also serves other queues or types. */
+  readonly isShared: boolean;
+  /** Set once the claim has as many suspects as its workers may get (R33). */
+  readonly skipsSuspects?: true;
+  /** The suspects that the claim has by then. They count among the wanted tasks. */
+  readonly taken?: readonly ReadyTask[];
+}
+
+/** Locked tasks in order. */
+export interface LockedReady {
+  readonly tasks: readonly ReadyTask[];
+  /**
+   * Why there are no more. `drained`: the queue has no further ready task. `unfinished`: the transaction has read enough,
+   * and the next one goes on. `enough`: anything else, such as a full response or full keys.
+   */
+  readonly end: 'enough' | 'drained' | 'unfinished' | 'no-room';
+  readonly retryInMs?: number;
+}
+
+/** Undefined where the claim takes every task. */
+export const filterOf = ({ types, skipsSuspects }: Selection): ScanFilter | undefined =>
+  skipsSuspects === true ? withoutSuspects(types) : types;
+
+export const lockInMainLane = async (selection: Selection): Promise<LockedReady> => {
+  const locks = new LockedPages(selection);
+  const filter = filterOf(selection);
+  const end = await (filter === undefined ? lockByPages(locks) : lockFiltered(locks, filter));
+  return { tasks: [...locks.tasks.values()].sort(comparePositions), end };
+};
+
+/** The first of these tasks, as far as they fit into a response. */
+export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entry[]): Entry[] =>
+  entries.slice(0, countWithin(entries, limits.responseBytes, sizeOf));
+
+const sizeOf = ({ payloadBytes }: ReadyEntry): number => payloadBytes + envelopeBytes;
+
+type End = LockedReady['end'];
+
+/** Collects the locked tasks of a selection, as many as are wanted and fit into a response. */
+class LockedPages {
+  readonly tasks = new Map<string, ReadyTask>();
+  private bytesLeft: number = limits.responseBytes;
+  private readonly maxPayloadBytes: number;
+  /** How many more entries of the index may be read before the queue needs a transaction of its own. */
+  private entriesLeft: number;
+
+  constructor(readonly selection: Selection) {
+    const { wanted, isShared, taken = [] } = selection;
+    this.maxPayloadBytes = isShared ? maxSharedPayloadBytes : limits.responseBytes;
+    this.entriesLeft = isShared ? wanted + exactTasks : Infinity;
+    this.add(taken);
+  }
+
+  get missing(): number {
+    return this.selection.wanted - this.tasks.size;
+  }
+
+  /** Reads and locks a page behind a position. Returns the position at which to go on, or why the scan ends. */
+  async lockPage(after: ReadyPosition, entries: number, filter?: ScanFilter): Promise<ReadyPosition | End> {
+    const { reader, queue } = this.selection;
+    const { bytesLeft: maxBytes, maxPayloadBytes } = this;
+    this.spend(entries);
+    const page = await reader.lockStep({
+      queueId: queue.id,
+      after,
+      entries,
+      maxBytes,
+      maxPayloadBytes,
+      filter,
+    });
+    this.requireSmall(page.entries);
+    this.add(page.tasks.length > this.missing ? page.tasks.sort(comparePositions) : page.tasks);
+    const [first] = page.entries;
+    if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'enough';
+    const tried = countWithin(page.entries, maxBytes, sizeOf);
+    if (tried === page.entries.length && tried < entries) return 'drained';
+    return page.entries[tried - 1] ?? 'drained';
+  }
+
+  /** Locks those of some entries that are wanted and fit. Returns the last that it tried, or null if it needs no more. */
+  async lockEntries(entries: readonly ReadyEntry[]): Promise<ReadyEntry | null> {
+    const [first] = entries;
+    if (first === undefined || sizeOf(first) > this.bytesLeft) return null;
+    const wanted = entries.slice(0, this.missing);
+    const tried = wanted.slice(0, countWithin(wanted, this.bytesLeft, sizeOf));
+    this.requireSmall(tried);
+    this.add(await this.selection.reader.lockIds(this.selection.queue.id, idsOf(tried)));
+    return this.missing === 0 ? null : (tried.at(-1) ?? first);
+  }
+
+  spend(entries: number): void {
+    this.entriesLeft -= entries;
+    if (this.entriesLeft < 0) throw new QueueSeparated(this.selection.queue.name);
+  }
+
+  private requireSmall(entries: readonly ReadyEntry[]): void {
+    if (entries.some(({ payloadBytes }) => payloadBytes > this.maxPayloadBytes))
+      throw new QueueSeparated(this.selection.queue.name);
+  }
+
+  private add(tasks: readonly ReadyTask[]): void {
+    for (const task of tasks) {
+      // A task that moved back in the index between its read and its lock is found again on a later page.
+      if (this.missing === 0 || this.tasks.has(task.id)) continue;
+      this.tasks.set(task.id, task);
+      this.bytesLeft -= sizeOf(task);
+    }
+  }
+}
+
+/** Pages grow behind many locked or expired tasks. A grown page can lock more tasks than it takes, so the first ones do not. */
+const emptyPagesBeforeGrowth = 6;
+const largestPage = 1_000;
+
+const lockByPages = async (locks: LockedPages): Promise<End> => {
+  let next: ReadyPosition | End = firstPosition;
+  for (let emptyPages = 0; typeof next !== 'string';) {
+    const { missing } = locks;
+    const grown = emptyPages < emptyPagesBeforeGrowth ? 0 : Math.min(largestPage, 2 ** emptyPages);
+    next = await locks.lockPage(next, Math.max(missing, grown));
+    emptyPages = locks.missing === missing ? emptyPages + 1 : 0;
+  }
+  return next;
+};
+
+const stepEntries = { first: 20, growth: 4, most: 4_000 } as const;
+/** One transaction passes no more tasks of other types than this. */
+const mostPassed = 20_000;
+
+/** No index has the types, so this reads past the tasks of other types. The replica remembers how far it has come. */
+const lockFiltered = async (locks: LockedPages, filter: ScanFilter): Promise<End> => {
+  const { transaction, queue } = locks.selection;
+  const { typeScans } = transaction.cache;
+  // A task that this transaction has made ready may be among those that an earlier scan passed.
+  typeScans.notice(queue.id, transaction.ready.typesIn(queue.id));
+  const scan = typeScans.begin(queue.id, filter, performance.now());
+  let end: End = 'unfinished';
+  try {
+    end = locks.missing === 0 ? 'enough' : await scanAndLock(locks, scan);
+    return end;
+  } finally {
+    typeScans.end(scan, end !== 'unfinished', performance.now());
+  }
+};
+
+const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => {
+  const { reader, queue } = locks.selection;
+  const { filter } = scan;
+  let after = scan.position;
+  // Most callers take every type of their queue, so the first page is all that they need.
+  if (after === firstPosition && locks.tasks.size === 0 && reader.locksAsItReads(queue.id)) {
+    const next = await locks.lockPage(after, locks.missing, filter);
+    if (typeof next === 'string') return next;
+    if (locks.tasks.size > 0) after = next;
+  }
+  let entries = Math.max(locks.missing, stepEntries.first);
+  // The remembered position stays before a task that was locked. The next scan would get no further, so this one goes on.
+  for (let passed = 0; passed < mostPassed || scan.position !== after;) {
+    const startedAtMs = performance.now();
+    const limit = locks.missing;
+    locks.spend(entries);
+    const { found, end } = await reader.searchStep({ queueId: queue.id, after, entries, filter, limit });
+    if (found.length > 0) {
+      const last = await locks.lockEntries(found);
+      if (last === null) return 'enough';
+      if (last !== found.at(-1) || found.length === limit) {
+        // Locked tasks do not count as passed, or a few of them would hide the tasks behind.
+        after = last;
+        continue;
+      }
+    } else if (end !== null && locks.tasks.size === 0 && scan.position === after) {
+      scan.pass(end, entries, performance.now() - startedAtMs);
+    }
+    if (end === null) return 'drained';
+    passed += entries;
+    // Behind so many other tasks, the callers rather get what has been found than wait for the rest.
+    if (locks.tasks.size > 0 && passed > exactTasks) return 'enough';
+    entries = Math.min(entries * stepEntries.growth, stepEntries.most);
+    after = end;
+  }
+  return 'unfinished';
+};

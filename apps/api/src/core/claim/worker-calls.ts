@@ -1,0 +1,222 @@
+import { Injectable } from '@nestjs/common';
+import { groupBy } from '../../shared/collections.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { WorkersSeen } from '../../store/workers.js';
+import {
+  applyReports,
+  bytesOfItems,
+  type ReportResults,
+  type Reports,
+  sizeOfItems,
+} from '../change/report.js';
+import type { SettleItem, SettleResult } from '../change/settle.js';
+import { CallsRefused } from '../transaction/batch-errors.js';
+import { divideByCall } from '../transaction/call-batcher.js';
+import {
+  bytesPerWeight,
+  type LockWatch,
+  maxSharedWeight,
+  QueueBatcher,
+  type Sharing,
+} from '../transaction/queue-batcher.js';
+import { type TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
+import { type ClaimGroup, type ClaimRequest, mayReserve } from './claim-request.js';
+import { type Claim, claimTasks } from './claim.js';
+import type { ClaimShares } from './lease-tasks.js';
+import { maxSharedPayloadBytes } from './main-lane.js';
+import { RefusedLeases } from './refused-leases.js';
+
+/** A committed claim, with the tasks of each request. */
+export interface ClaimResult extends Omit<Claim, 'shares'> {
+  readonly shares: ClaimShares;
+}
+
+/** An exchange reports and claims. A dequeue only claims, and a call that settles only reports. */
+interface WorkerCall extends ClaimGroup, Reports {
+  readonly kind: 'exchange' | 'dequeue' | 'settle';
+}
+
+export interface WorkerCallResult extends ReportResults {
+  /** Undefined for a call that only settles. */
+  readonly claim: ClaimResult | undefined;
+}
+
+interface CallGroup extends ClaimGroup {
+  readonly calls: readonly WorkerCall[];
+}
+
+/** Calls with the same key claim as one group. A queue's name has no space. */
+const keyOf = ({ queueName, requests: [first] }: WorkerCall): string =>
+  first?.types === undefined ? queueName : `${queueName} ${first.types.key}`;
+
+/** Merges the calls of workers into transactions. A transaction settles for all of its calls, and then claims for them. */
+@Injectable()
+export class WorkerCalls {
+  private readonly batcher: QueueBatcher<WorkerCall, WorkerCallResult>;
+
+  constructor(
+    private readonly transactions: TaskTransactions,
+    private readonly workers: WorkersSeen,
+    private readonly refusedLeases: RefusedLeases,
+  ) {
+    this.batcher = new QueueBatcher(transactions, (calls, watch) => this.run(calls, watch), {
+      queueOf: ({ queueName }) => queueName,
+      keyOf: (call) => `${call.kind} ${keyOf(call)}`,
+      skipsLocks: ({ kind }) => kind === 'dequeue',
+      sharingOf: (call) => this.sharingOf(call),
+      sizeOf: ({ items, running, requests }) =>
+        requests.reduce((size, { max }) => size + max, sizeOfItems(items) + running.length),
+      bytesOf: ({ items }) => bytesOfItems(items),
+    });
+  }
+
+  /** Throws `queue_not_found`. */
+  exchange(call: ClaimGroup & Reports): Promise<WorkerCallResult> {
+    return this.batcher.submit({ kind: 'exchange', ...call });
+  }
+
+  /** Claims for the callers that wait in one queue for the same types. */
+  async dequeue(queueName: string, requests: readonly ClaimRequest[]): Promise<ClaimResult> {
+    const call = { kind: 'dequeue', queueName, requests, items: [], running: [] } as const;
+    return required((await this.batcher.submit(call)).claim);
+  }
+
+  async settle(items: readonly SettleItem[]): Promise<readonly SettleResult[]> {
+    const call = {
+      kind: 'settle',
+      queueName: this.queueOf(items),
+      requests: [],
+      items,
+      running: [],
+    } as const;
+    return (await this.batcher.submit(call)).settled;
+  }
+
+  /** Records the call of a worker that begins to wait without a claim. */
+  noteWorker(queueId: number, request: ClaimRequest): void {
+    this.workers.note(queueId, [request]);
+  }
+
+  /** Records the committed claim of a group, and returns its tasks. */
+  async resultOf({ requests }: ClaimGroup, claim: Claim | undefined): Promise<ClaimResult> {
+    const { shares: readShares, ...found } = required(claim);
+    const shares = await readShares();
+    if (found.queue !== null) {
+      this.workers.note(found.queue.id, requests);
+      // The weight of a call cannot count the payloads that it will get, so the last claim of its queue stands for them.
+      if (areLarge(shares.flat().map(({ payload }) => payload.length)))
+        this.transactions.separated.add(found.queue.name);
+    }
+    return { shares, ...found };
+  }
+
+  /**
+   * A call that settles names no queue, and this replica knows only those of the tasks that it handed out. Otherwise the
+   * first task stands for the queue of a small call, so that it can be separated too. Large calls count as one queue.
+   */
+  private queueOf(items: readonly SettleItem[]): string {
+    const { cache } = this.transactions;
+    const id = items[0]?.id ?? '';
+    const location = cache.locationOf(id);
+    const name = location && cache.queueOf(location.queueId)?.name;
+    return name ?? (sizeOfItems(items) > maxSharedWeight ? 'many tasks' : `task ${id}`);
+  }
+
+  private sharingOf({ kind, queueName, requests }: WorkerCall): Sharing {
+    const { cache, spansQueues } = this.transactions;
+    if (kind === 'settle') return 'all-queues';
+    if (!spansQueues) return 'own-queue';
+    const queue = cache.queueNamed(queueName);
+    if (queue === undefined) return 'unknown-queues';
+    return requests.some((request) => mayReserve(queue, request)) ? 'own-queue' : 'all-queues';
+  }
+
+  private async run(calls: readonly WorkerCall[], watch: LockWatch): Promise<WorkerCallResult[]> {
+    try {
+      return await this.runOnce(calls, watch);
+    } catch (error) {
+      const { queueName } = required(calls[0]);
+      // After an error, the batcher runs the calls of each queue separately, and the next error then names its queue.
+      const isOneQueue = calls.every((call) => call.queueName === queueName);
+      if (!isOneQueue || calls.every(({ kind }) => kind === 'settle')) throw error;
+      await this.refusedLeases.repairOrThrow(queueName, error);
+      return await this.runOnce(calls, watch);
+    }
+  }
+
+  private async runOnce(calls: readonly WorkerCall[], watch: LockWatch): Promise<WorkerCallResult[]> {
+    const claiming = calls.filter(({ kind }) => kind !== 'settle');
+    const groups = Array.from(groupBy(claiming, keyOf).values(), groupOf);
+    const { kind } = required(calls[0]);
+    const purpose = {
+      kind: calls.every((call) => call.kind === kind) ? kind : 'exchange',
+      callers: calls.reduce((sum, { requests }) => sum + Math.max(1, requests.length), 0),
+      isTriedApart: calls.length > 1,
+      ...watch,
+    } as const;
+    const { results, claims } = await this.transactions.run(purpose, (transaction) =>
+      settleAndClaim(transaction, calls, groups),
+    );
+    const claimed = new Map<WorkerCall, ClaimResult>();
+    for (const [index, group] of groups.entries()) {
+      const result = await this.resultOf(group, claims[index]);
+      const divided = divideByCall(
+        group.calls.map(({ requests }) => requests),
+        result.shares,
+      );
+      for (const [place, call] of group.calls.entries())
+        claimed.set(call, { ...result, shares: required(divided[place]) });
+    }
+    const settled = divideByCall(
+      calls.map((call) => call.items),
+      results.settled,
+    );
+    const running = divideByCall(
+      calls.map((call) => call.running),
+      results.running,
+    );
+    return calls.map((call, index) => ({
+      settled: required(settled[index]),
+      running: required(running[index]),
+      claim: claimed.get(call),
+    }));
+  }
+}
+
+const settleAndClaim = async (
+  transaction: TaskTransaction,
+  calls: readonly WorkerCall[],
+  groups: readonly CallGroup[],
+): Promise<{ readonly results: ReportResults; readonly claims: Claim[] }> => {
+  const reports = {
+    items: calls.flatMap(({ items }) => items),
+    running: calls.flatMap(({ running }) => running),
+  };
+  for (const { queueName, requests } of groups) {
+    const queue = transaction.cache.queueNamed(queueName);
+    if (queue !== undefined && requests.length > 0) transaction.claimedQueues.push(queue);
+  }
+  const hasReports = reports.items.length + reports.running.length > 0;
+  const results = hasReports ? await applyReports(transaction, reports) : { settled: [], running: [] };
+  const isShared = groups.length > 1 || calls.some(({ queueName }) => queueName !== groups[0]?.queueName);
+  const claims = await claimTasks(transaction, groups, { isShared });
+  const missing = groups.filter((_group, index) => claims[index]?.queue === null);
+  const refused = missing.flatMap((group) => group.calls.filter(({ kind }) => kind === 'exchange'));
+  CallsRefused.throwIfAny(refused.map((call) => [call, queueNotFound(call.queueName)]));
+  return { results, claims };
+};
+
+const groupOf = (calls: readonly WorkerCall[]): CallGroup => ({
+  queueName: required(calls[0]).queueName,
+  requests: calls.flatMap(({ requests }) => requests),
+  calls,
+});
+
+const areLarge = (payloadBytes: readonly number[]): boolean =>
+  payloadBytes.some((bytes) => bytes > maxSharedPayloadBytes) ||
+  payloadBytes.reduce((sum, bytes) => sum + bytes, 0) > maxSharedWeight * bytesPerWeight;
+
+const required = <Value>(value: Value | undefined): Value => {
+  if (value === undefined) throw new Error('A call of a worker has no result.');
+  return value;
+};

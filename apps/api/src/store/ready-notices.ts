@@ -1,0 +1,62 @@
+import { splitRank } from '@spool/thread-engine';
+import { priorities } from './ready-index.js';
+
+/** Undefined where the transaction has not read the task's type. */
+type NoticedType = string | null | undefined;
+
+/** Where tasks became eligible: the first rank of each type. */
+export type ReadyTypes = ReadonlyMap<NoticedType, number>;
+
+/** Stands for tasks of every type that are in the index already, as of a queue that was resumed. */
+export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
+
+/** The tasks that a transaction has added to the ready index, and has not claimed itself. */
+export class ReadyNotices {
+  /** For each queue, the types of its tasks by their rank. A new task has no id yet. */
+  private readonly byQueue = new Map<number, Map<number, NoticedType[]>>();
+
+  get queueIds(): Iterable<number> {
+    return this.byQueue.keys();
+  }
+
+  has(queueId: number): boolean {
+    return this.byQueue.has(queueId);
+  }
+
+  add(queueId: number, type: NoticedType, rank: number): void {
+    const byRank = this.byQueue.get(queueId) ?? new Map<number, NoticedType[]>();
+    const types = byRank.get(rank) ?? [];
+    types.push(type);
+    this.byQueue.set(queueId, byRank.set(rank, types));
+  }
+
+  /** Removes the tasks that the transaction has claimed, so that its commit wakes no caller for them. */
+  remove(queueId: number, claimed: readonly { readonly type: string | null; readonly rank: number }[]): void {
+    const byRank = this.byQueue.get(queueId);
+    if (byRank === undefined) return;
+    for (const { type, rank } of claimed) {
+      const types = byRank.get(rank) ?? [];
+      const place = types.findLastIndex((noticed) => noticed === type || noticed === undefined);
+      if (place >= 0) types.splice(place, 1);
+      if (types.length === 0) byRank.delete(rank);
+    }
+    if (byRank.size === 0) this.byQueue.delete(queueId);
+  }
+
+  typesIn(queueId: number): ReadyTypes {
+    const firstRanks = new Map<NoticedType, number>();
+    for (const [rank, types] of this.byQueue.get(queueId) ?? [])
+      for (const type of types) firstRanks.set(type, Math.min(rank, firstRanks.get(type) ?? Infinity));
+    return firstRanks;
+  }
+
+  /** For each priority, the earliest time of a task in a queue; Infinity for none. */
+  earliestIn(queueId: number): readonly number[] {
+    const earliestMs = priorities.map(() => Infinity);
+    for (const rank of this.byQueue.get(queueId)?.keys() ?? []) {
+      const { priority, eligibleAtMs } = splitRank(rank);
+      earliestMs[priority] = Math.min(eligibleAtMs, earliestMs[priority] ?? Infinity);
+    }
+    return earliestMs;
+  }
+}
