@@ -1,4 +1,3 @@
-// @slow It runs the demo of an optional feature.
 // @builds @spool/demo
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';

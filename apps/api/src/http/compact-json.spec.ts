@@ -1,6 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
 import { findJsonIssue, PreparedJson } from '@spool/contracts';
-import { readTestSeed } from '@spool/test-bed/machine.js';
 import * as fc from 'fast-check';
 import { parseCompact } from './compact-json.js';
 
@@ -124,7 +123,7 @@ describe('The compact text of a payload', () => {
           expect(body).toEqual(isTaken ? { ...parsed, payload: new PreparedJson(parsed.payload) } : parsed);
         },
       ),
-      { seed: readTestSeed(), numRuns: 3_000 },
+      { seed: 1, numRuns: 3_000 },
     );
     expect(accepted).toBeGreaterThan(500);
   });

@@ -58,7 +58,7 @@ export const storeLapses = (
 };
 
 /** The rooms as far as the last suspects show them. A holder with the room `any` may still hold earlier ones. */
-const readRooms = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
+const readHolders = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
   const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
   if (holders.length === 0) return rooms;
   const rows = await sql.rows<HolderRow & { is_isolated: number | string }>(selectLastHeld, [
@@ -79,24 +79,24 @@ const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<st
  * The rooms of these holders, up to the room that the claim can use. No other claim gives a suspect to those that have
  * room until this transaction ends. Holders of an isolated suspect call again and again, so the first read takes no lock.
  */
-export const lockRooms = async (
+export const lockHolders = async (
   sql: Sql,
   holders: readonly string[],
   needed: Exclude<SuspectRoom, 'none'>,
 ): Promise<Map<string, SuspectRoom>> => {
-  const open = [...(await readRooms(sql, holders))].flatMap(([holder, room]) =>
+  const open = [...(await readHolders(sql, holders))].flatMap(([holder, room]) =>
     room === 'none' ? [] : holder,
   );
   const rows = sortedBytes(open).flatMap((holder) => [holder, 0]);
   if (open.length > 0) sql.defer(upsert(open.length, 'locked_at = NOW(3)'), rows);
-  const rooms = await readRooms(sql, open);
+  const rooms = await readHolders(sql, open);
   const unsure = open.filter((holder) => rooms.get(holder) === 'any');
   const holding = needed === 'any' ? await findHolding(sql, unsure) : new Set(unsure);
   for (const holder of unsure) if (holding.has(holder)) rooms.set(holder, 'shared');
   return rooms;
 };
 
-/** Notes the last suspects of holders that {@link lockRooms} has locked. */
+/** Notes the last suspects of holders that {@link lockHolders} has locked. */
 export const storeHolders = (
   sql: Sql,
   holders: readonly { readonly holder: string; readonly taskId: string }[],

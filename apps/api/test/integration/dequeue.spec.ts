@@ -138,13 +138,16 @@ describe('A waiting dequeue', () => {
 
   beforeAll(() => {
     looks = countStatements(spool.database, /AS queue_id, TIMESTAMPDIFF/);
-    const noteReady = Reflect.get(LongPollQueue.prototype, 'noteReady');
-    jest.spyOn(LongPollQueue.prototype, 'noteReady').mockImplementation(function (this: LongPollQueue) {
-      for (const [queue, wake] of wakes)
-        if (wake === null && this.waitingCount > 0 && callers().find(queue) === this)
-          wakes.set(queue, looks());
-      noteReady.call(this);
-    });
+    // An enqueue on this replica serves the callers by its own claim.
+    for (const name of ['noteReady', 'serveBy']) {
+      const wakeUp = Reflect.get(LongPollQueue.prototype, name);
+      jest.spyOn(LongPollQueue.prototype, name).mockImplementation(function (this: LongPollQueue, ...given) {
+        for (const [queue, wake] of wakes)
+          if (wake === null && this.waitingCount > 0 && callers().find(queue) === this)
+            wakes.set(queue, looks());
+        wakeUp.apply(this, given);
+      });
+    }
   });
 
   afterAll(() => void jest.restoreAllMocks());

@@ -2,8 +2,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Problem } from '@spool/contracts';
 import * as fc from 'fast-check';
-import { countStatements } from '@spool/test-bed/support/database-faults.js';
-import { lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
+import { countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { expireLeases, lapseAtOnce, sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
@@ -27,6 +27,14 @@ import { searchTasks } from '../../src/store/task-search.js';
 const { spool, here, elsewhere } = setUpReplicas();
 
 const oneEach = { perKey: { maxInProgress: 1 } };
+
+/** Enqueues tasks of a key with one slot. A batch parks all but the first, which this deletes again. */
+const enqueueParked = async (queue, tasks) => {
+  const [first, ...parked] = await here.enqueueBatch(queue, [{ limitKey: tasks[0].limitKey }, ...tasks]);
+  await here.delete([first.id]);
+  expect(await countRows(spool, "tasks WHERE id IN (?) AND lane <> ''", [idsOf(parked)])).toBe(tasks.length);
+  return parked;
+};
 
 /** Leases outlast the file, so that none lapses in a later test. */
 const makeQueue = (configuration: Parameters<typeof here.makeQueue>[0] = {}) =>
@@ -104,14 +112,15 @@ describe('L3: the limits of keys', () => {
   });
 
   it('follow parked tasks that are deleted, displaced or made urgent', async () => {
-    const queue = await makeQueue({ limits: { perKey: { maxInProgress: 9 } } });
+    const queue = await makeQueue({ limits: oneEach });
     const threadId = freshName('thread');
-    const [deleted, , , urgent] = await here.enqueueBatch(queue, [
-      { limitKey: 'a' },
+    const [deleted] = await enqueueParked(queue, [{ limitKey: 'a' }]);
+    const [, , urgent] = await enqueueParked(queue, [
       { limitKey: 'b', threadId, payload: 'displaced' },
       { limitKey: 'b', payload: 'usual' },
       { limitKey: 'b', payload: 'urgent' },
     ]);
+    await here.putQueue(queue, { limits: { perKey: { maxInProgress: 9 } } });
     await here.delete([deleted?.id ?? '']);
     await here.enqueue(queue, { threadId, scheduledAt: '2001-01-01T00:00:00Z', payload: 'head' });
     await here.call('PATCH', `/v1/tasks/${urgent?.id}`, { priority: 0 });
@@ -122,8 +131,10 @@ describe('L3: the limits of keys', () => {
     'pass a task that another transaction has locked, parked or not: %j',
     async (limits) => {
       const queue = await makeQueue({ limits });
-      const { id } = await here.enqueue(queue, { limitKey: 'a' });
-      await here.enqueue(queue, { limitKey: 'a', payload: 'next' });
+      const tasks = [{ limitKey: 'a' }, { limitKey: 'a', payload: 'next' }];
+      const [{ id }] = await (limits === oneEach
+        ? enqueueParked(queue, tasks)
+        : here.enqueueBatch(queue, tasks));
       await spool.database.write(async (sql) => {
         await sql.rows('SELECT id FROM tasks WHERE id = ? FOR UPDATE', [id]);
         expect(await take(queue, 1)).toEqual(['next']);
@@ -133,9 +144,7 @@ describe('L3: the limits of keys', () => {
 
   it('L5: lose no task with the row of its lane', async () => {
     const queue = await makeQueue({ limits: oneEach });
-    // The second task of a key with one slot is parked.
-    const [first, { id }] = await here.enqueueBatch(queue, repeat(2, { limitKey: 'lost' }));
-    await here.delete([first.id]);
+    const [{ id }] = await enqueueParked(queue, [{ limitKey: 'lost' }]);
     // The reconciler of the replicas never sees the corruption: it is made and repaired in one transaction.
     const kinds = await spool.application.app
       .get(TaskTransactions)
@@ -404,9 +413,47 @@ it('a queue without limits finds fewer tasks than are wanted with one packet, an
   });
 });
 
+it('L3: a dequeue passes a thousand locked tasks of a lane in a few rounds', async () => {
+  const queue = await makeQueue({ limits: oneEach });
+  const ids = idsOf(await enqueueParked(queue, repeat(999, { limitKey: 'a' })));
+  const lockAllButLast = `SELECT 1 FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (${ids.slice(0, -1).join()}) FOR UPDATE`;
+  const other = await holdOpen(spool, lockAllButLast, []);
+  const reads = countStatements(spool.database, /payload_bytes FROM tasks .* AND lane = \?/);
+  expect(idsOf(await here.dequeue(queue, { max: 1 }).finally(() => other.end()))).toEqual(ids.slice(-1));
+  expect(reads()).toBeGreaterThan(1);
+  expect(reads()).toBeLessThan(40);
+});
+
+describe('L6: callers that wait', () => {
+  it('get all tasks under a rate that is empty again and again', async () => {
+    const queue = await makeQueue({ limits: { rate: { tasks: 2, perMs: 100, burst: 1 } } });
+    const takeFour = async (calls) => {
+      const tasks = [];
+      while (tasks.length < 4) tasks.push(await calls.takeOne(queue, { waitMs: 20_000 }));
+      return idsOf(tasks);
+    };
+    const taking = Promise.all([here, here, elsewhere].map((calls) => takeFour(calls)));
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(12)));
+    expect(new Set((await taking).flat())).toEqual(new Set(ids));
+  });
+
+  it('get the slot of a key whose lease has lapsed, which its old worker cannot free again', async () => {
+    const queue = await makeQueue({ limits: oneEach });
+    const [, second] = await here.enqueueBatch(queue, repeat(3, { limitKey: 'a', maxAttempts: 1 }));
+    const lapsing = await here.takeOne(queue);
+    const waiting = elsewhere.takeOne(queue, { waitMs: 20_000 });
+    await expireLeases(spool, [lapsing.id]);
+    expect([(await waiting).id, (await here.task(lapsing.id)).state]).toEqual([second.id, 'DEAD']);
+    expect([await here.complete([lapsing]), await here.dequeue(queue)]).toMatchObject([
+      [{ code: 'lease_lost' }],
+      [],
+    ]);
+  });
+});
+
 it('R15: a parked task is counted and listed as scheduled after the clock steps back', async () => {
   const queue = await makeQueue({ limits: oneEach });
-  const { id } = await here.enqueue(queue, { limitKey: 'a' });
+  const [{ id }] = await enqueueParked(queue, [{ limitKey: 'a' }]);
   const queueId = (await spool.database.read((sql) => findQueue(sql, queue)))?.id ?? 0;
   await spool.database.read(async (sql) => {
     await sql.change('SET timestamp = UNIX_TIMESTAMP() - 3600');

@@ -521,6 +521,18 @@ describe('Claims under limits', () => {
     ]);
   });
 
+  it('L3: leave large parked payloads to a transaction of their own', async () => {
+    const [large, plain] = await makeQueues(perKey, {});
+    const payload = 'x'.repeat(maxSharedPayloadBytes);
+    const [first, parked] = await here.enqueueBatch(large, [keyed, { ...keyed, payload }]);
+    await here.delete([first.id]);
+    const { results, callers } = await together(() => [large, plain].map((queue) => exchange(queue)));
+    expect([results, callers]).toEqual([
+      [[parked.id], []],
+      [2, 1, 1],
+    ]);
+  });
+
   it('lock no limit after the limits are removed, and still find the parked tasks', async () => {
     const [queue] = await makeQueues(perKey);
     const ids = idsOf(await here.enqueueBatch(queue, repeat(3, keyed)));

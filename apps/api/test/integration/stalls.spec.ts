@@ -4,6 +4,7 @@ import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { makeSignal, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
 import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import { KeepaliveService } from '../../src/features/leases/keepalive.service.js';
@@ -33,7 +34,7 @@ describe('A transaction', () => {
 
   it('of batched calls is rolled back, with a logged error, when it stops sending statements', async () => {
     const logger = { error: jest.fn() };
-    const database = new Database(spool.database.dataSource).logTo(logger);
+    const database = withoutRecording(new Database(spool.database.dataSource).logTo(logger));
     const insertRow = (sql) => sql.change('INSERT INTO notes VALUES (-1, 0)');
     const hanging = database.write((sql) => insertRow(sql).then(() => makeSignal().received), {
       kind: 'enqueue',

@@ -1,6 +1,9 @@
 /**
  * The claim: how a ready task gets its lease. Dequeues, exchanges, pushes and the enqueues for which a caller waits all
- * call `claimTasks`, once per transaction and for all of its queues.
+ * call `claimTasks`, once per transaction and for all of its queues. A group is the callers that want the same task types
+ * from one queue. Numbers such as R1 name the rules in docs/reference/guarantees.md.
+ *
+ * A call of the store without `await` queues its statement, which runs before the next one.
  *
  * A claim locks no thread. Only a thread's head is in the ready index, and a head leaves the index when it is claimed, so
  * two tasks of a thread cannot be found there. If they were, the lease's primary key, which is the thread, would refuse
@@ -29,8 +32,8 @@ import { Suspects } from './suspects.js';
  * What a claim has left in its queue for the same callers:
  * - `more`: perhaps further tasks, so the callers that got none should claim again.
  * - `nothing`: no ready task.
- * - `blocked`: perhaps tasks that a limit, the breaker or a pause holds back.
- * - `suspects`: only suspects that none of these workers may get (R33).
+ * - `blocked`: perhaps tasks that a limit, the breaker or a pause holds back. A group that did not claim gets this too.
+ * - `suspects`: only tasks that are suspected of crashing workers, and that none of these workers may get (R33).
  */
 export type Remainder = 'more' | 'nothing' | 'blocked' | 'suspects';
 
@@ -96,7 +99,7 @@ export const claimTasks = async (
     markClaimed(sql, idsOf(round.flatMap(({ group }) => decisions.get(group)?.chosen?.shares.flat() ?? [])));
   }
 
-  // 4. Write the tokens and probes that were used, and insert all leases. The commit releases every lock.
+  // 4. Write what the rates and breakers have allowed, and insert all leases. The commit releases every lock.
   storeRooms(sql, rooms);
   const sharesOf = await insertLeasesOf(
     transaction,
@@ -114,9 +117,10 @@ export const claimTasks = async (
 
 /**
  * This is why a limit holds on any number of replicas. Every claim of a limited queue locks the same row, and keeps it
- * until its leases are committed. Only then can the next claim count the queue's leases and read its token bucket, so it
- * sees all that earlier claims have taken (L1, L2). A lease is its own slot: no counter exists that could drift (L5).
- * The breaker's row does the same for probes (B2). Queues without limits add no statement.
+ * until its leases are committed. Only then can the next claim count the queue's leases and read its token bucket. At READ
+ * COMMITTED, that claim sees all that earlier claims have taken (L1, L2). A lease is its own slot, so no counter exists
+ * that could drift (L5). The breaker's row does the same for probes, the test tasks of an open breaker (B2). Queues
+ * without limits add no statement.
  */
 const lockRooms = async (
   transaction: TaskTransaction,
@@ -125,10 +129,11 @@ const lockRooms = async (
   const { sql } = transaction;
   const limited = [...new Set(queues)].filter(({ configuration }) => hasLimits(configuration));
   if (limited.length === 0) return new Map();
-  // All transactions lock breakers first, and each table by queue id, so no two of them wait for each other.
+  // All transactions lock breakers first, and each table by queue id, so these locks cause no deadlock.
   lockBreakers(sql, limited);
   lockLimits(sql, limited);
   const { rooms, queues: current } = await readRooms(sql, limited);
+  // The transaction starts over if the limits have changed since this replica read the queue.
   for (const queue of limited) requireSameLimits(transaction, queue, current.get(queue.id));
   return rooms;
 };
@@ -137,7 +142,7 @@ const lockRooms = async (
 const maxRounds = 3;
 
 /**
- * Groups of one queue claim in different rounds if they share its room, or could take the same task. SKIP LOCKED would
+ * Groups of one queue claim in different rounds if they share its room or its parked tasks, or could take the same task. SKIP LOCKED would
  * not keep them apart, because it does not skip the locks of its own transaction.
  */
 const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
@@ -145,8 +150,7 @@ const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
   for (const claim of claims) {
     const { queue, types } = claim;
     const competes = (other: GroupClaim): boolean =>
-      other.queue.id === queue.id &&
-      (queue.hasHadLimits || (types?.list.some((type) => other.types?.has(type) ?? true) ?? true));
+      other.queue.id === queue.id && (queue.hasHadLimits || overlap(types, other.types));
     const round = rounds.find((others) => !others.some(competes));
     if (round === undefined) rounds.push([claim]);
     else round.push(claim);
@@ -154,6 +158,10 @@ const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
   }
   return rounds;
 };
+
+/** Undefined stands for all types. */
+const overlap = (left: Selection['types'], right: Selection['types']): boolean =>
+  left === undefined || right === undefined || left.list.some((type) => right.has(type));
 
 /**
  * Locks as many of the first ready tasks as the group wants and the room allows, with `FOR UPDATE SKIP LOCKED`. A task
@@ -172,11 +180,12 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   const { transaction, reader, room, suspects, group } = claim;
   const { sql } = transaction;
   if (first.end === 'no-room') return { queue: claim.queue, remainder: 'blocked', retryInMs: room.retryInMs };
-  // If the workers may not get all suspects among the tasks, the tasks behind take the place of the others (R33).
+  // If the workers may get only some of the suspects among these tasks, the claim keeps those, and locks again without
+  // any further suspect (R33).
   const taken = await suspects.keptOf(sql, first.tasks);
   const locked = taken === null ? first : await lockTasks({ ...claim, taken, skipsSuspects: true });
 
-  // The queue and the clock were read again behind the locks. So a pause holds from its response on (R14), a new limit
+  // The queue and the clock are read again after the locks. So a pause holds from its response on (R14), a new limit
   // is not missed (L6), and no lease starts before the previous lease of its task has ended, or after its expiry (E1).
   const queueNow = await reader.queueAfterLocks(claim.queue.id);
   const { nowMs } = queueNow;
@@ -190,7 +199,9 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
 
   // The leases of these tasks do not exist yet, so the next group of this queue would otherwise get the same room again.
   room.take(tasks, nowMs);
+  // The commit wakes waiting callers for the tasks that it has made ready, but need not do so for these.
   transaction.ready.remove(queue.id, tasks);
+  // With lookahead, a lease also reserves the next tasks of its thread (A2).
   const reservations = await reserveMembers(
     transaction,
     { queue, nowMs },

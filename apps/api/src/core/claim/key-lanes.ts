@@ -4,56 +4,85 @@ import { groupBy, idsOf } from '../../shared/collections.js';
 import { findParked, type Lane, type ParkedEntry, parkTasks } from '../../store/lanes.js';
 import { firstPosition, type ReadyTask } from '../../store/ready-index.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
-import { filterOf, fittingResponse, type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
+import {
+  filterOf,
+  fittingResponse,
+  type LockedReady,
+  lockInMainLane,
+  maxSharedPayloadBytes,
+  type Selection,
+} from './main-lane.js';
 import { admit, type QueueRoom } from './rooms.js';
 
 /** The entries behind a refusal that each step of parking checks. Other claims of the queue wait, so the steps end. */
 const parkingSteps = [100, 400, 1_000, 1_000, 1_000, 1_000, 1_000];
 const lanesPerPage = { first: 50, later: 1_000 } as const;
-/** A queue that needs more steps of parking, or more pages of lanes, leaves a shared transaction. */
+/** A queue that needs more steps of parking, pages of lanes or tries of a lock leaves a shared transaction. */
 const maxSharedSteps = 2;
 const depthGrowth = 4;
 
 export const lockInAllLanes = async (selection: Selection): Promise<LockedReady> => {
   // Tasks stay parked when a limit is removed, so only a queue that never had one is sure to have no lanes.
   if (!selection.queue.hasHadLimits) return await lockInMainLane(selection);
-  const { reader, queue, wanted } = selection;
+  const { queue, wanted } = selection;
   const [main, firstLanes] = await Promise.all([lockUnrefused(selection), findFirstLanes(selection, wanted)]);
   const changedKeys = selection.transaction.lanes.keysOf(queue.id);
   if (main.end === 'unfinished' || firstLanes.length + changedKeys.length === 0) return main;
   const skippedIds = new Set<string>();
   // Parked tasks are chosen without a lock. Each round that cannot lock some of them chooses again without those.
-  for (;;) {
+  for (let round = 0; ; round += 1) {
+    requireOwnTransaction(selection, round > maxSharedSteps);
     const merge = new LaneMerge(selection, main.tasks, skippedIds);
     // The rows of `lanes` are written at the commit, so they do not show what this transaction has parked.
-    await merge.read(
-      await admit(
-        selection,
-        changedKeys.map((limitKey) => ({ limitKey })),
-      ),
-    );
+    const changedLanes = changedKeys.map((limitKey) => ({ limitKey }));
+    await merge.read(await admit(selection, changedLanes));
     for await (const lanes of openLanes(selection, firstLanes, wanted)) {
       await merge.read(lanes.filter((lane) => merge.hasRoomAfter(lane)));
       if (!lanes.every((lane) => merge.hasRoomAfter(lane))) break;
     }
     const chosen = fittingResponse(merge.chosen);
-    const parkedIds = idsOf(chosen.filter((task) => !isLocked(task)));
-    const parked = await reader.lockIds(queue.id, parkedIds);
-    if (parked.length === parkedIds.length)
-      return { tasks: [...chosen.filter(isLocked), ...parked].sort(comparePositions), end: 'enough' };
-    const lockedIds = new Set(idsOf(parked));
-    for (const id of parkedIds) if (!lockedIds.has(id)) skippedIds.add(id);
+    const { locked, missed } = await lockParked(selection, chosen.filter(isParked));
+    if (missed.length === 0)
+      return { tasks: [...chosen.filter(isLocked), ...locked].sort(comparePositions), end: 'enough' };
+    for (const { id } of missed) skippedIds.add(id);
+    if (round === 0) continue;
+    // A lane may begin with thousands of locked or expired tasks, so each further round tries twice as many.
+    const lanes = [...new Set(missed.map(({ limitKey }) => limitKey))];
+    const reads = lanes.map((limitKey) => ({ limitKey, depth: 2 * skippedIds.size }));
+    const behind = await findParked(selection.transaction.sql, queue.id, reads, filterOf(selection));
+    const untried = fittingResponse(behind.filter(({ id }) => !skippedIds.has(id)));
+    for (const { id } of (await lockParked(selection, untried)).missed) skippedIds.add(id);
   }
+};
+
+const requireOwnTransaction = (
+  { queue, isShared = false }: QueueRoom & { readonly isShared?: boolean },
+  isNeeded: boolean,
+): void => {
+  if (isShared && isNeeded) throw new QueueSeparated(queue.name);
+};
+
+const lockParked = async (
+  selection: Selection,
+  entries: readonly ParkedEntry[],
+): Promise<{ readonly locked: ReadyTask[]; readonly missed: ParkedEntry[] }> => {
+  requireOwnTransaction(
+    selection,
+    entries.some(({ payloadBytes }) => payloadBytes > maxSharedPayloadBytes),
+  );
+  const locked = await selection.reader.lockIds(selection.queue.id, idsOf(entries));
+  const lockedIds = new Set(idsOf(locked));
+  return { locked, missed: entries.filter(({ id }) => !lockedIds.has(id)) };
 };
 
 /** Locks the first tasks of the main lane, and parks those that their keys refuse, until none of the first is refused. */
 const lockUnrefused = async (selection: Selection): Promise<LockedReady> => {
-  const { transaction, reader, queue, isShared } = selection;
+  const { transaction, reader, queue } = selection;
   for (const [step, entries] of parkingSteps.entries()) {
     const main = await lockInMainLane(selection);
     const last = main.tasks.at(-1);
     if (last === undefined || (await admit(selection, main.tasks)).length === main.tasks.length) return main;
-    if (isShared && step === maxSharedSteps) throw new QueueSeparated(queue.name);
+    requireOwnTransaction(selection, step === maxSharedSteps);
     // A full key probably has more tasks behind, and one statement parks them all.
     const tasks = [...main.tasks, ...(await reader.findKeyed({ queueId: queue.id, after: last, entries }))];
     const admitted = new Set(await admit(selection, tasks));
@@ -78,14 +107,14 @@ export const openLanes = async function* (
   firstLanes: readonly Lane[],
   wanted: number,
 ): AsyncGenerator<Lane[]> {
-  const { reader, queue, isShared = false } = queueRoom;
+  const { reader, queue } = queueRoom;
   let [lanes, entries, portion] = [firstLanes, Math.max(wanted, lanesPerPage.first), wanted];
   for (let page = 1; ; page += 1) {
     for (const open = [...(await admit(queueRoom, lanes))]; open.length > 0; portion *= 2)
       yield open.splice(0, portion);
     const after = lanes[entries - 1];
     if (after === undefined) return;
-    if (isShared && page === maxSharedSteps) throw new QueueSeparated(queue.name);
+    requireOwnTransaction(queueRoom, page === maxSharedSteps);
     entries = lanesPerPage.later;
     lanes = await reader.findLanes({ queueId: queue.id, after, entries });
   }
@@ -133,3 +162,4 @@ class LaneMerge {
 }
 
 const isLocked = (task: ReadyTask | ParkedEntry): task is ReadyTask => 'payload' in task;
+const isParked = (task: ReadyTask | ParkedEntry): task is ParkedEntry => !isLocked(task);

@@ -1,7 +1,7 @@
 import { isIsolated, isSuspect, shareOut, type SuspectRoom } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ReadyTask } from '../../store/ready-index.js';
-import { lockRooms, pushHolderOf, storeHolders } from '../../store/suspects.js';
+import { lockHolders, pushHolderOf, storeHolders } from '../../store/suspects.js';
 import type { ClaimRequest } from './claim-request.js';
 
 /** Keeps the isolated suspects of one claim apart (R33). It sends no statement until the claim has locked a suspect. */
@@ -30,7 +30,7 @@ export class Suspects {
   async keptOf(sql: Sql, tasks: readonly ReadyTask[]): Promise<ReadyTask[] | null> {
     if (!tasks.some(isSuspect)) return null;
     const holders = this.requests.map(({ holder }) => holder).filter((holder) => !this.given.has(holder));
-    const stored = await lockRooms(sql, holders, tasks.some(isIsolated) ? 'any' : 'shared');
+    const stored = await lockHolders(sql, holders, tasks.some(isIsolated) ? 'any' : 'shared');
     for (const [holder, room] of [...stored, ...this.given]) this.rooms.set(holder, room);
     const shared = new Set(shareOut(tasks, this.requests, this.rooms).flat());
     this.areLeft = tasks.some((task) => isSuspect(task) && !shared.has(task));

@@ -22,6 +22,7 @@ import {
 import { type TaskTransaction, TaskTransactions } from '../transaction/task-transactions.js';
 import { type ClaimGroup, type ClaimRequest, mayReserve } from './claim-request.js';
 import { type Claim, claimTasks } from './claim.js';
+import { findClaimedQueues } from './claimed-queues.js';
 import type { ClaimShares } from './lease-tasks.js';
 import { maxSharedPayloadBytes } from './main-lane.js';
 import { RefusedLeases } from './refused-leases.js';
@@ -192,11 +193,9 @@ const settleAndClaim = async (
     items: calls.flatMap(({ items }) => items),
     running: calls.flatMap(({ running }) => running),
   };
-  for (const { queueName, requests } of groups) {
-    const queue = transaction.cache.queueNamed(queueName);
-    if (queue !== undefined && requests.length > 0) transaction.claimedQueues.push(queue);
-  }
   const hasReports = reports.items.length + reports.running.length > 0;
+  const claiming = hasReports ? groups.filter(({ requests }) => requests.length > 0) : [];
+  transaction.claimedQueues.push(...(await findClaimedQueues(transaction, claiming)).values());
   const results = hasReports ? await applyReports(transaction, reports) : { settled: [], running: [] };
   const isShared = groups.length > 1 || calls.some(({ queueName }) => queueName !== groups[0]?.queueName);
   const claims = await claimTasks(transaction, groups, { isShared });
