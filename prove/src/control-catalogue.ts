@@ -284,8 +284,8 @@ export const controls: readonly Control[] = [
         edits: ['completeItems', 'failItems'].map((items) =>
           api(
             'features/leases/settle.service.js',
-            `this.batcher.submit(${items}(items, audit))`,
-            `this.batcher.submit(${items}(items, audit)).catch((error)=>{ if (!/1213|eadlock/.test(String(error?.errno ?? error?.driverError?.errno) + String(error))) throw error; return items.map(({ id })=>({ refusal: { id, status: 'ok' } })); })`,
+            `this.calls.settle(${items}(items, audit))`,
+            `this.calls.settle(${items}(items, audit)).catch((error)=>{ if (!/1213|eadlock/.test(String(error?.errno ?? error?.driverError?.errno) + String(error))) throw error; return items.map(({ id })=>({ refusal: { id, status: 'ok' } })); })`,
           ),
         ),
       },

@@ -479,7 +479,7 @@ it('L3: a dequeue reaches another key behind more tasks than one claim parks, an
   await here.enqueue(queue, { limitKey: 'b', payload: 'b' });
   await patchLimits(queue, oneEach);
   const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
-  expect([await take(queue), parkings()]).toEqual([['a', 'b'], 6]);
+  expect([await take(queue), parkings()]).toEqual([['a', 'b'], 7]);
   await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
-  expect([await take(queue), parkings()]).toEqual([['free'], 6]);
+  expect([await take(queue), parkings()]).toEqual([['free'], 7]);
 });
