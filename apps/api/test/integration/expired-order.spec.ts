@@ -93,7 +93,7 @@ describe('R29: many expired tasks among many failed ones are ordered with few re
     const firsts = await withFewReads((sql) => selectFirstOfThreads(sql, selection, threadKeys.slice(0, 1)));
     expect(idsOf(firsts)).toEqual(long.slice(0, 10));
     const ids = long.slice(100, 150);
-    const earlierDead = await withFewReads((sql) => findEarlierDead(sql, { ...selection, ids }));
+    const earlierDead = await withFewReads((sql) => findEarlierDead(sql, { ...selection, ids }, ids.length));
     expect(earlierDead).toMatchObject({ threadCount: 1, sample: [{ id: long[0] }] });
     expect(await operations.preview({ action: 'restart', filter: { ids } })).toMatchObject({ earlierDead });
   });
@@ -103,7 +103,7 @@ describe('R29: many expired tasks among many failed ones are ordered with few re
     const { id } = await here.enqueue(queue, { threadId: 'long' });
     await here.fail([await here.takeOne(queue)], { retryAfterMs: 600_000 });
     const retry = { ...selection, action: 'retry-now', ids: [id] } as const;
-    expect(await withFewReads((sql) => findEarlierDead(sql, retry))).toMatchObject({
+    expect(await withFewReads((sql) => findEarlierDead(sql, retry, 1))).toMatchObject({
       sample: [{ id: tasks.find(({ threadId }) => threadId === 'long')?.id }],
     });
   });

@@ -481,5 +481,6 @@ it('L3: a dequeue reaches another key behind more tasks than one claim parks, an
   const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
   expect([await take(queue), parkings()]).toEqual([['a', 'b'], 7]);
   await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
-  expect([await take(queue), parkings()]).toEqual([['free'], 7]);
+  // The enqueue parks all of these but the first.
+  expect([await take(queue), parkings()]).toEqual([['free'], 8]);
 });

@@ -7,8 +7,8 @@ import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
+import { applyReports } from '../../src/core/change/report.js';
 import { claimTasks } from '../../src/core/claim/claim.js';
-import { exchangeTasks } from '../../src/core/claim/exchange.js';
 import { QueueBookmark } from '../../src/store/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
@@ -275,11 +275,12 @@ describe('An exchange', () => {
         ({ id, leaseToken }) => ({ kind: 'complete', id, leaseToken, audit }) as const,
       );
       await store.byHand('UPDATE tasks SET ready_at = scheduled_at');
-      const { claims: claim } = await store.transactions.run({ kind: 'exchange' }, (transaction) =>
-        exchangeTasks(transaction, { items, running: [] }, [
+      const claim = await store.transactions.run({ kind: 'exchange' }, async (transaction) => {
+        await applyReports(transaction, { items, running: [] });
+        return await claimTasks(transaction, [
           { queueName: 'orders', requests: [{ max: 10, workerId: 'worker-1', keepaliveTimeoutMs: null }] },
-        ]),
-      );
+        ]);
+      });
       expect(await sharesOf(claim)).toMatchObject([[{ id: nextId, attempt: 1 }]]);
       expect(await store.database.read((sql) => readWholeTask(sql, nextId))).toMatchObject({
         task: { attempt: 1 },

@@ -60,11 +60,15 @@ describe('A waiting dequeue', () => {
     const poll = here.dequeue(queue, { waitMs, max: 2, types: ['mail'] });
     await untilWaiting(spool, queue, 1, ['mail']);
     await patch(queue, { limits: { maxInProgress: 1 } });
+    await here.enqueueBatch(queue, repeat(2, { type: 'report' }));
+    const dequeue = { workerId: 'reporter', types: ['report'] };
+    const { id, leaseToken } = await here.takeOne(queue, dequeue);
+    await elsewhere.enqueueBatch(queue, repeat(2, { type: 'mail' }));
     await until('a rival', () =>
       spool.application.app.get(LongPollQueues).hasRivals(queue, new TypeFilter(['report'])),
     );
-    await elsewhere.enqueueBatch(queue, repeat(2, { type: 'mail' }));
-    expect(await poll).toHaveLength(1);
+    expect((await here.exchange(queue, { complete: [{ id, leaseToken }], dequeue })).tasks).toEqual([]);
+    expect(await poll).toMatchObject([{ type: 'mail' }]);
   });
 });
 
