@@ -43,8 +43,11 @@ export async function createData(server, { dataDirectory, logFile }, template) {
   const unfinished = `${dataDirectory}.unfinished`;
   rmSync(unfinished, { recursive: true, force: true });
   mkdirSync(unfinished, { recursive: true, mode: 0o700 });
-  if (template !== undefined && existsSync(template)) cpSync(template, unfinished, { recursive: true });
-  else await initialise(server, unfinished, logFile);
+  if (template !== undefined && existsSync(template)) {
+    cpSync(template, unfinished, { recursive: true });
+    // MySQL keeps its server_uuid in this file, and two servers must not share one.
+    rmSync(path.join(unfinished, 'auto.cnf'), { force: true });
+  } else await initialise(server, unfinished, logFile);
   renameSync(unfinished, dataDirectory);
 }
 

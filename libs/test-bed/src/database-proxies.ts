@@ -279,7 +279,7 @@ export class NetworkProxy {
 
   private constructor(
     private readonly server: Server,
-    private readonly target: URL,
+    private target: URL,
     /** The address of the database through the proxy. */
     readonly url: string,
   ) {
@@ -290,6 +290,11 @@ export class NetworkProxy {
   static async start(databaseUrl: string): Promise<NetworkProxy> {
     const { server, url } = await listenFor(databaseUrl);
     return new NetworkProxy(server, new URL(databaseUrl), url);
+  }
+
+  /** Leads new connections to another server. The open ones stay where they are. */
+  moveTo(databaseUrl: string): void {
+    this.target = new URL(databaseUrl);
   }
 
   /** Stops relaying, on new connections as well, which are still accepted. */
