@@ -11,6 +11,7 @@ import { RefusedLeases } from './core/claim/refused-leases.js';
 import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './scheduler/job-scheduler.js';
 import { AddressGuard } from './outbound/address-guard.js';
+import { LeaseGrace } from './core/lease-grace.js';
 import { ScanPacer } from './core/scan-pacer.js';
 import { CounterShards } from './core/transaction/counter-shards.js';
 import { Notifier } from './core/transaction/notifier.js';
@@ -66,6 +67,7 @@ import { KeepaliveService } from './features/leases/keepalive.service.js';
 import { LeaseCheckService } from './features/leases/lease-check.service.js';
 import { ClaimController, LeasesController } from './features/leases/leases.controller.js';
 import { MoveBookmarks } from './features/leases/move-bookmarks.job.js';
+import { ProbeCommits } from './features/leases/probe-commits.job.js';
 import { RecordWorkers } from './features/leases/record-workers.job.js';
 import { SettleService } from './features/leases/settle.service.js';
 import { TakeBackService } from './features/leases/take-back.service.js';
@@ -190,6 +192,7 @@ const services: Provider[] = [
   KeepaliveService,
   LeaseCheckService,
   WorkerCalls,
+  LeaseGrace,
   LongPollQueues,
   LongReads,
   Notifier,
@@ -274,6 +277,7 @@ const jobs = [
   ForgetFirstPassword,
   GroupDeadTasks,
   MoveBookmarks,
+  ProbeCommits,
   PruneFinished,
   PruneHousekeeping,
   PruneJoins,

@@ -73,6 +73,8 @@ const startOn = async (port: number, options: ReplicaOptions): Promise<Replica> 
         SPOOL_DATA_DIR: options.dataDirectory,
         PORT: String(port),
         SPOOL_LOG_LEVEL: 'error',
+        // Most runs start replicas while leases are held, and wait for those leases to lapse.
+        SPOOL_LEASE_GRACE_MS: '0',
         ...options.environment,
       },
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -149,6 +149,8 @@ export const startSpool = async (options: TestSpoolOptions = {}): Promise<TestSp
     SPOOL_API_KEY: apiKey,
     SPOOL_ADMIN_PASSWORD: adminPassword,
     SPOOL_LOG_LEVEL: 'error',
+    // Tests move the times of leases into the past, and stop the job that tells an idle replica from an outage.
+    SPOOL_LEASE_GRACE_MS: '0',
     ...options.environment,
   });
   const first = await startOne(config, apiKey);

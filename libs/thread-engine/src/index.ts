@@ -3,6 +3,7 @@ export * from './deduplication.js';
 export * from './expiry.js';
 export * from './failure.js';
 export * from './forecast.js';
+export * from './grace.js';
 export * from './hold.js';
 export * from './join.js';
 export * from './lapse.js';

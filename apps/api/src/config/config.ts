@@ -50,6 +50,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   traceUrl: environment.SPOOL_TRACE_URL,
   metricsQueues: environment.SPOOL_METRICS_QUEUES,
   expireLeasesIntervalMs: environment.SPOOL_EXPIRE_LEASES_INTERVAL_MS,
+  leaseGraceMs: environment.SPOOL_LEASE_GRACE_MS,
 });
 
 /** The service's settings, read and checked. */

@@ -215,6 +215,11 @@ export const environmentSchema = z
     SPOOL_EXPIRE_LEASES_INTERVAL_MS: wholeNumber(10, 60_000, 'ms')
       .default(250)
       .describe('How often each replica looks for [expired leases](guarantees.md#r7-lapse).'),
+    SPOOL_LEASE_GRACE_MS: wholeNumber(0, 600_000, 'ms')
+      .default(30_000)
+      .describe(
+        'How long a replica leaves [expired leases](guarantees.md#r7-lapse) alone after its start or after an outage of the database, so that workers can send their results. 0 turns the grace off.',
+      ),
   })
   // Runs even when a setting has an issue of its own, so that one message names every issue. An absent setting is null
   // here; a wrong one is not.

@@ -169,6 +169,7 @@ export class Database {
   /** Whether the last write failed in a way that may keep every write from working. */
   private isWriteRefused = false;
   private logger: Logger | undefined;
+  private readonly commitListeners: (() => void)[] = [];
   private sideRead: SideRead = (work) => this.read(work);
 
   constructor(
@@ -190,6 +191,11 @@ export class Database {
   watchFrom(other: Database): this {
     this.sideRead = (work) => other.read(work);
     return this;
+  }
+
+  /** Calls `listener` after each transaction that has committed a write. */
+  onCommit(listener: () => void): void {
+    this.commitListeners.push(listener);
   }
 
   /** False on OceanBase and in a Galera cluster. */
@@ -276,6 +282,7 @@ export class Database {
         });
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         if (attempt.hasWritten) this.isWriteRefused = false;
+        if (attempt.hasWritten) for (const listener of this.commitListeners) listener();
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {

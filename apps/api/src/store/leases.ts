@@ -97,7 +97,8 @@ const insertedColumns =
 const insertRows = `INSERT INTO leases (${insertedColumns}) VALUES ?`;
 const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_ids, reserved_at) VALUES ?`;
 const selectLapsed = `
-  SELECT l.task_id, l.queue_id, l.expires_at, l.slot FROM leases l FORCE INDEX (leases_by_expiry)
+  SELECT l.task_id, l.queue_id, l.started_at, l.expires_at, l.slot, NOW(3) AS found_at
+  FROM leases l FORCE INDEX (leases_by_expiry)
   WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
   ORDER BY l.expires_at, l.slot LIMIT ?`;
 
@@ -243,7 +244,8 @@ export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
 /** A position in the order of expiry. */
 export type LeasePosition = Pick<Lease, 'key' | 'expiresAtMs'>;
 
-export type LapsedLease = LeasePosition & Pick<Lease, 'taskId' | 'queueId'>;
+export type LapsedLease = LeasePosition &
+  Pick<Lease, 'taskId' | 'queueId' | 'startedAtMs'> & { readonly foundAtMs: number };
 
 /** Leases that have lapsed by the database's clock, earliest expiry first, after a position; null for the first. */
 export const findLapsed = async (
@@ -253,11 +255,13 @@ export const findLapsed = async (
 ): Promise<LapsedLease[]> => {
   const from = new Date(after?.expiresAtMs ?? 0);
   const afterKey = Buffer.from(after?.key ?? '', 'hex');
-  const rows = await sql.rows<LeaseRow>(selectLapsed, [from, from, afterKey, limit]);
+  const rows = await sql.rows<LeaseRow & { found_at: Date }>(selectLapsed, [from, from, afterKey, limit]);
   return rows.map((row) => ({
     key: row.slot.toString('hex'),
     taskId: row.task_id,
     queueId: row.queue_id,
+    startedAtMs: row.started_at.getTime(),
+    foundAtMs: row.found_at.getTime(),
     expiresAtMs: row.expires_at.getTime(),
   }));
 };

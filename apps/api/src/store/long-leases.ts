@@ -8,6 +8,7 @@ export interface LeaseFacts {
   readonly taskId: string;
   readonly workerId: string;
   readonly startedAtMs: number;
+  readonly expiresAtMs: number;
   /** When its worker last extended it, or took it. */
   readonly heardAtMs: number;
   /** Whether that is longer ago than its queue's bound, and than half of the time that the worker asked for. */
@@ -30,7 +31,7 @@ const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SE
 /** Tokens grow, so the oldest leases come first. Queues with the same bounds share a part of the condition. */
 const selectLongLeases = (partCount: number): string => `
   SELECT /* scan: the oldest leases: a lease has no index by the queue whose bound it may exceed */
-    l.queue_id, l.task_id, l.worker_id, l.started_at, l.heard_at, ${isPastHalf} AS is_past_half,
+    l.queue_id, l.task_id, l.worker_id, l.started_at, l.expires_at, l.heard_at, ${isPastHalf} AS is_past_half,
     t.thread_id, t.scope_queue_id, t.size
   FROM (SELECT slot, queue_id, task_id, worker_id, started_at, COALESCE(heard_at, started_at) AS heard_at, expires_at
     FROM leases FORCE INDEX (leases_by_token) WHERE token > 0 ORDER BY token LIMIT ${mostLeases.oldest}) l
@@ -43,6 +44,7 @@ interface LeaseRow {
   readonly task_id: string;
   readonly worker_id: Buffer;
   readonly started_at: Date;
+  readonly expires_at: Date;
   readonly heard_at: Date;
   readonly is_past_half: number | string;
   readonly thread_id: Buffer | null;
@@ -55,6 +57,7 @@ const leaseOf = (row: LeaseRow, silentBeforeMs: number): LeaseFacts => ({
   taskId: row.task_id,
   workerId: row.worker_id.toString('utf8'),
   startedAtMs: row.started_at.getTime(),
+  expiresAtMs: row.expires_at.getTime(),
   heardAtMs: row.heard_at.getTime(),
   isSilent: Number(row.is_past_half) === 1 && row.heard_at.getTime() < silentBeforeMs,
   thread:

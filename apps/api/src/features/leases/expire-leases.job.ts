@@ -6,6 +6,7 @@ import { changeTasks } from '../../core/change/change-tasks.js';
 import { queueOf } from '../../core/change/changes.js';
 import { failedOutcome } from '../../core/change/failure.js';
 import { countInBreakers } from '../../core/change/breakers.js';
+import { LeaseGrace } from '../../core/lease-grace.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import {
   loadLockedTasks,
@@ -45,6 +46,7 @@ const messageOf = (locked: LockedTasks, task: LockedTask): string => {
 export class ExpireLeases implements Job {
   readonly name = 'expire-leases';
   readonly intervalMs: number;
+  @Inject(LeaseGrace) declare private readonly grace: LeaseGrace;
   private readonly search: LapseSearch;
   private readonly batches: JobBatches<LapsedLease>;
 
@@ -74,7 +76,11 @@ export class ExpireLeases implements Job {
     let expired = 0;
     const sweep = async (): Promise<void> => {
       for await (const page of pages) {
-        const count = await this.batches.run(page);
+        const due = page.filter((lease) => !this.grace.covers(lease, lease.foundAtMs));
+        if (due.length === 0) continue;
+        // If commits have just begun to hang, a lapse would be decided now and take effect after the outage.
+        await this.grace.requireCommitWithin(0);
+        const count = await this.batches.run(due);
         expired += count;
       }
     };
@@ -87,8 +93,10 @@ export class ExpireLeases implements Job {
   private async expireTogether(taskIds: readonly string[], watch: LockWatch): Promise<number> {
     const expired = await this.transactions.run({ kind: 'expire', ...watch }, async (transaction) => {
       const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
+      // An outage may have come between the search and the locks.
       const lapsed = [...locked.tasks.values()].filter(
-        ({ lease }) => lease !== null && lease.expiresAtMs <= locked.nowMs,
+        ({ lease }) =>
+          lease !== null && lease.expiresAtMs <= locked.nowMs && !this.grace.covers(lease, locked.nowMs),
       );
       const failed = lapsed.filter((task) => possiblyRunOf(task).length === 0);
       const spared = lapsed.filter((task) => possiblyRunOf(task).length > 0);

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
+import { LeaseGrace } from '../../core/lease-grace.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
@@ -44,6 +45,7 @@ export class ProblemFactsCache {
   constructor(
     private readonly database: Database,
     private readonly recorder: QueueStatsRecorder,
+    private readonly grace?: LeaseGrace,
   ) {}
 
   /** The facts of all queues. Concurrent callers share one read. */
@@ -71,7 +73,11 @@ export class ProblemFactsCache {
     );
     const oldestTransaction =
       stored.slowQueues.length === 0 ? null : await findOldestTransaction(this.database, stored.nowMs);
-    const facts = { ...stored, invalidSchedules, oldestTransaction };
+    // A worker is not to blame for a lease that it could not extend.
+    const leases = stored.leases.filter(
+      (lease) => lease.expiresAtMs > stored.nowMs || this.grace?.covers(lease, stored.nowMs) !== true,
+    );
+    const facts = { ...stored, leases, invalidSchedules, oldestTransaction };
     const endMs = performance.now();
     const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
     this.latest = { facts, atMs: endMs, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };

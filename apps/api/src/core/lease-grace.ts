@@ -1,0 +1,67 @@
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import {
+  type Grace,
+  graceAfterCommit,
+  graceAfterOutage,
+  graceAtStart,
+  isInGrace,
+} from '@spool/thread-engine';
+import type { Logger } from 'pino';
+import { type Config, CONFIG } from '../config/config.js';
+import { Database, UrgentDatabase } from '../database/database.js';
+import { CommitMarker } from '../database/server/commit-markers.js';
+import { LOGGER } from '../telemetry/logger.js';
+
+/** Follows the commits of this replica, and knows from them which expired leases must stay after an outage (R7). */
+@Injectable()
+export class LeaseGrace implements OnApplicationBootstrap {
+  private grace: Grace;
+  private probe: Promise<void> | null = null;
+
+  constructor(
+    private readonly database: Database,
+    urgent: UrgentDatabase,
+    @Inject(LOGGER) private readonly logger: Logger,
+    @Inject(CONFIG) { leaseGraceMs }: Config,
+  ) {
+    this.grace = graceAtStart(leaseGraceMs, performance.now());
+    if (leaseGraceMs > 0)
+      for (const pool of [database, urgent]) pool.onCommit(() => this.advance(graceAfterCommit));
+  }
+
+  /** The rest of the start may have taken long, and workers can call only from now on. */
+  onApplicationBootstrap(): void {
+    this.grace = graceAtStart(this.grace.lengthMs, performance.now());
+  }
+
+  /** Whether an expired lease must stay. `nowMs` is by the database's clock, like the lease's start. */
+  covers({ startedAtMs }: { readonly startedAtMs: number }, nowMs: number): boolean {
+    return isInGrace(this.grace, nowMs - startedAtMs, performance.now());
+  }
+
+  /** For an outage that may leave no gap between commits, such as a move to a server that lacks the last keepalives. */
+  noteOutage(): void {
+    if (this.grace.lengthMs > 0) this.advance(graceAfterOutage);
+  }
+
+  /** Commits a marker, unless another commit is younger than `ageMs`. Throws if the database takes no writes. */
+  async requireCommitWithin(ageMs: number): Promise<void> {
+    if (this.grace.lengthMs === 0 || performance.now() - this.grace.committedAtMs < ageMs) return;
+    this.probe ??= this.database
+      .write(async (sql) => new CommitMarker().write(sql))
+      .finally(() => (this.probe = null));
+    await this.probe;
+  }
+
+  private advance(next: (grace: Grace, nowMs: number) => Grace): void {
+    const before = this.grace;
+    this.grace = next(before, performance.now());
+    const { lengthMs: graceMs, startedAtMs, recoveredAtMs } = this.grace;
+    if (recoveredAtMs === before.recoveredAtMs) return;
+    const outageMs = Math.round(recoveredAtMs - before.committedAtMs);
+    if (startedAtMs === recoveredAtMs)
+      this.logger.info({ outageMs, graceMs }, 'after an outage, expired leases get a grace');
+    else
+      this.logger.warn({ outageMs }, 'after several outages in a row, expired leases get no further grace');
+  }
+}

@@ -1,0 +1,50 @@
+/** A replica that has committed nothing for longer than this has had an outage. It commits at least every two seconds. */
+export const longestCommitGapMs = 5_000;
+/** So that a database which keeps failing cannot keep the lease of a dead worker for ever. */
+export const mostGraceRenewals = 2;
+
+/** The time that workers get to report after a replica's start or outage (R7). Times are by the replica's own clock. */
+export interface Grace {
+  /** 0 for no grace. */
+  readonly lengthMs: number;
+  readonly startedAtMs: number;
+  /** How many outages in a row have started it again. */
+  readonly renewals: number;
+  readonly committedAtMs: number;
+  /** When the last outage ended, even if that did not renew the grace. */
+  readonly recoveredAtMs: number;
+}
+
+/** A starting replica cannot know how long workers have been without Spool. */
+export const graceAtStart = (lengthMs: number, nowMs: number): Grace => ({
+  lengthMs,
+  startedAtMs: nowMs,
+  renewals: 0,
+  committedAtMs: nowMs,
+  recoveredAtMs: nowMs,
+});
+
+const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
+  nowMs - committedAtMs > longestCommitGapMs;
+
+/** Outages are in a row until the replica has worked for a while without a grace, and so could end leases. */
+export const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
+  const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
+  if (grace.committedAtMs - freeFromMs >= longestCommitGapMs) return graceAtStart(grace.lengthMs, nowMs);
+  const recovered = { ...grace, committedAtMs: nowMs, recoveredAtMs: nowMs };
+  return grace.renewals < mostGraceRenewals
+    ? { ...recovered, startedAtMs: nowMs, renewals: grace.renewals + 1 }
+    : recovered;
+};
+
+/** Only a commit ends an outage, because a database that is read-only or cannot commit still answers reads. */
+export const graceAfterCommit = (grace: Grace, nowMs: number): Grace =>
+  isInOutage(grace, nowMs) ? graceAfterOutage(grace, nowMs) : { ...grace, committedAtMs: nowMs };
+
+/** Whether an expired lease of this age must stay. A lease that began during the grace has seen no outage. */
+export const isInGrace = (grace: Grace, leaseAgeMs: number, nowMs: number): boolean => {
+  if (grace.lengthMs === 0) return false;
+  if (isInOutage(grace, nowMs)) return true;
+  const passedMs = nowMs - grace.startedAtMs;
+  return passedMs < grace.lengthMs && leaseAgeMs >= passedMs;
+};
