@@ -49,6 +49,7 @@ const ofInnodb = [
   'blocked-migration',
   'online-migrations',
   'process-list',
+  'failover',
   'backup-of-releases',
   'packets',
   'shared-transactions',

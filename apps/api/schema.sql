@@ -487,6 +487,18 @@ CREATE TABLE operators (
   UNIQUE KEY operators_by_subject (issuer, subject)
 );
 
+CREATE TABLE primary_server (
+  `id` TINYINT NOT NULL,
+  `server` VARCHAR(100) CHARACTER SET ascii,
+  `name` VARCHAR(300),
+  `term` INT UNSIGNED NOT NULL DEFAULT 0,
+  `first_id` BIGINT NOT NULL DEFAULT 0,
+  `kept_until` DATETIME(3),
+  `lost_since` DATETIME(3),
+  `loss_noticed_at` DATETIME(3),
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE provider_sign_ins (
   `token_hash` BINARY(32) NOT NULL,
   `state` VARCHAR(100) CHARACTER SET ascii NOT NULL,

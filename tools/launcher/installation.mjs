@@ -48,5 +48,7 @@ export async function openInstallation(installation, options) {
     );
   }
   const { url, release } = await usePrivateDatabase(dataDirectory, options);
-  return { environment: { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', ...environment, DATABASE_URL: url }, release };
+  // The private database has no standby, but MariaDB's identity changes with its port.
+  const defaults = { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', SPOOL_RAISE_IDS: 'off' };
+  return { environment: { ...defaults, ...environment, DATABASE_URL: url }, release };
 }

@@ -18,7 +18,7 @@ import { Notifier } from './core/transaction/notifier.js';
 import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
 import { TaskTransactions } from './core/transaction/task-transactions.js';
 import { registerPoolMetrics } from './database/connection-pool.js';
-import { databaseServerOf, readDataSourceOptions } from './database/data-source.js';
+import { databaseServerOf, readDataSourceOptions, serverOf, serverTypeOf } from './database/data-source.js';
 import { Database, UrgentDatabase, urgentPoolSize } from './database/database.js';
 import { LivenessProbe } from './database/liveness.js';
 import { LongReads } from './database/long-reads.js';
@@ -55,6 +55,8 @@ import { ChangeFeed } from './features/events/change-feed.js';
 import { EventsController } from './features/events/events.controller.js';
 import { EventsService } from './features/events/events.service.js';
 import { CloseJoins } from './features/joins/close-joins.job.js';
+import { FollowPrimary } from './features/failover/follow-primary.job.js';
+import { PrimaryServer } from './features/failover/primary-server.js';
 import { JoinsController } from './features/joins/joins.controller.js';
 import { JoinsService } from './features/joins/joins.service.js';
 import { PruneJoins } from './features/joins/prune-joins.job.js';
@@ -274,6 +276,7 @@ const jobs = [
   ExpireLeases,
   ExpireTasks,
   FindSlowReads,
+  FollowPrimary,
   ForgetFirstPassword,
   GroupDeadTasks,
   MoveBookmarks,
@@ -341,6 +344,23 @@ const databaseProviders = ({ config, logger, metrics, tracing }: ApplicationPart
   },
 ];
 
+const primaryProvider = ({ config: { raisesIds }, logger }: ApplicationParts): Provider => ({
+  provide: PrimaryServer,
+  inject: [Database, UrgentDatabase],
+  useFactory: async (main: Database, urgent: UrgentDatabase) => {
+    const { dataSource } = main;
+    const primary = new PrimaryServer({
+      server: serverOf(dataSource),
+      type: serverTypeOf(dataSource),
+      raisesIds,
+      logger,
+    });
+    for (const database of [main, urgent]) database.guardWith(primary);
+    await primary.follow();
+    return primary;
+  },
+});
+
 const pushProvider = (parts: ApplicationParts): Provider => ({
   provide: PushTasks,
   inject: [Database, Notifier, TaskTransactions, AddressGuard, ExchangeService, QueueStatsRecorder, Keyring],
@@ -395,6 +415,7 @@ export class AppModule {
         ...databaseProviders(parts),
         ...services,
         ...jobs,
+        primaryProvider(parts),
         pushProvider(parts),
         alertsProvider(parts),
         jobsProvider,

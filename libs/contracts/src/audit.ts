@@ -30,6 +30,7 @@ export const auditTarget = z.object({
     'alert-silence',
     'join',
     'schema',
+    'database',
   ]),
   id: z.string().nullable(),
 });
@@ -51,6 +52,7 @@ export const auditTargetLabels: Readonly<Record<AuditTarget['type'], string>> = 
   deploy: 'deploy',
   'alert-channel': 'channel',
   'alert-silence': 'silence',
+  database: 'database',
   schema: 'schema',
 };
 

@@ -17,6 +17,7 @@ export const healthProblemKind = z.enum([
   'blocked-thread',
   'held-threads',
   'blocked-join',
+  'lost-commits',
   'rising-error',
   'stopped-operation',
   'late-schedule',

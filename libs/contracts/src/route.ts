@@ -74,6 +74,8 @@ export const auditAction = z.enum([
   'alert-silence.create',
   'alert-silence.delete',
   'schema.raise-floor',
+  'database.change-server',
+  'database.lose-commits',
 ]);
 export type AuditAction = z.infer<typeof auditAction>;
 

@@ -7,6 +7,7 @@ export * from './grace.js';
 export * from './hold.js';
 export * from './join.js';
 export * from './lapse.js';
+export * from './failover.js';
 export * from './lease.js';
 export * from './limit.js';
 export * from './queue-size.js';

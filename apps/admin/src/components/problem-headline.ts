@@ -58,6 +58,7 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     formatCounted(n('leases'), 'task runs long', 'tasks run long'),
     `for up to ${formatDuration(n('longestMs'))}`,
   ],
+  'lost-commits': (n) => ['The database lost changes', `of up to ${formatDuration(n('lostMs'))}`],
   'old-snapshot': (n) => ['An old snapshot slows reads', `to ${formatDuration(n('readMs'))}`],
   'regressed-error': () => ['A resolved error is back', ''],
   'dead-tasks': (n) => [

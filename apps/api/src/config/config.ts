@@ -37,6 +37,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   databasePoolSize: environment.SPOOL_DATABASE_POOL_SIZE,
   databaseWaitMs: environment.SPOOL_DATABASE_WAIT_MS,
   migrations: environment.SPOOL_MIGRATIONS,
+  raisesIds: environment.SPOOL_RAISE_IDS === 'on',
   consoleDirectory: environment.SPOOL_CONSOLE_DIR,
   logLevel: environment.SPOOL_LOG_LEVEL,
   drainDelayMs: environment.SPOOL_DRAIN_DELAY_MS,

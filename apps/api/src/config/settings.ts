@@ -155,6 +155,11 @@ export const environmentSchema = z
       .describe(
         'With `auto`, a starting replica runs any missing database migrations. With `manual`, a replica refuses to start while a migration is missing.',
       ),
+    SPOOL_RAISE_IDS: oneOf('on', 'off')
+      .default('on')
+      .describe(
+        'Whether Spool raises its ids and lease tokens when the database server has changed or has lost commits. Ids then have 15 digits. With `off`, a failover that loses commits can give two tasks one id. The default is `off` for the private database.',
+      ),
     SPOOL_CONSOLE_DIR: optional(text('a folder')).describe(
       'The folder from which Spool serves the files of the web console. By default Spool serves the console that comes with it.',
     ),

@@ -1,22 +1,51 @@
+import type { ServerStanding } from '@spool/thread-engine';
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
-import { isPipelinedOn, resetConnection, serverOf, serverTypeOf, socketOf } from './data-source.js';
+import {
+  isPipelinedOn,
+  resetConnection,
+  resetSocket,
+  serverOf,
+  serverTypeOf,
+  socketOf,
+} from './data-source.js';
 import {
   DatabaseUnavailable,
   hasTimedOut,
   isConnectionLost,
   isServerError,
   lacksPrivilege,
+  ServerReadOnly,
   UserReplaced,
 } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { type Connection, PipelinedSession } from './pipelined-session.js';
+import type { ServerGate } from './server-gate.js';
+import type { SessionId } from './server/running-statements.js';
 import type { ServerKind } from './server/kinds.js';
 import { prepareSession } from './server/settings.js';
 
 /** How long a caller waits for a connection while all are in use. */
 const borrowTimeoutMs = 10_000;
+
+/** How long a write waits for a change of the server, and how many connections it tries meanwhile. */
+const changeTimeoutMs = 5_000;
+const maxServerChecks = 3;
+
+type Access = 'read' | 'write';
+
+/** False if the work fails, or takes longer. */
+const endsWithin = (work: Promise<void> | undefined, timeoutMs: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const timer = setTimeout(() => resolve(false), timeoutMs);
+    void Promise.resolve(work)
+      .then(
+        () => resolve(true),
+        () => resolve(false),
+      )
+      .finally(() => clearTimeout(timer));
+  });
 
 const poolBusy = (): Error =>
   new DatabaseUnavailable('Every connection to the database has been in use for 10 s: try again shortly.');
@@ -40,13 +69,13 @@ const connectInTime = async ({ driver }: DataSource): Promise<PoolConnection> =>
 };
 
 /** The ids that the server has for the connections whose sessions are prepared. */
-const serverIds = new WeakMap<PoolConnection, string>();
+const sessionIds = new WeakMap<PoolConnection, SessionId>();
 
 /** Waits for the packets of a connection, and may interrupt them. */
 export interface PacketWatch {
   /** Once it is set, the connection is not used again. */
   readonly hasInterrupted: boolean;
-  waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response>;
+  waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response>;
 }
 
 /** A connection of the pool, borrowed for one read or transaction. It goes back only while it can be used again. */
@@ -70,7 +99,8 @@ export class BorrowedConnection implements Connection {
     const { circuitBreaker } = this.liveness;
     try {
       const sent = this.send(statement, parameters);
-      const id = serverIds.get(this.connection) ?? String(this.connection.threadId);
+      // No server is running the statement that prepares a session for long, so a probe need not find it.
+      const id = sessionIds.get(this.connection) ?? { id: '0', server: '', kind: this.serverKind };
       const response = await this.liveness.waitFor(id, this.watch?.waitFor(id, sent) ?? sent);
       circuitBreaker.noteResponse(this.connection);
       return response;
@@ -126,6 +156,9 @@ interface PoolUsage {
 export class ConnectionPool {
   /** The open connections that have been borrowed: their sessions have our settings. */
   private readonly known = new Set<PoolConnection>();
+  /** The epoch in which a connection was found to lead to the replica's server. */
+  private readonly checkedIn = new WeakMap<PoolConnection, number>();
+  private gate: ServerGate | null = null;
   private inUse = 0;
   private waiting = 0;
 
@@ -133,6 +166,14 @@ export class ConnectionPool {
     private readonly dataSource: DataSource,
     private readonly liveness: LivenessProbe,
   ) {}
+
+  /** From now on it lends connections for writes only if they lead to the replica's server. */
+  guardWith(gate: ServerGate): void {
+    this.gate = gate;
+    gate.onLeave(() => {
+      for (const connection of this.known) resetSocket(connection);
+    });
+  }
 
   /** The most connections that it holds. */
   get size(): number {
@@ -144,8 +185,11 @@ export class ConnectionPool {
   }
 
   /** Runs work over a connection of the pool. Throws `unavailable` where none comes. */
-  async use<Result>(work: (connection: BorrowedConnection) => Promise<Result>): Promise<Result> {
-    const borrowed = await this.borrow();
+  async use<Result>(
+    work: (connection: BorrowedConnection) => Promise<Result>,
+    access: Access = 'write',
+  ): Promise<Result> {
+    const borrowed = await this.borrow(access);
     try {
       return await work(borrowed);
     } finally {
@@ -154,12 +198,20 @@ export class ConnectionPool {
     }
   }
 
-  private async borrow(): Promise<BorrowedConnection> {
-    const { circuitBreaker } = this.liveness;
-    circuitBreaker.admit();
+  private async borrow(access: Access): Promise<BorrowedConnection> {
+    this.liveness.circuitBreaker.admit();
+    for (let attempt = 1; ; attempt += 1) {
+      const borrowed = await this.lend(await this.connectTrusted(), access);
+      if (borrowed !== null) return borrowed;
+      if (attempt === maxServerChecks || !(await endsWithin(this.gate?.follow(), changeTimeoutMs)))
+        throw new DatabaseUnavailable('The database server is changing: try again shortly.');
+    }
+  }
+
+  private async connectTrusted(): Promise<PoolConnection> {
     for (;;) {
       const connection = await this.connect();
-      if (circuitBreaker.isTrusted(connection)) return await this.lend(connection);
+      if (this.liveness.circuitBreaker.isTrusted(connection)) return connection;
       resetConnection(connection);
     }
   }
@@ -176,24 +228,47 @@ export class ConnectionPool {
     }
   }
 
-  private async lend(connection: PoolConnection): Promise<BorrowedConnection> {
+  /** Prepares a new session, and checks its server. Both travel in one packet. */
+  private async examine(connection: PoolConnection, borrowed: BorrowedConnection): Promise<ServerStanding> {
+    const epoch = this.gate?.epoch ?? 0;
+    if (this.checkedIn.get(connection) === epoch) return 'current';
+    const session = new PipelinedSession(borrowed);
+    const [, standing = 'current'] = await Promise.all([
+      this.prepare(connection, session),
+      this.gate?.check(session),
+    ]);
+    if (standing === 'current') this.checkedIn.set(connection, epoch);
+    return standing;
+  }
+
+  private async prepare(connection: PoolConnection, session: PipelinedSession): Promise<void> {
+    if (this.known.has(connection)) return;
+    this.known.add(connection);
+    socketOf(connection)?.once('close', () => this.known.delete(connection));
+    const query = (statement: string): Promise<unknown> => session.send(statement, []);
+    sessionIds.set(connection, await prepareSession(query, serverTypeOf(this.dataSource)));
+  }
+
+  /** Null if the connection leads to a server to which the replica has yet to change. */
+  private async lend(connection: PoolConnection, access: Access): Promise<BorrowedConnection | null> {
     const borrowed = new BorrowedConnection(this.dataSource, connection, this.liveness);
+    let isLent = false;
     this.inUse += 1;
-    if (this.known.has(connection)) return borrowed;
     try {
-      this.known.add(connection);
-      socketOf(connection)?.once('close', () => this.known.delete(connection));
-      const session = new PipelinedSession(borrowed);
-      const id = await prepareSession(
-        (statement) => session.send(statement, []),
-        serverTypeOf(this.dataSource),
-      );
-      serverIds.set(connection, id);
-      return borrowed;
-    } catch (error) {
-      this.inUse -= 1;
-      borrowed.discard();
-      throw error;
+      const standing = await this.examine(connection, borrowed);
+      if (standing === 'stale')
+        throw new DatabaseUnavailable(
+          'The address of the database leads to a former primary: try again shortly.',
+        );
+      // A read needs no raised ids, so the console also answers while the change of server cannot commit.
+      isLent = standing === 'current' || access === 'read';
+      if (!isLent && standing === 'read-only') throw new ServerReadOnly('The database server is read-only.');
+      return isLent ? borrowed : null;
+    } finally {
+      if (!isLent) {
+        this.inUse -= 1;
+        borrowed.discard();
+      }
     }
   }
 }

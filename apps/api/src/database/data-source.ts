@@ -9,6 +9,7 @@ import { connectionOptionsOf, connectSocket, type DatabaseServer, tlsOf } from '
 import { traitsOf } from './server/kinds.js';
 import { prepareSession, readServerKind, readServerType, type ServerType } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
+import type { Sql } from './pipelined-session.js';
 import { statementText } from './statement-text.js';
 import driver, { type Connection as DriverConnection } from 'mysql2';
 
@@ -100,6 +101,29 @@ export const openConnection = async (
   }
 };
 
+/** Runs reads over a new connection whose session has the server's own settings. Each step may take `timeoutMs`. */
+export const withPlainConnection = async <Result>(
+  server: DatabaseServer,
+  timeoutMs: number,
+  work: (rows: Sql['rows']) => Promise<Result>,
+): Promise<Result> => {
+  const connection = await connect(server, timeoutMs);
+  // The connection may break between two statements, or while it closes. The work learns of that from its statement.
+  connection.on('error', () => undefined);
+  try {
+    const result = await work(
+      async <Row>(sql: string, values: readonly unknown[] = []) =>
+        (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[],
+    );
+    // Without this goodbye, the server would count and log an aborted connection.
+    connection.end().catch(() => undefined);
+    return result;
+  } catch (error) {
+    connection.destroy();
+    throw error;
+  }
+};
+
 /** The sockets of connections, by the configuration object of each connection. */
 const sockets = new WeakMap<object, Socket>();
 
@@ -117,15 +141,19 @@ const socketOpenerOf =
 /** The socket of a pooled connection. */
 export const socketOf = ({ config }: DriverConnection): Socket | undefined => sockets.get(config);
 
-/** Ends a pooled connection at once: data that is still to be sent is dropped. */
-export const resetConnection = (connection: DriverConnection): void => {
+/** Drops the data that is still to be sent. The driver then fails the waiting statement, as if the server had gone. */
+export const resetSocket = (connection: DriverConnection): void => {
   const socket = socketOf(connection);
+  if (socket === undefined || socket.writableEnded || socket.destroyed) return;
+  // Only TCP has a reset.
+  if (connection.config.socketPath === undefined) socket.resetAndDestroy();
+  else socket.destroy();
+};
+
+/** Ends a pooled connection at once. A statement that is under way gets neither a response nor an error. */
+export const resetConnection = (connection: DriverConnection): void => {
   // Before the driver ends the connection: an ending socket cannot be reset and would stay open.
-  if (socket !== undefined && !socket.writableEnded) {
-    // Only TCP has a reset.
-    if (connection.config.socketPath === undefined) socket.resetAndDestroy();
-    else socket.destroy();
-  }
+  resetSocket(connection);
   connection.destroy();
 };
 

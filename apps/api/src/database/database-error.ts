@@ -13,6 +13,11 @@ export class UserReplaced extends Error {
   override readonly name = 'UserReplaced';
 }
 
+/** The address leads to a standby that has not been promoted. Nothing was written. */
+export class ServerReadOnly extends Error {
+  override readonly name = 'ServerReadOnly';
+}
+
 /** No connection was available; nothing was sent to the database. */
 export class DatabaseUnavailable extends SpoolError {
   override readonly name = 'DatabaseUnavailable';
@@ -144,6 +149,7 @@ const isInterruptedUpdate = (error: unknown): boolean =>
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof TransactionConflict) return 'deadlock';
+  if (error instanceof ServerReadOnly) return 'read-only';
   if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
   if (isInterruptedUpdate(error)) return 'interrupted';

@@ -21,6 +21,7 @@ import { TransactionIdle, unlessIdle } from './idle-watch.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
+import type { ServerGate } from './server-gate.js';
 import { beginSnapshot } from './server/settings.js';
 import { type SideRead, StallWatch } from './stall-watch.js';
 
@@ -168,6 +169,7 @@ export class Database {
   readonly pool: ConnectionPool;
   /** Whether the last write failed in a way that may keep every write from working. */
   private isWriteRefused = false;
+  private gate: ServerGate | undefined;
   private logger: Logger | undefined;
   private readonly commitListeners: (() => void)[] = [];
   private sideRead: SideRead = (work) => this.read(work);
@@ -179,6 +181,12 @@ export class Database {
     readonly tracing: Tracing = noTracing,
   ) {
     this.pool = new ConnectionPool(dataSource, liveness);
+  }
+
+  /** From now on it writes only to the server that the gate lets it. */
+  guardWith(gate: ServerGate): void {
+    this.gate = gate;
+    this.pool.guardWith(gate);
   }
 
   /** Names the log for the warnings of committed transactions. */
@@ -237,7 +245,7 @@ export class Database {
         return await this.pool.use((connection) => {
           connection.watch = watch ?? null;
           return work(connection);
-        });
+        }, 'read');
       } catch (error) {
         await this.waitOrGiveUp(policy, error);
       }
@@ -283,6 +291,7 @@ export class Database {
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         if (attempt.hasWritten) this.isWriteRefused = false;
         if (attempt.hasWritten) for (const listener of this.commitListeners) listener();
+        if (marker.isWritten) this.gate?.noteCommit(marker.value);
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {

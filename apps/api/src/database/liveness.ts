@@ -1,7 +1,6 @@
-import type { Connection } from 'mysql2/promise';
-import { type DatabaseServer, openConnection } from './data-source.js';
+import { type DatabaseServer, withPlainConnection } from './data-source.js';
 import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isServerError } from './database-error.js';
-import { isRunningStatement } from './server/settings.js';
+import { isRunningStatement, type SessionId } from './server/running-statements.js';
 
 /** While the circuit is open, one call in this time is let through as a trial. */
 const trialIntervalMs = 500;
@@ -71,12 +70,12 @@ export class LivenessProbe {
   ) {}
 
   /** Waits for the response to a statement. Throws {@link ConnectionSilent} when none will come. */
-  async waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response> {
+  async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
     let timer: NodeJS.Timeout | undefined;
     let isOver = false;
     const silence = new Promise<never>((_, reject) => {
       const probe = async (): Promise<void> => {
-        if ((await this.isRunning(connectionId)) && !isOver) wait();
+        if ((await this.isRunning(session)) && !isOver) wait();
         else
           reject(
             new ConnectionSilent('The database does not respond and runs no statement of this connection.'),
@@ -95,18 +94,14 @@ export class LivenessProbe {
     }
   }
 
-  private async isRunning(connectionId: string): Promise<boolean> {
+  private async isRunning(session: SessionId): Promise<boolean> {
     const { probeMs } = this.timeouts;
-    let connection: Connection | undefined;
     try {
-      connection = await openConnection(this.server, probeMs);
-      return await isRunningStatement(connection, connectionId, probeMs);
+      return await withPlainConnection(this.server, probeMs, (query) => isRunningStatement(query, session));
     } catch (error) {
       if (hasTimedOut(error)) this.circuitBreaker.trip();
       // A server that refuses the probe, for example because of too many connections, is alive.
       return isServerError(error);
-    } finally {
-      connection?.destroy();
     }
   }
 }

@@ -1,6 +1,6 @@
 import type { PacketWatch } from './connection-pool.js';
 import type { Sql } from './pipelined-session.js';
-import { interruptStatement, readRunningStatement } from './server/running-statements.js';
+import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 import type { SideRead } from './stall-watch.js';
 
 /** The work was ended from outside, and had no effect. */
@@ -40,7 +40,7 @@ export class ReadWatch implements PacketWatch {
     return result;
   }
 
-  async waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response> {
+  async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
     let isWaiting = true;
     let timer: NodeJS.Timeout | undefined;
     const query = (statement: string, parameters?: unknown[]): Promise<unknown[]> =>
@@ -48,10 +48,10 @@ export class ReadWatch implements PacketWatch {
     const interrupt = async (sql: Sql): Promise<void> => {
       if (!isWaiting || this.isDone) return;
       this.hasInterrupted = true;
-      await interruptStatement(sql, connectionId);
+      await interruptStatement(sql, session);
     };
     const look = async (): Promise<void> => {
-      if ((await readRunningStatement(query, connectionId)) !== null) await this.read(interrupt);
+      if ((await readRunningStatement(query, session)) !== null) await this.read(interrupt);
     };
     const keepLooking = (): void => {
       if (!isWaiting) return;

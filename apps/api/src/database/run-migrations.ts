@@ -31,7 +31,7 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   const { dataSource } = runner;
   const type = serverTypeOf(dataSource);
   const query = runner.query.bind(runner);
-  const connectionId = await prepareSession((statement) => query(statement), type);
+  const session = await prepareSession((statement) => query(statement), type);
   const executor = new MigrationExecutor(dataSource, runner);
   executor.transaction = 'none';
   // The migrations of an empty database hold nobody up, and would bury the first credentials in the output.
@@ -41,7 +41,7 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   const probe = new LivenessProbe(serverOf(dataSource), probeTimeouts);
   runner.query = (statement: string, parameters?: unknown[], isStructured?: true) =>
     statements.run(statement, (text) =>
-      probe.waitFor(connectionId, isStructured ? query(text, parameters, true) : query(text, parameters)),
+      probe.waitFor(session, isStructured ? query(text, parameters, true) : query(text, parameters)),
     );
   return { executor, runner, log };
 };

@@ -1,5 +1,5 @@
 import type { Sql } from './pipelined-session.js';
-import { interruptStatement, readRunningStatement } from './server/running-statements.js';
+import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 
 /** The time before the first look at a packet, and between two looks. */
 export const stallMs = 150;
@@ -19,7 +19,7 @@ export class StallWatch {
   constructor(private readonly read: SideRead) {}
 
   /** Waits for the response to a packet. If a look fails, the server's lock timeout ends the wait. */
-  async waitFor<Response>(connectionId: string, response: Promise<Response>): Promise<Response> {
+  async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
     let isWaiting = true;
     let lastSeen: string | null = null;
     // A session sends nothing after an error, and the process list can need a second question.
@@ -28,10 +28,10 @@ export class StallWatch {
     const interrupt = async (sql: Sql): Promise<void> => {
       if (!isWaiting) return;
       this.hasInterrupted = true;
-      await interruptStatement(sql, connectionId);
+      await interruptStatement(sql, session);
     };
     const look = async (): Promise<void> => {
-      const running = await readRunningStatement(query, connectionId);
+      const running = await readRunningStatement(query, session);
       if (running !== null && running === lastSeen) await this.read(interrupt);
       lastSeen = running;
       if (isWaiting) timer.refresh();

@@ -23,6 +23,7 @@ import {
   type StatisticsWidth,
   statisticsWidths,
 } from './queue-stats.js';
+import { type LostCommits, readLostCommits } from './primary-server.js';
 import { listQueues, pausedSinceMs, type QueueRecord } from './queues.js';
 import { readRecentAttempts } from './recent-attempts.js';
 import { type LateSchedule, readLateSchedules } from './schedules.js';
@@ -101,6 +102,7 @@ export interface ProblemFacts {
   readonly channelFailures: readonly ChannelFailure[];
   readonly blockedJoins: readonly BlockedJoin[];
   readonly slowQueues: readonly SlowQueue[];
+  readonly lostCommits: LostCommits | null;
   /** It is looked for only while a queue is slow. */
   readonly oldestTransaction: OpenTransaction | null;
   /** Whether the read covered every lease, waiting task, late schedule and active error group. */
@@ -371,6 +373,7 @@ export const readProblemFacts = async (
     channelFailures,
     blockedJoins,
     slowQueues,
+    lostCommits: await readLostCommits(sql),
   };
   return { ...facts, isComplete: isWithinBounds(facts) && walk.isWhole };
 };

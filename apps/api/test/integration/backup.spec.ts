@@ -10,7 +10,7 @@ import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createApplication } from '../../src/create-application.js';
 import { backUp } from '../../src/database/backup/back-up.js';
-import { firstIdAfterRestore, restore } from '../../src/database/backup/restore.js';
+import { restore } from '../../src/database/backup/restore.js';
 import { Database } from '../../src/database/database.js';
 import { query, rowsOf, setUpBackups, textOf } from '../support/backups.js';
 import { SteadyLoad } from '../support/traffic.js';
@@ -111,9 +111,4 @@ it('a backup that is interrupted leaves no file', async () => {
   const interrupted = backUp({ url: spool.databaseUrl }, path.join(folder(), 'cut'), AbortSignal.abort());
   await expect(interrupted).rejects.toThrow('aborted');
   expect(await readdir(folder())).toEqual(before);
-});
-
-it('ids after a restore are above those of the backup, also where the clock is behind them', () => {
-  expect(firstIdAfterRestore(5n, 1_800_000_000_000)).toBe(180_000_000_000_000n);
-  expect(firstIdAfterRestore(180_000_000_000_000n, 1_000)).toBe(181_000_000_000_000n);
 });

@@ -15,10 +15,12 @@ import {
   openConnection,
   resetConnection,
   serverOf,
+  serverTypeOf,
 } from '../../src/database/data-source.js';
 import { ConnectionSilent, errorKindOf } from '../../src/database/database-error.js';
 import { Database, UrgentDatabase, withDatabase } from '../../src/database/database.js';
 import { LivenessProbe } from '../../src/database/liveness.js';
+import { prepareSession } from '../../src/database/server/settings.js';
 import { underMigrationLock } from '../../src/database/prepare-database.js';
 
 type Environment = Readonly<Record<string, string>>;
@@ -132,10 +134,11 @@ describe('A database that requires TLS', () => {
 
   it('is probed for a silent connection', async () => {
     const probe = new LivenessProbe(databaseServerOf(configOf(strict)), { silenceMs: 10, probeMs: 5_000 });
-    const [row] = await application.app
-      .get(Database)
-      .dataSource.query<{ id: number }[]>('SELECT CONNECTION_ID() AS id');
-    const response = probe.waitFor(Number(row?.id), new Promise(() => undefined));
+    const { dataSource } = application.app.get(Database);
+    const runner = dataSource.createQueryRunner();
+    const session = await prepareSession((statement) => runner.query(statement), serverTypeOf(dataSource));
+    await runner.release();
+    const response = probe.waitFor(session, new Promise(() => undefined));
     await expect(response).rejects.toThrow(ConnectionSilent);
   });
 

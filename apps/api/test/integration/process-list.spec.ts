@@ -5,16 +5,22 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { createConnection } from 'mysql2/promise';
 import { errorKindOf, TransactionStalled } from '../../src/database/database-error.js';
 import { findRunningChange } from '../../src/database/server/migration-obstacles.js';
-import { readRunningStatement } from '../../src/database/server/running-statements.js';
-import { isRunningStatement } from '../../src/database/server/settings.js';
+import { isRunningStatement, readRunningStatement } from '../../src/database/server/running-statements.js';
+import { prepareSession, readServerType } from '../../src/database/server/settings.js';
 
 const spool = setUpSpool();
 const connect = () => createConnection(spool.databaseUrl);
-const runningOn = (id: number) =>
-  readRunningStatement(
-    (statement, values) => spool.database.read((sql) => sql.rows(statement, values)),
-    String(id),
+const query = (statement, values) => spool.database.read((sql) => sql.rows(statement, values));
+const sessionOf = async (id: number) => {
+  const connection = await connect();
+  const own = await prepareSession(
+    async (text) => (await connection.query(text))[0],
+    await readServerType(connection),
   );
+  await connection.end();
+  return { ...own, id: String(id) };
+};
+const runningOn = async (id: number) => await readRunningStatement(query, await sessionOf(id));
 
 describe('The process list', () => {
   it.each(['plain', '😀'])('is read while a statement with the text %s waits for a row', async (text) => {
@@ -32,8 +38,8 @@ describe('The process list', () => {
         return seen !== null && seen === (await runningOn(waiter.threadId));
       });
       expect(await runningOn(holder.threadId)).toBeNull();
-      expect(await isRunningStatement(observer, String(waiter.threadId), 10_000)).toBe(true);
-      expect(await isRunningStatement(observer, String(holder.threadId), 10_000)).toBe(false);
+      expect(await isRunningStatement(query, await sessionOf(waiter.threadId))).toBe(true);
+      expect(await isRunningStatement(query, await sessionOf(holder.threadId))).toBe(false);
       expect(await change()).toBeNull();
 
       await expect(

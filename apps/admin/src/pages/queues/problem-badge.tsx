@@ -14,6 +14,7 @@ const labels: Readonly<Record<HealthProblemKind, string | null>> = {
   'full-queue': 'nearly full',
   'expired-tasks': 'tasks expire',
   'blocked-join': 'join waits',
+  'lost-commits': 'lost changes',
   'old-snapshot': 'old snapshot',
   'silent-worker': 'silent worker',
   'blocked-thread': 'blocked',

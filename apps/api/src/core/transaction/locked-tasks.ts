@@ -29,6 +29,7 @@ import type { TaskTransaction } from './task-transactions.js';
  * the installation's first use of another feature, and the transaction is then repeated.
  */
 export const lockOrder = [
+  'primary_server',
   'idempotency_keys',
   'operations',
   'schedules',

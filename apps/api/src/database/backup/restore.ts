@@ -1,7 +1,9 @@
+import { firstIdAfterLoss } from '@spool/thread-engine';
 import { connectDataSource, type DatabaseServer, openConnection } from '../data-source.js';
 import { migrations } from '../migrations/index.js';
 import { underMigrationLock } from '../prepare-database.js';
 import { migrateUp } from '../run-migrations.js';
+import { tablesWithHeldIds } from '../server/held-ids.js';
 import { restoreMark } from '../server/schema.js';
 import { type WholeTables, withWholeTables } from '../server/whole-tables.js';
 import { tablesOfMigrations } from './back-up.js';
@@ -20,21 +22,6 @@ export interface Restored {
   /** Tables of the backup that are not Spool's. */
   readonly skippedTables: readonly string[];
 }
-
-/** Workers and producers may still hold ids and tokens that these tables issued after the backup. */
-const tablesWithHeldIds = ['tasks', 'leases', 'joins'];
-/** More than an installation issues, and 15 digits with the clock, which a spreadsheet keeps. */
-const idsPerMs = 100n;
-const marginAboveClock = 1_000_000_000_000n;
-
-/**
- * The first id or token after a restore. It follows the clock, so it is also above those that an earlier restore of any
- * backup went on to issue.
- */
-export const firstIdAfterRestore = (nextIdOfBackup: bigint, nowMs: number): bigint => {
-  const ofClock = BigInt(nowMs) * idsPerMs;
-  return ofClock > nextIdOfBackup ? ofClock : nextIdOfBackup + marginAboveClock;
-};
 
 const insertCharacters = 500_000;
 
@@ -99,8 +86,7 @@ const load = async (tables: WholeTables, file: string, head: BackupHead): Promis
   }
   for (const name of own) {
     const nextId = BigInt(head.nextIds[name] ?? 1);
-    if (tablesWithHeldIds.includes(name))
-      await tables.setNextId(name, firstIdAfterRestore(nextId, Date.now()));
+    if (tablesWithHeldIds.includes(name)) await tables.setNextId(name, firstIdAfterLoss(nextId, Date.now()));
     else if (nextId > 1n) await tables.setNextId(name, nextId);
   }
   await tables.drop(restoreMark);

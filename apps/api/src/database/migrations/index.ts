@@ -55,6 +55,7 @@ import { CountAttemptsOfWorkers1764791000000 } from './1764791000000-count-attem
 import { SeparateSuspects1764792000000 } from './1764792000000-separate-suspects.js';
 import { CreateShardBlocks1764793000000 } from './1764793000000-create-shard-blocks.js';
 import { IndexFinishedTasks1764794000000 } from './1764794000000-index-finished-tasks.js';
+import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary-server.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -117,4 +118,5 @@ export const migrations: readonly Migration[] = [
   SeparateSuspects1764792000000,
   CreateShardBlocks1764793000000,
   IndexFinishedTasks1764794000000,
+  CreatePrimaryServer1764795000000,
 ];

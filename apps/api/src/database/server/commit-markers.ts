@@ -13,10 +13,12 @@ const insertMarkerAndCheck = 'INSERT INTO transaction_marks (mark, made_at) VALU
 const countMarkers = 'SELECT COUNT(*) AS count FROM transaction_marks WHERE mark = ?';
 const selectFutureMarker = `
   SELECT 1 FROM transaction_marks FORCE INDEX (transaction_marks_by_age) WHERE made_at > NOW(3) LIMIT 1`;
+const keptMinutes = 10;
+export const markersKeptMs = keptMinutes * 60_000;
 const deleteOldMarkers = `
-  DELETE FROM transaction_marks WHERE made_at < NOW(3) - INTERVAL 10 MINUTE ORDER BY made_at LIMIT ?`;
+  DELETE FROM transaction_marks WHERE made_at < NOW(3) - INTERVAL ${keptMinutes} MINUTE ORDER BY made_at LIMIT ?`;
 const deleteJustOldMarkers = `
-  DELETE FROM transaction_marks WHERE made_at >= NOW(3) - INTERVAL 620 SECOND AND made_at < NOW(3) - INTERVAL 10 MINUTE
+  DELETE FROM transaction_marks WHERE made_at >= NOW(3) - INTERVAL ${keptMinutes * 60 + 20} SECOND AND made_at < NOW(3) - INTERVAL ${keptMinutes} MINUTE
   ORDER BY made_at LIMIT ?`;
 
 interface GeneratedRow {

@@ -19,6 +19,8 @@ interface Traits {
   readonly isPipelined: boolean;
   /** Whether an outer join with SKIP LOCKED returns nulls for a locked row. Otherwise it leaves out the joined row. */
   readonly skipsToNulls: boolean;
+  /** An expression whose value tells this server from its standbys. */
+  readonly identity: string;
   /** The settings of a session, beside those of every kind. A server that does not keep one is refused. */
   readonly values: Values;
   /** Settings that are not checked, because a proxy may drop them without a change of any result. */
@@ -47,6 +49,8 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     driver: 'mariadb',
     isPipelined: true,
     skipsToNulls: true,
+    // The first differs among the servers of a replication. The second is a hash of the network card's address and the port.
+    identity: "CONCAT(@@GLOBAL.server_id, ' ', @@GLOBAL.server_uid)",
     values: valuesOfInnodb,
     preferences: {
       // Above this length, MariaDB converts a list of keys into a join.
@@ -63,6 +67,7 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     driver: 'mysql',
     isPipelined: true,
     skipsToNulls: true,
+    identity: '@@GLOBAL.server_uuid',
     values: valuesOfInnodb,
     preferences: {
       max_execution_time: '0',
@@ -76,6 +81,8 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     // Only the first statement of a packet sleeps while it waits for a row. The others spin, and starve the server.
     isPipelined: false,
     skipsToNulls: false,
+    // The ids of its connections hold for the whole cluster.
+    identity: "''",
     values: {
       sql_select_limit: '9223372036854775807',
       max_execution_time: '0',

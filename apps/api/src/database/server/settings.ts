@@ -2,7 +2,7 @@ import type { Connection } from 'mysql2/promise';
 import { UnsuitableServer } from '../database-error.js';
 import type { Sql } from '../pipelined-session.js';
 import { kindOfVersion, type ServerKind, traitsOf } from './kinds.js';
-import { readProcessList } from './process-list.js';
+import type { SessionId } from './running-statements.js';
 
 /** The properties of a server that change how it must be used. */
 export interface ServerType {
@@ -26,24 +26,6 @@ export const readServerType = async (connection: Connection): Promise<ServerType
     kind: await readServerKind(query),
     isClustered: /"ON"/.test(JSON.stringify(await query(selectClusterMode))),
   };
-};
-
-const selectCommand = 'SELECT command AS command FROM information_schema.processlist WHERE id = ?';
-/** The server waits for a statement of this connection. */
-const idleCommand = 'Sleep';
-
-/** Whether the server is running a statement of the connection with this id; read over another connection. */
-export const isRunningStatement = async (
-  connection: Connection,
-  connectionId: string,
-  timeoutMs: number,
-): Promise<boolean> => {
-  const query = async (sql: string, parameters: bigint[] = []): Promise<unknown> =>
-    (await connection.query({ sql, timeout: timeoutMs }, parameters))[0];
-  const rows = await readProcessList(query(selectCommand, [BigInt(connectionId)]), query, (processes) =>
-    processes.filter(({ Id }) => String(Id) === connectionId).map(({ Command }) => ({ command: Command })),
-  );
-  return rows.some(({ command }) => command !== idleCommand);
 };
 
 /*
@@ -117,13 +99,13 @@ const minPacketBytes = 16 * 1024 * 1024;
 const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
 
 /** The id comes from the server, because a proxy has ids of its own in the handshake. */
-const selectDifferences = (wanted: Readonly<Record<string, string>>): string => {
+const selectDifferences = (kind: ServerKind, wanted: Readonly<Record<string, string>>): string => {
   const differing = Object.entries(wanted).map(
     ([name, value]) => `IF(@@SESSION.${name} = ${value}, NULL, '${name}')`,
   );
   return `
   SELECT CONCAT_WS(', ', ${differing.join(', ')}) AS differing, @@SESSION.max_allowed_packet AS packet_bytes,
-    CONNECTION_ID() AS id`;
+    CONNECTION_ID() AS id, ${traitsOf[kind].identity} AS server`;
 };
 
 const sessionStatements = ({ kind, isClustered }: ServerType): readonly string[] => {
@@ -133,7 +115,7 @@ const sessionStatements = ({ kind, isClustered }: ServerType): readonly string[]
     transactions,
     `SET SESSION ${assignments({ ...all, ...traitsOf[kind].preferences })}`,
     ...(isClustered ? [waitForCluster] : []),
-    selectDifferences({ ...characterSets, ...all }),
+    selectDifferences(kind, { ...characterSets, ...all }),
   ];
 };
 
@@ -142,13 +124,14 @@ const sessionStatements = ({ kind, isClustered }: ServerType): readonly string[]
  * `query` runs a statement and returns its rows; the statements are sent in one turn. Throws {@link UnsuitableServer},
  * which names the setting, where one does not hold.
  */
-export const prepareSession = async (query: Query, type: ServerType): Promise<string> => {
+export const prepareSession = async (query: Query, type: ServerType): Promise<SessionId> => {
   const responses = await Promise.all(sessionStatements(type).map(query));
   // The response to the SELECT above.
   const [row] = responses.at(-1) as {
     differing: string;
     packet_bytes: number | string;
     id: number | string;
+    server: string;
   }[];
   if (row === undefined || row.differing !== '')
     throw new UnsuitableServer(
@@ -156,7 +139,7 @@ export const prepareSession = async (query: Query, type: ServerType): Promise<st
     );
   if (Number(row.packet_bytes) < minPacketBytes)
     throw new UnsuitableServer(`max_allowed_packet of the database is ${row.packet_bytes}: ${packetAdvice}`);
-  return String(row.id);
+  return { id: String(row.id), server: row.server, kind: type.kind };
 };
 
 /** A setting that a session may not set, and that must have a certain value. */

@@ -53,6 +53,7 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'full-queue': 'Room for tasks is running out',
   'expired-tasks': 'Tasks are expiring',
   'blocked-join': 'A join waits for dead tasks',
+  'lost-commits': 'The database has lost confirmed changes',
   'old-snapshot': 'The database keeps an old snapshot',
   'silent-worker': 'A worker is silent',
   'blocked-thread': 'A thread is blocked',

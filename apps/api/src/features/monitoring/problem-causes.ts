@@ -32,6 +32,8 @@ type Suspects = ReturnType<typeof suspectsOf>;
 interface Scene {
   readonly facts: ProblemFacts;
   readonly byQueue: ReadonlyMap<string, Suspects>;
+  /** One loss of commits is a problem of every queue. */
+  readonly firstLoss: Cause;
 }
 
 type Rule = (problem: HealthProblem, own: Suspects, scene: Scene) => Cause;
@@ -61,6 +63,7 @@ const ofError: Rule = (problem, own, scene) =>
 
 /** No chain of these rules may lead back to an earlier problem. A problem that is its own cause ends the chain. */
 const rules: Partial<Record<HealthProblemKind, Rule>> = {
+  'lost-commits': (_problem, _own, { firstLoss }) => firstLoss,
   'failing-attempts': (_, own) => own.failures,
   'blocked-thread': ofBlockedThread,
   'long-lease': (_, own) => own.longRuns,
@@ -86,9 +89,10 @@ export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFac
       suspectsOf(own, outages.has(name)),
     ]),
   );
+  const firstLoss = problems.find(({ kind }) => kind === 'lost-commits');
   const rootOf = (problem: HealthProblem): HealthProblem => {
     const own = byQueue.get(problem.queue);
-    const cause = own && rules[problem.kind]?.(problem, own, { facts, byQueue });
+    const cause = own && rules[problem.kind]?.(problem, own, { facts, byQueue, firstLoss });
     return cause === undefined || cause === problem ? problem : rootOf(cause);
   };
   const rooted = problems.map((problem) => ({ problem, root: rootOf(problem) }));

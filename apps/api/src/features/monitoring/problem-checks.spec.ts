@@ -58,6 +58,7 @@ const problemsOf = (facts: Partial<ProblemFacts>) =>
     stalls: [],
     waitingSuspects: new Map(),
     slowQueues: [],
+    lostCommits: null,
     blockedJoins: [],
     oldestTransaction: null,
     failing: new Map(),

@@ -14,6 +14,7 @@ import { findFailingWorkers } from './failing-workers.js';
 import { findBlockedJoins } from './join-problems.js';
 import { findBlockedThreads, findLongLeases, findSilentWorkers } from './lease-problems.js';
 import { findExpiredTasks, findFullQueues } from './loss-problems.js';
+import { findLostCommits } from './lost-commits.js';
 import { findStoppedOperations } from './operation-problems.js';
 import {
   findFallingBehind,
@@ -52,6 +53,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   ],
   'held-threads': findHeldThreads,
   'blocked-join': findBlockedJoins,
+  'lost-commits': findLostCommits,
   'rising-error': findRisingErrors,
   'stopped-operation': findStoppedOperations,
   'late-schedule': findLateSchedules,

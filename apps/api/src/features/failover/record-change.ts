@@ -1,0 +1,73 @@
+import { changeTo, type Primary } from '@spool/thread-engine';
+import { DatabaseUnavailable } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { systemAuditContext } from '../../shared/caller.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAudit } from '../../store/audit-log.js';
+import {
+  type ConfirmedCommit,
+  lockPrimary,
+  readLostCommits,
+  readServerFacts,
+  type ServerFacts,
+  storeLoss,
+  storePrimary,
+} from '../../store/primary-server.js';
+import { raiseIds } from '../../store/raise-ids.js';
+
+/** The server that this replica writes to. */
+export interface OwnPrimary extends Primary {
+  readonly name: string;
+  /** The first id of the last raise. A server may have lost that raise, and its clock may be behind. */
+  readonly firstId: bigint;
+}
+
+export interface Departure {
+  readonly from: OwnPrimary | null;
+  /** The server that the replica has decided to change to. */
+  readonly to: string;
+  readonly lastCommit: ConfirmedCommit | null;
+  readonly raisesIds: boolean;
+}
+
+export interface RecordedChange {
+  readonly primary: OwnPrimary;
+  /** The name of the server that Spool wrote to before; null at a start that finds nothing changed. */
+  readonly previousName: string | null;
+  /** Null unless the server lacks a commit that this replica has confirmed. */
+  readonly lostSince: string | null;
+}
+
+const recordLoss = async (sql: Sql, missing: ConfirmedCommit, { name }: ServerFacts): Promise<string> => {
+  storeLoss(sql, missing);
+  const since = isoTime((await readLostCommits(sql))?.sinceMs ?? missing.atMs);
+  recordAudit(sql, systemAuditContext('database.lose-commits'), {
+    target: { type: 'database', id: null },
+    reason: 'The database lacks changes that Spool has confirmed.',
+    after: { server: name, since },
+  });
+  return since;
+};
+
+/** The transaction that precedes the first write to a server. Replicas take turns, so only the first raises the ids. */
+export const recordChange = async (sql: Sql, departure: Departure): Promise<RecordedChange> => {
+  const { from, lastCommit, raisesIds } = departure;
+  lockPrimary(sql);
+  const seen = await readServerFacts(sql, lastCommit);
+  if (seen.server !== departure.to || !seen.isWritable)
+    throw new DatabaseUnavailable('The database server is changing: try again shortly.');
+  const { kind, primary } = changeTo(from, seen);
+  const previousName = from?.name ?? (kind === 'raise' ? seen.storedName : null);
+  let firstId = from !== null && from.firstId > seen.firstId ? from.firstId : seen.firstId;
+  if (kind === 'raise') {
+    if (raisesIds) firstId = await raiseIds(sql, firstId, Math.max(seen.nowMs, Date.now()));
+    recordAudit(sql, systemAuditContext('database.change-server'), {
+      target: { type: 'database', id: null },
+      before: { server: previousName },
+      after: { server: seen.name, firstId: raisesIds ? String(firstId) : null },
+    });
+  }
+  if (kind !== 'join') storePrimary(sql, primary, seen.name, firstId);
+  const lostSince = seen.lacksCommit && lastCommit !== null ? await recordLoss(sql, lastCommit, seen) : null;
+  return { primary: { ...primary, name: seen.name, firstId }, previousName, lostSince };
+};

@@ -1,0 +1,23 @@
+import { dayMs, isoTime } from '../../shared/time.js';
+import { type Check, ofQueue } from './check-parts.js';
+
+/** Long enough for the morning after a failover at night. */
+const shownMs = dayMs;
+
+/** Nothing says whose changes were lost, so each queue that existed then has the problem. */
+export const findLostCommits: Check = ({ lostCommits: lost, queues, nowMs }) => {
+  if (lost === null || nowMs - lost.noticedAtMs >= shownMs) return [];
+  return queues
+    .filter(({ ageMs }) => nowMs - ageMs <= lost.noticedAtMs)
+    .map((queue) =>
+      ofQueue(queue, {
+        kind: 'lost-commits',
+        severity: 'warning',
+        since: isoTime(lost.sinceMs),
+        message:
+          `The database has lost changes that Spool confirmed between ${isoTime(lost.sinceMs)} and ` +
+          `${isoTime(lost.noticedAtMs)}. Tasks of ${queue.name} from that time may be missing, or may run again.`,
+        numbers: { lostMs: lost.noticedAtMs - lost.sinceMs },
+      }),
+    );
+};

@@ -1,0 +1,68 @@
+/** Which database server a replica writes to, and what a change of that server requires (ADR 54). */
+
+/** The server that Spool writes to. The term counts the changes, so that the later of two can be told. */
+export interface Primary {
+  readonly server: string;
+  readonly term: number;
+}
+
+/** What a connection finds at the database's address. */
+export interface SeenServer {
+  readonly server: string;
+  readonly isWritable: boolean;
+  /** The primary that this server's copy of the data names; null if no replica has stored one. */
+  readonly stored: Primary | null;
+  /** Whether it lacks the last commit that this replica has confirmed. */
+  readonly lacksCommit: boolean;
+}
+
+/**
+ * - `current`: the replica may go on writing there.
+ * - `read-only`: the replica may only read there.
+ * - `stale`: a former primary that has not replicated from its successor.
+ * - `new`: the replica must change to this server before it writes there.
+ */
+export type ServerStanding = 'current' | 'read-only' | 'stale' | 'new';
+
+/** An address can lead to a stale primary by accident, for example from a cache. A failback lasts. */
+export const failbackAfterMs = 30_000;
+
+const namesItself = (seen: SeenServer): seen is SeenServer & { readonly stored: Primary } =>
+  seen.stored?.server === seen.server;
+
+/** `own` is null until the replica has found its first server. */
+export const standingOf = (own: Primary | null, seen: SeenServer): ServerStanding => {
+  const isOwn = own?.server === seen.server;
+  if (isOwn && namesItself(seen) && seen.stored.term === own.term && !seen.lacksCommit) return 'current';
+  if (!seen.isWritable) return 'read-only';
+  return own !== null && !isOwn && namesItself(seen) && seen.stored.term <= own.term ? 'stale' : 'new';
+};
+
+export interface ServerChange {
+  /**
+   * `first`: Spool has known no server. `join`: another replica has made this change already. `raise`: ids may have
+   * been issued that this server does not know of.
+   */
+  readonly kind: 'first' | 'join' | 'raise';
+  readonly primary: Primary;
+}
+
+export const changeTo = (own: Primary | null, seen: SeenServer): ServerChange => {
+  const ownTerm = own?.term ?? 0;
+  if (namesItself(seen) && seen.stored.term > ownTerm) return { kind: 'join', primary: seen.stored };
+  const term = Math.max(ownTerm, seen.stored?.term ?? 0) + 1;
+  return { kind: term === 1 ? 'first' : 'raise', primary: { server: seen.server, term } };
+};
+
+/** More than an installation issues, and 15 digits with the clock, which a spreadsheet keeps. */
+const idsPerMs = 100n;
+const marginAboveClock = 1_000_000_000_000n;
+
+/**
+ * The first id or token after a restore or a failover. It follows the clock, so it is also above the ids that followed
+ * an earlier raise, even if the database has lost that raise.
+ */
+export const firstIdAfterLoss = (highestKnownId: bigint, nowMs: number): bigint => {
+  const ofClock = BigInt(nowMs) * idsPerMs;
+  return ofClock > highestKnownId ? ofClock : highestKnownId + marginAboveClock;
+};
