@@ -73,6 +73,21 @@ tests:
               description: For 15 minutes it has not purged the rows of ended tasks. Find the transaction that is open.
               runbook: docs/running/runbooks.md#the-database-keeps-an-old-snapshot
 
+  - name: lost commits alert
+    interval: 1m
+    input_series:
+      - { series: 'spool_problems{kind="lost-commits", severity="warning"}', values: '0x4 2x5' }
+    alert_rule_test:
+      - { alertname: SpoolCommitsLost, eval_time: 4m, exp_alerts: [] }
+      - alertname: SpoolCommitsLost
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The database has lost changes that Spool confirmed
+              description: spool problems names the period. Its tasks may be missing, or may run again.
+              runbook: docs/running/runbooks.md#the-database-has-lost-changes
+
   - name: a refused push alerts, and other problems do not
     interval: 1m
     input_series:

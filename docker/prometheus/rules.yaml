@@ -80,6 +80,15 @@ groups:
           description: 'spool problems names the queue and the last error.'
           runbook: docs/running/runbooks.md#attempts-fail
 
+      - alert: SpoolCommitsLost
+        expr: max(spool_problems{kind="lost-commits"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The database has lost changes that Spool confirmed'
+          description: 'spool problems names the period. Its tasks may be missing, or may run again.'
+          runbook: docs/running/runbooks.md#the-database-has-lost-changes
+
       - alert: SpoolOldSnapshot
         expr: max(spool_problems{kind="old-snapshot", severity="warning"}) > 0
         for: 1m

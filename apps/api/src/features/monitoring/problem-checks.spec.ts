@@ -259,6 +259,23 @@ describe('A paused operation', () => {
   });
 });
 
+describe('Lost commits', () => {
+  const noticed = (agoMs: number, ageMs = 48 * hourMs) =>
+    kindsOf({
+      queues: [queueWith({ ageMs })],
+      lostCommits: { sinceMs: nowMs - agoMs - minuteMs, noticedAtMs: nowMs - agoMs },
+    });
+
+  it('are a problem for a day', () => {
+    expect(noticed(24 * hourMs - 1)).toEqual(['lost-commits warning']);
+    expect(noticed(24 * hourMs)).toEqual([]);
+  });
+
+  it('are no problem of a later queue', () => {
+    expect(noticed(hourMs, hourMs - 1)).toEqual([]);
+  });
+});
+
 describe('An old snapshot', () => {
   const slowFor = (ms: number, facts: Partial<ProblemFacts> = {}) =>
     problemsOf({
