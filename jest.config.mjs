@@ -40,7 +40,7 @@ const eachServer = found.length > 0 ? found : ['mariadb'];
 const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
 /**
  * These test what OceanBase does not have: the options of mysqld, the migrations before its baseline, dumps of
- * MariaDB, packets of several statements, transactions across queues, bookmarks, and in seekdb a detector of deadlocks.
+ * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, and in seekdb a detector of deadlocks.
  */
 const ofInnodb = [
   'server-settings',
@@ -55,6 +55,8 @@ const ofInnodb = [
   'shared-transactions',
   'deadlocks',
   'old-snapshot',
+  'hanging-commits',
+  'stalled-server',
 ];
 const oneServer = eachServer.slice(0, 1);
 

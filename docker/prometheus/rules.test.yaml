@@ -244,6 +244,8 @@ tests:
       - { series: 'up{job="spool", instance="b"}', values: '1 1 0x20' }
       - { series: 'spool_database_reachable{instance="a"}', values: '0x20' }
       - { series: 'spool_database_reachable{instance="b"}', values: '1x20' }
+      - { series: 'spool_database_stalled{instance="a"}', values: '0x20' }
+      - { series: 'spool_database_stalled{instance="b"}', values: '1x20' }
       - { series: 'spool_database_connections_waited_for{instance="a", pool="main"}', values: '5x20' }
       - {
           series: 'spool_database_connections_waited_for{instance="b", pool="main"}',
@@ -266,6 +268,14 @@ tests:
               summary: The replica b does not respond
               description: Prometheus has not reached it for a minute. Look whether its process runs, and at the end of its log.
               runbook: docs/running/runbooks.md#a-replica-will-not-start
+      - alertname: SpoolDatabaseStalled
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: b }
+            exp_annotations:
+              summary: 'The database does not commit for b'
+              description: 'The replica returns 503 for every write. Look at the semi-synchronous standby, the disk of the binary log, and the locks of backups.'
+              runbook: docs/running/runbooks.md#the-database-does-not-commit
       - alertname: SpoolDatabaseGone
         eval_time: 5m
         exp_alerts:

@@ -176,6 +176,15 @@ groups:
           description: 'It returns 503 for every call. Look at the database server, its disk, and the network between them.'
           runbook: docs/running/runbooks.md#the-database-is-down-or-full
 
+      - alert: SpoolDatabaseStalled
+        expr: spool_database_stalled == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: 'The database does not commit for {{ $labels.instance }}'
+          description: 'The replica returns 503 for every write. Look at the semi-synchronous standby, the disk of the binary log, and the locks of backups.'
+          runbook: docs/running/runbooks.md#the-database-does-not-commit
+
       - alert: SpoolDatabaseSlow
         expr: |
           histogram_quantile(0.9, sum by (instance, le) (

@@ -19,6 +19,8 @@ import { QueueStatsRecorder } from './core/transaction/stats-recorder.js';
 import { TaskTransactions } from './core/transaction/task-transactions.js';
 import { registerPoolMetrics } from './database/connection-pool.js';
 import { databaseServerOf, readDataSourceOptions, serverOf, serverTypeOf } from './database/data-source.js';
+import { commitProbeOf } from './database/commit-probe.js';
+import { CommitWatch } from './database/commit-watch.js';
 import { Database, UrgentDatabase, urgentPoolSize } from './database/database.js';
 import { LivenessProbe } from './database/liveness.js';
 import { LongReads } from './database/long-reads.js';
@@ -124,6 +126,7 @@ import { ThreadHoldsService } from './features/threads/thread-holds.service.js';
 import { ThreadsController } from './features/threads/threads.controller.js';
 import { ThreadsService } from './features/threads/threads.service.js';
 import { AccessControl, ApiKeyAccess, StoredApiKeys, StreamCallers } from './http/access-control.js';
+import { SessionTouches } from './http/session-touches.js';
 import { LoadShedder } from './http/load-shedder.js';
 import { OpenApiController } from './http/openapi.js';
 import { RateLimits } from './http/rate-limits.js';
@@ -168,6 +171,7 @@ const controllers = [
 
 const services: Provider[] = [
   AccessControl,
+  SessionTouches,
   AlertChannelsService,
   AlertSender,
   AlertSilencesService,
@@ -331,16 +335,30 @@ const databaseModules = ({ config }: ApplicationParts, opened: OpenedDataSources
 const databaseProviders = ({ config, logger, metrics, tracing }: ApplicationParts): Provider[] => [
   { provide: LivenessProbe, useFactory: () => new LivenessProbe(databaseServerOf(config)) },
   {
+    provide: CommitWatch,
+    inject: [getDataSourceToken(), LivenessProbe],
+    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe) =>
+      new CommitWatch(commitProbeOf(dataSource, liveness), logger).reportTo(metrics),
+  },
+  {
     provide: Database,
-    inject: [getDataSourceToken(), LivenessProbe, UrgentDatabase],
-    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe, urgent: UrgentDatabase) =>
-      new Database(dataSource, metrics, liveness, tracing).logTo(logger).watchFrom(urgent),
+    inject: [getDataSourceToken(), LivenessProbe, UrgentDatabase, CommitWatch],
+    useFactory: (
+      dataSource: DatabaseArguments[0],
+      liveness: LivenessProbe,
+      urgent: UrgentDatabase,
+      commits: CommitWatch,
+    ) =>
+      new Database(dataSource, metrics, liveness, tracing)
+        .logTo(logger)
+        .watchFrom(urgent)
+        .watchCommits(commits),
   },
   {
     provide: UrgentDatabase,
-    inject: [getDataSourceToken('urgent'), LivenessProbe],
-    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe) =>
-      new UrgentDatabase(dataSource, metrics, liveness, tracing).logTo(logger),
+    inject: [getDataSourceToken('urgent'), LivenessProbe, CommitWatch],
+    useFactory: (dataSource: DatabaseArguments[0], liveness: LivenessProbe, commits: CommitWatch) =>
+      new UrgentDatabase(dataSource, metrics, liveness, tracing).logTo(logger).watchCommits(commits),
   },
 ];
 

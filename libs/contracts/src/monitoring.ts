@@ -121,6 +121,10 @@ export const healthProblems = z.object({
     .describe(
       'The alert channels that are failing, if any. Present only if you can access every queue and did not filter by `queue`.',
     ),
+  commitStall: z
+    .object({ since: timestampOut, message: z.string() })
+    .optional()
+    .describe('Present while the database does not commit, which stops every queue.'),
 });
 export type HealthProblems = z.infer<typeof healthProblems>;
 

@@ -82,6 +82,13 @@ export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
   </ul>
 );
 
+/** A database that does not commit, as a problem. */
+export const CommitStall = ({ message }: { readonly message: string }) => (
+  <ul className="problem-list">
+    <ProblemItem severity="critical">{message}</ProblemItem>
+  </ul>
+);
+
 /** The alert channels that fail, as problems. */
 export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
   <ul className="problem-list">

@@ -2,7 +2,7 @@ import type { HealthProblem } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { useProblems } from '../api/monitoring.js';
 import { hasDeadTasks, linesOf } from './problem-groups.js';
-import { ProblemList } from './problem-list.js';
+import { CommitStall, ProblemList } from './problem-list.js';
 import { FactSkeletons, PartUnknown } from './query-result.js';
 
 /** What a page shows. A thread's `scope` is the queue whose own thread it is, or null for the installation. */
@@ -31,14 +31,16 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   );
   // An operation has the same problem in each of its queues.
   const distinct = [...new Map(own.map((problem) => [problem.message, problem])).values()];
-  if (distinct.length === 0) return null;
+  const { commitStall } = data;
+  if (distinct.length === 0 && commitStall === undefined) return null;
   const isHere = (problem: HealthProblem): boolean =>
     isSame(problem, subject) &&
     !['held-threads', 'expired-tasks'].includes(problem.kind) &&
     !hasDeadTasks(problem);
   return (
     <section className="subject-problems" aria-label="Problems">
-      <ProblemList lines={linesOf(distinct)} isHere={isHere} />
+      {commitStall !== undefined && <CommitStall message={commitStall.message} />}
+      {distinct.length > 0 && <ProblemList lines={linesOf(distinct)} isHere={isHere} />}
     </section>
   );
 };

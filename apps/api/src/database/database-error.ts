@@ -27,6 +27,25 @@ export class DatabaseUnavailable extends SpoolError {
   }
 }
 
+/** What an operator is told of a stall. It names nothing of the installation, since readiness is public. */
+export const stallCauses =
+  'It may be waiting for a standby, for room on a disk, or for the lock of a backup.';
+
+/** The database does not commit, so a write was refused or given up. */
+export class CommitsStalled extends SpoolError {
+  override readonly name = 'CommitsStalled';
+
+  constructor() {
+    super(
+      'unavailable',
+      `The database does not commit, so Spool cannot store anything. ${stallCauses} Try again later.`,
+      {
+        retryAfterSeconds: 1,
+      },
+    );
+  }
+}
+
 /** A row that the transaction had read changed before it was locked: the transaction starts over, as after a deadlock. */
 export class TransactionConflict extends Error {
   override readonly name = 'TransactionConflict';
@@ -225,9 +244,13 @@ export const isConnectionLost = (error: unknown): boolean => {
   return kind === 'connection-lost' || kind === 'unreachable' || kind === 'read-only';
 };
 
+/** Whether writes of any kind fail after an error of this kind, as long as nobody changes the database. */
+export const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
+  kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
+
 /** Whether the database is out of reach or cannot write; looks into the causes of an error, too. */
 export const isDatabaseDown = (error: unknown): boolean => {
   if (error instanceof DatabaseUnavailable || isConnectionLost(error)) return true;
-  if (errorKindOf(error) === 'cannot-write') return true;
+  if (error instanceof CommitsStalled || errorKindOf(error) === 'cannot-write') return true;
   return error instanceof Error && error.cause !== undefined && isDatabaseDown(error.cause);
 };

@@ -8,13 +8,16 @@ import type {
   DatabaseObserver,
   TransactionPurpose,
 } from '../telemetry/transaction-kinds.js';
+import type { CommitWatch } from './commit-watch.js';
 import { type BorrowedConnection, ConnectionPool, type PacketWatch } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
 import {
   adviceOn,
+  CommitsStalled,
   errorKindOf,
   isDatabaseDown,
   isServerError,
+  keepsWritesFromWorking,
   TransactionStalled,
 } from './database-error.js';
 import { TransactionIdle, unlessIdle } from './idle-watch.js';
@@ -78,12 +81,23 @@ export class RetryPolicy {
 class UnknownOutcome extends SpoolError {
   override readonly name = 'UnknownOutcome';
 
-  constructor(cause: unknown) {
-    super(
-      'unavailable',
-      'The connection to the database was lost during the commit: this may have taken effect. Check before you send it again.',
-      { retryAfterSeconds: 1, cause },
-    );
+  constructor(cause: unknown, reason = 'The connection to the database was lost during the commit') {
+    // The libraries for Java and Python look for the words after the colon.
+    super('unavailable', `${reason}: this may have taken effect. Check before you send it again.`, {
+      retryAfterSeconds: 1,
+      cause,
+    });
+  }
+}
+
+/** A write was given up while its commit hung. Such a commit usually takes effect when the stall ends. */
+export class CommitOpen extends UnknownOutcome {
+  /** `wasCommitted` waits for the end of the stall. It throws if the database cannot say even then. */
+  constructor(
+    cause: CommitsStalled,
+    readonly wasCommitted: () => Promise<boolean>,
+  ) {
+    super(cause, 'The database does not commit, and this commit is still open');
   }
 }
 
@@ -114,10 +128,6 @@ const refusedByDatabase = (error: unknown): SpoolError =>
     `${adviceOn(error)}. Nothing took effect, and a retry will fail until the cause is fixed.`,
     { cause: error },
   );
-
-/** Whether writes of any kind fail after an error of this kind, as long as nobody changes the database. */
-const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
-  kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
 
 const noObserver: DatabaseObserver = {
   transactionEnded: () => undefined,
@@ -172,6 +182,7 @@ export class Database {
   private gate: ServerGate | undefined;
   private logger: Logger | undefined;
   private readonly commitListeners: (() => void)[] = [];
+  private commits: CommitWatch | undefined;
   private sideRead: SideRead = (work) => this.read(work);
 
   constructor(
@@ -206,6 +217,22 @@ export class Database {
     this.commitListeners.push(listener);
   }
 
+  /** Names the watch that ends its writes when commits hang. Without one they wait, as those of a program should. */
+  watchCommits(commits: CommitWatch): this {
+    this.commits = commits;
+    return this;
+  }
+
+  /** When the commits began to hang; null while there is no stall. */
+  get stalledSinceMs(): number | null {
+    return this.commits?.stalledSinceMs ?? null;
+  }
+
+  /** Waits for a write that only makes the next read more recent. The read goes on without it while commits hang. */
+  async beforeRead(writing: Promise<unknown>): Promise<void> {
+    await (this.commits?.beforeRead(writing) ?? writing);
+  }
+
   /** False on OceanBase and in a Galera cluster. */
   get isPipelined(): boolean {
     return isPipelinedOn(this.dataSource);
@@ -230,6 +257,8 @@ export class Database {
   /** Runs reads that change rows only inside a savepoint, and undo that. The transaction commits nothing. */
   readInTransaction<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
     return this.retried((connection) => {
+      // A backup's lock holds up these changes too.
+      this.commits?.watch(connection);
       const session = new PipelinedSession(connection);
       return session.manager.transaction(() => work(session));
     });
@@ -283,15 +312,18 @@ export class Database {
     for (;;) {
       const watch = isWatched ? new StallWatch(this.sideRead) : null;
       try {
+        this.commits?.admit();
         const marker = new CommitMarker();
         const attempt = await this.pool.use((connection) => {
           connection.watch = callersWatch ?? watch;
+          this.commits?.watch(connection);
           return attemptTransaction(connection, marker, bounded);
         });
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         if (attempt.hasWritten) this.isWriteRefused = false;
         if (attempt.hasWritten) for (const listener of this.commitListeners) listener();
         if (marker.isWritten) this.gate?.noteCommit(marker.value);
+        if (attempt.hasWritten) this.commits?.noteCommit();
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
       } catch (error) {
@@ -316,8 +348,17 @@ export class Database {
     const check = new CommitMarkerCheck(marker);
     for (;;) {
       try {
-        return await this.pool.use((connection) => check.wasCommitted(connection));
+        this.commits?.admit();
+        return await this.pool.use((connection) => {
+          this.commits?.watch(connection);
+          return check.wasCommitted(connection);
+        });
       } catch (error) {
+        if (error instanceof CommitsStalled)
+          throw new CommitOpen(error, async () => {
+            await this.commits?.untilStallEnds();
+            return await this.wasCommitted(marker);
+          });
         const decision = policy.next(errorKindOf(error), Math.random());
         if (decision.action !== 'retry') throw new UnknownOutcome(error);
         await pause(decision.delayMs);

@@ -3,7 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../config/config.js';
 import { CallBatcher } from '../core/transaction/call-batcher.js';
-import { UrgentDatabase } from '../database/database.js';
+import { Database, UrgentDatabase } from '../database/database.js';
 import { type Caller, operatorCaller } from '../shared/caller.js';
 import {
   bearerToken,
@@ -16,8 +16,9 @@ import {
 import { SpoolError, unavailable } from '../shared/spool-error.js';
 import { withDeadline } from '../shared/time.js';
 import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/api-keys.js';
-import { findSession, findSessions, type SessionRecord, touchSession } from '../store/sessions.js';
+import { findSession, findSessions, type SessionRecord } from '../store/sessions.js';
 import { LOGGER } from '../telemetry/logger.js';
+import { SessionTouches } from './session-touches.js';
 
 const keysPerStatement = 200;
 
@@ -37,6 +38,7 @@ export class StoredApiKeys {
 
   constructor(
     private readonly database: UrgentDatabase,
+    private readonly main: Database,
     @Inject(LOGGER) private readonly logger: Logger,
   ) {}
 
@@ -46,7 +48,8 @@ export class StoredApiKeys {
 
   /** Records the use of a key; never throws. */
   noteUse(id: string): void {
-    this.database
+    // A commit may hang, and must not take a connection from the checks of credentials.
+    this.main
       .write((sql) => touchApiKey(sql, id))
       .catch((error: unknown) =>
         this.logger.warn({ err: error, apiKey: id }, 'The use of a key was not recorded'),
@@ -195,6 +198,7 @@ export class AccessControl {
   constructor(
     private readonly apiKeys: ApiKeyAccess,
     private readonly database: UrgentDatabase,
+    private readonly touches: SessionTouches,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -232,7 +236,7 @@ export class AccessControl {
     const session = await this.database.read((sql) => findSession(sql, tokenHash));
     if (session === null) throw unauthenticated(endedSession);
     checkOrigin(request, this.config.publicUrl);
-    if (session.isStale) await this.database.write((sql) => touchSession(sql, tokenHash));
+    if (session.isStale) await this.touches.touch(tokenHash);
     return operatorCaller(session.operator);
   }
 }

@@ -12,6 +12,7 @@ import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimRequest } from './claim-request.js';
 import { noReservations, type Reservations } from './reserve.js';
+import { undoClaim } from './undo-claim.js';
 
 type ShownToWorker =
   | 'id'
@@ -65,6 +66,12 @@ export const insertLeasesOf = async (
   );
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
+  // No worker gets these tasks, so they must not lose an attempt (R11).
+  if (leases.length > 0)
+    transaction.afterLateCommit.push(async (transactions) => {
+      const given = [...(await inserted.byTask())].map(([id, { token }]) => ({ id, leaseToken: token }));
+      await undoClaim(transactions, given);
+    });
   let reading: Promise<Map<string, Lease>> | undefined;
   return async ({ shares, reservations, queueNow: { queue } }) => {
     const byTask = await (reading ??= inserted.byTask());

@@ -5,7 +5,6 @@ import { recordAuditOfTasks } from '../../store/audit-log.js';
 import { changeTasks } from '../change/change-tasks.js';
 import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
-import type { ClaimedTask } from './lease-tasks.js';
 
 /**
  * Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). Returns
@@ -13,7 +12,7 @@ import type { ClaimedTask } from './lease-tasks.js';
  */
 export const undoClaim = (
   transactions: TaskTransactions,
-  claimed: readonly Pick<ClaimedTask, 'id' | 'leaseToken'>[],
+  claimed: readonly { readonly id: string; readonly leaseToken: string }[],
   audit?: AuditContext,
 ): Promise<string[]> =>
   transactions.run({ kind: 'undo_dequeue' }, async (transaction) => {

@@ -1,5 +1,5 @@
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
-import { Database } from '../../database/database.js';
+import { CommitOpen, Database } from '../../database/database.js';
 import type { PushAnswer } from '../../shared/attempt-summary.js';
 import {
   addStatistics,
@@ -52,7 +52,11 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
   }
 
   /** Makes the statistics as new as this replica knows them. An idle replica writes its depths once a second. */
-  async flushIfStale(): Promise<void> {
+  flushIfStale(): Promise<void> {
+    return this.database.beforeRead(this.flushUnlessWritten());
+  }
+
+  private async flushUnlessWritten(): Promise<void> {
     // A flush that has begun lacks what was recorded since.
     await this.flushing;
     const isWritten = this.unwritten.isEmpty && this.attempts.isEmpty;
@@ -87,6 +91,8 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
       });
       this.flushedInSecond = second;
     } catch (error) {
+      // Otherwise these numbers would be counted twice.
+      if (error instanceof CommitOpen) throw error;
       this.unwritten.addAll(taken);
       this.attempts.addAll(attempts);
       this.workers.addAll(workers);

@@ -1,4 +1,4 @@
-import { Database } from '../../database/database.js';
+import { CommitOpen, Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
 import { addToCounters, CounterDelta } from '../../store/counters.js';
@@ -46,6 +46,8 @@ export class TaskTransaction {
   followUps = 0;
   readonly newFeatures: Feature[] = [];
   storesFirstExactNumber = false;
+  /** What to do if the transaction commits after a stall, when its callers have already got an error. */
+  readonly afterLateCommit: ((transactions: TaskTransactions) => Promise<unknown>)[] = [];
 
   constructor(
     readonly sql: Sql,
@@ -99,9 +101,11 @@ export class TaskTransactions {
     purpose: TransactionPurpose,
     work: (transaction: TaskTransaction) => Promise<Result>,
   ): Promise<Result> {
-    const { transaction, result } = await this.shards.withShard((shard) =>
+    let latest: TaskTransaction | undefined;
+    const writing = this.shards.withShard((shard) =>
       this.database.write(async (sql) => {
         const running = new TaskTransaction(sql, this.cache);
+        latest = running;
         const done = await work(running);
         if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
         addToJoinCounts(sql, shard, running.joins);
@@ -112,6 +116,12 @@ export class TaskTransactions {
         return { transaction: running, result: done };
       }, purpose),
     );
+    const { transaction, result } = await writing.catch((error: unknown) => {
+      // If this fails too, the leases lapse, as after any other unknown outcome.
+      if (error instanceof CommitOpen)
+        this.finishLate(error, latest?.afterLateCommit ?? []).catch(() => undefined);
+      throw error;
+    });
     this.noteForBookmarks(transaction);
     const { ready } = transaction;
     for (const queueId of ready.queueIds) this.notifier.notifyReady(queueId, ready.typesIn(queueId));
@@ -127,6 +137,10 @@ export class TaskTransactions {
   /** Calls `listener` after each commit with the joins whose counts it has changed. */
   onJoinsChanged(listener: (ids: Iterable<string>) => void): void {
     this.joinListener = listener;
+  }
+
+  private async finishLate(commit: CommitOpen, steps: TaskTransaction['afterLateCommit']): Promise<void> {
+    if (steps.length > 0 && (await commit.wasCommitted())) for (const step of steps) await step(this);
   }
 
   private noteForBookmarks({ ready, counters, startedAtMs }: TaskTransaction): void {

@@ -44,7 +44,7 @@ export class ErrorGroupsService {
   async list(query: DeadTaskGroupQuery, caller: Caller, reads: Reads): Promise<Page<DeadTaskGroup>> {
     const page = this.cursors.page('dead-task-groups', query, [numberValue, timeValue, hexValue]);
     const { queue, q, status, sort = 'count' } = query;
-    await this.folding.catchUp();
+    await this.database.beforeRead(this.folding.catchUp());
     return await reads.read(async (sql) => {
       const rows = await selectErrorGroups(sql, {
         ...(await deadSelectionOf(sql, { queue, q }, caller)),
@@ -64,7 +64,7 @@ export class ErrorGroupsService {
 
   /** Throws `not_found`. */
   async get(group: string, caller: Caller, reads: Reads): Promise<DeadTaskGroup> {
-    await this.folding.catchUp();
+    await this.database.beforeRead(this.folding.catchUp());
     return await reads.read(async (sql) => {
       const record = await readErrorGroup(sql, group);
       const covered = record !== null && coversQueue(caller, record.queue) ? [record] : [];

@@ -22,7 +22,10 @@ const queueNames = new Map([
 /** A feed over snapshots that the test sets. */
 const aFeed = (versions: readonly PartVersion[] = []) => {
   let snapshot: ChangeSnapshot = { versions, queueNames };
-  const feed = new ChangeFeed({ read: async () => snapshot }, { catchUp: async () => 0 });
+  const feed = new ChangeFeed(
+    { read: async () => snapshot, beforeRead: (writing) => writing },
+    { catchUp: async () => 0 },
+  );
   const poll = (next: readonly PartVersion[], names = queueNames): Promise<Changes> => {
     snapshot = { versions: next, queueNames: names };
     return feed.poll();

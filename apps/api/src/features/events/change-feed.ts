@@ -62,7 +62,7 @@ export class ChangeFeed {
 
   constructor(
     @Inject(Database)
-    private readonly database: {
+    private readonly database: Pick<Database, 'beforeRead'> & {
       read(work: typeof readChangeSnapshot): ReturnType<typeof readChangeSnapshot>;
     },
     @Inject(ErrorGroupFolding) private readonly folding: Pick<ErrorGroupFolding, 'catchUp'>,
@@ -80,7 +80,7 @@ export class ChangeFeed {
 
   /** The changes since the last poll, however long ago that was. */
   async poll(): Promise<Changes> {
-    await this.folding.catchUp();
+    await this.database.beforeRead(this.folding.catchUp());
     const { versions, queueNames } = await this.database.read(readChangeSnapshot);
     const now: Snapshot = { parts: new Map(versions.map((part) => [keyOf(part), part])), queueNames };
     const changes = this.last === null ? noChanges : changesBetween(this.last, now);

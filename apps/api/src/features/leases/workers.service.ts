@@ -28,7 +28,7 @@ export class WorkersService {
   ): Promise<Page<Worker>> {
     const page = this.cursors.page('workers', query, [workerIdValue]);
     const after = page.after?.[0] ?? '';
-    await Promise.all([this.seen.flush(), this.recorder.flushIfStale()]);
+    await Promise.all([this.database.beforeRead(this.seen.flush()), this.recorder.flushIfStale()]);
     return await this.database.read(async (sql) => {
       const queues =
         query.queue !== undefined

@@ -1,6 +1,6 @@
 import { Controller, Injectable } from '@nestjs/common';
 import { routes } from '@spool/contracts';
-import { adviceOn, errorKindOf } from '../../database/database-error.js';
+import { adviceOn, errorKindOf, stallCauses } from '../../database/database-error.js';
 import { Database, UrgentDatabase } from '../../database/database.js';
 import { readSchema, type Schema } from '../../database/server/schema.js';
 import { requireSuitableServer } from '../../database/server/settings.js';
@@ -66,7 +66,11 @@ export class Readiness {
     if (this.shutdown.retiredBy !== null) return tooNew(this.shutdown.retiredBy);
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
-      return reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
+      const { status, checks } = reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
+      // A stall hits every replica. If it made them unready, a load balancer would cut off reads and the console too.
+      const stall =
+        this.database.stalledSinceMs === null ? {} : { database: `does not commit. ${stallCauses}` };
+      return { status, checks: { ...checks, ...stall } };
     } catch (error) {
       return { status: 'unavailable', checks: { database: reasonOf(error) } };
     }
@@ -84,7 +88,7 @@ export class Readiness {
     const [schema] = await this.urgent.read((sql) =>
       Promise.all([readSchema(sql), requireSuitableServer((statement) => sql.rows(statement))]),
     );
-    await this.database.requireWrites();
+    await this.database.beforeRead(this.database.requireWrites());
     return schema;
   }
 }

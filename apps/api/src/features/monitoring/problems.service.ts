@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
+import { stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -124,6 +125,11 @@ const lastDeathMsOf = ({ newestDeadAtMs, attempts }: QueueFacts): number | null 
   return unkept === null ? newestDeadAtMs : Math.max(unkept.atMs, newestDeadAtMs ?? 0);
 };
 
+const commitStallOf = (sinceMs: number): HealthProblems['commitStall'] => ({
+  since: isoTime(sinceMs),
+  message: `The database does not commit, so no task can be enqueued, started or completed. ${stallCauses}`,
+});
+
 /** Finds problems in all queues, threads, leases and error groups. */
 @Injectable()
 export class ProblemsService {
@@ -143,12 +149,14 @@ export class ProblemsService {
     const visible = visibleFacts(facts, caller, queue);
     const found = withCauses(findProblems(visible), visible);
     const failingChannels = queue === undefined && coversEveryQueue(caller) ? findFailingChannels(facts) : [];
+    const { stalledSinceMs } = this.database;
     return {
       items: mostTelling(found, limits.problems),
       more: Math.max(0, found.length - limits.problems),
       complete: facts.isComplete,
       checkedAt: isoTime(facts.nowMs),
       ...(failingChannels.length > 0 ? { failingChannels } : {}),
+      ...(stalledSinceMs === null ? {} : { commitStall: commitStallOf(stalledSinceMs) }),
     };
   }
 

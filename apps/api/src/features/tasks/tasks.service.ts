@@ -114,7 +114,7 @@ export class TasksService {
 
   /** Why a task is not running: the causes from the nearest to the root, and the next step. Throws `task_not_found`. */
   async explain(id: string, caller: Caller): Promise<Explanation> {
-    await this.workers.flush();
+    await this.database.beforeRead(this.workers.flush());
     return await this.database.readSnapshot(async (sql) => {
       const task = await findTask(sql, id, caller);
       const { state, phase } = task;

@@ -1,0 +1,57 @@
+import type { DataSource } from 'typeorm';
+import type { CommitProbe } from './commit-watch.js';
+import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
+import { dataSourceOptions, openDataSource, serverOf, serverTypeOf } from './data-source.js';
+import {
+  CommitsStalled,
+  ConnectionSilent,
+  errorKindOf,
+  isServerError,
+  keepsWritesFromWorking,
+} from './database-error.js';
+import type { LivenessProbe } from './liveness.js';
+import { PipelinedSession } from './pipelined-session.js';
+import { CommitMarker } from './server/commit-markers.js';
+
+const commitMarker = async (connection: BorrowedConnection, signal: AbortSignal): Promise<void> => {
+  let abandon!: () => void;
+  const abandoned = new Promise<never>((_, reject) => {
+    abandon = () => {
+      connection.discard();
+      reject(new CommitsStalled());
+    };
+  });
+  connection.watch = { hasInterrupted: false, waitFor: (_, response) => Promise.race([response, abandoned]) };
+  signal.throwIfAborted();
+  signal.addEventListener('abort', abandon);
+  try {
+    const session = new PipelinedSession(connection);
+    await session.manager.transaction(async () => new CommitMarker().write(session));
+  } finally {
+    signal.removeEventListener('abort', abandon);
+  }
+};
+
+/** A proxy may cut a connection that waits for long, and a stall may use up the server's connections. */
+const isUnclear = (error: unknown): boolean => {
+  const kind = errorKindOf(error);
+  if (isServerError(error)) return !keepsWritesFromWorking(kind);
+  return kind === 'connection-lost' && !(error instanceof ConnectionSilent);
+};
+
+/** Probes the database of a data source over a connection of its own, since hanging commits may hold all others. */
+export const commitProbeOf =
+  (dataSource: DataSource, liveness: LivenessProbe): CommitProbe =>
+  async (signal) => {
+    let own: DataSource | undefined;
+    try {
+      const options = dataSourceOptions(serverTypeOf(dataSource), { ...serverOf(dataSource), poolSize: 1 });
+      own = await openDataSource({ ...options, entities: [] });
+      await new ConnectionPool(own, liveness).use((connection) => commitMarker(connection, signal));
+      return 'committed';
+    } catch (error) {
+      return isUnclear(error) ? 'unclear' : 'failed';
+    } finally {
+      void own?.destroy().catch(() => undefined);
+    }
+  };

@@ -1,0 +1,174 @@
+import type { Logger } from 'pino';
+import type { Metrics } from '../telemetry/metrics.js';
+import type { BorrowedConnection, PacketWatch } from './connection-pool.js';
+import { CommitsStalled } from './database-error.js';
+
+/** The watch counts checks, not time, so that a paused process does not take its own pause for a stall. */
+export const checkMs = 500;
+/** Shorter than the wait for a row, because the commit that holds the row may be that of another replica. */
+const checksUntilProbe = 4;
+/** Longer than it takes to notice a server that does not respond at all, which is an outage of another kind. */
+const checksUntilStall = 18;
+
+/**
+ * Commits a row that nothing else needs, and gives up when the signal fires. `unclear`: the try failed in a way that says
+ * nothing about commits. `failed`: writes get an error of their own, so they do not hang.
+ */
+export type CommitProbe = (signal: AbortSignal) => Promise<'committed' | 'failed' | 'unclear'>;
+
+interface OpenPacket {
+  readonly sentAtCheck: number;
+  readonly abandon: () => void;
+}
+
+/**
+ * Notices that the database responds but does not commit, as when it waits for a semi-synchronous standby, for room on a
+ * disk, or for a backup's lock. A wait for a row or a slow statement looks the same, so a probe decides. During a stall,
+ * writes are refused and hold no connection, until the probe commits.
+ */
+export class CommitWatch {
+  private readonly packets = new Set<OpenPacket>();
+  private readonly waitingReads = new Set<() => void>();
+  private readonly waitingForEnd: (() => void)[] = [];
+  private readonly stopped = new AbortController();
+  private timer: NodeJS.Timeout | undefined;
+  private checks = 0;
+  private committedAtCheck = 0;
+  /** Null while no probe is needed. */
+  private probedAtCheck: number | null = null;
+  private isProbing = false;
+  private isClosed = false;
+  private sinceMs: number | null = null;
+
+  constructor(
+    private readonly probe: CommitProbe,
+    private readonly logger: Pick<Logger, 'error' | 'info'>,
+  ) {}
+
+  reportTo(metrics: Metrics): this {
+    metrics.gauge(
+      { name: 'spool_database_stalled', help: 'Whether writes are refused because commits hang: 1 or 0.' },
+      () => [{ labels: {}, value: this.sinceMs === null ? 0 : 1 }],
+    );
+    return this;
+  }
+
+  /** When the commits began to hang; null while there is no stall. */
+  get stalledSinceMs(): number | null {
+    return this.sinceMs;
+  }
+
+  /** Throws {@link CommitsStalled} during a stall. */
+  admit(): void {
+    if (this.sinceMs !== null) throw new CommitsStalled();
+  }
+
+  async untilStallEnds(): Promise<void> {
+    if (this.sinceMs !== null) await new Promise<void>((resolve) => void this.waitingForEnd.push(resolve));
+  }
+
+  noteCommit(): void {
+    this.committedAtCheck = this.checks;
+  }
+
+  /** Watches the packets of a connection that writes, around the watch that it already has. Throws during a stall. */
+  watch(connection: Pick<BorrowedConnection, 'watch' | 'discard'>): void {
+    this.admit();
+    const inner = connection.watch;
+    connection.watch = {
+      get hasInterrupted() {
+        return inner?.hasInterrupted ?? false;
+      },
+      waitFor: (id, response) => this.waitFor(connection, inner?.waitFor(id, response) ?? response),
+    } satisfies PacketWatch;
+  }
+
+  /** Waits for a write that only makes the next read more recent, but no longer once commits seem to hang. */
+  async beforeRead(writing: Promise<unknown>): Promise<void> {
+    let goOn!: () => void;
+    const givenUp = new Promise<void>((resolve) => (goOn = resolve));
+    this.waitingReads.add(goOn);
+    if (this.sinceMs !== null || this.checksWithoutCommit() > 0) goOn();
+    try {
+      await Promise.race([writing, givenUp]);
+    } finally {
+      this.waitingReads.delete(goOn);
+    }
+  }
+
+  /** The last writes of a stopping replica may still hang, so the watch goes on until it has ended them. */
+  onApplicationShutdown(): void {
+    this.isClosed = true;
+    if (this.sinceMs !== null) this.stopped.abort();
+  }
+
+  private waitFor<Response>(
+    connection: Pick<BorrowedConnection, 'discard'>,
+    response: Promise<Response>,
+  ): Promise<Response> {
+    return new Promise((resolve, reject) => {
+      const abandon = (): void => {
+        this.packets.delete(packet);
+        // The pool needs the place for reads. The server rolls the transaction back, unless it has got the COMMIT.
+        connection.discard();
+        reject(new CommitsStalled());
+      };
+      const packet = { sentAtCheck: this.checks, abandon };
+      this.packets.add(packet);
+      this.timer ??= setInterval(() => this.check(), checkMs).unref();
+      void response.then(resolve, reject).finally(() => this.packets.delete(packet));
+      if (this.sinceMs !== null) abandon();
+    });
+  }
+
+  private check(): void {
+    this.checks += 1;
+    if (this.isWaitingForCommit()) this.probedAtCheck ??= this.checks;
+    if (this.stopped.signal.aborted || (this.packets.size === 0 && this.probedAtCheck === null)) {
+      clearInterval(this.timer);
+      this.timer = undefined;
+      return;
+    }
+    if (this.probedAtCheck !== null && !this.isProbing) void this.runProbe();
+    const waited = this.checksWithoutCommit();
+    if (waited > 0) for (const goOn of this.waitingReads) goOn();
+    if (waited >= checksUntilStall && this.sinceMs === null) this.beginStall();
+  }
+
+  /** The checks since this one, or since the last commit if that came later. */
+  private checksSince(check: number): number {
+    return this.checks - Math.max(check, this.committedAtCheck);
+  }
+
+  private checksWithoutCommit(): number {
+    return this.probedAtCheck === null ? 0 : this.checksSince(this.probedAtCheck);
+  }
+
+  /** One probe at a time: the server keeps a thread for each commit that hangs, even after its client has left. */
+  private async runProbe(): Promise<void> {
+    this.isProbing = true;
+    const outcome = await this.probe(this.stopped.signal);
+    this.isProbing = false;
+    if (this.stopped.signal.aborted) return;
+    // Without a write that still waits, a server that only refuses the probe would look stalled.
+    if (outcome === 'unclear' && (this.sinceMs !== null || this.isWaitingForCommit())) return;
+    if (this.sinceMs !== null)
+      this.logger.info({ stalledMs: Date.now() - this.sinceMs, probe: outcome }, 'commits no longer hang');
+    this.probedAtCheck = null;
+    this.sinceMs = null;
+    this.noteCommit();
+    for (const goOn of this.waitingForEnd.splice(0)) goOn();
+  }
+
+  private isWaitingForCommit(): boolean {
+    const [oldest] = this.packets;
+    return oldest !== undefined && this.checksSince(oldest.sentAtCheck) >= checksUntilProbe;
+  }
+
+  private beginStall(): void {
+    this.sinceMs = Date.now() - (checksUntilProbe + checksUntilStall) * checkMs;
+    this.logger.error('the database does not commit; writes get 503 until it does');
+    for (const { abandon } of this.packets) abandon();
+    if (this.isClosed) this.stopped.abort();
+  }
+}
