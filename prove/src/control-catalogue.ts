@@ -1,3 +1,5 @@
+import type { Failover } from './failover-run.js';
+
 /** A textual change of a file of the built product. The text must occur in it exactly once. */
 export interface Edit {
   /** The path from the root of the repository. */
@@ -44,7 +46,9 @@ export interface Control {
     | 'suspects'
     | 'bursts'
     | 'snapshot';
-  /** Set if few sequences of calls show the bug, so that a short run may miss it. */
+  /** The failover that must detect it, in place of a workload. It needs MySQL. */
+  readonly failover?: Failover;
+  /** Set if few sequences of calls show the bug, or only a long wait does. A short run leaves it out. */
   readonly needsMinutes?: true;
 }
 

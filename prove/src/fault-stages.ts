@@ -41,7 +41,7 @@ const promotesInThread = ({ response }: Entry): boolean =>
     response.claimed.some(({ threadId }) => threadId !== null));
 
 /** The longest time between two consecutive moments. */
-const longestGap = (moments: readonly number[]): number =>
+export const longestGap = (moments: readonly number[]): number =>
   Math.round(Math.max(...moments.slice(1).map((moment, index) => moment - (moments[index] ?? moment))));
 
 /** The longest times without a response and without progress of a thread during each fault. */

@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import type { ServerKind } from '@spool/test-bed/database-server.js';
+import { failoverStages } from './failover-stages.js';
 import {
   databaseFaultsStage,
   fullDiskStage,
@@ -27,6 +28,7 @@ import { steadyTraffic } from './traffic.js';
 /** Every stage, in the order of a run. */
 const stages: readonly Stage[] = [
   negativeControls,
+  ...failoverStages,
   randomCommands,
   steppedClockStage,
   steadyTraffic,
@@ -67,6 +69,12 @@ const numberOf = (name: string, text: string, largest: number): number => {
   return value;
 };
 
+/** The stages that a name of `--only` stands for. */
+const namesOf = (name: string): string[] => {
+  if (name === 'failovers') return failoverStages.map((stage) => stage.name);
+  return name === '' ? [] : [name];
+};
+
 /** Reads the command line. Throws an error with the usage. */
 const readOptions = (argv: readonly string[]): Options => {
   const text = { type: 'string' } as const;
@@ -85,7 +93,7 @@ const readOptions = (argv: readonly string[]): Options => {
         ? Math.floor(Math.random() * largestSeed) + 1
         : Math.floor(numberOf('seed', seed, largestSeed)),
     path: path ?? null,
-    only: only === undefined ? [] : only.split(',').filter((name) => name !== ''),
+    only: only === undefined ? [] : only.split(',').flatMap(namesOf),
   };
 };
 
@@ -95,12 +103,16 @@ const minPublishedMinutes = 10;
 
 const isKind = (text: string): text is ServerKind => ['mariadb', 'mysql', 'oceanbase'].includes(text);
 
-const chooseStages = ({ only }: Options): readonly Stage[] => {
+const chooseStages = ({ only, durationMs }: Options): readonly Stage[] => {
   const names = stages.map(({ name }) => name);
   const unknown = only.filter((name) => !names.includes(name));
   if (unknown.length > 0)
     throw new Error(`There is no stage ${unknown.join(', ')}. The stages are ${names.join(', ')}.`);
-  return only.length === 0 ? stages : stages.filter(({ name }) => only.includes(name));
+  if (only.length > 0) return stages.filter(({ name }) => only.includes(name));
+  if (durationMs >= minPublishedMinutes * minuteMs) return stages;
+  const long = stages.filter(({ needsMinutes }) => needsMinutes === true);
+  print(`no time for ${long.map(({ name }) => name).join(', ')}`);
+  return stages.filter((stage) => !long.includes(stage));
 };
 
 const verdictTexts: Readonly<Record<Verdict, string>> = {

@@ -2,15 +2,18 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'n
 import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { findServerKinds } from '@spool/test-bed/database-server.js';
 import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from './clients.js';
 import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
 import { earlyQueue, EarlyTasks } from './early-tasks.js';
 import { ExpiryTraffic } from './expiry-traffic.js';
+import { type Failover, runFailover } from './failover-run.js';
+import { withoutMysql } from './failover-stages.js';
 import { dequeueAndHangUp } from './faults.js';
 import type { Finding } from './history.js';
 import { HotTraffic } from './hot-traffic.js';
-import { checkInstallation, type Installation } from './installation.js';
+import { checkInstallation, type Installation, type InstallationOptions } from './installation.js';
 import { JoinTraffic } from './join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from './limited-traffic.js';
 import { leaveDeadEntries, underSnapshot } from './open-snapshot.js';
@@ -239,11 +242,32 @@ const commandOn = async (installation: Installation, seed: number): Promise<read
   return findings;
 };
 
+type ModifiedContext = Pick<StageContext, 'openModified' | 'seed' | 'keep'>;
+
+const failOver = async (
+  failover: Failover,
+  program: string,
+  { openModified, seed, keep }: ModifiedContext,
+): Promise<readonly Finding[]> => {
+  const closers: (() => Promise<void> | void)[] = [];
+  const onClose: StageContext['onClose'] = (close) => void closers.unshift(close);
+  const open = async (options: InstallationOptions = {}): Promise<Installation> => {
+    const installation = await openModified({ ...options, program });
+    onClose(() => installation.close());
+    return installation;
+  };
+  try {
+    return (await runFailover(failover, { open, onClose, keep, seed })).findings;
+  } finally {
+    for (const close of closers) await close();
+  }
+};
+
 /** Runs the product with some layers removed, under traffic or commands, and returns all findings. */
 const runModified = async (
   layers: readonly Layer[],
-  { trouble, workload }: Pick<Control, 'trouble' | 'workload'>,
-  { openModified, seed, keep }: Pick<StageContext, 'openModified' | 'seed' | 'keep'>,
+  { trouble, workload, failover }: Pick<Control, 'trouble' | 'workload' | 'failover'>,
+  { openModified, seed, keep }: ModifiedContext,
 ): Promise<readonly Finding[]> => {
   const folder = await mkdtemp(path.join(tmpdir(), 'spool-control-'));
   try {
@@ -251,6 +275,7 @@ const runModified = async (
       folder,
       layers.flatMap(({ edits }) => edits),
     );
+    if (failover !== undefined) return await failOver(failover, program, { openModified, seed, keep });
     const withProxies = trouble.startsWith('cut');
     const installation = await openModified({
       program,
@@ -285,7 +310,11 @@ const runModified = async (
 };
 
 /** A few seconds of traffic may miss a bug, and most often one that few sequences of calls show. */
-const maxTriesOf = ({ needsMinutes }: Control): number => (needsMinutes === true ? 15 : 5);
+const maxTriesOf = ({ needsMinutes, failover }: Control): number => {
+  // A failover takes minutes, and meets its bug in most threads.
+  if (failover !== undefined) return 2;
+  return needsMinutes === true ? 15 : 5;
+};
 /** The number of controls that run at the same time, because each waits most of its time. */
 const concurrency = 2;
 
@@ -388,12 +417,16 @@ export const negativeControls: Stage = {
     // A short run tries one control that shows quickly, selected by the seed.
     const quick = controls.filter(({ needsMinutes }) => needsMinutes !== true);
     const one = quick.slice(context.seed % quick.length).slice(0, 1);
-    const runs = await runControls(isLong ? controls : one, isLong ? context : { ...context, deadlineMs: 0 });
+    const hasMysql = (await findServerKinds()).includes('mysql');
+    const possible = controls.filter(({ failover }) => hasMysql || failover === undefined);
+    const left = isLong ? controls.filter((control) => !possible.includes(control)) : [];
+    const runs = await runControls(isLong ? possible : one, isLong ? context : { ...context, deadlineMs: 0 });
     const undetected = runs.filter(({ isDetected }) => !isDetected);
     return {
       counts: {},
       findings: undetected.map(({ name }) => ({ rule: 'control', text: `not detected: ${name}` })),
       controls: runs,
+      notes: left.map(({ name }) => `not tried: ${name}, because ${withoutMysql}`),
     };
   },
 };

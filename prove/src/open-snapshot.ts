@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { createConnection } from 'mysql2/promise';
+import { type Connection, createConnection } from 'mysql2/promise';
 import { ApiReader, RecordingClient } from './clients.js';
 import { type Finding, type Item, Recorder } from './history.js';
 import type { Installation } from './installation.js';
@@ -13,15 +13,15 @@ const bookmarkTimeoutMs = 30_000;
 
 /** Keeps a snapshot open during the work, as a dump does. InnoDB purges no deleted index entry meanwhile. */
 export const underSnapshot = async <Result>(
-  { databaseUrl }: Installation,
-  work: () => Promise<Result>,
+  { databaseUrl }: Pick<Installation, 'databaseUrl'>,
+  work: (snapshot: Connection) => Promise<Result>,
 ): Promise<Result> => {
   const connection = await createConnection({ uri: databaseUrl });
   try {
     await connection.query('SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ');
     await connection.query('START TRANSACTION WITH CONSISTENT SNAPSHOT');
     await connection.query('SELECT id FROM queues LIMIT 1');
-    const result = await work();
+    const result = await work(connection);
     // This fails if the server has ended the connection, and with it the snapshot.
     await connection.query('COMMIT');
     return result;

@@ -154,7 +154,7 @@ export const run = async ({
   const timed = stages.filter(({ weight }) => weight > 0);
   const isLong = durationMs >= (timed.length === 0 ? longAloneMs : longestRoundMs);
   const runNext = async (stage: Stage, turn: number, round: number, timeMs: () => number): Promise<void> => {
-    const kind = kinds[turn % kinds.length];
+    const kind = kinds.find((one) => one === stage.kind) ?? kinds[turn % kinds.length];
     if (kind === undefined) throw new Error('There is no database server on this machine.');
     const server = await servers.get(kind);
     const deadlineMs = performance.now() + timeMs();

@@ -74,6 +74,10 @@ export interface Stage {
   readonly weight: number;
   /** With less time than this the stage is skipped, unless it is the only one. */
   readonly minMs?: number;
+  /** Set if the stage takes minutes whatever its share, so that a short run has it only if `--only` names it. */
+  readonly needsMinutes?: true;
+  /** The kind of server that the stage needs. Without such a server it gets another kind, and must skip itself. */
+  readonly kind?: ServerKind;
   /** With fewer calls than this the stage has shown nothing, and is undecided. */
   readonly minOperations: number;
   run(context: StageContext): Promise<StageResult>;
