@@ -1,4 +1,5 @@
 import type { Failover } from './failover-run.js';
+import { losslessOutage, lossyPromotion } from './failovers.js';
 
 /** A textual change of a file of the built product. The text must occur in it exactly once. */
 export interface Edit {
@@ -129,6 +130,13 @@ const wrongEngine = (file: string, find: string, replace: string): Layer[] => [
 const wrongApi = (file: string, find: string, replace: string): Layer[] => [
   { name: 'the guard', edits: [api(file, find, replace)] },
 ];
+
+const withoutRaiseOf = (table: string): Layer[] =>
+  wrongApi(
+    'store/raise-ids.js',
+    'await insertAndDelete(sql, table, raised);',
+    `if (table !== '${table}') await insertAndDelete(sql, table, raised);`,
+  );
 
 /** The deliberate bugs. */
 export const controls: readonly Control[] = [
@@ -754,6 +762,30 @@ export const controls: readonly Control[] = [
     reason: /^R33: .* got the suspect/,
     trouble: 'none',
     workload: 'suspects',
+    needsMinutes: true,
+  },
+  {
+    name: 'a change of the server does not raise the task ids',
+    layers: withoutRaiseOf('tasks'),
+    reason: /^R13: \d+ task ids were issued twice/,
+    trouble: 'none',
+    failover: lossyPromotion,
+    needsMinutes: true,
+  },
+  {
+    name: 'a change of the server does not raise the tokens',
+    layers: withoutRaiseOf('leases'),
+    reason: /^R12: \d+ tokens were issued twice/,
+    trouble: 'none',
+    failover: lossyPromotion,
+    needsMinutes: true,
+  },
+  {
+    name: 'leases get no grace after an outage',
+    layers: wrongEngine('grace.js', 'if (grace.lengthMs === 0) return false;', 'return false;'),
+    reason: /^R7: \d+ finished tasks ran again/,
+    trouble: 'none',
+    failover: losslessOutage(40_000),
     needsMinutes: true,
   },
   {

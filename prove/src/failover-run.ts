@@ -74,9 +74,10 @@ export class FailoverRun {
     await this.expectWithin(lapseWithinMs, isMet, 'stuck', 'not every thread ran a new task');
   }
 
-  /** Whether a replica shows the operator a problem of this kind. */
-  async showsProblem(index: number, kind: string): Promise<boolean> {
-    return JSON.stringify(await this.traffic.clientOf(index).problems.list()).includes(`"${kind}"`);
+  /** Whether a replica shows the operator that commits were lost. */
+  async showsLoss(index: number): Promise<boolean> {
+    const { items } = await this.traffic.clientOf(index).problems.list();
+    return items.some(({ kind }) => kind === 'lost-commits');
   }
 }
 
@@ -105,11 +106,7 @@ const injectAndDrain = async (failover: Failover, run: FailoverRun): Promise<Out
   await run.expectWithin(lapseWithinMs, () => traffic.isDrained(), 'stuck', 'the queue was not drained');
   if (run.lostPeriods.length === 0)
     for (const index of run.installation.indexes)
-      run.expect(
-        !(await run.showsProblem(index, 'commits_lost')),
-        'problem',
-        'a loss is shown, but none happened',
-      );
+      run.expect(!(await run.showsLoss(index)), 'problem', 'a loss is shown, but none happened');
   return outage;
 };
 

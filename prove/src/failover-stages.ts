@@ -3,9 +3,9 @@ import {
   failback,
   frozenPrimary,
   hangingCommits,
+  losslessOutage,
   lossyPromotion,
   lossyPromotionDuringBackup,
-  outageOf,
   switchover,
   writableOldPrimary,
 } from './failovers.js';
@@ -22,7 +22,8 @@ const stageOf = (name: string, failover: Failover): Stage => ({
   // Leases and graces have their default lengths, so a failover takes its own time.
   weight: 0,
   kind: 'mysql',
-  minOperations: 200,
+  // An enqueue and a run in each thread, before and after the failover.
+  minOperations: 48,
   run: async (context) =>
     context.kind === 'mysql' ? await runFailover(failover, context) : skipped(withoutMysql),
 });
@@ -35,7 +36,7 @@ export const failoverStages: readonly Stage[] = [
     stageOf('writable-old-primary', writableOldPrimary),
     stageOf('lossy-promotion', lossyPromotion),
     stageOf('lossy-promotion-during-backup', lossyPromotionDuringBackup),
-    stageOf('long-outage', outageOf(2 * minuteMs)),
+    stageOf('long-outage', losslessOutage(2 * minuteMs)),
     stageOf('hanging-commits', hangingCommits),
     stageOf('frozen-primary', frozenPrimary),
   ].map((stage): Stage => ({ ...stage, needsMinutes: true })),

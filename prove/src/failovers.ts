@@ -28,7 +28,10 @@ const stopReplication = async ({ pair }: FailoverRun): Promise<number> => {
 const expectAuditEntry = (run: FailoverRun): Promise<void> =>
   run.expectWithin(
     resumeWithinMs,
-    async () => JSON.stringify(await run.traffic.clientOf(0).audit.list()).includes('"database.changed"'),
+    async () =>
+      (await run.traffic.clientOf(0).audit.list()).items.some(
+        ({ action }) => action === 'database.change-server',
+      ),
     'audit log',
     'the change of the server was not recorded',
   );
@@ -101,7 +104,7 @@ const promoteLaggingStandby = async (run: FailoverRun): Promise<void> => {
   for (const index of installation.indexes)
     await run.expectWithin(
       resumeWithinMs,
-      () => run.showsProblem(index, 'commits_lost'),
+      () => run.showsLoss(index),
       'problem',
       `replica ${index + 1} did not show the loss`,
     );
@@ -125,7 +128,7 @@ export const lossyPromotionDuringBackup: Failover = {
 };
 
 /** No primary for this time. The standby is semi-synchronous, so it has every confirmed commit. */
-export const outageOf = (durationMs: number): Failover => ({
+export const losslessOutage = (durationMs: number): Failover => ({
   fault: `SIGKILL of the primary, and a semi-synchronous standby is promoted after ${durationMs / 1_000} s`,
   async inject(run) {
     const { pair, traffic } = run;
@@ -156,8 +159,11 @@ const expectRefusal = async (run: FailoverRun, index: number): Promise<void> => 
   const signal = AbortSignal.timeout(leaveWithinMs);
   const ready = await fetch(`${installation.urlOf(index)}/health/ready`, { signal }).catch(() => null);
   run.expect(ready?.status === 200, 'readiness', `${replica} was not ready`);
-  const isShown = await run.showsProblem(index, 'commits_stalled').catch(() => false);
-  run.expect(isShown, 'problem', `${replica} did not show why`);
+  const problems = await traffic
+    .clientOf(index)
+    .problems.list()
+    .catch(() => null);
+  run.expect(problems?.commitStall !== undefined, 'problem', `${replica} did not show why`);
 };
 
 export const hangingCommits: Failover = {
