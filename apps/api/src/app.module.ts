@@ -364,13 +364,14 @@ const databaseProviders = ({ config, logger, metrics, tracing }: ApplicationPart
 
 const primaryProvider = ({ config: { raisesIds }, logger }: ApplicationParts): Provider => ({
   provide: PrimaryServer,
-  inject: [Database, UrgentDatabase],
-  useFactory: async (main: Database, urgent: UrgentDatabase) => {
+  inject: [Database, UrgentDatabase, CommitWatch],
+  useFactory: async (main: Database, urgent: UrgentDatabase, commits: CommitWatch) => {
     const { dataSource } = main;
     const primary = new PrimaryServer({
       server: serverOf(dataSource),
       type: serverTypeOf(dataSource),
       raisesIds,
+      commits,
       logger,
     });
     for (const database of [main, urgent]) database.guardWith(primary);

@@ -189,6 +189,22 @@ describe('When the address moves and the old primary stays writable', () => {
   });
 });
 
+it('while the change of server cannot commit, the problems say so, and writes resume afterwards', async () => {
+  const { first, second, address, spool, queue, copy, moveTo, enqueueStatus, audit } = await setUp();
+  await copy(first, second);
+  const backup = await createConnection(second.rootUrl);
+  cleanUps.push(() => backup.destroy());
+  await backup.query('FLUSH TABLES WITH READ LOCK');
+  moveTo(second);
+  address.reset();
+  expect(await enqueueStatus(queue)).toBe(503);
+  await until('the stall', async () => 'commitStall' in (await spool.call('GET', '/v1/problems')).body);
+
+  await backup.query('UNLOCK TABLES');
+  await until('a write', async () => (await enqueueStatus(queue)) === 201);
+  expect(await audit('change-server')).toHaveLength(1);
+});
+
 describe('A failback', () => {
   const movedOnce = async () => {
     const stage = await setUp();

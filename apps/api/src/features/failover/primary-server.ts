@@ -1,5 +1,6 @@
-import { failbackAfterMs, type ServerStanding, standingOf } from '@spool/thread-engine';
+import { changeTo, failbackAfterMs, type ServerStanding, standingOf } from '@spool/thread-engine';
 import type { Logger } from 'pino';
+import type { CommitWatch } from '../../database/commit-watch.js';
 import { type DatabaseServer, withPlainConnection } from '../../database/data-source.js';
 import { withDatabase } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -12,6 +13,7 @@ export interface PrimarySettings {
   readonly server: DatabaseServer;
   readonly type: ServerType;
   readonly raisesIds: boolean;
+  readonly commits: CommitWatch;
   readonly logger: Logger;
 }
 
@@ -84,7 +86,7 @@ export class PrimaryServer implements ServerGate {
     const staleMs = this.timeStale(standing === 'stale' ? seen : null);
     if (standing === 'current') this.hasLeft = false;
     if (standing === 'new' || staleMs >= leaveAfterMs) this.leave();
-    if (standing === 'new' || staleMs >= failbackAfterMs) await this.changeTo(seen);
+    if (standing === 'new' || staleMs >= failbackAfterMs) await this.change(seen);
     if (seen.server === this.own?.server) this.clockOffsetMs = offsetMs;
   }
 
@@ -108,13 +110,27 @@ export class PrimaryServer implements ServerGate {
     for (const listener of this.listeners.leave) listener();
   }
 
-  private async changeTo(seen: ServerFacts): Promise<void> {
-    const { server, raisesIds } = this.settings;
-    const change = await withDatabase(server, (database) =>
-      database.write((sql) =>
-        recordChange(sql, { from: this.own, to: seen.server, lastCommit: this.lastCommit, raisesIds }),
-      ),
+  private async record(seen: ServerFacts): Promise<RecordedChange> {
+    const { own: from } = this;
+    const { kind, primary } = changeTo(from, seen);
+    // A start that finds nothing changed writes nothing, so it also works while commits hang.
+    if (from === null && kind === 'join')
+      return {
+        primary: { ...primary, name: seen.name, firstId: seen.firstId },
+        previousName: null,
+        lostSince: null,
+      };
+    const { server, raisesIds, commits } = this.settings;
+    // A promoted standby often waits for a semi-synchronous standby of its own, so this commit can hang.
+    return await withDatabase(server, (database) =>
+      database
+        .watchCommits(commits)
+        .write((sql) => recordChange(sql, { from, to: seen.server, lastCommit: this.lastCommit, raisesIds })),
     );
+  }
+
+  private async change(seen: ServerFacts): Promise<void> {
+    const change = await this.record(seen);
     this.own = change.primary;
     this.lastCommit = null;
     this.stale = null;
