@@ -16,6 +16,7 @@ const findings = {
   'poison-task': /Only task \d+ should die/,
   'frozen-spool': overlap,
   'restarted-spool': /in vain for the end of task/,
+  'long-outage': /died of KEEPALIVE_LAPSED|in vain for the end of task/,
   'frozen-worker': overlap,
   'unstoppable-keepalives': notKeptAlive,
   'unstoppable-handler': overlap,

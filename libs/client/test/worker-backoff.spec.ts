@@ -10,6 +10,15 @@ beforeEach(installClock);
 afterEach(() => void jest.restoreAllMocks());
 
 describe('A backoff', () => {
+  it('follows a Retry-After for at most 15 seconds', async () => {
+    const backoff = new Backoff(() => undefined);
+    backoff.recordFailure(askingFor(3_600_000));
+    await pass(15_000);
+    expect(backoff.isActive).toBe(true);
+    await pass(100);
+    expect(backoff.isActive).toBe(false);
+  });
+
   it.each([
     [0, 3_000],
     [1_000, 3_000],

@@ -51,9 +51,10 @@ export class Installation {
   }
 
   /** Kills Spool, and starts it again. The port changes, because another process may take the old one. */
-  async crash(): Promise<void> {
+  async crash({ leaseGraceMs = 0 } = {}): Promise<void> {
     await this.running.kill();
-    this.running = await startReplica(this.options);
+    const environment = { ...this.options.environment, SPOOL_LEASE_GRACE_MS: String(leaseGraceMs) };
+    this.running = await startReplica({ ...this.options, environment });
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,8 @@
 import { boundedRetryAfterMs, jitteredDelayMs } from '../retry.js';
 
+/** With the longest delay of its own, the worker still reports within Spool's grace after an outage (R7). */
+const longestRetryAfterMs = 15_000;
+
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
 export class Backoff {
   #failures = 0;
@@ -16,7 +19,7 @@ export class Backoff {
 
   /** Starts a delay after a failed request, or prolongs the active one if `Retry-After` asks for more. */
   recordFailure(error: unknown): void {
-    const retryAfterMs = boundedRetryAfterMs(error);
+    const retryAfterMs = Math.min(boundedRetryAfterMs(error), longestRetryAfterMs);
     const nowMs = performance.now();
     if (this.#timer === null) this.#failures += 1;
     else if (retryAfterMs > 0 && nowMs + retryAfterMs > this.#endsAtMs) clearTimeout(this.#timer);

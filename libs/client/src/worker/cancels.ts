@@ -1,6 +1,7 @@
 import { maxCancelledDequeues } from '@spool/contracts';
 import { SpoolProblem } from '../errors.js';
 import { hadNoEffect, isTransient, jitteredDelayMs, wait } from '../retry.js';
+import { longestOutageMs } from './held-task.js';
 import type { WorkerSettings } from './options.js';
 
 /** Whether Spool itself refused a call, and would refuse it again. */
@@ -18,7 +19,7 @@ const callTimeoutMs = 5_000;
 
 interface Cancel {
   readonly dequeueId: string;
-  /** When the last lease that the dequeue can have got has lapsed. */
+  /** When the worker gives it up. */
   readonly untilMs: number;
   readonly onConfirmed: (() => void) | undefined;
 }
@@ -37,11 +38,11 @@ export class Cancels {
     return this.#addedAtMs;
   }
 
-  /** Cancels a dequeue, and tries again for up to `withinMs`. */
+  /** Cancels a dequeue, whose leases expire within `withinMs`. */
   add(dequeueId: string, withinMs: number, onConfirmed?: () => void): void {
     if (this.#ending.signal.aborted) return;
     this.#addedAtMs = performance.now();
-    this.#pending.push({ dequeueId, untilMs: this.#addedAtMs + withinMs, onConfirmed });
+    this.#pending.push({ dequeueId, untilMs: this.#addedAtMs + withinMs + longestOutageMs, onConfirmed });
     this.#sending ??= this.#sendAll();
   }
 

@@ -13,6 +13,9 @@ type TasksByStage = Readonly<Record<HeldStage, Set<HeldTask>>>;
 /** A handler gets its signal this long before its lease ends, or a sixth of a short lease before. */
 export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.max(0, leaseMs) / 6);
 
+/** After an outage, Spool still takes a report or a cancel for an expired lease (R7). They are repeated for this long. */
+export const longestOutageMs = 300_000;
+
 /** A lease as the worker got it. */
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
@@ -84,8 +87,6 @@ export class HeldTask {
   #settlement: Settlement | null = null;
   #isSentAlone = false;
   #leaseEndsAtMs: number;
-  /** The latest end of the lease, if keepalives whose responses are missing have reached Spool. */
-  #mayLastUntilMs = 0;
   #isLost = false;
   #reservation: SharedLease | null = null;
   #progress: { readonly value: unknown } | null = null;
@@ -208,10 +209,10 @@ export class HeldTask {
     return endsAtMs - stopMarginMs(Math.min(this.timeoutMs, endsAtMs - this.takenAtMs));
   }
 
-  /** A run must end before its lease may end, but a settlement is worth sending while its lease may last. */
+  /** A run must end before its lease may end, but a settlement is worth sending until Spool refuses it. */
   get lapsesAtMs(): number {
     if (this.#stage === 'running') return this.stopsAtMs;
-    return Math.max(this.#leaseEndsAtMs, this.#settlement === null ? 0 : this.#mayLastUntilMs);
+    return this.#leaseEndsAtMs + (this.#settlement === null ? 0 : longestOutageMs);
   }
 
   /** Its run may not have returned yet. */
@@ -231,11 +232,6 @@ export class HeldTask {
   /** Counted from the request, the lease never ends later than by Spool's clock. */
   extendLease(sentAtMs: number): void {
     this.#leaseEndsAtMs = sentAtMs + this.timeoutMs;
-  }
-
-  /** A request that extends the lease got no response, and may have reached Spool. */
-  noteUnconfirmedExtension(nowMs: number): void {
-    this.#mayLastUntilMs = nowMs + this.timeoutMs;
   }
 
   // The run

@@ -1,5 +1,4 @@
 import { limits, type ItemRefusal, type KeepaliveResult, type LeaseTerms } from '@spool/contracts';
-import { hadNoEffect } from '../retry.js';
 import { LeaseLostError, type LeaseLoss } from './errors.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
@@ -223,7 +222,6 @@ export class Leases {
       this.events.measure({ name: 'keepalive', leases: batch.length, refused, durationMs });
       return null;
     } catch (error) {
-      if (!hadNoEffect(error)) for (const held of batch) held.noteUnconfirmedExtension(performance.now());
       if (!this.#ending.signal.aborted) this.events.reportError(error, 'keeping alive');
       return { error };
     }

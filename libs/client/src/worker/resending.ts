@@ -77,10 +77,10 @@ const delay = async (
   parts.schedule();
 };
 
-/** Keeps a settlement for a later request, while its lease lasts. */
+/** Keeps a settlement for a later request. */
 export const keep = (held: HeldTask, { leases }: BatchParts): void => {
   held.keep();
-  leases.watchUntil(held.leaseEndsAtMs);
+  leases.watchUntil(held.lapsesAtMs);
 };
 
 /** Replaces a completion for good. */

@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { orderType } from '../contract.js';
-import { does } from '../messages.js';
+import { does, leasesOf } from '../messages.js';
 import { exactNumbers, hasExactNumbers } from '../numbers.js';
 import { type Case, check, longPatienceMs, shortLease, type Stage } from '../stage.js';
 
@@ -7,6 +8,8 @@ import { type Case, check, longPatienceMs, shortLease, type Stage } from '../sta
 const victims = ['worker', 'spool', 'worker', 'spool', 'worker'] as const;
 const waveSize = 200;
 const threads = 50;
+/** Longer than a default lease, by which a worker may measure its patience. */
+const longOutageMs = 33_000;
 
 const enqueueWave = async (stage: Stage, from: number): Promise<string[]> => {
   const wave = Array.from({ length: waveSize }, (_, index) => ({
@@ -121,6 +124,33 @@ export const outageCases: readonly Case[] = [
       await stage.spool.crash();
       await stage.completed(id);
       await stage.completed(await stage.enqueue({}));
+    },
+  },
+  {
+    name: 'long-outage',
+    rule: 'Repeat a report and a cancel after the end of their leases, because Spool still takes them after an outage.',
+    source: 'worker-protocol.md#repeating-a-report',
+    hasOwnSpool: true,
+    queue: { keepaliveTimeoutMs: 10_000 },
+    async run(stage) {
+      const gate = stage.gate();
+      const finished = await stage.begin({ waitFor: gate.file });
+      let isDown = false;
+      stage.proxy.before = () => (isDown ? 'drop' : undefined);
+      stage.proxy.after = (_, reply) => {
+        isDown ||= leasesOf(reply).length > 0;
+        return isDown ? 'drop' : undefined;
+      };
+      const unseen = await stage.enqueue({});
+      await stage.until(`a dequeue of task ${unseen}`, () => isDown);
+      gate.open();
+      stage.note('kills Spool');
+      await stage.spool.replica.kill();
+      await sleep(longOutageMs);
+      await stage.spool.crash({ leaseGraceMs: 15_000 });
+      stage.proxy.heal();
+      await stage.completed(finished.id);
+      await stage.completed(unseen);
     },
   },
   {

@@ -15,7 +15,7 @@ import { Shutdown } from '../../shared/shutdown.js';
 export interface Claimant extends Pick<ClaimRequest, 'leaseMsOf'> {
   readonly audit: AuditContext;
   /** Set where the caller gave its call an id. */
-  readonly dequeueDigest?: string;
+  readonly dequeueDigest?: string | undefined;
   /** Whether the leases get the queue's keepalive timeout, whatever the request names. */
   readonly usesQueueTimeout?: boolean;
   /** Aborts when the caller disconnects, or cancels the call. */

@@ -13,6 +13,7 @@ import type { Database } from '../../database/database.js';
 import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
 import { type Keyring, UnreadableSecret } from '../../shared/keyring.js';
 import type { Shutdown } from '../../shared/shutdown.js';
+import { findLeasesOfDequeues } from '../../store/leases.js';
 import { listPushQueues, type PushQueue, storeRefusal } from '../../store/push-targets.js';
 import { pushWorkerPrefix } from '../../store/suspects.js';
 import type { Metrics } from '../../telemetry/metrics.js';
@@ -28,6 +29,7 @@ interface Exchanges {
     claimant: {
       audit: AuditContext;
       disconnected: AbortSignal;
+      dequeueDigest?: string | undefined;
       isStillKnown: () => Promise<boolean>;
       leaseMsOf: typeof leaseMsIn;
     },
@@ -77,9 +79,13 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
     this.parts = {
       workerId: `${pushWorkerPrefix}${hostname().slice(0, 64)}:${process.pid}`,
       logger,
-      exchange: (queue, request, disconnected) =>
-        exchanges.exchange(queue, request, { audit, disconnected, isStillKnown, leaseMsOf: leaseMsIn }),
+      exchange: (queue, request, call) =>
+        exchanges.exchange(queue, request, { audit, isStillKnown, leaseMsOf: leaseMsIn, ...call }),
       handBack: (task) => undoClaim(transactions, [task]),
+      cancel: async (queueId, digest) => {
+        const leases = await database.read((sql) => findLeasesOfDequeues(sql, queueId, [digest]));
+        if (leases.length > 0) await undoClaim(transactions, leases);
+      },
       readReceiver: (queue) => database.readSnapshot((sql) => Receiver.read(sql, queue, guard, keyring)),
       noteRefusal: (queueId, reason) => database.write(async (sql) => storeRefusal(sql, queueId, reason)),
       noteResponse: (queueId, answer) => recorder.recordResponse(queueId, answer),

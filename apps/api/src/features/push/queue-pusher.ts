@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CompleteItem, ExchangeRequest } from '@spool/contracts';
@@ -22,12 +23,14 @@ export interface PusherParts {
   exchange(
     queue: string,
     request: ExchangeRequest,
-    disconnected: AbortSignal,
+    call: { readonly disconnected: AbortSignal; readonly dequeueDigest?: string | undefined },
   ): Promise<{
     readonly tasks: readonly ClaimedTask[];
     readonly running: readonly { readonly status: string }[] | undefined;
   }>;
   handBack(task: ClaimedTask): Promise<unknown>;
+  /** Hands back whatever a failed call has leased. */
+  cancel(queueId: number, dequeueDigest: string): Promise<unknown>;
   readReceiver(queue: string): Promise<Receiver | null>;
   noteRefusal(queueId: number, reason: string): Promise<void>;
   observe(outcome: DeliveryOutcome, durationMs: number): void;
@@ -35,12 +38,17 @@ export interface PusherParts {
 }
 
 const waitMs = 20_000;
+/** After an outage, Spool still takes a report for an expired lease (R7). */
+const longestOutageMs = 300_000;
 const afterErrorMs = 1_000;
 const betweenChecksMs = 5_000;
 const weightOfLatest = 0.1;
 
 const sleep = (ms: number, signal: AbortSignal): Promise<void> =>
   pause(Math.max(0, ms), undefined, { signal }).catch(() => undefined);
+
+const isQueueGone = (thrown: unknown): boolean =>
+  thrown instanceof SpoolError && thrown.code === 'queue_not_found';
 
 /** Works one queue on this replica. Each slot is a worker of its own, and their calls share transactions. */
 export class QueuePusher implements SlotHost {
@@ -149,7 +157,9 @@ export class QueuePusher implements SlotHost {
 
   async nameRunning(complete: readonly CompleteItem[], { id, leaseToken }: ClaimedTask): Promise<boolean> {
     const request = { complete: [...complete], fail: [], running: [{ id, leaseToken, handBack: true }] };
-    const response = await this.parts.exchange(this.name, request, this.abandoned).catch(() => null);
+    const response = await this.parts
+      .exchange(this.name, request, { disconnected: this.abandoned })
+      .catch(() => null);
     return response?.running?.[0]?.status === 'ok';
   }
 
@@ -218,9 +228,12 @@ export class QueuePusher implements SlotHost {
     let isActive = true;
     let report = emptyReport;
     let leaseEndsAtMs = 0;
+    // Set from a dequeue to its response. A call that fails at its commit may have leased a task.
+    let dequeueDigest: string | undefined;
     for (;;) {
       const hasReport =
-        report.complete.length + report.fail.length > 0 && performance.now() < leaseEndsAtMs + waitMs;
+        report.complete.length + report.fail.length > 0 &&
+        performance.now() < leaseEndsAtMs + longestOutageMs;
       if (!hasReport && this.isHeldUp) await Promise.all([this.refused, this.rested]);
       if (isActive && this.hasSurplus) {
         isActive = false;
@@ -229,11 +242,15 @@ export class QueuePusher implements SlotHost {
       const mayTake = isActive && this.mayContinue();
       if (this.abandoned.aborted || (!hasReport && !mayTake && !this.isHeldUp)) break;
       try {
-        const task = await this.exchange(hasReport ? report : emptyReport, mayTake);
+        if (dequeueDigest !== undefined) await this.parts.cancel(this.receiver.queue.id, dequeueDigest);
+        dequeueDigest = mayTake ? randomBytes(8).toString('hex') : undefined;
+        const task = await this.exchange(hasReport ? report : emptyReport, dequeueDigest);
+        dequeueDigest = undefined;
         leaseEndsAtMs = task?.leaseEndsAtMs ?? 0;
         report = task === undefined ? emptyReport : await deliverLease(this, task);
         if (report.notBeforeMs !== undefined) report = await this.awaitHandler(report, leaseEndsAtMs);
       } catch (error) {
+        if (isQueueGone(error)) report = emptyReport;
         await this.recover(error);
       }
     }
@@ -255,17 +272,22 @@ export class QueuePusher implements SlotHost {
   }
 
   private async reportAlone(report: SlotReport, leaseEndsAtMs: number): Promise<void> {
-    while (!this.abandoned.aborted && performance.now() < leaseEndsAtMs + waitMs) {
+    while (!this.abandoned.aborted && performance.now() < leaseEndsAtMs + longestOutageMs) {
       try {
-        await this.exchange(report, false);
+        await this.exchange(report);
         return;
       } catch (error) {
         await this.recover(error);
+        if (isQueueGone(error)) return;
       }
     }
   }
 
-  private async exchange({ complete, fail }: SlotReport, mayTake: boolean): Promise<ClaimedTask | undefined> {
+  /** Takes a task only with a digest. */
+  private async exchange(
+    { complete, fail }: SlotReport,
+    dequeueDigest?: string,
+  ): Promise<ClaimedTask | undefined> {
     const dequeue = {
       max: 1,
       waitMs,
@@ -276,9 +298,12 @@ export class QueuePusher implements SlotHost {
       complete: [...complete],
       fail: [...fail],
       running: [],
-      dequeue: mayTake ? dequeue : undefined,
+      dequeue: dequeueDigest === undefined ? undefined : dequeue,
     };
-    return (await this.interruptibly((signal) => this.parts.exchange(this.name, request, signal))).tasks[0];
+    const { tasks } = await this.interruptibly((disconnected) =>
+      this.parts.exchange(this.name, request, { disconnected, dequeueDigest }),
+    );
+    return tasks[0];
   }
 
   private async interruptibly<Result>(wait: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
@@ -292,7 +317,7 @@ export class QueuePusher implements SlotHost {
   }
 
   private async recover(thrown: unknown): Promise<void> {
-    if (thrown instanceof SpoolError && thrown.code === 'queue_not_found') void this.stop();
+    if (isQueueGone(thrown)) void this.stop();
     else
       this.parts.logger.warn({ err: thrown, queue: this.name }, 'a call for a push failed; it is repeated');
     await sleep(afterErrorMs, this.abandoned);

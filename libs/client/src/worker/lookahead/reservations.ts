@@ -1,6 +1,5 @@
 import type { LeasedTask } from '@spool/contracts';
 import { isRefusal } from '../../refusals.js';
-import { hadNoEffect } from '../../retry.js';
 import type { Grant, HeldTask, HeldTasks } from '../held-task.js';
 import type { Leases } from '../leases.js';
 import { isInvalidRequest } from '../resending.js';
@@ -94,14 +93,11 @@ export class Reservations {
   async failReports(reports: readonly Report[], error: unknown, batch: SettlementBatch): Promise<void> {
     for (const { reservation } of reports) reservation.close();
     const isRefused = (await batch.retryExchange(error)) || isRefusal(error);
-    const mayHaveExtended = !isRefused && !hadNoEffect(error);
-    for (const { reservation, running, isSentAlone } of reports) {
+    for (const { reservation, isSentAlone } of reports) {
       if (isRefused) reservation.isolate();
-      for (const member of reservation.members) {
-        // No member can be settled without those before it.
-        if (isSentAlone && isInvalidRequest(error)) this.leases.lose(member, 'refused');
-        else if (running !== null && mayHaveExtended) member.noteUnconfirmedExtension(performance.now());
-      }
+      // No member can be settled without those before it.
+      if (isSentAlone && isInvalidRequest(error))
+        for (const member of reservation.members) this.leases.lose(member, 'refused');
     }
   }
 

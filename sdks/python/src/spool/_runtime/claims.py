@@ -20,6 +20,9 @@ from .settings import Settings
 
 MAX_TASKS = 500
 CALL_SECONDS = 10
+# After an outage, Spool still takes a call for an expired lease.
+MAX_OUTAGE_SECONDS = 300
+_MAX_PATIENT_CALLS = 8
 # Short enough that a dequeue whose response hangs is cancelled before a default lease ends.
 _WAIT_SECONDS = 15
 
@@ -170,13 +173,16 @@ class Claims:
         return value
 
     def _give_back(self, path: str, body: object) -> None:
-        job = self._jobs.spawn(self._repeat(Call(path, body, lambda _: None)))
+        lease_seconds = max(self._fallback_timeout, self._latest_timeout)
+        # Only the first calls of an outage can have leased tasks, and the others must not pile up.
+        is_patient = len(self._giving_back) < _MAX_PATIENT_CALLS
+        seconds = lease_seconds + MAX_OUTAGE_SECONDS if is_patient else min(lease_seconds, 120)
+        job = self._jobs.spawn(self._repeat(Call(path, body, lambda _: None), seconds))
         self._giving_back.add(job)
         job.add_done_callback(self._giving_back.remove)
 
-    async def _repeat(self, call: Call[None]) -> None:
-        # The limit keeps a long outage from piling up calls.
-        deadline = monotonic() + min(max(self._fallback_timeout, self._latest_timeout), 120)
+    async def _repeat(self, call: Call[None], seconds: float) -> None:
+        deadline = monotonic() + seconds
         for tries in itertools.count(1):
             try:
                 return await self._transport.send(call, CALL_SECONDS)

@@ -12,7 +12,7 @@ from .._endpoint import pause_after
 from .._errors import SpoolError
 from .._json import Fields, Raw, write
 from .background import Jobs, log, on_log_thread
-from .claims import CALL_SECONDS, MAX_TASKS, Claims
+from .claims import CALL_SECONDS, MAX_OUTAGE_SECONDS, MAX_TASKS, Claims
 from .ending import Ending
 from .failure_log import log_death
 from .lease import Lease
@@ -22,7 +22,6 @@ _LINGER_SECONDS = 0.01
 # One large exchange costs Spool less than two small ones, so only a slow one is overtaken.
 _OVERTAKE_SECONDS = 0.25
 _RESEND_SECONDS = 30
-_MAX_OUTAGE_SECONDS = 300
 _MAX_BATCH_CHARACTERS = 1 << 20
 _FOLLOW_UP_REFUSALS = ("forbidden", "queue_not_found", "dedup_conflict")
 
@@ -160,7 +159,7 @@ class Reports:
                 continue
             else:
                 strikes = 0
-                hopeless = monotonic() > lease.end + _MAX_OUTAGE_SECONDS
+                hopeless = monotonic() > lease.end + MAX_OUTAGE_SECONDS
             # A report that never gets through must not hold its thread for ever by keepalives.
             if hopeless or lease.renewals - first_renewals >= (6 if refused else 30):
                 return _replace(report, None, failure)

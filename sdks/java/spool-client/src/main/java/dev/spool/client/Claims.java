@@ -14,6 +14,7 @@ final class Claims {
   // Short enough that a dequeue whose response hangs is cancelled before a default lease ends.
   private static final long WAIT_MS = 15_000;
   private static final long CALL_MS = 10_000;
+  private static final int MAX_PATIENT_CANCELS = 8;
 
   private record Answer<T>(T value, List<Lease> leases) {}
 
@@ -117,7 +118,7 @@ final class Claims {
     giveBack(
         "tasks/release",
         new Json().put("items", List.of(lease.identify(new Json()))),
-        lease.timeoutMs);
+        lease.timeoutMs + Reports.MAX_OUTAGE_MS);
   }
 
   private Json dequeue(int max) {
@@ -219,16 +220,18 @@ final class Claims {
   }
 
   private void cancel(String id) {
+    long leaseMs = Math.max(fallbackTimeoutMs, latestTimeoutMs);
+    // Only the first calls of an outage can have leased tasks, and the others must not pile up.
+    boolean isPatient = givingBack < MAX_PATIENT_CANCELS;
     giveBack(
         "queues/" + settings.queue() + "/cancel-dequeues",
         new Json().put("dequeueIds", List.of(id)),
-        Math.max(fallbackTimeoutMs, latestTimeoutMs));
+        isPatient ? leaseMs + Reports.MAX_OUTAGE_MS : Math.min(leaseMs, 120_000));
   }
 
-  private void giveBack(String path, Json body, long leaseMs) {
+  private void giveBack(String path, Json body, long withinMs) {
     givingBack++;
-    // The limit keeps a long outage from piling up calls.
-    repeat(path, body, Time.now() + Math.min(leaseMs, 120_000), 1);
+    repeat(path, body, Time.now() + withinMs, 1);
   }
 
   private void repeat(String path, Json body, long deadline, int tries) {

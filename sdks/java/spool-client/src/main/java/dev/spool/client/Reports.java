@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * outcome harms no other.
  */
 final class Reports {
+  /** After an outage, Spool still takes a call for an expired lease. */
+  static final long MAX_OUTAGE_MS = 300_000;
+
   private static final int MAX_EXCHANGES = 2;
 
   /** One large exchange costs Spool less than two small ones, so only a slow one is overtaken. */
@@ -20,7 +23,6 @@ final class Reports {
 
   private static final int MAX_RESENDS = 4;
   private static final int MAX_BATCH_CHARACTERS = 1 << 20;
-  private static final long MAX_OUTAGE_MS = 300_000;
   private static final Set<String> FOLLOW_UP_REFUSALS =
       Set.of("forbidden", "queue_not_found", "dedup_conflict");
 
