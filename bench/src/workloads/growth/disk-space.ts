@@ -1,29 +1,17 @@
 import { Ledger } from '../../ledger.js';
 import { type SizedReading, tasksText } from '../../readings.js';
 import { callOneByOne } from '../../sides/side.js';
-import { queue, type SpoolSide } from '../../sides/spool-side.js';
+import type { SpoolSide } from '../../sides/spool-side.js';
 import { type BenchTask, TaskGenerator } from '../../task.js';
 import { chosenOf } from '../../variants.js';
 import { batches, Drain, scaled, type Workload } from '../workload.js';
+import { BinaryLogRun } from './binary-log-run.js';
 import { DatabaseGauge } from './database-gauge.js';
-import { idempotencyKey, KeyedCaller, type KeyKind, keyKinds, noKey, orderedKey } from './keyed-caller.js';
+import { KeyedCaller, type KeyKind, keyKinds } from './keyed-caller.js';
 
 const tasksPerThread = 12;
-const variants = ['tables', 'log'];
+const variants = ['tables', 'log', 'log-cpu'];
 const callers = 16;
-const loggedCases = [
-  [100, noKey],
-  [1_000, noKey],
-  [100, idempotencyKey],
-  [100, orderedKey],
-] as const;
-/** The columns by which the jobs delete what a task leaves behind. */
-const ages = {
-  finished_tasks: 'finished_at',
-  idempotency_keys: 'expires_at',
-  dedup_keys: 'expires_at',
-  transaction_marks: 'made_at',
-};
 
 const tasksOf = (count: number, payloadBytes: number): BenchTask[] =>
   new TaskGenerator().spread(count, Math.ceil(count / tasksPerThread)).map((task) => ({
@@ -59,40 +47,6 @@ class SpaceRun {
     await this.drain(count);
   }
 
-  /** From the enqueue to the deletion. No calls share a transaction, which is the most expensive case. */
-  async measureLog(count: number, image: string): Promise<void> {
-    const { side, gauge } = this;
-    await this.setRowImage(image);
-    for (const [payloadBytes, kind] of loggedCases) {
-      await this.empty(...Object.keys(ages));
-      const before = await gauge.logBytes();
-      for (const task of tasksOf(count, payloadBytes)) {
-        await this.caller.add(task, kind);
-        const { tasks } = await side.client.tasks.dequeue(queue, { workerId: 'worker', waitMs: 5_000 });
-        for (const { id, leaseToken } of tasks) await side.client.tasks.complete(id, { leaseToken });
-        if (tasks.length !== 1) this.violations.push(`a dequeue returned ${tasks.length} tasks`);
-      }
-      for (const [table, age] of Object.entries(ages))
-        await gauge.query(`UPDATE ${table} SET ${age} = '2020-01-01'`);
-      for (const [table, age] of Object.entries(ages))
-        await gauge.untilNone(`SELECT 1 FROM ${table} WHERE ${age} = '2020-01-01' LIMIT 1`);
-      const bytes = (await gauge.logBytes()) - before;
-      this.note(`the ${image} binary log, with ${payloadBytes} bytes and ${kind.name}`, bytes, count);
-    }
-  }
-
-  /** Only new connections get the setting, so it ends those of the replica. */
-  private async setRowImage(image: string): Promise<void> {
-    const { gauge } = this;
-    await gauge.query('SET GLOBAL binlog_row_image = ?', image);
-    const others =
-      'SELECT id AS id FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID()';
-    // A connection may have ended meanwhile.
-    await Promise.allSettled(
-      (await gauge.query(others)).map((row) => gauge.query('KILL ?', Number(row['id']))),
-    );
-  }
-
   private async empty(...tables: string[]): Promise<void> {
     // Truncating `tasks` would reset its ids. It has no rows by now.
     for (const table of tables)
@@ -119,22 +73,26 @@ export const diskSpace: Workload<SpoolSide> = {
   title: 'Disk space',
   purpose: 'What a task and its keys take in the tables and in the binary log.',
   variants,
-  run: (side, size, { url }, choice) =>
+  run: (side, size, { url, serverId }, choice) =>
     DatabaseGauge.use(url, async (gauge) => {
       const parts = chosenOf(variants, choice);
       const caller = new KeyedCaller(side.api);
       const run = new SpaceRun(side, gauge, caller);
+      const log = new BinaryLogRun(side, gauge, caller);
       try {
         if (parts.includes('tables')) {
           for (const payloadBytes of [100, 1_000]) await run.measureTasks(scaled(20_000, size), payloadBytes);
           for (const kind of keyKinds) await run.measureKeys(scaled(10_000, size), kind);
         }
-        if (parts.includes('log'))
-          for (const image of ['FULL', 'MINIMAL']) await run.measureLog(scaled(200, size), image);
-        return { readings: run.readings, violations: run.violations };
+        if (parts.includes('log')) await log.measureBytes(scaled(200, size));
+        if (parts.includes('log-cpu')) await log.measureProcessorTime(scaled(200, size), serverId);
+        return {
+          readings: [...run.readings, ...log.readings],
+          violations: [...run.violations, ...log.violations],
+        };
       } finally {
         caller.close();
-        await gauge.query('SET GLOBAL binlog_row_image = DEFAULT');
+        await log.restoreSettings();
       }
     }),
 };
