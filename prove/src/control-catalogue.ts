@@ -782,7 +782,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'leases get no grace after an outage',
-    layers: wrongEngine('grace.js', 'if (grace.lengthMs === 0) return false;', 'return false;'),
+    layers: wrongEngine('grace.js', 'if (grace.lengthMs === 0)', 'if (true)'),
     reason: /^R7: \d+ finished tasks ran again/,
     trouble: 'none',
     failover: losslessOutage(40_000),
