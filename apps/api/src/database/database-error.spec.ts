@@ -41,6 +41,20 @@ describe('troubleOf', () => {
     [1114, 'cannot-write'],
     [1180, 'cannot-write'],
     [1598, 'cannot-write'],
+    [1105, 'connection-lost'],
+    [1999, 'unreachable'],
+    [2000, 'unreachable'],
+    [2003, 'unreachable'],
+    [2006, 'connection-lost'],
+    [2013, 'connection-lost'],
+    [2999, 'unreachable'],
+    [3796, 'unreachable'],
+    [3989, 'read-only'],
+    [4094, 'read-only'],
+    [9001, 'unreachable'],
+    [9002, 'unreachable'],
+    [9004, 'unreachable'],
+    [9501, 'unreachable'],
     // Everything else that the server reports lasts.
     [1054, 'refused'],
     [1064, 'refused'],
@@ -52,6 +66,10 @@ describe('troubleOf', () => {
     [1366, 'refused'],
     [1406, 'refused'],
     [1665, 'refused'],
+    [1815, 'refused'],
+    [3000, 'refused'],
+    [9003, 'refused'],
+    [9006, 'refused'],
     [9999, 'refused'],
   ])('sorts error %i of the server as %s', (errno, trouble) => {
     expect(errorKindOf(aServerError(errno))).toBe(trouble);
@@ -79,6 +97,17 @@ describe('troubleOf', () => {
   ])('sorts a statement that the option %s prevents as %s', (option, trouble) => {
     const message = `The server is running with the ${option} option so it cannot execute this statement`;
     expect(errorKindOf(Object.assign(new Error(message), { errno: 1290 }))).toBe(trouble);
+  });
+
+  it.each<[string, DatabaseErrorKind]>([
+    ['The last transaction was aborted due to Seamless Scaling. Please retry.', 'connection-lost'],
+    ['target: shop.0.primary: primary is not serving', 'connection-lost'],
+    ['Unknown error', 'connection-lost'],
+    ['An error occurred in multi-table update', 'interrupted'],
+    ['VT12001: unsupported: a subquery', 'refused'],
+    ['syntax error at position 7', 'refused'],
+  ])('sorts the unknown error "%s" as %s', (message, trouble) => {
+    expect(errorKindOf(Object.assign(new Error(message), { errno: 1105 }))).toBe(trouble);
   });
 
   it('sorts a server with an unsuitable setting as refused', () => {
@@ -113,9 +142,12 @@ describe('The last packet of a transaction', () => {
     expect(hasNoEffect(aServerError(errno))).toBe(true);
   });
 
-  it.each([1026, 1053, 1180, 1317, 1598, 3100, 9999])('may have had an effect after error %i', (errno) => {
-    expect(hasNoEffect(aServerError(errno))).toBe(false);
-  });
+  it.each([1026, 1053, 1105, 1180, 1317, 1598, 2013, 3100, 4094, 9001, 9501, 9999])(
+    'may have had an effect after error %i',
+    (errno) => {
+      expect(hasNoEffect(aServerError(errno))).toBe(false);
+    },
+  );
 
   it('may have had an effect after its connection was lost', () => {
     expect(hasNoEffect(aDriverError('ECONNRESET'))).toBe(false);

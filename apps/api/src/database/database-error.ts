@@ -1,6 +1,7 @@
 import { QueryFailedError } from 'typeorm';
 import { SpoolError } from '../shared/spool-error.js';
 import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
+import { kindOfPassingError } from './passing-errors.js';
 import { passingErrorsOfOceanBase } from './server/kinds.js';
 
 /** The server has not responded on a connection and runs no statement of it: no response will come. */
@@ -82,7 +83,7 @@ const failedWrites = [1005, 1021, 1026, 1030, 1114, 1180, 1598, 1878, 3019];
 
 const all = <Key>(keys: readonly Key[], kind: DatabaseErrorKind) => keys.map((key) => [key, kind] as const);
 
-/** Every other error that the server reports is lasting: the same statement fails again. */
+/** Every other error that the server reports is lasting, but for those of `passing-errors.ts`: the same statement fails again. */
 const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all(deadlocks, 'deadlock'),
   ...all([1205], 'lock-timeout'),
@@ -125,6 +126,7 @@ const unreachableCodes = [
   'EAI_AGAIN',
   'HANDSHAKE_SSL_ERROR',
   'HANDSHAKE_NO_SSL_SUPPORT',
+  'MYSQL_CLEAR_PASSWORD_NOT_ENABLED',
 ];
 
 const kindByCode: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
@@ -175,7 +177,8 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   const kind =
     kindByNumber.get(driverPropertyOf(error, 'errno')) ?? kindByCode.get(driverPropertyOf(error, 'code'));
   if (kind !== undefined) return kind;
-  if (errorNumberOf(error) !== null) return 'refused';
+  const number = errorNumberOf(error);
+  if (number !== null) return kindOfPassingError(number, driverMessageOf(error)) ?? 'refused';
   return lostConnectionText.test(driverMessageOf(error)) ? 'connection-lost' : 'other';
 };
 

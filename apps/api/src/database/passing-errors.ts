@@ -1,0 +1,40 @@
+/** The errors with which proxies and managed databases say that the server behind them is away for a while. */
+import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
+
+/** No server uses the numbers of the client library. A proxy relays them, and MySQL Router sends 2003 of its own. */
+const isOfClientLibrary = (number: number): boolean => number >= 2000 && number <= 2999;
+
+const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
+  // The proxy has lost its connection to the server. Another connection may work at once.
+  [2006, 'connection-lost'],
+  [2013, 'connection-lost'],
+  [2055, 'connection-lost'],
+  // ProxySQL cannot connect, or has taken the server out of service. Its 9003 and 9006 refuse a statement for good.
+  [9001, 'unreachable'],
+  [9002, 'unreachable'],
+  [9004, 'unreachable'],
+  [9005, 'unreachable'],
+  // RDS Proxy has waited in vain for a connection.
+  [9501, 'unreachable'],
+  // The proxy of TencentDB has no server.
+  [1999, 'unreachable'],
+  // A member of Group Replication has not caught up, or the group changes its primary.
+  [3796, 'unreachable'],
+  [3797, 'unreachable'],
+  [3798, 'unreachable'],
+  [4094, 'read-only'],
+  // The database was made read-only with ALTER DATABASE.
+  [3989, 'read-only'],
+]);
+
+/** Vitess and TiDB also use 1105 for a statement that they will never run. */
+const lastingText = /unsupported|not (yet )?support|not implemented|syntax error|InvalidArgument|VT03\d{3}/i;
+
+/** The kind of such an error; undefined for any other. */
+export const kindOfPassingError = (number: number, message: string): DatabaseErrorKind | undefined => {
+  // Aurora, RDS Proxy and Vitess report a failover or a restart as the unknown error, each with many texts.
+  if (number === 1105) return lastingText.test(message) ? undefined : 'connection-lost';
+  // MaxScale has no server for a new connection. From a server, 1815 is an internal error.
+  if (number === 1815) return /session creation failed/i.test(message) ? 'unreachable' : undefined;
+  return kindByNumber.get(number) ?? (isOfClientLibrary(number) ? 'unreachable' : undefined);
+};
