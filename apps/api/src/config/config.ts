@@ -34,6 +34,7 @@ const configOf = (environment: Environment, variables: Variables) => ({
   oidcName: environment.SPOOL_OIDC_NAME,
   oidcSignOut: environment.SPOOL_OIDC_SIGN_OUT,
   ...tlsSettingsOf(environment),
+  databaseAllowsCleartext: environment.SPOOL_DATABASE_CLEARTEXT_PLUGIN === 'on',
   databasePoolSize: environment.SPOOL_DATABASE_POOL_SIZE,
   databaseWaitMs: environment.SPOOL_DATABASE_WAIT_MS,
   migrations: environment.SPOOL_MIGRATIONS,
@@ -80,7 +81,7 @@ export const readConfig = (variables: Variables): Config => {
   throw wrongSettings(error.issues.map(({ path, message }) => `${String(path[0])} ${message}`));
 };
 
-const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|TLS(_.*)?))(_FILE)?$/;
+const connectionVariables = /^(DATABASE_URL|SPOOL_DATABASE_(PASSWORD|CLEARTEXT_PLUGIN|TLS(_.*)?))(_FILE)?$/;
 
 /** A sentence for each parameter of `DATABASE_URL` that has no effect. */
 export const databaseUrlWarnings = ({ databaseUrl, databasePassword }: Config): string[] =>

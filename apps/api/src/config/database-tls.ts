@@ -62,6 +62,10 @@ const checkCiphers = ({ ciphers }: TlsRequest): void => {
   }
 };
 
+/** Whether only the database server can read what is sent to it. */
+export const protectsPassword = ({ socketPath }: DatabaseUrl, { mode }: DatabaseTls): boolean =>
+  socketPath !== null || mode === 'verify-ca' || mode === 'verify-identity';
+
 /**
  * Combines what the URL and the settings ask for. The stricter mode wins, and a file of the settings replaces that of the
  * URL. Throws {@link DatabaseUrlError}.

@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { parseApiKey } from '../shared/credentials.js';
-import { databaseTlsOf } from './database-tls.js';
+import { databaseTlsOf, protectsPassword } from './database-tls.js';
 import { DatabaseUrlError, parseDatabaseUrl } from './database-url.js';
 import { isRedactionPath } from './redaction-path.js';
 import { groupRoles } from './group-roles.js';
@@ -142,6 +142,11 @@ export const environmentSchema = z
     SPOOL_DATABASE_TLS_KEY: optional(
       pemFile('a file with a private key in PEM, without a passphrase', createPrivateKey),
     ).describe('The private key of the client certificate. The key must not have a passphrase.'),
+    SPOOL_DATABASE_CLEARTEXT_PLUGIN: oneOf('on', 'off')
+      .default('off')
+      .describe(
+        'Whether Spool sends the password in clear text when the database asks for that, as sign-in by token, LDAP and PAM do. `on` needs a Unix socket, or TLS with a verified certificate.',
+      ),
     SPOOL_DATABASE_POOL_SIZE: wholeNumber(2, 1_000)
       .default(10)
       .describe(
@@ -276,7 +281,12 @@ const checkDatabaseUrl = (given: Environment, addIssue: AddIssue): TlsMode | nul
   if (typeof given.DATABASE_URL !== 'string') return null;
   try {
     const url = parseDatabaseUrl(given.DATABASE_URL);
-    databaseTlsOf(url, tlsSettingsOf(given));
+    const tls = databaseTlsOf(url, tlsSettingsOf(given));
+    if (given.SPOOL_DATABASE_CLEARTEXT_PLUGIN === 'on' && !protectsPassword(url, tls))
+      addIssue(
+        'SPOOL_DATABASE_CLEARTEXT_PLUGIN',
+        'needs SPOOL_DATABASE_TLS verify-identity or verify-ca, or a Unix socket: otherwise others could read the password',
+      );
     return readTlsParameters(url.tlsParameters).mode;
   } catch (error) {
     if (!(error instanceof DatabaseUrlError)) throw error;

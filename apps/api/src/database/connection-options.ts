@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import driver, { type ConnectionOptions, type SslOptions } from 'mysql2';
 import type { CredentialFiles } from '../config/credential-files.js';
-import { type DatabaseTls, databaseTlsOf } from '../config/database-tls.js';
+import { type DatabaseTls, databaseTlsOf, protectsPassword } from '../config/database-tls.js';
 import { parseDatabaseUrl } from '../config/database-url.js';
 
 /** Where the database is, and how connections to it are protected. */
@@ -14,6 +14,8 @@ export interface DatabaseServer {
   readonly credentialFiles?: CredentialFiles | null;
   /** Absent: what the URL asks for. */
   readonly tls?: DatabaseTls;
+  /** Whether the server may ask for the password in clear text, as sign-in by token does. */
+  readonly allowsCleartext?: boolean;
 }
 
 export const tlsOf = ({ url, tls }: DatabaseServer): DatabaseTls =>
@@ -36,6 +38,10 @@ const sslOptionsOf = ({ mode, trustsAmazonRds = false, ca, ...rest }: DatabaseTl
     verifyIdentity: mode === 'verify-identity',
   };
 };
+
+/** The driver would send the password over any connection, also to whoever has intercepted it. */
+export const mayUseCleartext = (server: DatabaseServer): boolean =>
+  server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server));
 
 /** What every connection gets. The libraries never see the URL, because each would read it in its own way. */
 export const connectionOptionsOf = (server: DatabaseServer) => {

@@ -5,7 +5,13 @@ import { DataSource, type DataSourceOptions, getMetadataArgsStorage } from 'type
 import { type Config, ConfigError } from '../config/config.js';
 import { databaseTlsOf } from '../config/database-tls.js';
 import { parseDatabaseUrl } from '../config/database-url.js';
-import { connectionOptionsOf, connectSocket, type DatabaseServer, tlsOf } from './connection-options.js';
+import {
+  connectionOptionsOf,
+  connectSocket,
+  type DatabaseServer,
+  mayUseCleartext,
+  tlsOf,
+} from './connection-options.js';
 import { traitsOf } from './server/kinds.js';
 import { prepareSession, readServerKind, readServerType, type ServerType } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
@@ -29,6 +35,7 @@ export const databaseServerOf = (config: Config): DatabaseServer => ({
   password: config.databasePassword,
   credentialFiles: config.databaseCredentialFiles,
   tls: databaseTlsOf(parseDatabaseUrl(config.databaseUrl), config),
+  allowsCleartext: config.databaseAllowsCleartext,
 });
 
 /** The server of a data source that has the options of {@link dataSourceOptions}. */
@@ -62,6 +69,14 @@ export const tlsErrorOf = (error: unknown): ConfigError | null => {
   );
 };
 
+const cleartextErrorOf = (error: unknown): ConfigError | null =>
+  isNativeError(error) && Reflect.get(error, 'code') === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED'
+    ? new ConfigError(
+        'The database of DATABASE_URL asks for the password in clear text, as sign-in by token does. If you expect that, set SPOOL_DATABASE_CLEARTEXT_PLUGIN=on, and use SPOOL_DATABASE_TLS=verify-identity or a Unix socket.',
+        { cause: error },
+      )
+    : null;
+
 const withoutTls = <Server extends DatabaseServer>(server: Server): Server => ({
   ...server,
   tls: { mode: 'off' },
@@ -72,12 +87,13 @@ const connect = async (server: DatabaseServer, connectTimeout: number): Promise<
     return await createConnection({
       ...connectionOptionsOf(server),
       stream: socketOpenerOf(server),
+      enableCleartextPlugin: mayUseCleartext(server),
       connectTimeout,
     });
   } catch (error) {
     if (offersNoTls(error) && tlsOf(server).mode === 'preferred')
       return await connect(withoutTls(server), connectTimeout);
-    throw tlsErrorOf(error) ?? error;
+    throw tlsErrorOf(error) ?? cleartextErrorOf(error) ?? error;
   }
 };
 
@@ -196,6 +212,7 @@ export const dataSourceOptions = (
     maxIdle: Math.max(1, poolSize - 1),
     idleTimeout: idleTimeoutMs,
     stream: socketOpenerOf(server),
+    enableCleartextPlugin: mayUseCleartext(server),
     // Else the driver captures the stack of every query.
     trace: false,
     queryFormat: (statement: string, parameters?: readonly unknown[]) =>

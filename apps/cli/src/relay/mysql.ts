@@ -1,7 +1,9 @@
 import { createConnection } from 'mysql2/promise';
 import { serverTimeoutSeconds, type Connect } from './connection.js';
+import { cleartextVariable } from './settings.js';
 
-export const connect: Connect = async ({ host, port, socketPath, user, password, database, tls }, socket) => {
+export const connect: Connect = async (settings, socket) => {
+  const { host, port, socketPath, user, password, database, tls, allowsCleartext = false } = settings;
   const connection = await createConnection({
     host,
     port,
@@ -13,6 +15,15 @@ export const connect: Connect = async ({ host, port, socketPath, user, password,
       ? { stream: socket.connect(port, host).setNoDelay() }
       : { stream: socket.connect(socketPath), socketPath }),
     ...(tls !== null && { ssl: tls }),
+    enableCleartextPlugin: allowsCleartext,
+  }).catch((error: unknown) => {
+    if (!(error instanceof Error && 'code' in error && error.code === 'MYSQL_CLEAR_PASSWORD_NOT_ENABLED'))
+      throw error;
+    // The driver's own message advises an option that no setting reaches.
+    throw new Error(
+      `It asks for the password in clear text, as sign-in by token does. If you expect that, set ${cleartextVariable}=on.`,
+      { cause: error },
+    );
   });
   connection.on('error', () => socket.destroy());
   // The server's defaults could show rows that will roll back, or keep one snapshot for ever.

@@ -44,6 +44,11 @@ it.each([
   [{ URL: 'mysql://a:secret@/shop?unix_socket=mysql.sock' }, 'begins with a slash'],
   [{ URL: 'postgres://a@db/shop', TLS_CA: 'ca.pem' }, 'has no effect'],
   [{ URL: 'postgres://a@db/shop', PASSWORD: 'secret', PASSWORD_FILE: 'file' }, 'not both'],
+  [{ URL: 'mysql://a:secret@db/shop', CLEARTEXT_PLUGIN: 'on' }, 'others could read'],
+  [{ URL: 'mysql://a:secret@db/shop', CLEARTEXT_PLUGIN: 'on', TLS: 'preferred' }, 'others could read'],
+  [{ URL: 'mysql://a:secret@db/shop', CLEARTEXT_PLUGIN: 'on', TLS: 'required' }, 'others could read'],
+  [{ URL: 'mysql://a:secret@db/shop', CLEARTEXT_PLUGIN: 'true', TLS: 'verify-ca' }, 'on or off'],
+  [{ URL: 'postgres://a:secret@db/shop', CLEARTEXT_PLUGIN: 'on', TLS: 'verify-ca' }, 'only for MySQL'],
 ])('refuses %j without repeating the password', async (settings, message) => {
   const error = await read(settings).catch((thrown) => thrown);
   expect(error).toMatchObject({ exitCode: 2, message: expect.stringContaining(message) });

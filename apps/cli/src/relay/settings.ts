@@ -7,6 +7,8 @@ import { readUrl, type DatabaseUrl } from './url.js';
 /** How to reach the application's database. */
 export interface DatabaseSettings extends DatabaseUrl {
   readonly tls: Tls | null;
+  /** Present if MySQL may ask for the password in clear text, as sign-in by token does. */
+  readonly allowsCleartext?: true;
 }
 
 const readSecret = async (environment: NodeJS.ProcessEnv, name: string): Promise<string> => {
@@ -14,6 +16,21 @@ const readSecret = async (environment: NodeJS.ProcessEnv, name: string): Promise
   if (file === '') return value;
   if (value !== '') throw usageError(`Set ${name} or ${name}_FILE, not both.`);
   return (await readTextFile(file)).replace(/\r?\n$/, '');
+};
+
+export const cleartextVariable = `${prefix}_CLEARTEXT_PLUGIN`;
+
+const allowsCleartext = (environment: NodeJS.ProcessEnv, url: DatabaseUrl, tls: Tls | null): boolean => {
+  const value = environment[cleartextVariable] || 'off';
+  if (value === 'off') return false;
+  if (value !== 'on') throw usageError(`${cleartextVariable} must be on or off.`);
+  if (url.dialect !== 'mysql')
+    throw usageError(`${cleartextVariable} is only for MySQL and MariaDB: remove it.`);
+  if (url.socketPath === undefined && tls?.rejectUnauthorized !== true)
+    throw usageError(
+      `${cleartextVariable} needs ${prefix}_TLS verify-identity or verify-ca, or a Unix socket: otherwise others could read the password.`,
+    );
+  return true;
 };
 
 /** Reads the settings and their files. None is an option, because `ps` shows those. Throws a usage error. */
@@ -37,5 +54,10 @@ export const readDatabaseSettings = async (
     throw usageError(
       `With verify-identity, ${prefix}_URL must name the host of the certificate, not an IP address.`,
     );
-  return { ...url, password: url.password || (await readSecret(environment, `${prefix}_PASSWORD`)), tls };
+  return {
+    ...url,
+    password: url.password || (await readSecret(environment, `${prefix}_PASSWORD`)),
+    tls,
+    ...(allowsCleartext(environment, url, tls) && { allowsCleartext: true }),
+  };
 };
