@@ -27,6 +27,7 @@ const sandboxed = [
   '<rootDir>/apps/api/src/core/claim/long-poll-queue.spec.ts',
   '<rootDir>/apps/api/src/core/claim/long-poll-queues.spec.ts',
   '<rootDir>/apps/api/src/core/transaction/blocked-connections.spec.ts',
+  '<rootDir>/apps/api/src/database/commit-watch.spec.ts',
   '<rootDir>/apps/api/src/features/events/events.service.spec.ts',
   '<rootDir>/apps/api/src/http/request-body.spec.ts',
   '<rootDir>/libs/client/src/worker/settlement.spec.ts',
