@@ -9,8 +9,8 @@ import { answerWithinMs } from './unanswered-calls.js';
 
 const queue = 'orders';
 const threadIds = Array.from({ length: 12 }, (_, index) => `thread-${index + 1}`);
-/** Most threads have a running handler at any time, so a fault meets results that are still to be reported. */
-const handlerMs = 200;
+/** Slower than the producers, so a fault meets results that are still to be reported, and successors that wait. */
+const handlerMs = 400;
 const betweenEnqueuesMs = { least: 200, most: 400 } as const;
 /** An older task runs at once, so that a backlog is soon gone. */
 const freshMs = 1_000;

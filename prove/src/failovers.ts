@@ -127,6 +127,8 @@ export const lossyPromotionDuringBackup: Failover = {
   },
 };
 
+const inDoubtMs = 300;
+
 /** No primary for this time. The standby is semi-synchronous, so it has every confirmed commit. */
 export const losslessOutage = (durationMs: number): Failover => ({
   fault: `SIGKILL of the primary, and a semi-synchronous standby is promoted after ${durationMs / 1_000} s`,
@@ -140,7 +142,11 @@ export const losslessOutage = (durationMs: number): Failover => ({
     await queues.put(queue, {});
     await tasks.enqueue(queue, { payload: null });
     if (!(await dequeue('dies'))) throw new Error('The worker that is to die got no task.');
+    // The commits of this moment reach the standby, but Spool never learns their outcome.
+    pair.standby.signal('SIGSTOP');
+    await pause(inDoubtMs);
     await pair.primary.kill();
+    pair.standby.signal('SIGCONT');
     await pause(durationMs);
     await pair.promote('cut');
     await run.expectWrites(resumeWithinMs);
