@@ -12,6 +12,7 @@ import { ErrorGroupFolding } from './core/error-groups.js';
 import { type Job, JOBS, JobScheduler } from './scheduler/job-scheduler.js';
 import { AddressGuard } from './outbound/address-guard.js';
 import { LeaseGrace } from './core/lease-grace.js';
+import { ProblemFactsSource } from './core/problem-facts-source.js';
 import { ScanPacer } from './core/scan-pacer.js';
 import { CounterShards } from './core/transaction/counter-shards.js';
 import { Notifier } from './core/transaction/notifier.js';
@@ -122,6 +123,8 @@ import { ExpireHolds } from './features/threads/expire-holds.job.js';
 import { ForecastsController } from './features/threads/forecasts.controller.js';
 import { ForecastsService } from './features/threads/forecasts.service.js';
 import { ReconcileThreads } from './features/threads/reconcile-threads.job.js';
+import { ActiveThreads } from './features/threads/active-threads.js';
+import { StripsService } from './features/threads/strips.service.js';
 import { ThreadHoldsService } from './features/threads/thread-holds.service.js';
 import { ThreadsController } from './features/threads/threads.controller.js';
 import { ThreadsService } from './features/threads/threads.service.js';
@@ -229,6 +232,9 @@ const services: Provider[] = [
   StatisticsService,
   StoredApiKeys,
   StreamCallers,
+  ActiveThreads,
+  StripsService,
+  { provide: ProblemFactsSource, useExisting: ProblemFactsCache },
   TakeBackService,
   TaskLogsService,
   TaskWaitService,

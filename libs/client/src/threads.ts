@@ -71,6 +71,24 @@ export class Threads {
     return this.transport.call(routes.forecast, { body: request }, options);
   }
 
+  /** Lists threads with their recent and waiting tasks. Stuck threads come first, each with its reason. */
+  strips(query: QueryOf<typeof routes.listThreadStrips> = {}, options?: CallOptions) {
+    return this.transport.call(routes.listThreadStrips, { query }, options);
+  }
+
+  /**
+   * Returns the tasks that ended in a thread, the task at its front, and the tasks that wait.
+   *
+   * @throws {SpoolProblem} `thread_not_found` if the thread has no task that Spool still keeps, and no hold.
+   */
+  strip(
+    threadId: string,
+    query: Omit<QueryOf<typeof routes.getThreadStrip>, 'threadId'> = {},
+    options?: CallOptions,
+  ) {
+    return this.transport.call(routes.getThreadStrip, { query: { ...query, threadId } }, options);
+  }
+
   /** Lists held threads, oldest hold first. */
   holds(query: QueryOf<typeof routes.listThreadHolds> = {}, options?: CallOptions) {
     return this.transport.call(routes.listThreadHolds, { query }, options);

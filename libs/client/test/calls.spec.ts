@@ -73,6 +73,8 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   listMembersByQuery: () => client.threads.members('..'),
   listThreadHistory: () => client.threads.history('customer-42'),
   listThreadHistoryByQuery: () => client.threads.history('..'),
+  listThreadStrips: () => client.threads.strips({ show: 'stuck' }),
+  getThreadStrip: () => client.threads.strip('customer-42'),
   listThreadHolds: () => client.threads.holds(),
   getNextTasks: () => client.queues.next('orders'),
   forecast: () => client.threads.forecast({ action: 'restart', ids: ['12'] }),

@@ -39,6 +39,7 @@ export * from './task-log.js';
 export * from './task-query.js';
 export * from './task-routes.js';
 export * from './task.js';
+export * from './thread-strip.js';
 export * from './thread.js';
 export * from './time.js';
 export * from './traces/parse-trace.js';

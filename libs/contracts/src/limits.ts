@@ -72,6 +72,15 @@ export const limits = {
   backlogTasks: 1_000_000,
   /** The tasks of a thread or a queue that a look ahead shows, and that a forecast plays. */
   lookAheadTasks: 100,
+  strips: 50,
+  defaultStrips: 20,
+  /** The tasks on each side of the front of a strip: in a list, and in the strip of one thread. */
+  stripTasks: 20,
+  oneStripTasks: 100,
+  /** How far a strip in a list looks back. */
+  stripHistoryMs: 7_200_000,
+  /** Up to here, a strip counts the tasks that run before a task. */
+  stripTasksCounted: 20_000,
   labelCharacters: 100,
   descriptionCharacters: 500,
   reasonCharacters: 500,

@@ -17,6 +17,7 @@ import { savedViewRoutes, searchRoutes } from './search.js';
 import { sessionRoutes } from './session.js';
 import { taskLogRoutes } from './task-log.js';
 import { taskRoutes } from './task-routes.js';
+import { threadStripRoutes } from './thread-strip.js';
 import { threadHoldRoutes, threadRoutes } from './thread.js';
 
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
@@ -29,6 +30,7 @@ export const routes = {
   ...joinRoutes,
   ...threadRoutes,
   ...threadHoldRoutes,
+  ...threadStripRoutes,
   ...forecastRoutes,
   ...deadTaskRoutes,
   ...operationRoutes,

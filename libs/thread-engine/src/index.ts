@@ -19,4 +19,5 @@ export * from './recurrence.js';
 export * from './repair.js';
 export * from './restart-order.js';
 export * from './room.js';
+export * from './stuck.js';
 export * from './thread.js';

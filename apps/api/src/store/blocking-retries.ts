@@ -15,7 +15,7 @@ export interface BlockingRetry {
 }
 
 /** Of each queue, so many tasks that are not due are read, and so many of the threads that they block. */
-const retriesRead = { tasks: 2_000, threads: 20 } as const;
+export const retriesRead = { tasks: 2_000, threads: 20 } as const;
 const selectPinnedHeads = `(
   SELECT h.id, h.queue_id, h.ready_at, h.thread_key, t.thread_id, t.scope_queue_id, t.size
   FROM (SELECT id, queue_id, ready_at, thread_key FROM tasks FORCE INDEX (tasks_ready)

@@ -46,8 +46,8 @@ const joinByTask = `${idTable} j STRAIGHT_JOIN failed_attempts a FORCE INDEX (PR
 const selectByTasks = `SELECT ${columns} FROM failed_attempts FORCE INDEX (PRIMARY) WHERE task_id IN (?) ORDER BY task_id, attempt`;
 const selectTokensByTask = `SELECT a.task_id, a.attempt, a.token FROM ${joinByTask} WHERE a.lapsed = 0`;
 const selectQueuesByTask = `SELECT DISTINCT a.queue_id FROM ${joinByTask} WHERE a.queue_id IS NOT NULL`;
-const selectLatestByTask = `
-  SELECT a.task_id, a.error_type, a.error_message FROM ${joinByTask}
+const selectLatestByTask = (stack = ''): string => `
+  SELECT a.task_id, a.error_type, a.error_message${stack} FROM ${joinByTask}
   WHERE a.attempt = (SELECT MAX(b.attempt) FROM failed_attempts b WHERE b.task_id = j.id)`;
 const deleteAttemptsByTask = `
   DELETE /* any order */ a, g FROM ${idTable} j
@@ -116,8 +116,23 @@ export const readLatestErrors = async (
   taskIds: readonly string[],
 ): Promise<Map<string, { type: string | null; message: string }>> => {
   if (taskIds.length === 0) return new Map();
-  const rows = await sql.rows<FailedAttemptRow>(selectLatestByTask, [idList(taskIds)]);
+  const rows = await sql.rows<FailedAttemptRow>(selectLatestByTask(), [idList(taskIds)]);
   return new Map(rows.map((row) => [row.task_id, { type: row.error_type, message: row.error_message }]));
+};
+
+/** The same with its stack trace. */
+export const readLatestTraces = async (
+  sql: Sql,
+  taskIds: readonly string[],
+): Promise<Map<string, { type: string | null; message: string; stack: string | null }>> => {
+  if (taskIds.length === 0) return new Map();
+  const rows = await sql.rows<FailedAttemptRow>(selectLatestByTask(', a.error_stack'), [idList(taskIds)]);
+  return new Map(
+    rows.map((row) => [
+      row.task_id,
+      { type: row.error_type, message: row.error_message, stack: row.error_stack },
+    ]),
+  );
 };
 
 /** The ids of the queues in which these tasks have failed. */

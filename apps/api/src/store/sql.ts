@@ -136,6 +136,10 @@ export const selectEach = async <Row>(
   return (await Promise.all(statements)).flat();
 };
 
+/** The pattern of LIKE for the bytes that begin with a text. */
+export const likePrefix = (prefix: string): Buffer =>
+  Buffer.from(`${prefix.replaceAll(/[\\%_]/g, String.raw`\$&`)}%`, 'utf8');
+
 /** Texts as the bytes of a VARBINARY key, each once, in the order of its index. */
 export const sortedBytes = (texts: Iterable<string>): Buffer[] =>
   [...new Set(texts)].map((text) => Buffer.from(text, 'utf8')).sort((left, right) => left.compare(right));

@@ -1,4 +1,5 @@
 /** The threads in which due tasks have waited for long, and what they wait for. */
+import { longWaitMs } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { batchesWithin, groupBy, indexBy } from '../shared/collections.js';
 import type { BlockingRetry } from './blocking-retries.js';
@@ -50,8 +51,6 @@ interface Known {
   readonly nowMs: number;
 }
 
-/** A task that waits longer than this is a problem. */
-export const longWaitMs = 5 * 60_000;
 /** The most that is read: waiting tasks per queue, threads of each kind of suspect, and members of a suspect. */
 const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
 /** Queues with more waiting tasks than one read covers share this sample. The walk finds their other stalls. */

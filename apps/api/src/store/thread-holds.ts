@@ -1,6 +1,15 @@
 import type { Hold } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
-import { type Condition, deletionByKey, hexOrNull, keyValues, msOrNull, valuesOf, whereOf } from './sql.js';
+import {
+  type Condition,
+  deletionByKey,
+  hexOrNull,
+  keyValues,
+  msOrNull,
+  valuesOf,
+  whereOf,
+  likePrefix,
+} from './sql.js';
 import type { ThreadIdentity } from './threads.js';
 
 /** The hold of a thread (R22). The lock of the thread guards it. */
@@ -124,6 +133,7 @@ export interface HoldSelection {
   readonly queueIds: readonly number[] | null;
   readonly keys: readonly string[] | null;
   readonly group: string | null;
+  readonly prefix?: string | null;
   readonly after: Pick<HoldRecord, 'heldAtMs' | 'key'> | null;
   readonly rows: number;
 }
@@ -131,13 +141,14 @@ export interface HoldSelection {
 /** Lists holds, oldest first, and counts those of all pages. */
 export const selectHolds = async (
   sql: Sql,
-  { queueIds, keys, group, after, rows }: HoldSelection,
+  { queueIds, keys, group, prefix = null, after, rows }: HoldSelection,
 ): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
   if (queueIds?.length === 0) return { holds: [], total: 0 };
   const conditions: Condition[] = [];
   if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
   if (keys !== null) conditions.push(['thread_key IN (?)', keyValues(keys)]);
   if (group !== null) conditions.push(['error_group = ?', Buffer.from(group, 'hex')]);
+  if (prefix !== null) conditions.push(['thread_id LIKE ?', likePrefix(prefix)]);
   const matching = `/* scan: holds are few */ FROM thread_holds WHERE ${whereOf(conditions)}`;
   const afterAt = new Date(after?.heldAtMs ?? 0);
   const [[counted], found] = await Promise.all([

@@ -1,7 +1,7 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { readCounters } from './counters.js';
 import { searchBudgetMs } from './dead-task-search.js';
-import { type Condition, keyList, keyTable, valuesOf, whereOf } from './sql.js';
+import { type Condition, keyList, keyTable, valuesOf, whereOf, likePrefix } from './sql.js';
 import { selectLiveTasks, type TaskRecord } from './task-views.js';
 import { type HoldRecord, readHolds } from './thread-holds.js';
 import { readEarliestOthers } from './earliest-members.js';
@@ -165,9 +165,6 @@ const maxThreadsOfPrefix = 5_000;
 const countPrefix = `
   SELECT COUNT(*) AS count FROM (
     SELECT 1 FROM threads ${prefixIndex} WHERE thread_id LIKE ? LIMIT ${maxThreadsOfPrefix + 1}) few`;
-
-const likePrefix = (prefix: string): Buffer =>
-  Buffer.from(`${prefix.replaceAll(/[\\%_]/g, String.raw`\$&`)}%`, 'utf8');
 
 /** The fastest index for a page: a rare prefix is looked up, a frequent one is filtered in the order of the list. */
 const indexFor = async (sql: Sql, { sort, threadId, prefix }: ThreadSelection): Promise<string> => {

@@ -190,6 +190,11 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     required: { threadId: 'customer-42' },
     query: { threadId: 'customer-42', queue: 'orders', from: span.from, ...paged },
   },
+  listThreadStrips: { query: { show: 'active', queue: 'orders', prefix: 'customer-', ...paged } },
+  getThreadStrip: {
+    required: byThread,
+    query: { ...byThread, queue: 'orders', taskId: '1' },
+  },
   listThreadHolds: { query: { ...byQueue, ...byThread, group: '0123456789abcdef', ...paged } },
   holdThread: { params: byThread, query: byQueue, body: { reason: 'audit', until: span.to } },
   holdThreadByBody: { query: byQueue, body: { ...byThread, reason: 'audit', until: span.to } },

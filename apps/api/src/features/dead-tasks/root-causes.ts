@@ -1,18 +1,10 @@
 /** Adds root causes to lists. They are read from the stored traces, so a deleted task leaves no copy of its text. */
-import { type DeadTask, type DeadTaskGroup, parseTrace, type RootCause, rootCauseOf } from '@spool/contracts';
+import type { DeadTask, DeadTaskGroup, RootCause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { listedMessage } from '../../shared/attempt-summary.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idsOf } from '../../shared/collections.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { type DeathError, readDeathErrors } from '../../store/death-errors.js';
-
-/** Undefined where the trace adds nothing to the reported error. */
-const listedCauseOf = (error: DeathError): RootCause | undefined => {
-  const [chain] = parseTrace(error.stack ?? '').chains;
-  const cause = rootCauseOf(error, chain);
-  if (chain.length === 1 && (cause.function ?? cause.place) === undefined) return undefined;
-  return { ...cause, message: listedMessage(cause.message) };
-};
+import { readDeathErrors } from '../../store/death-errors.js';
 
 export const tasksWithRootCauses = async (sql: Sql, tasks: readonly DeadTask[]): Promise<DeadTask[]> => {
   const causes = new Map<string, RootCause | undefined>();

@@ -5,8 +5,6 @@ import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
 
 /** A long wait is critical after this time. */
 export const criticalWaitMs = hourMs;
-/** A pause or a hold is a problem after this time, if tasks wait. */
-export const longPauseMs = hourMs;
 
 export type Check = (facts: ProblemFacts) => readonly HealthProblem[];
 

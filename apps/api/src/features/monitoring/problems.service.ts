@@ -6,6 +6,7 @@ import { stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { SharedRead } from '../../shared/shared-read.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { WaitingWalk } from '../../store/overdue-members.js';
@@ -21,23 +22,16 @@ import { leaseBoundsOf } from './lease-problems.js';
 import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
 
-/** Facts are kept for this many times the duration of their read, so that reading is a small part of the load. */
-const freshFactor = 20;
-const freshBoundsMs = { least: 1_000, most: 5_000 } as const;
 /** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
 const usualRunsFreshMs = 300_000;
 
 /** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
 @Injectable()
 export class ProblemFactsCache {
-  private latest: {
-    readonly facts: ProblemFacts;
-    readonly atMs: number;
-    readonly freshUntilMs: number;
-  } | null = null;
+  private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
+  private latest: { readonly facts: ProblemFacts; readonly atMs: number } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
   private readonly walk = new WaitingWalk();
-  private reading: Promise<ProblemFacts> | null = null;
   private readonly usualRuns = new Map<
     number,
     { readonly p95Ms: number | null; readonly freshUntilMs: number }
@@ -50,12 +44,8 @@ export class ProblemFactsCache {
   ) {}
 
   /** The facts of all queues. Concurrent callers share one read. */
-  async read(): Promise<ProblemFacts> {
-    if (this.latest !== null && performance.now() < this.latest.freshUntilMs) return this.latest.facts;
-    this.reading ??= this.readNow().finally(() => {
-      this.reading = null;
-    });
-    return await this.reading;
+  read(): Promise<ProblemFacts> {
+    return this.shared.read(() => this.readNow());
   }
 
   /** The facts of the last read; null when that is longer ago. */
@@ -66,7 +56,6 @@ export class ProblemFactsCache {
   private async readNow(): Promise<ProblemFacts> {
     await this.recorder.flushIfStale();
     const invalidSchedules = await this.invalidSchedules.read(this.database);
-    const startedMs = performance.now();
     await this.refreshUsualRuns();
     const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
     const stored = await this.database.read((sql) =>
@@ -79,9 +68,7 @@ export class ProblemFactsCache {
       (lease) => lease.expiresAtMs > stored.nowMs || this.grace?.covers(lease, stored.nowMs) !== true,
     );
     const facts = { ...stored, leases, invalidSchedules, oldestTransaction };
-    const endMs = performance.now();
-    const freshMs = Math.max(freshBoundsMs.least, (endMs - startedMs) * freshFactor);
-    this.latest = { facts, atMs: endMs, freshUntilMs: endMs + Math.min(freshBoundsMs.most, freshMs) };
+    this.latest = { facts, atMs: performance.now() };
     return facts;
   }
 

@@ -1,10 +1,10 @@
 /** The problems of queues whose ready tasks do not start, or start late. */
 import type { HealthProblemSeverity } from '@spool/contracts';
+import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/problem-facts.js';
 import { lowerBoundOf } from '../../store/queue-stats.js';
-import { longWaitMs } from '../../store/stalled-threads.js';
-import { type Check, criticalWaitMs, isFlowing, longPauseMs, ofQueue, sinceOf } from './check-parts.js';
+import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
 /** Workers may take this long to start. */

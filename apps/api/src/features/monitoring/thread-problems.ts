@@ -1,18 +1,11 @@
 /** The problems of due tasks that wait in their threads, behind something that does not run. */
 import type { HealthProblem } from '@spool/contracts';
+import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { groupBy, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
-import { type Blocker, longWaitMs, type StalledThread } from '../../store/stalled-threads.js';
-import {
-  type Check,
-  criticalWaitMs,
-  isFlowing,
-  longPauseMs,
-  ofQueue,
-  sinceOf,
-  sumOf,
-} from './check-parts.js';
+import type { Blocker, StalledThread } from '../../store/stalled-threads.js';
+import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords } from './problem-words.js';
 
 const undecidedText = ({ threads, deaths }: QueueFacts['holds']): string => {

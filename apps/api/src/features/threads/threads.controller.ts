@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
+import { StripsService } from './strips.service.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
 import { ThreadsService } from './threads.service.js';
 
@@ -10,7 +11,18 @@ export class ThreadsController {
   constructor(
     private readonly threads: ThreadsService,
     private readonly holds: ThreadHoldsService,
+    private readonly strips: StripsService,
   ) {}
+
+  @Serves(routes.listThreadStrips)
+  listStrips({ query, caller, reads }: Call<typeof routes.listThreadStrips>) {
+    return this.strips.list(query, caller, reads);
+  }
+
+  @Serves(routes.getThreadStrip)
+  getStrip({ query, caller, reads }: Call<typeof routes.getThreadStrip>) {
+    return this.strips.get(query, caller, reads);
+  }
 
   @Serves(routes.listThreads)
   list({ query, caller, reads }: Call<typeof routes.listThreads>) {

@@ -1,0 +1,88 @@
+import { Injectable } from '@nestjs/common';
+import { longWaitMs } from '@spool/thread-engine';
+import { ProblemFactsSource } from '../../core/problem-facts-source.js';
+import { Database } from '../../database/database.js';
+import { groupBy } from '../../shared/collections.js';
+import { SharedRead } from '../../shared/shared-read.js';
+import { retriesRead } from '../../store/blocking-retries.js';
+import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import { readClock } from '../../store/sql.js';
+import {
+  readThreadFronts,
+  sampleLeasedThreads,
+  sampleReadyThreads,
+  type ThreadFront,
+} from '../../store/thread-fronts.js';
+import { threadKeyOf } from '../../store/threads.js';
+
+export interface ActiveSample {
+  /** The time for which it says whether threads are stuck. */
+  readonly nowMs: number;
+  readonly facts: ProblemFacts;
+  readonly longTaskIds: ReadonlySet<string>;
+  readonly threads: readonly ThreadFront[];
+  /** By thread key, the queues whose tasks have waited long behind the front. */
+  readonly waitingQueueIds: ReadonlyMap<string, readonly number[]>;
+  /** The queues that may have more running or stuck threads than the sample has. */
+  readonly cut: Readonly<Record<'running' | 'stuck', ReadonlySet<number>>>;
+}
+
+const keyOf = ({ id, scopeQueueId }: { readonly id: string; readonly scopeQueueId: number }): string =>
+  threadKeyOf(scopeQueueId, id);
+
+export const longTaskIdsOf = ({ leases }: ProblemFacts): ReadonlySet<string> =>
+  new Set(leases.map(({ taskId }) => taskId));
+
+const mayHaveMoreStuck = (
+  { queues, retries, isComplete }: ProblemFacts,
+  cutReady: ReadonlySet<number>,
+): Set<number> => {
+  const blocked = groupBy(retries, ({ queueId }) => queueId);
+  const isCut = ({ id, oldestReadyAgeMs }: QueueFacts): boolean =>
+    (cutReady.has(id) && oldestReadyAgeMs > longWaitMs) || blocked.get(id)?.length === retriesRead.threads;
+  return new Set(queues.filter((queue) => !isComplete || isCut(queue)).map(({ id }) => id));
+};
+
+/** No index finds the threads that are stuck or running, so all consoles of a replica share a bounded sample of them. */
+@Injectable()
+export class ActiveThreads {
+  private readonly sample = new SharedRead<ActiveSample>({ factor: 50, leastMs: 250, mostMs: 5_000 });
+
+  constructor(
+    private readonly database: Database,
+    private readonly problems: ProblemFactsSource,
+  ) {}
+
+  async read(): Promise<ActiveSample> {
+    const facts = await this.problems.read();
+    return await this.sample.read(() => this.readNow(facts));
+  }
+
+  private readNow(facts: ProblemFacts): Promise<ActiveSample> {
+    const longTaskIds = longTaskIdsOf(facts);
+    const known = [...facts.stalls, ...facts.retries, ...facts.leases].flatMap(({ thread }) =>
+      thread === null ? [] : keyOf(thread),
+    );
+    const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
+    // The facts may be a few seconds old, so a queue that was empty then is read if it has workers.
+    const queueIds = facts.queues
+      .filter(({ tasks, workers }) => workers + tasks.ready + tasks.in_progress > 0)
+      .map(({ id }) => id);
+    return this.database.read(async (sql) => {
+      const [nowMs, leases, ready] = await Promise.all([
+        readClock(sql),
+        sampleLeasedThreads(sql, queueIds),
+        sampleReadyThreads(sql, queueIds),
+      ]);
+      const keys = new Set([...known, ...leases.keys, ...ready.keys]);
+      return {
+        nowMs,
+        facts,
+        longTaskIds,
+        threads: await readThreadFronts(sql, keys, longTaskIds, nowMs),
+        waitingQueueIds: new Map(stalls.map(([key, own]) => [key, own.map(({ queueId }) => queueId)])),
+        cut: { running: leases.cutQueueIds, stuck: mayHaveMoreStuck(facts, ready.cutQueueIds) },
+      };
+    });
+  }
+}

@@ -1,0 +1,55 @@
+/** Which threads of the sample a list of strips has, and in which order. */
+import type { ThreadStripQuery } from '@spool/contracts';
+import { stuckOf } from '@spool/thread-engine';
+import type { ThreadFront } from '../../store/thread-fronts.js';
+import type { ThreadIdentity } from '../../store/threads.js';
+import type { ActiveSample } from './active-threads.js';
+
+/** The parts of the list, in their order. The holds come from their table, and the rest from the sample. */
+export const parts = { held: 0, stuck: 1, running: 2, next: 3 } as const;
+
+export type StripPosition = readonly [part: number, sinceMs: number, key: string];
+
+export interface Listed {
+  readonly thread: ThreadIdentity;
+  readonly position: StripPosition;
+}
+
+export const comparePositions = (left: StripPosition, right: StripPosition): number =>
+  left[0] - right[0] || left[1] - right[1] || Number(left[2] > right[2]) - Number(left[2] < right[2]);
+
+/** Threads that make progress are in the order of their keys, which no start or end of a task changes. */
+const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null => {
+  const stuck = stuckOf(thread, nowMs);
+  if (stuck !== null) return [parts.stuck, stuck.sinceMs, thread.key];
+  const { front, nextDueAtMs, key } = thread;
+  if (front === null) return null;
+  if (front.startedAtMs !== null) return [parts.running, 0, key];
+  return Math.min(front.readyAtMs ?? Infinity, nextDueAtMs ?? Infinity) <= nowMs
+    ? [parts.next, 0, key]
+    : null;
+};
+
+/** `queueIds` is null for every queue. A hold that is listed under one of the queues is left to the part of the holds. */
+export const listSample = (
+  threads: readonly ThreadFront[],
+  { nowMs, waitingQueueIds }: Pick<ActiveSample, 'nowMs' | 'waitingQueueIds'>,
+  queueIds: readonly number[] | null,
+): Listed[] => {
+  const covered = queueIds && new Set(queueIds);
+  const isCovered = (id: number): boolean => covered?.has(id) ?? true;
+  return threads
+    .filter(({ holdQueueId }) => holdQueueId === null || !isCovered(holdQueueId))
+    .filter(({ key, front }) => [front?.queueId ?? 0, ...(waitingQueueIds.get(key) ?? [])].some(isCovered))
+    .flatMap((thread) => {
+      const position = positionOf(thread, nowMs);
+      return position === null ? [] : [{ thread, position }];
+    })
+    .sort((left, right) => comparePositions(left.position, right.position));
+};
+
+export const partsShown: Readonly<Record<Exclude<ThreadStripQuery['show'], 'all'>, readonly number[]>> = {
+  active: Object.values(parts),
+  stuck: [parts.held, parts.stuck],
+  running: [parts.running],
+};

@@ -1,0 +1,217 @@
+import { Injectable } from '@nestjs/common';
+import {
+  limits,
+  type OneStrip,
+  type OneStripQuery,
+  type ThreadStrip,
+  type ThreadStripPage,
+  type ThreadStripQuery,
+} from '@spool/contracts';
+import { ProblemFactsSource } from '../../core/problem-facts-source.js';
+import type { Reads } from '../../database/long-reads.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { indexBy } from '../../shared/collections.js';
+import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
+import { threadNotFound } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { readFinishedHours } from '../../store/finished-by-thread.js';
+import { threadScopeNamed, visibleQueueIds } from '../../store/queues.js';
+import { readClock } from '../../store/sql.js';
+import { countMembersAhead } from '../../store/strip-tasks.js';
+import { readTask } from '../../store/task-views.js';
+import {
+  hoursSince,
+  mostSampled,
+  readThreadFronts,
+  sampleThreadsOfPrefix,
+} from '../../store/thread-fronts.js';
+import { readHolds, selectHolds } from '../../store/thread-holds.js';
+import { hasMemberIn, searchThreads } from '../../store/thread-views.js';
+import { threadKeyOf } from '../../store/threads.js';
+import { type ActiveSample, ActiveThreads } from './active-threads.js';
+import {
+  comparePositions,
+  type Listed,
+  listSample,
+  parts,
+  partsShown,
+  type StripPosition,
+} from './strip-order.js';
+import { readStrips, toStripTask } from './strips.js';
+
+interface Selection extends Pick<ThreadStripQuery, 'show'> {
+  readonly prefix: string | null;
+  readonly queueIds: readonly number[] | null;
+  readonly after: StripPosition | null;
+  readonly rows: number;
+}
+
+interface Found {
+  readonly listed: readonly Listed[];
+  /** Where a search that ended early goes on. */
+  readonly searchedTo: StripPosition | null;
+}
+
+/** The sample may have missed a thread that somebody looks for, so the first threads of a prefix are read as well. */
+const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds }: Selection) => {
+  if (prefix === null) return { listed: listSample(sample.threads, sample, queueIds), isWhole: false };
+  const keys = await sampleThreadsOfPrefix(sql, prefix);
+  const read = await readThreadFronts(sql, keys, sample.longTaskIds, sample.nowMs);
+  const sampled = sample.threads.filter(({ threadId }) => threadId.startsWith(prefix));
+  const threads = [...indexBy([...sampled, ...read], ({ key }) => key).values()];
+  return { listed: listSample(threads, sample, queueIds), isWhole: keys.length < mostSampled.ofPrefix };
+};
+
+const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) => {
+  const { show, prefix, queueIds, after, rows } = selection;
+  const shown = show === 'all' ? [] : partsShown[show];
+  const listsHolds = shown.includes(parts.held) && (after?.[0] ?? parts.held) === parts.held;
+  const [{ holds, total }, candidates] = await Promise.all([
+    selectHolds(sql, {
+      queueIds,
+      prefix,
+      keys: null,
+      group: null,
+      after: after && { heldAtMs: after[1], key: after[2] },
+      rows: listsHolds ? rows : 0,
+    }),
+    readCandidates(sql, sample, selection),
+  ]);
+  const countOf = (part: number): number =>
+    candidates.listed.filter(({ position }) => position[0] === part).length;
+  const isCut = (cut: ReadonlySet<number>): boolean =>
+    !candidates.isWhole && (queueIds === null ? cut.size > 0 : queueIds.some((id) => cut.has(id)));
+  const rest = candidates.listed.filter(
+    ({ position }) =>
+      shown.includes(position[0]) && (after === null || comparePositions(position, after) > 0),
+  );
+  const held = holds.map((hold): Listed => ({
+    thread: hold,
+    position: [parts.held, hold.heldAtMs, hold.key],
+  }));
+  return {
+    listed: [...held, ...rest].slice(0, rows),
+    searchedTo: null,
+    stuck: { count: total + countOf(parts.stuck), isAtLeast: isCut(sample.cut.stuck) },
+    running: { count: countOf(parts.running), isAtLeast: isCut(sample.cut.running) },
+  };
+};
+
+const findAll = async (sql: Sql, { prefix, queueIds, after, rows }: Selection): Promise<Found> => {
+  const { threads, searchedTo } = await searchThreads(sql, {
+    sort: 'oldest',
+    threadId: null,
+    prefix,
+    queueIds,
+    after: after && [after[1], after[2]],
+    rows,
+  });
+  return {
+    listed: threads.map((thread) => ({ thread, position: [0, thread.createdAtMs, thread.key] })),
+    searchedTo: searchedTo && [0, ...searchedTo],
+  };
+};
+
+const idOf = (task: ThreadStrip['front'] | ThreadStrip['waiting'][number]): string | null =>
+  task === null || 'hidden' in task ? null : task.id;
+
+const isEmpty = ({ ended, front, hold }: ThreadStrip): boolean =>
+  ended.length === 0 && front === null && hold === null;
+
+/** A caller who has no live task and no hold in a thread learns nothing about the thread's present. */
+const withinReach = async (
+  sql: Sql,
+  strip: ThreadStrip,
+  key: string,
+  queueIds: readonly number[] | null,
+): Promise<ThreadStrip> => {
+  if (queueIds === null || (await hasMemberIn(sql, key, queueIds))) return strip;
+  const holdQueueId = (await readHolds(sql, [key])).get(key)?.queueId;
+  if (holdQueueId !== undefined && queueIds.includes(holdQueueId)) return strip;
+  return { ...strip, front: null, waiting: [], moreWaiting: 0, hold: null, stuck: null };
+};
+
+const readOutside = async (
+  sql: Sql,
+  strip: ThreadStrip,
+  { threadKey, taskId, caller }: { threadKey: string; taskId: string; caller: Caller },
+): Promise<OneStrip['outside']> => {
+  if ([...strip.ended, strip.front, ...strip.waiting].some((task) => idOf(task) === taskId)) return undefined;
+  const task = await readTask(sql, taskId);
+  if (task?.threadKey !== threadKey || !coversQueue(caller, task.queue)) return undefined;
+  const shown = toStripTask({ ...task, startedAtMs: task.completion?.startedAtMs ?? null }, task.queue);
+  if (task.state !== 'ENQUEUED') return { task: shown };
+  const most = limits.stripTasksCounted;
+  const ahead = await countMembersAhead(sql, { threadKey, frontId: idOf(strip.front) }, task, most);
+  return { task: shown, ahead: ahead < most ? ahead : undefined };
+};
+
+@Injectable()
+export class StripsService {
+  constructor(
+    private readonly cursors: Cursors,
+    private readonly active: ActiveThreads,
+    private readonly problems: ProblemFactsSource,
+  ) {}
+
+  /** Throws `queue_not_found`. */
+  async list(query: ThreadStripQuery, caller: Caller, reads: Reads): Promise<ThreadStripPage> {
+    const page = this.cursors.page('thread-strips', query, [numberValue, timeValue, hexValue]);
+    const sample = await this.active.read();
+    return await reads.readSnapshot(async (sql) => {
+      const [nowMs, queueIds] = await Promise.all([
+        readClock(sql),
+        visibleQueueIds(sql, caller, query.queue),
+      ]);
+      const selection = {
+        show: query.show,
+        prefix: query.prefix ?? null,
+        queueIds,
+        after: page.after,
+        rows: page.rows,
+      };
+      const { stuck, running, ...active } = await findActive(sql, { ...sample, nowMs }, selection);
+      const { listed, searchedTo } = query.show === 'all' ? await findAll(sql, selection) : active;
+      const { items, nextCursor } = page.of(
+        listed,
+        ({ thread }) => thread,
+        ({ position }) => [...position],
+        searchedTo && [...searchedTo],
+      );
+      const fromMs = nowMs - limits.stripHistoryMs;
+      const period = { fromMs, hours: hoursSince(fromMs, nowMs) };
+      const strips = await readStrips(sql, items, {
+        caller,
+        facts: sample.facts,
+        nowMs,
+        period,
+        tasks: limits.stripTasks,
+      });
+      return { items: strips, nextCursor, stuck, running, checkedAt: isoTime(nowMs) };
+    });
+  }
+
+  /** A thread that has ended has a strip as long as its tasks are kept. Throws `thread_not_found`, `queue_not_found`. */
+  async get({ threadId, queue, taskId }: OneStripQuery, caller: Caller, reads: Reads): Promise<OneStrip> {
+    const facts = await this.problems.read();
+    return await reads.readSnapshot(async (sql) => {
+      const [scopeQueueId, queueIds, nowMs, hours] = await Promise.all([
+        threadScopeNamed(sql, caller, queue),
+        visibleQueueIds(sql, caller, undefined),
+        readClock(sql),
+        readFinishedHours(sql),
+      ]);
+      const key = threadKeyOf(scopeQueueId, threadId);
+      const read = { caller, facts, nowMs, period: { fromMs: 0, hours }, tasks: limits.oneStripTasks };
+      const [whole] = await readStrips(sql, [{ key, threadId, scopeQueueId }], read);
+      const strip = whole && (await withinReach(sql, whole, key, queueIds));
+      const outside =
+        strip === undefined || taskId === undefined
+          ? undefined
+          : await readOutside(sql, strip, { threadKey: key, taskId, caller });
+      if (strip === undefined || (isEmpty(strip) && outside === undefined)) throw threadNotFound(threadId);
+      return { ...strip, outside, checkedAt: isoTime(nowMs) };
+    });
+  }
+}

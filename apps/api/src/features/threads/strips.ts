@@ -1,0 +1,189 @@
+/** Reads the strips of threads. The number of statements does not depend on the number of threads. */
+import type { RootCause, StripTask, StuckReason, ThreadStrip } from '@spool/contracts';
+import { type Stuck, stuckOf } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { indexBy } from '../../shared/collections.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
+import { isoTime } from '../../shared/time.js';
+import { readLatestTraces } from '../../store/failed-attempts.js';
+import type { ProblemFacts } from '../../store/problem-facts.js';
+import { listQueues, type QueueRecord } from '../../store/queues.js';
+import { type Period, readFirstMembers, readLastEnded, type StripRecord } from '../../store/strip-tasks.js';
+import { readTasksInAnyState, type TaskRecord } from '../../store/task-views.js';
+import { readThreadFronts, type ThreadFront } from '../../store/thread-fronts.js';
+import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
+import type { ThreadIdentity } from '../../store/threads.js';
+import { readRequestedTypes } from '../../store/workers.js';
+import { longTaskIdsOf } from './active-threads.js';
+
+export interface StripRead {
+  readonly caller: Caller;
+  readonly facts: ProblemFacts;
+  readonly nowMs: number;
+  readonly period: Period;
+  /** The most tasks on each side of the front. */
+  readonly tasks: number;
+}
+
+export const toStripTask = (task: StripRecord, queue: string): StripTask => ({
+  id: task.id,
+  queue,
+  type: task.type,
+  state: task.state,
+  attempt: task.attempt,
+  scheduledAt: isoTime(task.scheduledAtMs),
+  startedAt: task.startedAtMs === null ? undefined : isoTime(task.startedAtMs),
+  endedAt: task.endedAtMs === null ? undefined : isoTime(task.endedAtMs),
+});
+
+interface Parts {
+  readonly thread: ThreadIdentity;
+  readonly state: ThreadFront | undefined;
+  readonly hold: HoldRecord | undefined;
+  readonly front: TaskRecord | undefined;
+  /** Whether the dead task of the hold has left the dead tasks. */
+  readonly isDeadTaskGone: boolean;
+  readonly stuck: Stuck | null;
+}
+
+const readParts = async (sql: Sql, threads: readonly ThreadIdentity[], read: StripRead): Promise<Parts[]> => {
+  const keys = threads.map(({ key }) => key);
+  const [fronts, holds] = await Promise.all([
+    readThreadFronts(sql, keys, longTaskIdsOf(read.facts), read.nowMs),
+    readHolds(sql, keys),
+  ]);
+  const ids = [
+    ...fronts.flatMap(({ front }) => front?.id ?? []),
+    ...[...holds.values()].flatMap(({ deadTaskId }) => deadTaskId ?? []),
+  ];
+  const tasks = indexBy(ids.length === 0 ? [] : await readTasksInAnyState(sql, ids), ({ id }) => id);
+  const states = indexBy(fronts, ({ key }) => key);
+  return threads.map((thread) => {
+    const [state, hold] = [states.get(thread.key), holds.get(thread.key)];
+    const current = tasks.get(state?.front?.id ?? '');
+    const dead = tasks.get(hold?.deadTaskId ?? '');
+    const isDead = dead?.state === 'DEAD';
+    return {
+      thread,
+      state,
+      hold,
+      front: isDead && current?.state !== 'IN_PROGRESS' ? dead : current,
+      isDeadTaskGone: !isDead,
+      stuck:
+        hold === undefined
+          ? state === undefined
+            ? null
+            : stuckOf(state, read.nowMs)
+          : { kind: 'held', sinceMs: hold.heldAtMs },
+    };
+  });
+};
+
+/** Why the ready task of each stuck thread does not start, by task id. */
+const readWaitReasons = async (
+  sql: Sql,
+  ready: readonly TaskRecord[],
+  { queues }: ProblemFacts,
+): Promise<Map<string, StuckReason>> => {
+  const factsOf = indexBy(queues, ({ id }) => id);
+  const unhandled = [...new Set(ready.map(({ queueId }) => queueId))].filter(
+    (id) => (factsOf.get(id)?.unhandledTasks ?? 0) > 0,
+  );
+  const requested = new Map(
+    await Promise.all(unhandled.map(async (id) => [id, await readRequestedTypes(sql, id)] as const)),
+  );
+  const reasonOf = ({ queueId, phase, type }: TaskRecord): StuckReason => {
+    const [queue, types] = [factsOf.get(queueId), requested.get(queueId)];
+    if (phase === 'paused') return 'paused';
+    if (queue === undefined) return 'ready';
+    if (queue.openBreaker !== null) return 'open-breaker';
+    if (queue.workers + queue.tasks.in_progress === 0) return 'no-workers';
+    return typeof types === 'object' && !types.has(type) ? 'no-worker-for-type' : 'ready';
+  };
+  return new Map(ready.map((task) => [task.id, reasonOf(task)]));
+};
+
+const readRootCauses = async (
+  sql: Sql,
+  tasks: readonly TaskRecord[],
+): Promise<Map<string, RootCause | undefined>> => {
+  const failed = tasks.filter(({ error }) => error !== null);
+  const traces = await readLatestTraces(
+    sql,
+    failed.map(({ id }) => id),
+  );
+  return new Map(
+    failed.map(({ id, error }) => {
+      const trace = traces.get(id);
+      // A task that expired died of another error than its last attempt.
+      return [id, trace !== undefined && trace.type === error?.type ? listedCauseOf(trace) : undefined];
+    }),
+  );
+};
+
+interface Found {
+  readonly queues: ReadonlyMap<number, QueueRecord>;
+  readonly members: ReadonlyMap<string, StripRecord[]>;
+  readonly ended: ReadonlyMap<string, StripRecord[]>;
+  readonly reasons: ReadonlyMap<string, StuckReason>;
+  readonly causes: ReadonlyMap<string, RootCause | undefined>;
+}
+
+const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead): ThreadStrip => {
+  const { thread, state, hold, front, stuck } = parts;
+  const shown = (task: StripRecord): StripTask | null => {
+    const queue = found.queues.get(task.queueId)?.name;
+    return queue !== undefined && coversQueue(caller, queue) ? toStripTask(task, queue) : null;
+  };
+  const isBeside = ({ id }: StripRecord): boolean => id !== front?.id;
+  const ended = (found.ended.get(thread.key) ?? []).filter(isBeside).flatMap((task) => shown(task) ?? []);
+  const waiting = (found.members.get(thread.key) ?? []).filter(isBeside).slice(0, most);
+  const behind = (state?.size ?? 0) - Number(front !== undefined && front.state !== 'DEAD');
+  const queueIds = coversEveryQueue(caller)
+    ? null
+    : [...found.queues.values()].filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
+  const goneIds = new Set(parts.isDeadTaskGone ? [hold?.deadTaskId ?? '0'] : []);
+  const isShown = front !== undefined && coversQueue(caller, front.queue);
+  return {
+    threadId: thread.threadId,
+    queue: found.queues.get(thread.scopeQueueId)?.name ?? null,
+    ended: ended.slice(-most),
+    hasMoreEnded: ended.length > most,
+    front: isShown ? toTaskSummaryResponse(front) : front === undefined ? null : { hidden: true },
+    rootCause: found.causes.get(front?.id ?? ''),
+    waiting: waiting.map((task) => shown(task) ?? { hidden: true }),
+    moreWaiting: Math.max(0, behind - waiting.length),
+    hold: hold === undefined ? null : toHoldResponse(hold, queueIds, goneIds),
+    stuck: stuck && {
+      reason: found.reasons.get(front?.id ?? '') ?? stuck.kind,
+      since: isoTime(stuck.sinceMs),
+    },
+  };
+};
+
+/** Needs a snapshot, because tasks move between the tables. A thread that has ended has only `ended`. */
+export const readStrips = async (
+  sql: Sql,
+  threads: readonly ThreadIdentity[],
+  read: StripRead,
+): Promise<ThreadStrip[]> => {
+  if (threads.length === 0) return [];
+  const keys = threads.map(({ key }) => key);
+  // The front may be among the tasks of either side, and one more ended task shows that there are more.
+  const [all, queues, members, ended] = await Promise.all([
+    readParts(sql, threads, read),
+    listQueues(sql),
+    readFirstMembers(sql, keys, read.tasks + 1),
+    readLastEnded(sql, keys, read.period, read.tasks + 2),
+  ]);
+  const frontsOf = (some: readonly Parts[]): TaskRecord[] =>
+    some.flatMap(({ front }) => (front !== undefined && coversQueue(read.caller, front.queue) ? front : []));
+  const [reasons, causes] = await Promise.all([
+    readWaitReasons(sql, frontsOf(all.filter(({ stuck }) => stuck?.kind === 'ready')), read.facts),
+    readRootCauses(sql, frontsOf(all)),
+  ]);
+  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, reasons, causes };
+  return all.map((parts) => toStrip(parts, found, read));
+};

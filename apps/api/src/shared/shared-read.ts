@@ -1,0 +1,38 @@
+/** A result is kept for `factor` times the duration of its read, so that reading is a small part of the load. */
+export interface Freshness {
+  readonly factor: number;
+  readonly leastMs: number;
+  readonly mostMs: number;
+}
+
+/** One costly read for all callers that ask at about the same time. A failure is not kept. */
+export class SharedRead<Result> {
+  private result: Promise<Result> | null = null;
+  private freshUntilMs = Infinity;
+
+  constructor(private readonly freshness: Freshness) {}
+
+  get isStale(): boolean {
+    return performance.now() >= this.freshUntilMs;
+  }
+
+  read(readNow: () => Promise<Result>): Promise<Result> {
+    if (this.result === null || this.isStale) this.result = this.timed(readNow);
+    return this.result;
+  }
+
+  private async timed(readNow: () => Promise<Result>): Promise<Result> {
+    const { factor, leastMs, mostMs } = this.freshness;
+    const startedMs = performance.now();
+    this.freshUntilMs = Infinity;
+    try {
+      const result = await readNow();
+      const endMs = performance.now();
+      this.freshUntilMs = endMs + Math.min(mostMs, Math.max(leastMs, (endMs - startedMs) * factor));
+      return result;
+    } catch (error) {
+      this.freshUntilMs = 0;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,132 @@
+import { z } from 'zod';
+import { limits } from './limits.js';
+import { pageOf, paging } from './paging.js';
+import { route } from './route.js';
+import { queueName, taskId, threadId, wholeNumberText } from './scalars.js';
+import { taskSummary } from './task.js';
+import { hiddenMember, threadHold, threadMember, threadSummary } from './thread.js';
+import { timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
+
+/** A task before or behind the front of a strip. */
+export const stripTask = z.object({
+  ...taskSummary.pick({ id: true, queue: true, type: true, state: true, attempt: true, scheduledAt: true })
+    .shape,
+  startedAt: timestampOut.optional().describe('When the attempt that completed the task started.'),
+  endedAt: timestampOut.optional().describe('When the task ended. Absent while the task waits.'),
+});
+export type StripTask = z.infer<typeof stripTask>;
+
+/** Why a thread makes no progress. */
+export const stuckReason = z
+  .enum(['held', 'retry', 'long-run', 'paused', 'open-breaker', 'no-workers', 'no-worker-for-type', 'ready'])
+  .describe(
+    '`held`: the thread is on hold. `retry`: due tasks have waited for five minutes behind a retry. ' +
+      '`long-run`: tasks wait behind a run that takes unusually long. ' +
+      'With the other reasons, the first task has been ready for five minutes, or for an hour in a paused queue. ' +
+      '`ready` means that it waits for a free worker or for a limit.',
+  );
+export type StuckReason = z.infer<typeof stuckReason>;
+
+/** A thread in running order: what ended, the task at the front, and what waits. */
+export const threadStrip = z.object({
+  ...threadSummary.pick({ threadId: true, queue: true }).shape,
+  ended: z
+    .array(stripTask)
+    .describe('The latest tasks that completed, are dead or were forwarded, oldest first.'),
+  hasMoreEnded: z.boolean().describe('Whether earlier tasks of the period are left out.'),
+  front: threadMember
+    .nullable()
+    .describe(
+      'The running task, or else the dead task that holds the thread, or else the task that runs next. Null if there is none.',
+    ),
+  rootCause: rootCause
+    .optional()
+    .describe(
+      'The root cause of the `error` of `front`. Absent if the stack trace adds nothing to the error.',
+    ),
+  waiting: z
+    .array(z.union([stripTask, hiddenMember]))
+    .describe('The first tasks behind `front`, in running order.'),
+  moreWaiting: z.int().describe('How many further tasks wait.'),
+  hold: threadHold.nullable(),
+  stuck: z
+    .object({ reason: stuckReason, since: timestampOut })
+    .nullable()
+    .describe('Why the thread makes no progress, and since when. Null if the thread is not stuck.'),
+});
+export type ThreadStrip = z.infer<typeof threadStrip>;
+
+const stripCount = z.object({
+  count: z.int(),
+  isAtLeast: z.boolean().describe('True if Spool has looked at only a sample, so that there may be more.'),
+});
+
+/** A page of strips, with the numbers of all threads that match the filter. */
+export const threadStripPage = z.object({
+  ...pageOf(threadStrip).shape,
+  stuck: stripCount,
+  running: stripCount,
+  checkedAt: timestampOut.describe('When the strips were read, by the clock of their other times.'),
+});
+export type ThreadStripPage = z.infer<typeof threadStripPage>;
+
+export const threadStripQuery = z.strictObject({
+  show: z
+    .enum(['active', 'stuck', 'running', 'all'])
+    .default('active')
+    .describe(
+      '`active` lists the held threads, the other stuck threads, the running threads, and then a sample of those whose next task is ready or being retried. ' +
+        '`all` lists every thread that has a task, oldest first.',
+    ),
+  queue: queueName.optional(),
+  prefix: threadId.optional().describe('The text with which the thread id begins.'),
+  limit: wholeNumberText('limit', 1, limits.strips)
+    .default(limits.defaultStrips)
+    .describe(
+      `The largest number of strips in the page, from 1 to ${limits.strips}. The default is ${limits.defaultStrips}.`,
+    ),
+  cursor: paging.cursor,
+});
+export type ThreadStripQuery = z.output<typeof threadStripQuery>;
+
+export const oneStripQuery = z.strictObject({
+  threadId,
+  queue: queueName.optional().describe('The queue of the thread, if that queue has `threadScope: "queue"`.'),
+  taskId: taskId.optional().describe('A task to return as `outside` if the strip does not reach it.'),
+});
+export type OneStripQuery = z.output<typeof oneStripQuery>;
+
+/** The strip of one thread, which is longer than a strip in a list. */
+export const oneStrip = z.object({
+  ...threadStrip.shape,
+  outside: z
+    .object({
+      task: stripTask,
+      ahead: z
+        .int()
+        .optional()
+        .describe(
+          `For a task that waits, how many waiting tasks run before it. Absent if they are ${limits.stripTasksCounted} or more.`,
+        ),
+    })
+    .optional()
+    .describe('The task of `taskId`, if it belongs to the thread and is not among the tasks above.'),
+  checkedAt: threadStripPage.shape.checkedAt,
+});
+export type OneStrip = z.infer<typeof oneStrip>;
+
+export const threadStripRoutes = {
+  listThreadStrips: route('GET', '/v1/thread-strips', {
+    permission: ['read'],
+    summary: 'List threads with their recent and waiting tasks, stuck threads first',
+    query: threadStripQuery,
+    responses: { 200: threadStripPage },
+  }),
+  getThreadStrip: route('GET', '/v1/thread-strip', {
+    permission: ['read'],
+    summary: 'Get the ended and waiting tasks of a thread, and why it is stuck',
+    query: oneStripQuery,
+    responses: { 200: oneStrip },
+  }),
+};

@@ -1,0 +1,48 @@
+/** Whether a thread is stuck, by the same times after which a wait is a problem. */
+
+/** A task that waits longer than this is a problem. */
+export const longWaitMs = 5 * 60_000;
+/** A pause or a hold is deliberate, so it is a problem only after this time. */
+export const longPauseMs = 3_600_000;
+
+/** The current member of a thread. */
+export interface FrontState {
+  /** Null unless it is running. */
+  readonly startedAtMs: number | null;
+  /** Null unless it is eligible. */
+  readonly readyAtMs: number | null;
+  readonly enqueuedAtMs: number;
+  readonly isQueuePaused: boolean;
+  readonly isRunLong: boolean;
+}
+
+export interface ThreadState {
+  readonly heldAtMs: number | null;
+  readonly front: FrontState | null;
+  readonly size: number;
+  /** When the next member behind the front became due. */
+  readonly nextDueAtMs: number | null;
+  /** The end of its latest task, if that is known. */
+  readonly lastEndedAtMs: number | null;
+}
+
+export interface Stuck {
+  readonly kind: 'held' | 'retry' | 'long-run' | 'ready';
+  readonly sinceMs: number;
+}
+
+export const stuckOf = (thread: ThreadState, nowMs: number): Stuck | null => {
+  const { heldAtMs, front, nextDueAtMs, lastEndedAtMs } = thread;
+  if (heldAtMs !== null) return { kind: 'held', sinceMs: heldAtMs };
+  if (front === null) return null;
+  if (front.startedAtMs !== null)
+    return front.isRunLong && thread.size > 1 ? { kind: 'long-run', sinceMs: front.startedAtMs } : null;
+  if (front.readyAtMs === null) return null;
+  const isDue = front.readyAtMs <= nowMs;
+  const dueAtMs = isDue ? Math.max(front.readyAtMs, front.enqueuedAtMs) : nextDueAtMs;
+  if (dueAtMs === null) return null;
+  // In a backlog, a task has been due for long when its turn comes. Its thread still makes progress.
+  const sinceMs = Math.max(dueAtMs, lastEndedAtMs ?? 0);
+  const isLong = nowMs - sinceMs > (front.isQueuePaused ? longPauseMs : longWaitMs);
+  return isLong ? { kind: isDue ? 'ready' : 'retry', sinceMs } : null;
+};
