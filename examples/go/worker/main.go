@@ -21,6 +21,9 @@ import (
 
 const poll = 5 * time.Second
 
+// After an outage, Spool still takes calls for an expired lease.
+const outage = 5 * time.Minute
+
 var (
 	queue = "/v1/queues/" + os.Getenv("SPOOL_QUEUE")
 	lease time.Duration
@@ -105,7 +108,7 @@ func repeat(deadline time.Time, try func(timeout time.Duration) error) error {
 }
 
 func send(path string, body object) error {
-	return repeat(time.Now().Add(lease), func(timeout time.Duration) error {
+	return repeat(time.Now().Add(lease+outage), func(timeout time.Duration) error {
 		_, err := call(path, body, timeout, "")
 		return err
 	})
@@ -159,7 +162,7 @@ func (t *task) keepalive(deadline time.Time) error {
 // report completes or fails the task, and returns the next one from the same call.
 func (t *task) report(stopping context.Context, outcome string, item object) (next *task, err error) {
 	item["id"], item["leaseToken"] = t.ID, t.LeaseToken
-	err = repeat(time.Now().Add(lease), func(timeout time.Duration) (err error) {
+	err = repeat(time.Now().Add(lease+outage), func(timeout time.Duration) (err error) {
 		body := object{outcome: []object{item}}
 		if stopping.Err() == nil {
 			body["dequeue"] = wanted(0)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Grace, graceAfterCommit, graceAfterOutage, graceAtStart, isInGrace } from './grace.js';
+import { type Grace, graceAfterCommit, graceAfterFailover, graceAtStart, isInGrace } from './grace.js';
 
 const oldMs = 3_600_000;
 const started = graceAtStart(30_000, 0);
@@ -40,8 +40,17 @@ describe('The grace for leases (R7)', () => {
     expect(isInGrace(healthy, 0, 105_001)).toBe(true);
   });
 
-  it('starts after an outage without a gap', () => {
-    expect(keepsOldLease(graceAfterOutage(healthy, 100_001))).toBe(true);
+  it('starts after a failover without a gap', () => {
+    expect(keepsOldLease(graceAfterFailover(healthy, 100_001))).toBe(true);
+  });
+
+  it('uses no renewal for a failover and its gap', () => {
+    const changeFirst = graceAfterCommit(graceAfterFailover(healthy, 140_000), 160_000);
+    const commitFirst = graceAfterFailover(graceAfterCommit(healthy, 160_000), 165_000);
+    expect([changeFirst, commitFirst]).toMatchObject([
+      { startedAtMs: 160_000, renewals: 0 },
+      { startedAtMs: 160_000, renewals: 0 },
+    ]);
   });
 
   it('never applies with a length of 0', () => {

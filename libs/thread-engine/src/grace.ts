@@ -28,7 +28,7 @@ const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
   nowMs - committedAtMs > longestCommitGapMs;
 
 /** Outages are in a row until the replica has worked for a while without a grace, and so could end leases. */
-export const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
+const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
   const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
   if (grace.committedAtMs - freeFromMs >= longestCommitGapMs) return graceAtStart(grace.lengthMs, nowMs);
   const recovered = { ...grace, committedAtMs: nowMs, recoveredAtMs: nowMs };
@@ -40,6 +40,12 @@ export const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
 /** Only a commit ends an outage, because a database that is read-only or cannot commit still answers reads. */
 export const graceAfterCommit = (grace: Grace, nowMs: number): Grace =>
   isInOutage(grace, nowMs) ? graceAfterOutage(grace, nowMs) : { ...grace, committedAtMs: nowMs };
+
+/** A failover that also leaves a gap between commits is one outage, in whichever order the replica notices the two. */
+export const graceAfterFailover = (grace: Grace, nowMs: number): Grace =>
+  isInOutage(grace, nowMs) || nowMs - grace.startedAtMs <= longestCommitGapMs
+    ? grace
+    : graceAfterOutage(grace, nowMs);
 
 /** Whether an expired lease of this age must stay. A lease that began during the grace has seen no outage. */
 export const isInGrace = (grace: Grace, leaseAgeMs: number, nowMs: number): boolean => {

@@ -2,7 +2,7 @@ import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common'
 import {
   type Grace,
   graceAfterCommit,
-  graceAfterOutage,
+  graceAfterFailover,
   graceAtStart,
   isInGrace,
 } from '@spool/thread-engine';
@@ -39,9 +39,9 @@ export class LeaseGrace implements OnApplicationBootstrap {
     return isInGrace(this.grace, nowMs - startedAtMs, performance.now());
   }
 
-  /** For an outage that may leave no gap between commits, such as a move to a server that lacks the last keepalives. */
-  noteOutage(): void {
-    if (this.grace.lengthMs > 0) this.advance(graceAfterOutage);
+  /** A change of server may leave no gap between commits. */
+  noteFailover(): void {
+    if (this.grace.lengthMs > 0) this.advance(graceAfterFailover);
   }
 
   /** Commits a marker, unless another commit is younger than `ageMs`. Throws if the database takes no writes. */

@@ -17,7 +17,7 @@ export class FollowPrimary implements Job {
   ) {
     // The new server may lack the last keepalives, or a raise of the schema's floor.
     primary.onChange(() => {
-      grace.noteOutage();
+      grace.noteFailover();
       transactions.cache.features.clear();
     });
   }
