@@ -9,7 +9,7 @@ import {
 } from '@spool/contracts';
 import { CopyText } from '../../components/buttons.js';
 import { ErrorSummary, ErrorText, IsolatedText } from '../../components/text.js';
-import { StackTrace } from './stack-trace.js';
+import { StackTrace } from '../../components/stack-trace.js';
 import './task-error.css';
 
 /** Returns the last error of a task. Only the history contains the stack, but an expiry is no attempt. */

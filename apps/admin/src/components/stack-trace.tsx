@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { VisibleText } from '../../components/text.js';
+import { VisibleText } from './text.js';
 import { type TraceBlock, traceBlocksOf } from './trace-blocks.js';
 
 const Block = ({ block: { kind, lines, frames } }: { readonly block: TraceBlock }) => {
