@@ -141,6 +141,10 @@ const served =
     whole((await reader.text(path, query)).length > 0, true);
 
 const otherPages = (shape: DayShape): Questions => ({
+  // It comes first, so that it also pays for the facts of the problems.
+  'strips of threads': filled('/v1/thread-strips'),
+  'strips of all threads': filled('/v1/thread-strips', { show: 'all' }),
+  'strip of the hot thread': served('/v1/thread-strip', { threadId: hotThread }),
   queues: filled('/v1/queues'),
   'a queue': served(`/v1/queues/${largeQueue}`),
   'backlog of a queue': served(`/v1/queues/${largeQueue}/backlog`),
