@@ -129,6 +129,20 @@ export class Operations {
     return this.transport.call(routes.resumeOperation, { params: { id }, body: {} }, options);
   }
 
+  /** Tries more tasks of an error group that its canary has stopped, or restarts the rest of the group anyway. */
+  resumeGroup(
+    id: string,
+    group: string,
+    request: BodyOf<typeof routes.resumeOperationGroup>,
+    options?: CallOptions,
+  ) {
+    return this.transport.call(
+      routes.resumeOperationGroup,
+      { params: { id, group }, body: request },
+      options,
+    );
+  }
+
   /** Stops an operation, and keeps the changes that it has made. */
   cancel(id: string, options?: CallOptions) {
     return this.transport.call(routes.cancelOperation, { params: { id }, body: {} }, options);

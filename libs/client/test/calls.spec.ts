@@ -96,6 +96,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   getOperation: () => client.operations.get('17'),
   listOperationTasks: () => client.operations.tasks('17', { outcome: 'failed' }),
   pauseOperation: () => client.operations.pause('17'),
+  resumeOperationGroup: () => client.operations.resumeGroup('17', '0123456789abcdef', { restart: 'canary' }),
   resumeOperation: () => client.operations.resume('17'),
   cancelOperation: () => client.operations.cancel('17'),
   undoOperation: () => client.operations.undo('17'),

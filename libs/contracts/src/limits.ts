@@ -167,4 +167,5 @@ export const limits = {
   untypedCount: 100,
   operationRatePerSecond: 10_000,
   operationCanary: 1_000,
+  operationGroups: 1_000,
 } as const;

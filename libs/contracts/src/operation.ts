@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { deadTaskFilter } from './dead-task.js';
+import { deadTaskFilter, errorGroupId } from './dead-task.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
@@ -19,6 +19,7 @@ import { sideEffects } from './side-effects.js';
 import { liveTaskFilter } from './task-query.js';
 import { deathHold, taskPhase } from './task.js';
 import { timestampIn, timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 /** An operation's id: a decimal string. */
 export const operationId = decimalId('An operation id').meta({
@@ -190,6 +191,11 @@ export const operationRequest = z
     ...parameters.shape,
     ratePerSecond: wholeNumber(1, limits.operationRatePerSecond).optional(),
     canary: wholeNumber(1, limits.operationCanary).optional(),
+    canaryPerGroup: wholeNumber(1, limits.operationCanary)
+      .optional()
+      .describe(
+        'A `restart` tries this many tasks of each error group, and restarts the rest of a group when they have completed. One death stops its group, while the others go on.',
+      ),
     first: wholeNumber(1, limits.pickedTasks)
       .optional()
       .describe('Limits a `restart` to this many tasks: those that ran first.'),
@@ -207,6 +213,10 @@ export const operationRequest = z
         ['canary'],
         `You can set "canary" only for actions that run dead tasks again, and "${action}" does not.`,
       );
+    if (given.canaryPerGroup !== undefined && action !== 'restart')
+      refuse(['canaryPerGroup'], 'You can set "canaryPerGroup" only for the action "restart".');
+    if (given.canaryPerGroup !== undefined && canary !== undefined)
+      refuse(['canaryPerGroup'], 'Set either "canary" or "canaryPerGroup", not both.');
     if (given.first !== undefined && action !== 'restart')
       refuse(['first'], 'You can set "first" only for the action "restart".');
     for (const name of parameters.keyof().options) {
@@ -256,6 +266,7 @@ export const operation = z.object({
   undo: z.enum(['running', 'completed']).nullable(),
   ratePerSecond: z.int().nullable(),
   canary: z.int().nullable(),
+  canaryPerGroup: z.int().optional(),
   reason: z.string().nullable(),
   createdAt: timestampOut,
   createdBy: z.string(),
@@ -294,11 +305,62 @@ export const repeatedFailure = z.object({
 });
 export type RepeatedFailure = z.infer<typeof repeatedFailure>;
 
+/**
+ * The state of an error group in a restart with `canaryPerGroup` (R29). `waiting`: it needs canary tasks, and none is
+ * running. `canary`: some have not ended. `passed`: enough have completed. `stopped`: one died. `forced`: an operator
+ * restarts the rest anyway. `untested`: no task is left to try, and none has completed.
+ */
+export const operationGroupState = z.enum(['waiting', 'canary', 'passed', 'stopped', 'forced', 'untested']);
+export type OperationGroupState = z.infer<typeof operationGroupState>;
+
+/** An error group of a restart with `canaryPerGroup`. */
+export const operationGroup = z.object({
+  group: z.string(),
+  queue: queueName,
+  state: operationGroupState,
+  errorType: z.string().nullable(),
+  message: z.string().nullable(),
+  rootCause: rootCause.optional(),
+  canaries: z
+    .array(
+      z.object({
+        id: taskId,
+        newId: taskId.nullable(),
+        outcome: z.enum(['restarted', 'passed', 'failed_again', 'removed', 'undone']),
+      }),
+    )
+    .describe('The tasks of the latest canary, in the order of their restarts.'),
+  total: count,
+  pending: count.describe('The tasks that the operation has not restarted yet.'),
+  failed: count.describe('The tasks that were deleted or restarted by another call before their turn.'),
+  undone: count,
+  verified: verification,
+  blocked: count.describe(
+    'The pending tasks that wait in their threads behind a task of another, stopped group, or behind a canary task that died. A stopped group has none. Spool counts among the first 50,000 pending tasks.',
+  ),
+  behind: count.describe(
+    'The `blocked` tasks that wait behind this group. A task counts for the first such group in its thread.',
+  ),
+});
+export type OperationGroup = z.infer<typeof operationGroup>;
+
+/** How a stopped error group goes on. */
+export const operationGroupRequest = z.strictObject({
+  restart: z
+    .enum(['canary', 'rest'])
+    .describe('`canary` tries as many tasks again as at first. `rest` restarts all that are left.'),
+});
+export type OperationGroupRequest = z.output<typeof operationGroupRequest>;
+
 /** An operation with its failures by code, and the repeated failures by error, largest first. */
 export const operationDetail = z.object({
   ...operation.shape,
   failures: z.array(z.object({ code: operationFailureCode, count })),
   failedAgain: z.array(repeatedFailure),
+  groups: z
+    .array(operationGroup)
+    .optional()
+    .describe('The error groups of a restart with `canaryPerGroup`, largest first.'),
 });
 export type OperationDetail = z.infer<typeof operationDetail>;
 
@@ -500,6 +562,15 @@ export const operationRoutes = {
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
+    responses: { 200: operation },
+  }),
+  resumeOperationGroup: route('POST', '/v1/operations/:id/groups/:group/resume', {
+    permission: ['operate'],
+    action: 'operation.resume',
+    summary: 'Try more tasks of a stopped error group, or restart the rest of it anyway',
+    params: operationParams.extend({ group: errorGroupId }),
+    query: noMembers,
+    body: operationGroupRequest,
     responses: { 200: operation },
   }),
   cancelOperation: route('POST', '/v1/operations/:id/cancel', {

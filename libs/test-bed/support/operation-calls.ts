@@ -56,6 +56,11 @@ export class OperationCalls {
     return parseResponse(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
   }
 
+  async resumeGroup(id: string, group: string, restart: 'canary' | 'rest'): Promise<Operation> {
+    const response = await this.call('POST', `${path}/${id}/groups/${group}/resume`, { restart });
+    return parseResponse(operation, 200, response);
+  }
+
   /** Creates an operation and waits for its end. */
   async run(order: OperationInput): Promise<Operation> {
     return await this.untilState((await this.create(order)).id, 'completed');

@@ -60,10 +60,24 @@ describe('A canary', () => {
   it.each([
     ['is awaited while one task has not ended', ends(3, 1), { kind: 'wait' }],
     ['passes when all tasks passed', ends(5), { kind: 'pass-canary' }],
-    ['passes when some tasks were deleted and none failed', ends(3, 0, 2), { kind: 'pass-canary' }],
+    ['goes on when some tasks were deleted and none failed', ends(3, 0, 2), { kind: 'continue-canary' }],
     ['fails when a task failed again', ends(4, 1), { kind: 'fail-canary' }],
   ])('%s', (_, ended, step) => {
     expect(next({ state: 'canary', canary: 5, done: 5, ended })).toEqual(step);
+  });
+});
+
+describe('A canary whose tasks were deleted', () => {
+  it('tries as many other tasks', () => {
+    expect(next({ canary: 5, done: 5, ended: ends(3, 0, 2) })).toEqual({ kind: 'work', limit: 2 });
+  });
+});
+
+describe('A canary for each error group', () => {
+  it('looks for eligible tasks again only after a further end', () => {
+    const waiting = { state: 'canary', done: 9, ended: ends(1, 1, 1) } as const;
+    expect(next({ ...waiting, endsSeen: 3 })).toEqual({ kind: 'wait' });
+    expect(next({ ...waiting, endsSeen: 2 })).toEqual({ kind: 'continue-canary' });
   });
 });
 

@@ -22,6 +22,8 @@ export interface OperationSnapshot {
   readonly undone: number;
   readonly canary: number | null;
   readonly isPastCanary: boolean;
+  /** Only with a canary for each error group: how many restarted tasks had ended when no task was eligible. */
+  readonly endsSeen?: number | undefined;
   /** How many restarted tasks ended, and how. */
   readonly ended: { readonly passed: number; readonly failedAgain: number; readonly deleted: number };
   readonly isVerified: boolean;
@@ -31,7 +33,7 @@ export interface OperationSnapshot {
 /** The next step of an operation. */
 export type OperationStep =
   | { readonly kind: 'work' | 'undo'; readonly limit: number }
-  | { readonly kind: 'await-canary' | 'pass-canary' | 'fail-canary' | 'verify' | 'wait' }
+  | { readonly kind: 'await-canary' | 'continue-canary' | 'pass-canary' | 'fail-canary' | 'verify' | 'wait' }
   | { readonly kind: 'finish'; readonly state: 'completed' | 'failed' };
 
 /** The commands of an operator. */
@@ -65,30 +67,44 @@ export const newRateLimit = (perSecond: number, nowUs: number): RateLimit => ({
   usedUntilUs: nowUs - Math.ceil(secondUs / perSecond),
 });
 
+/** How many restarted tasks have ended. */
+export const countEnded = ({ ended }: OperationSnapshot): number =>
+  ended.passed + ended.failedAgain + ended.deleted;
+
 /** How many restarted tasks have not ended yet. */
-export const countWaiting = ({ awaitsEnds, done, ended }: OperationSnapshot): number =>
-  awaitsEnds ? Math.max(0, done - ended.passed - ended.failedAgain - ended.deleted) : 0;
+export const countWaiting = (operation: OperationSnapshot): number =>
+  operation.awaitsEnds ? Math.max(0, operation.done - countEnded(operation)) : 0;
 
 /** Whether an operation takes no further steps of work. */
 export const hasEnded = ({ state }: Pick<OperationSnapshot, 'state'>): boolean =>
   state === 'completed' || state === 'cancelled' || state === 'failed';
 
 const decideRunning = (operation: OperationSnapshot, nowUs: number, limit: number): OperationStep => {
-  const { total, done, failed, undone, canary, isPastCanary, rateLimit } = operation;
+  const { total, done, failed, undone, canary, isPastCanary, ended, rateLimit } = operation;
   const restarted = done + undone;
   if (done + failed + undone >= total) {
     return { kind: 'finish', state: restarted > 0 || total === 0 ? 'completed' : 'failed' };
   }
-  const canaryLeft = canary === null || isPastCanary ? limit : canary - restarted;
+  const canaryLeft = canary === null || isPastCanary ? limit : canary - restarted + ended.deleted;
   if (canaryLeft <= 0) return { kind: 'await-canary' };
   const allowed = rateLimit === null ? limit : availableAt(rateLimit, nowUs);
   return allowed === 0 ? { kind: 'wait' } : { kind: 'work', limit: Math.min(limit, canaryLeft, allowed) };
 };
 
 /**
- * Decides an operation's next step, of at most `limit` tasks. An undo precedes all other work. A canary is decided
- * when all its tasks have ended: it passes if none failed again, and pauses the operation otherwise.
+ * A canary is decided when all its tasks have ended. A death pauses the operation, and a task that was cancelled or
+ * deleted proves nothing, so another is tried. With a canary for each group, every end can make further tasks eligible.
  */
+const decideCanary = (operation: OperationSnapshot): OperationStep => {
+  const { canary, ended, endsSeen } = operation;
+  if (endsSeen !== undefined)
+    return { kind: countEnded(operation) === endsSeen ? 'wait' : 'continue-canary' };
+  if (countWaiting(operation) > 0) return { kind: 'wait' };
+  if (ended.failedAgain > 0) return { kind: 'fail-canary' };
+  return { kind: ended.passed < (canary ?? 0) ? 'continue-canary' : 'pass-canary' };
+};
+
+/** Decides an operation's next step, of at most `limit` tasks. An undo precedes all other work. */
 export const decideOperation = (
   operation: OperationSnapshot,
   { nowUs, limit }: { readonly nowUs: number; readonly limit: number },
@@ -99,8 +115,7 @@ export const decideOperation = (
     case 'running':
       return decideRunning(operation, nowUs, limit);
     case 'canary':
-      if (isWaiting) return { kind: 'wait' };
-      return { kind: operation.ended.failedAgain === 0 ? 'pass-canary' : 'fail-canary' };
+      return decideCanary(operation);
     case 'paused':
       return { kind: 'wait' };
     case 'completed':

@@ -74,6 +74,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Number of tasks that you can delete without typing their count': ['untypedCount'],
   '`ratePerSecond` of a bulk operation': ['operationRatePerSecond'],
   '`canary` of a bulk restart, which is the number of tasks to try first': ['operationCanary'],
+  'Error groups of a bulk restart with `canaryPerGroup`': ['operationGroups'],
 
   'Number of items in a batch': ['batchItems'],
   'Size of the body of an exchange, or of a batch that enqueues, completes, fails, releases or extends tasks':

@@ -27,11 +27,12 @@ export const failureNumber = {
 export const failureCodes = Object.keys(failureNumber) as OperationFailureCode[];
 
 /** The counts of an operation beyond its progress, each with the number under which it is stored. */
-const countKind = {
+export const countKind = {
   passed: 1,
   failedAgainAlike: 2,
   failedAgainAnew: 3,
   removed: 4,
+  endsSeen: 33,
   ...failureNumber,
 } as const;
 /** A kind of count of an operation's tasks. */
@@ -56,7 +57,7 @@ interface Count {
 export const noTaskId = '0';
 /** The name of the queue of a hold that has none. Only a caller that covers every queue covers it. */
 export const noQueueName = '*';
-const noGroup = '0'.repeat(16);
+export const noGroup = '0'.repeat(16);
 
 /** The changes that one transaction makes to the counts of operations. */
 export class OperationCounts {
@@ -250,6 +251,18 @@ const readCovered = async (
 /** The next pending tasks of an operation, in its order. */
 export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
   readCovered(sql, selectPending, [operationId, limit]);
+
+const selectAtPlaces = `
+  SELECT ${columns} FROM operation_tasks o FORCE INDEX (PRIMARY)
+  WHERE o.operation_id = ? AND o.place IN (?) ORDER BY o.place`;
+
+/** The tasks at these places of an operation, in its order. */
+export const readAtPlaces = async (
+  sql: Sql,
+  operationId: string,
+  places: readonly number[],
+): Promise<CoveredTask[]> =>
+  places.length === 0 ? [] : await readCovered(sql, selectAtPlaces, [operationId, places]);
 
 /** The tasks with an outcome, from a place downwards: the last processed first. */
 export const readProcessedBelow = (

@@ -23,13 +23,25 @@ import { type Condition, valuesOf, whereOf } from './sql.js';
 export interface StoredParameters extends OperationParameters {
   /** The queues of the caller who created an erasure. It follows tasks into no others. */
   readonly queuePatterns?: readonly string[];
+  readonly canaryPerGroup?: number | undefined;
 }
+
+/**
+ * The stored action of a restart with `canaryPerGroup`. Release 0.5.0 would ignore the parameter and restart every
+ * task, but it skips an action that it does not know.
+ */
+export const restartByGroup = 'recover';
+
+/** The action that a stored one stands for. */
+export const actionOf = <Action extends string>(stored: Action): Action | 'restart' =>
+  stored === restartByGroup ? 'restart' : stored;
 
 /** A durable operation, as stored. */
 @Entity('operations')
 export class OperationRecord {
   @PrimaryColumn('bigint') declare readonly id: string;
-  @Column('varchar') declare readonly action: OperationAction;
+  @Column('varchar', { transformer: { from: actionOf, to: (action: string) => action } })
+  declare readonly action: OperationAction;
   @Column('varchar') declare readonly state: OperationState;
   /** The contract checked it when it was stored. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
@@ -106,7 +118,7 @@ export const lockCreation = async (sql: Sql): Promise<void> => {
 /** Stores an operation that covers nothing yet; returns its id. */
 export const insertOperation = async (sql: Sql, operation: NewOperation): Promise<string> => {
   const { insertId } = await sql.change(insertOne, [
-    operation.action,
+    operation.parameters?.canaryPerGroup === undefined ? operation.action : restartByGroup,
     attention.work,
     JSON.stringify(operation.filter),
     JSON.stringify(operation.parameters),
@@ -187,7 +199,8 @@ const conditionsOf = ({
 }: OperationListSelection): Condition[] => {
   const conditions: Condition[] = [];
   if (belowId !== null) conditions.push(['o.id < ?', belowId]);
-  if (action !== undefined) conditions.push(['o.action = ?', action]);
+  if (action !== undefined)
+    conditions.push(['o.action IN (?)', action === 'restart' ? [action, restartByGroup] : [action]]);
   if (state !== undefined) conditions.push(['o.state = ?', state]);
   const queues = 'SELECT 1 FROM operation_queues n WHERE n.operation_id = o.id';
   if (queue !== undefined) conditions.push([`EXISTS (${queues} AND n.name = ?)`, queue]);

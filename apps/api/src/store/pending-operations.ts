@@ -4,13 +4,13 @@ import type { Sql } from '../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../shared/caller.js';
 import { idsOf } from '../shared/collections.js';
 import { outcomeNumber } from './operation-tasks.js';
-import { readCoveredQueues } from './operations.js';
+import { actionOf, readCoveredQueues, restartByGroup } from './operations.js';
 import type { Prepared } from './sql.js';
 
 const withOperation = `operation_tasks p FORCE INDEX (operation_tasks_by_task)
   STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id`;
 const isPending = `p.task_id = t.id AND p.outcome = ${outcomeNumber.pending}
-  AND w.state IN ('running', 'canary', 'paused') AND w.action IN ('restart', 'delete')`;
+  AND w.state IN ('running', 'canary', 'paused') AND w.action IN ('restart', '${restartByGroup}', 'delete')`;
 
 /** Whether a dead task `t` is pending in such an operation. */
 export const isDeadTaskTaken = `EXISTS (SELECT 1 FROM ${withOperation} WHERE ${isPending})`;
@@ -29,7 +29,11 @@ export const findPendingOperations = async (
     parameters,
   );
   if (rows.length === 0) return undefined;
-  return rows.map(({ id, action, created_by: by }) => ({ id, action, createdBy: by.toString('utf8') }));
+  return rows.map(({ id, action, created_by: by }) => ({
+    id,
+    action: actionOf(action),
+    createdBy: by.toString('utf8'),
+  }));
 };
 
 /** The texts are empty and not absent, because programs written for release 0.5.0 rely on them. */

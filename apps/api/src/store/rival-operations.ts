@@ -2,7 +2,7 @@
 import { TransactionConflict } from '../database/database-error.js';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
-import { lockCreation, type OperationRecord } from './operations.js';
+import { lockCreation, type OperationRecord, restartByGroup } from './operations.js';
 
 type Sized = Pick<OperationRecord, 'id' | 'total'>;
 
@@ -18,7 +18,7 @@ const selectInSameQueues = `
   SELECT /* scan: the newest operations */ DISTINCT o.id, o.total FROM operations o FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN operation_queues r FORCE INDEX (PRIMARY) ON r.operation_id = o.id
   STRAIGHT_JOIN operation_queues own FORCE INDEX (PRIMARY) ON own.operation_id = ? AND own.queue_id = r.queue_id
-  WHERE o.id > ? AND o.action IN ('restart', 'delete')`;
+  WHERE o.id > ? AND o.action IN ('restart', '${restartByGroup}', 'delete')`;
 const selectShared = `
   SELECT /* scan: every task of the smaller operation */ 1 FROM operation_tasks s FORCE INDEX (PRIMARY)
   STRAIGHT_JOIN operation_tasks l FORCE INDEX (operation_tasks_by_task) ON l.task_id = s.task_id

@@ -269,6 +269,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   },
   pauseOperation: { params: byOperation, body: {} },
   resumeOperation: { params: byOperation, body: {} },
+  resumeOperationGroup: { params: { ...byOperation, group: '0123456789abcdef' }, body: { restart: 'rest' } },
   cancelOperation: { params: byOperation, body: {} },
   undoOperation: { params: byOperation, body: {} },
   searchTasks: { query: { q: 'state:dead broken', ...paged } },
@@ -559,6 +560,13 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
     const id = await given.operation();
     await given.operations.command(id, 'pause');
     return { params: { id } };
+  },
+  resumeOperationGroup: async (given) => {
+    const queue = await given.queue();
+    await makeDead(given.tasks, queue, repeat(3));
+    const { id } = await given.operations.create({ action: 'restart', filter: { queue }, canaryPerGroup: 1 });
+    const { groups } = await given.operations.get(id);
+    return { params: { id, group: groups?.[0]?.group ?? '' } };
   },
   cancelOperation: async (given) => ({ params: { id: await given.operation() } }),
   undoOperation: async (given) => ({ params: { id: await given.operation() } }),

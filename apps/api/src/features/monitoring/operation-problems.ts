@@ -4,8 +4,11 @@ import type { PausedOperation } from '../../store/paused-operations.js';
 import type { ProblemFacts } from '../../store/problem-facts.js';
 import { counted, formatCount } from './problem-words.js';
 
-const causeOf = ({ action, canary, done, failed, failedAgain }: PausedOperation): string => {
-  if (canary !== null && done <= canary && failedAgain > 0)
+const causeOf = (operation: PausedOperation): string => {
+  const { action, canary, done, failed, failedAgain, removed = 0, groups } = operation;
+  if (groups !== undefined && groups.stopped > 0)
+    return `was stopped by its canary: tasks of ${formatCount(groups.stopped)} of ${counted(groups.total, 'error group')} died again`;
+  if (canary !== null && done - removed <= canary && failedAgain > 0)
     return `was stopped by its canary: ${formatCount(failedAgain)} of ${counted(done, 'restarted task')} died again`;
   if (failedAgain > 0) return `is paused, and ${counted(failedAgain, 'restarted task')} died again`;
   return failed > 0 ? `is paused, and could not process ${counted(failed, unitOf(action))}` : 'is paused';
@@ -17,6 +20,10 @@ export const findStoppedOperations = ({ operations, queues, nowMs }: ProblemFact
   return operations.flatMap((operation) => {
     const { id, action, done, pending, failed, failedAgain } = operation;
     const waiting = counted(pending, `${unitOf(action)} waits`, `${unitOf(action)}s wait`);
+    const remedy =
+      (operation.groups?.stopped ?? 0) > 0
+        ? 'resumes the group or cancels the operation'
+        : 'resumes or cancels it';
     return operation.queues
       .filter((queue) => visible.has(queue))
       .map((queue): HealthProblem => ({
@@ -26,7 +33,7 @@ export const findStoppedOperations = ({ operations, queues, nowMs }: ProblemFact
         queue,
         subject: { type: 'operation', id, scope: null },
         taskId: null,
-        message: `Operation ${id} ${causeOf(operation)}. ${waiting} until someone resumes or cancels it.`,
+        message: `Operation ${id} ${causeOf(operation)}. ${waiting} until someone ${remedy}.`,
         numbers: { done, pending, failed, failedAgain },
       }));
   });

@@ -1,6 +1,8 @@
 import { isKnownAction, type OperationAction, traitsOf } from '@spool/contracts';
 import {
+  awaitsCanary,
   consumeRate,
+  countEnded,
   decideOperation,
   newRateLimit,
   type OperationSnapshot,
@@ -9,9 +11,11 @@ import {
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
+import { storeCanaries, storeEndsSeen } from '../../store/operation-groups.js';
 import {
   type CoveredTask,
   noTaskId,
+  readAtPlaces,
   readOperationCounts,
   readPending,
   readProcessedBelow,
@@ -27,6 +31,7 @@ import {
 } from '../../store/operations.js';
 import { readClock } from '../../store/sql.js';
 import { erase } from './erasure.js';
+import { findNextRestarts } from './group-canaries.js';
 import {
   type Action,
   deadTaskActions,
@@ -34,6 +39,7 @@ import {
   liveTaskActions,
   type Step,
   threadActions,
+  type WorkDone,
 } from './operation-actions.js';
 
 const actions: Readonly<Record<OperationAction, Action>> = {
@@ -58,6 +64,7 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
     failedAgain: counts.failedAgainAlike + counts.failedAgainAnew,
     deleted: counts.removed,
   },
+  endsSeen: operation.parameters?.canaryPerGroup === undefined ? undefined : counts.endsSeen,
   rateLimit: rateLimitOf(operation),
 });
 
@@ -114,16 +121,22 @@ export const stepOperation = async (
 
 const takeStep = async (step: Step, counts: SummedCounts, limit: number): Promise<StepResult> => {
   const { operation, nowMs } = step;
-  const decision = decideOperation(snapshotOf(operation, counts), { nowUs: nowMs * 1_000, limit });
+  const snapshot = snapshotOf(operation, counts);
+  const size = operation.parameters?.canaryPerGroup;
+  const decision = decideOperation(snapshot, { nowUs: nowMs * 1_000, limit });
   switch (decision.kind) {
     case 'wait':
       return 'idle';
     case 'work':
-      return await work(step, decision.limit);
+      return size === undefined
+        ? await work(step, decision.limit)
+        : await workByGroup(step, { size, limit: decision.limit }, countEnded(snapshot));
     case 'undo':
       return await undo(step, decision.limit);
     case 'await-canary':
       return saveOperation(step, { state: 'canary' });
+    case 'continue-canary':
+      return saveOperation(step, { state: 'running' });
     case 'pass-canary':
       return saveOperation(step, { state: 'running', isPastCanary: true });
     case 'fail-canary':
@@ -169,9 +182,38 @@ const recordOutcomes = (
 };
 
 const work = async (step: Step, limit: number): Promise<StepResult> => {
-  const { transaction, operation, nowMs } = step;
+  const { transaction, operation } = step;
   const pending = await readPending(transaction.sql, operation.id, limit);
-  const { outcomes, ...change } = await actions[operation.action].apply(step, pending);
+  return saveWork(step, await actions[operation.action].apply(step, pending));
+};
+
+/** `ends` was counted before the canary tasks are read, so an end in between leads to a further step. */
+const workByGroup = async (
+  step: Step,
+  options: { readonly size: number; readonly limit: number },
+  ends: number,
+): Promise<StepResult> => {
+  const { sql } = step.transaction;
+  const { id } = step.operation;
+  const { groups, picked } = await findNextRestarts(sql, id, options);
+  if (picked.length === 0) {
+    storeEndsSeen(sql, id, ends);
+    return saveOperation(step, { state: awaitsCanary(groups) ? 'canary' : 'paused' });
+  }
+  const places = picked.map(({ task }) => task.place);
+  const done = await actions.restart.apply(step, await readAtPlaces(sql, id, places));
+  const restarted = new Set(
+    done.outcomes.filter(({ outcome }) => outcome === 'restarted').map(({ place }) => place),
+  );
+  const canaries = picked.flatMap(({ task, isCanary }) =>
+    isCanary && restarted.has(task.place) ? task : [],
+  );
+  storeCanaries(sql, id, groups, canaries);
+  return saveWork(step, done);
+};
+
+const saveWork = (step: Step, { outcomes, ...change }: WorkDone): StepResult => {
+  const { transaction, operation, nowMs } = step;
   const rateLimit = rateLimitOf(operation);
   const pacedUntilUs =
     rateLimit === null ? 0 : consumeRate(rateLimit, nowMs * 1_000, outcomes.length).usedUntilUs;
@@ -196,6 +238,17 @@ const undo = async (step: Step, limit: number): Promise<StepResult> => {
   return saveOperation(step, { undoPlace: last.place }, { undone });
 };
 
+const readNextToDo = async (sql: Sql, { id, parameters }: OperationRecord): Promise<CoveredTask[]> => {
+  const size = parameters?.canaryPerGroup;
+  if (size === undefined) return await readPending(sql, id, 1);
+  const { picked } = await findNextRestarts(sql, id, { size, limit: 1 });
+  return await readAtPlaces(
+    sql,
+    id,
+    picked.map(({ task }) => task.place),
+  );
+};
+
 /** Skips the next task of an operation after every attempt to process it has failed. */
 export const skipTask = async (transaction: TaskTransaction, operationId: string): Promise<StepResult> => {
   const { sql } = transaction;
@@ -205,7 +258,7 @@ export const skipTask = async (transaction: TaskTransaction, operationId: string
     const [next] = await readNextToUndo(sql, operation, 1);
     return next === undefined ? 'idle' : saveOperation({ transaction, operation }, { undoPlace: next.place });
   }
-  const [next] = operation.state === 'running' ? await readPending(sql, operationId, 1) : [];
+  const [next] = operation.state === 'running' ? await readNextToDo(sql, operation) : [];
   if (next === undefined) return 'idle';
   const counts = recordOutcomes(transaction, [failureOf(next, 'internal_error')]);
   return saveOperation({ transaction, operation }, {}, counts);

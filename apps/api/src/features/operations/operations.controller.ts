@@ -56,6 +56,11 @@ export class OperationsController {
     return this.operations.command(params.id, 'resume', audit);
   }
 
+  @Serves(routes.resumeOperationGroup)
+  resumeGroup({ params, body, audit }: Call<typeof routes.resumeOperationGroup>) {
+    return this.operations.resumeGroup(params.id, { group: params.group, ...body }, audit);
+  }
+
   @Serves(routes.cancelOperation)
   cancel({ params, audit }: Call<typeof routes.cancelOperation>) {
     return this.operations.command(params.id, 'cancel', audit);

@@ -8,6 +8,7 @@ import {
   type OperationDetail,
   type OperationFilter,
   type OperationFilterOut,
+  type OperationGroupRequest,
   type OperationQuery,
   type OperationRequest,
   type OperationTask,
@@ -64,6 +65,7 @@ import { RivalOperations } from '../../store/rival-operations.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
 import { readClock } from '../../store/sql.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
+import { createGroups, describeGroups, resumeGroupIn } from './group-canaries.js';
 import {
   canHoldUpOthers,
   findTarget,
@@ -125,8 +127,10 @@ export class OperationsService {
       const operation = await findOperation(sql, id, caller);
       const counts = (await readOperationCounts(sql, [id])).get(id);
       const failures = failureCodes.map((code) => ({ code, count: counts?.[code] ?? 0 }));
+      const size = operation.canaryPerGroup;
       return {
         ...operation,
+        groups: size === undefined ? undefined : await describeGroups(sql, id, size),
         failures: failures.filter(({ count }) => count > 0),
         failedAgain: await readRepeatedFailures(sql, id, maxRepeatedFailures),
       };
@@ -166,7 +170,18 @@ export class OperationsService {
     this.notifier.notifyOperation();
     return operation;
   }
+
+  /** Lets an error group go on, and resumes its operation. Throws `operation_not_found`, `conflict`. */
+  async resumeGroup(id: string, group: GroupCommand, audit: AuditContext): Promise<Operation> {
+    const operation = await this.database.write((sql) =>
+      commandIn(sql, { id, command: 'resume', group, audit }),
+    );
+    this.notifier.notifyOperation();
+    return operation;
+  }
 }
+
+type GroupCommand = OperationGroupRequest & { readonly group: string };
 
 const operationNotFound = (id: string): SpoolError =>
   new SpoolError('operation_not_found', `There is no operation ${id}.`);
@@ -313,6 +328,7 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
   checkCount(request, covered + erased.length);
   listAsErased(sql, { id, createdAtMs }, covered, erased);
+  if (request.canaryPerGroup !== undefined) await createGroups(sql, id);
   await storeCoveredQueues(sql, id, selection.queueIds);
   if (parameters.toQueue !== undefined)
     await addCoveredQueues(sql, id, [(await findTarget(sql, parameters.toQueue, caller)).id]);
@@ -355,9 +371,14 @@ const refusals = {
 
 const commandIn = async (
   sql: Sql,
-  request: { readonly id: string; readonly command: OperationCommand; readonly audit: AuditContext },
+  request: {
+    readonly id: string;
+    readonly command: OperationCommand;
+    readonly group?: GroupCommand;
+    readonly audit: AuditContext;
+  },
 ): Promise<Operation> => {
-  const { id, command, audit } = request;
+  const { id, command, group, audit } = request;
   const before = await lockOperation(sql, id);
   if (before === null) throw operationNotFound(id);
   await toVisibleResponse(sql, before, audit.caller);
@@ -374,6 +395,7 @@ const commandIn = async (
   if (counts === undefined) throw operationNotFound(id);
   const decision = decideCommand(snapshotOf(before, counts), command);
   if ('refusal' in decision) throw new SpoolError('conflict', refusals[decision.refusal](before.state));
+  if (group !== undefined) await resumeGroupIn(sql, before, group);
   const nowMs = await readClock(sql);
   const after = { ...before, ...decision };
   if (hasEnded(after) && !hasEnded(before)) {
@@ -388,7 +410,7 @@ const commandIn = async (
     target: { type: 'operation', id },
     queue: before.filter.queue ?? null,
     before: { state: before.state, undo: before.undo },
-    after: { state: after.state, undo: after.undo },
+    after: { state: after.state, undo: after.undo, ...group },
   });
   return await toVisibleResponse(sql, after, audit.caller);
 };

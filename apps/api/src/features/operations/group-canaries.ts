@@ -1,0 +1,132 @@
+/** The parts of a restart that only one with `canaryPerGroup` has (R29). */
+import { limits, type OperationGroup, type OperationGroupRequest, operationOutcome } from '@spool/contracts';
+import {
+  awaitsCanary,
+  findBlocked,
+  groupStateOf,
+  hasDeaths,
+  latestCanaries,
+  type PickedRestart,
+  pickRestarts,
+  resumeGroup,
+} from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { listedMessage } from '../../shared/attempt-summary.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
+import { SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { readDeathErrors } from '../../store/death-errors.js';
+import {
+  countGroupOutcomes,
+  insertOperationGroups,
+  type PendingPlace,
+  readOperationGroups,
+  readPendingPlaces,
+  type StoredGroup,
+  storeOperationGroup,
+} from '../../store/operation-groups.js';
+import type { OperationRecord } from '../../store/operations.js';
+
+/** Throws `validation_failed` for too many groups. */
+export const createGroups = async (sql: Sql, operationId: string): Promise<void> => {
+  if ((await insertOperationGroups(sql, operationId)) <= limits.operationGroups) return;
+  const message = `A restart with "canaryPerGroup" can have ${limits.operationGroups.toLocaleString('en')} error groups, and the filter matches more. Narrow it by queue, group or time.`;
+  throw validationFailed([{ path: '/canaryPerGroup', message }]);
+};
+
+const firstPageSize = 500;
+
+/** The next tasks to restart. It reads on past the tasks that must wait, in pages that double. */
+export const findNextRestarts = async (
+  sql: Sql,
+  operationId: string,
+  options: { readonly size: number; readonly limit: number },
+): Promise<{ readonly groups: StoredGroup[]; readonly picked: PickedRestart<PendingPlace>[] }> => {
+  const groups = await readOperationGroups(sql, operationId);
+  let pending: PendingPlace[] = [];
+  for (;;) {
+    const pageSize = Math.max(firstPageSize, pending.length);
+    const page = await readPendingPlaces(sql, operationId, pending.at(-1)?.place ?? 0, pageSize);
+    pending = pending.concat(page);
+    const picked = pickRestarts(pending, groups, { ...options, triesHeld: false });
+    if (picked.length > 0) return { groups, picked };
+    if (page.length < pageSize)
+      return {
+        groups,
+        picked: pickRestarts(pending, groups, { ...options, triesHeld: !awaitsCanary(groups) }),
+      };
+  }
+};
+
+/** Applies an operator's decision to a group of a locked operation. Throws `conflict`. */
+export const resumeGroupIn = async (
+  sql: Sql,
+  { id, parameters }: OperationRecord,
+  { group, restart }: OperationGroupRequest & { readonly group: string },
+): Promise<void> => {
+  const size = parameters?.canaryPerGroup;
+  if (size === undefined)
+    throw new SpoolError('conflict', `Operation ${id} has no "canaryPerGroup". Resume the whole operation.`);
+  const before = (await readOperationGroups(sql, id)).find((one) => one.group === group);
+  if (before === undefined) throw new SpoolError('conflict', `Operation ${id} has no error group ${group}.`);
+  const after = resumeGroup(before, size, restart);
+  if (after === null)
+    throw new SpoolError(
+      'conflict',
+      `The error group ${group} is past its canary, so there is nothing to try.`,
+    );
+  if (restart === 'canary' && (await countGroupOutcomes(sql, id))(group, 'pending') === 0)
+    throw new SpoolError('conflict', `The error group ${group} has no task left to try.`);
+  storeOperationGroup(sql, id, after);
+};
+
+/** The pending tasks among which the blocked ones are counted, so that a page that polls stays cheap. */
+const maxCheckedTasks = 50_000;
+
+type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>;
+
+/** The errors come from the tasks, so that a deleted task leaves no copy of its text. */
+const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map<string, GroupError>> => {
+  const errors = new Map<string, GroupError>();
+  const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
+  for await (const error of readDeathErrors(sql, sampleIds)) {
+    const message = error.queue === '' ? null : listedMessage(error.message);
+    errors.set(error.id, { errorType: error.type, message, rootCause: listedCauseOf(error) });
+  }
+  return errors;
+};
+
+/** The groups of an operation for a response, largest first. */
+export const describeGroups = async (sql: Sql, id: string, size: number): Promise<OperationGroup[]> => {
+  const groups = await readOperationGroups(sql, id);
+  const countOf = await countGroupOutcomes(sql, id);
+  const errors = await readErrors(sql, groups);
+  const pending = hasDeaths(groups) ? await readPendingPlaces(sql, id, 0, maxCheckedTasks) : [];
+  const blocked = findBlocked(pending, groups, size);
+  const described = groups.map((stored): OperationGroup => {
+    const { group, queue, sampleTaskId } = stored;
+    return {
+      group,
+      queue,
+      state: groupStateOf(stored, size, countOf(group, 'pending') > 0),
+      ...(errors.get(sampleTaskId) ?? { errorType: null, message: null }),
+      canaries: latestCanaries(stored).map((task) => ({
+        id: task.id,
+        newId: task.newId,
+        outcome: task.outcome,
+      })),
+      total: operationOutcome.options.reduce((sum, outcome) => sum + countOf(group, outcome), 0),
+      pending: countOf(group, 'pending'),
+      failed: countOf(group, 'failed'),
+      undone: countOf(group, 'undone'),
+      verified: {
+        passed: countOf(group, 'passed'),
+        failedAgain: countOf(group, 'failed_again'),
+        deleted: countOf(group, 'removed'),
+        waiting: countOf(group, 'restarted'),
+      },
+      blocked: blocked.filter((task) => task.group === group).length,
+      behind: blocked.filter((task) => task.behind === group).length,
+    };
+  });
+  return described.toSorted((left, right) => right.total - left.total);
+};

@@ -1,0 +1,146 @@
+/** Decides which dead tasks a restart with a canary for each error group takes next (R29). */
+
+/** A task that was restarted to try its group. */
+export interface CanaryTask {
+  readonly threadKey: string | null;
+  readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
+  /** Whether it died again and is still in the DLQ. */
+  readonly isDead: boolean;
+}
+
+/** An error group of a restart, with every task that was tried. */
+export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
+  readonly group: string;
+  readonly canaries: readonly Task[];
+  /** How many of the canary tasks came before an operator asked for more. They decide nothing. */
+  readonly superseded: number;
+  readonly isForced: boolean;
+}
+
+/** A dead task that waits for its restart. */
+export interface PendingRestart {
+  readonly group: string;
+  readonly threadKey: string | null;
+  /** The hold of its thread: `own` if its death caused the hold. */
+  readonly hold: 'own' | 'other' | null;
+}
+
+export type GroupState = 'waiting' | 'canary' | 'passed' | 'stopped' | 'forced' | 'untested';
+
+/** The tasks that decide about a group. */
+export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>): readonly Task[] =>
+  group.canaries.slice(group.superseded);
+
+const countLatest = (group: CanaryGroup, outcome: CanaryTask['outcome']): number =>
+  latestCanaries(group).filter((task) => task.outcome === outcome).length;
+
+/** Only completions pass a group: `size` of them, or all that there can be. */
+export const groupStateOf = (group: CanaryGroup, size: number, hasPending: boolean): GroupState => {
+  if (group.isForced) return 'forced';
+  if (countLatest(group, 'failed_again') > 0) return 'stopped';
+  if (countLatest(group, 'restarted') > 0) return 'canary';
+  const passed = countLatest(group, 'passed');
+  if (hasPending) return passed >= size ? 'passed' : 'waiting';
+  return passed > 0 ? 'passed' : 'untested';
+};
+
+/** Whether a canary task has not ended, so that the restart may go on without an operator. */
+export const awaitsCanary = (groups: readonly CanaryGroup[]): boolean =>
+  groups.some(({ canaries }) => canaries.some(({ outcome }) => outcome === 'restarted'));
+
+/** The canary tasks whose deaths keep the rest of their threads back. One that was forwarded or discarded does so while its group is stopped. */
+const deathsOf = (group: CanaryGroup): CanaryTask[] =>
+  group.isForced
+    ? []
+    : group.canaries.filter(
+        ({ outcome, isDead }, index) => outcome === 'failed_again' && (isDead || index >= group.superseded),
+      );
+
+/** How many more tasks a group may restart now. */
+const allowanceOf = (group: CanaryGroup, size: number): number => {
+  const state = groupStateOf(group, size, true);
+  if (state === 'passed' || state === 'forced') return Infinity;
+  return state === 'stopped' ? 0 : size - countLatest(group, 'passed') - countLatest(group, 'restarted');
+};
+
+export interface PickedRestart<Task> {
+  readonly task: Task;
+  readonly isCanary: boolean;
+}
+
+export interface PickOptions {
+  /** The completions that pass a group. */
+  readonly size: number;
+  readonly limit: number;
+  /** A canary task in a held thread does not run, so it is taken only when the restart has nothing else to do. */
+  readonly triesHeld: boolean;
+}
+
+/**
+ * Picks the next restarts from the first pending tasks, which are in the order of their first runs. A task that stays
+ * dead keeps the rest of its thread back, and so does a canary task until it has completed.
+ */
+export const pickRestarts = <Task extends PendingRestart>(
+  pending: readonly Task[],
+  groups: readonly CanaryGroup[],
+  { size, limit, triesHeld }: PickOptions,
+): PickedRestart<Task>[] => {
+  const allowances = new Map(groups.map((group) => [group.group, allowanceOf(group, size)]));
+  const running = groups
+    .flatMap(({ canaries, isForced }) => (isForced ? [] : canaries))
+    .filter(({ outcome }) => outcome === 'restarted');
+  const closed = new Set([...running, ...groups.flatMap(deathsOf)].map(({ threadKey }) => threadKey));
+  const picked: PickedRestart<Task>[] = [];
+  for (const task of pending) {
+    if (picked.length >= limit) break;
+    const { group, threadKey, hold } = task;
+    const allowance = allowances.get(group) ?? 0;
+    const isCanary = allowance !== Infinity;
+    // A task that holds its thread returns to the front (R23), and the tasks before it cannot run without it.
+    const isEligible = threadKey === null || hold === 'own' || !closed.has(threadKey);
+    const isPicked = isEligible && allowance > 0 && (!isCanary || hold !== 'other' || triesHeld);
+    if (isPicked) {
+      picked.push({ task, isCanary });
+      allowances.set(group, allowance - 1);
+    }
+    if (!isPicked || isCanary) closed.add(threadKey);
+  }
+  return picked;
+};
+
+/** For each pending task that waits behind a death or a stopped group: its own group, and the group that it waits for. */
+export const findBlocked = (
+  pending: readonly PendingRestart[],
+  groups: readonly CanaryGroup[],
+  size: number,
+): { readonly group: string; readonly behind: string }[] => {
+  const stopped = new Set(
+    groups.filter((group) => groupStateOf(group, size, true) === 'stopped').map(({ group }) => group),
+  );
+  const blockers = new Map(
+    groups.flatMap((group) => deathsOf(group).map(({ threadKey }) => [threadKey, group.group] as const)),
+  );
+  return pending.flatMap(({ group, threadKey, hold }) => {
+    if (threadKey === null) return [];
+    const behind = blockers.get(threadKey);
+    if (!stopped.has(group)) return behind === undefined || hold === 'own' ? [] : { group, behind };
+    if (behind === undefined) blockers.set(threadKey, group);
+    return [];
+  });
+};
+
+/** Whether {@link findBlocked} can find any task. */
+export const hasDeaths = (groups: readonly CanaryGroup[]): boolean =>
+  groups.some((group) => deathsOf(group).length > 0);
+
+/** The group after an operator's command, or null if it is refused. A command whose effect holds already succeeds again. */
+export const resumeGroup = <Group extends CanaryGroup>(
+  group: Group,
+  size: number,
+  restart: 'canary' | 'rest',
+): Group | null => {
+  if (restart === 'rest') return { ...group, isForced: true };
+  const state = groupStateOf(group, size, true);
+  if (state === 'stopped') return { ...group, superseded: group.canaries.length };
+  return state === 'passed' || state === 'forced' ? null : group;
+};
