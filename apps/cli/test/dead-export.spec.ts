@@ -26,6 +26,22 @@ const drain = async (queue: string): Promise<Partial<NewTaskInput>[]> => {
 };
 
 describe('spool dead export', () => {
+  it('takes every --queue and every --group, as the list and a deletion do', async () => {
+    const queues = [await here.makeQueue(), await here.makeQueue(), await here.makeQueue()];
+    for (const queue of queues)
+      await makeDead(here, queue, [{}], { error: { type: 'Late', message: 'slow' } });
+    const [[{ group: first }], [{ group: second }]] = await Promise.all(
+      queues.map((queue) => here.deadTasks({ queue })),
+    );
+
+    const exported = await cli.run(['dead', 'export', '-q', queues[0], '-q', `${queues[1]},${queues[2]}`]);
+    const planned = await cli.run(['dead', 'delete', '--group', first, '--group', second, '--dry-run']);
+
+    expect(exported.stdout.trim().split('\n')).toHaveLength(3);
+    expect(planned.stdout).toContain('This would delete 2 dead tasks');
+    expect(planned.stderr).toContain(`1 of group ${second} in ${queues[1]}: Late`);
+  });
+
   it.each(['jsonl', 'csv'])('writes %s that spool enqueue --tasks reads again unchanged', async (format) => {
     const [queue, target] = [await here.makeQueue(), await here.makeQueue({ threadScope: 'queue' })];
     const payloads = [

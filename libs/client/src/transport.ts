@@ -153,7 +153,7 @@ interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
 }
 
 type PathParameters = Readonly<Record<string, string>>;
-type QueryParameters = Readonly<Record<string, string | number | Date | undefined>>;
+type QueryParameters = Readonly<Record<string, string | readonly string[] | number | Date | undefined>>;
 
 interface UntypedRequest {
   readonly params?: PathParameters;

@@ -30,14 +30,37 @@ export const errorGroupId = z
   .regex(/^[0-9a-f]{16}$/, 'The id of an error group has 16 hexadecimal digits.');
 const errorType = z.string().min(1).max(limits.errorTypeCharacters);
 
+/** Several values: a list, a repeated parameter, or a text with commas. An empty list must not select everything. */
+const severalOf = (value: z.ZodString, noun: string) =>
+  z
+    .custom<string | readonly string[]>()
+    .transform((given) => [given].flat().flatMap((one) => (typeof one === 'string' ? one.split(',') : [one])))
+    .pipe(
+      z
+        .array(value)
+        .min(1, `The list of ${noun} is empty. Name one, or leave the list out.`)
+        .max(limits.filterValues, `A filter takes ${limits.filterValues} ${noun} at most.`),
+    )
+    .meta({
+      description: `Selects from any of these ${noun}.`,
+      type: 'array',
+      items: { type: 'string' },
+      minItems: 1,
+      maxItems: limits.filterValues,
+    });
+
+const severalQueues = severalOf(queueName, 'queues');
+
 /** The filter of a list of dead tasks; `from` and `to` bound `diedAt`. */
 export const deadTaskQuery = z.strictObject({
   queue: queueName.optional(),
+  queues: severalQueues.optional(),
   threadId: threadId.optional(),
   type: taskType.optional(),
   tag: tag.optional(),
   errorType: errorType.optional(),
   group: errorGroupId.optional(),
+  groups: severalOf(errorGroupId, 'error groups').optional(),
   q: deadFilterText.optional(),
   ...timeRange,
   ...paging,
@@ -182,6 +205,7 @@ export type DeadTaskGroupSort = z.infer<typeof deadTaskGroupSort>;
 /** The filter of a list of error groups. */
 export const deadTaskGroupQuery = z.strictObject({
   queue: queueName.optional(),
+  queues: severalQueues.optional(),
   q: groupFilterText.optional(),
   status: deadTaskGroupStatus.optional(),
   sort: deadTaskGroupSort.optional(),

@@ -93,6 +93,8 @@ export const limits = {
   histogramTextTasks: 5_000,
   /** So many fit into an address. */
   exportIds: 500,
+  /** The error groups, or the queues, in a filter of dead tasks. A preview lists as many groups. */
+  filterValues: 100,
   /** Of one replica. */
   exportsPerCaller: 10,
   /** A read that takes longer counts as long, and a replica runs only a few of those at once. */

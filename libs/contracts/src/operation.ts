@@ -176,6 +176,8 @@ const filterOut = z.object({
   limitKey: z.string().optional(),
   errorType: z.string().optional(),
   group: z.string().optional(),
+  groups: z.array(z.string()).optional(),
+  queues: z.array(queueName).optional(),
   q: z.string().optional(),
   from: timestampOut.optional(),
   to: timestampOut.optional(),
@@ -438,6 +440,17 @@ export const previewedThread = z.object({
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
 
+/** An error group in a preview, with the error of one of its selected tasks. */
+export const previewedGroup = z.object({
+  group: z.string(),
+  queue: queueName,
+  count: count.describe('How many of its tasks the operation would change.'),
+  errorType: z.string().nullable(),
+  message: z.string().describe('Empty for a caller without the permission `read`.'),
+  rootCause: rootCause.optional(),
+});
+export type PreviewedGroup = z.infer<typeof previewedGroup>;
+
 /** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
 export const ineligibility = z.object({ code: z.enum(['in_another_operation', 'held_by_death']), count });
 
@@ -462,6 +475,12 @@ export const operationPreview = z.object({
     .optional()
     .describe('A few different messages of the root causes of the matching dead tasks.'),
   queues: z.array(z.object({ queue: queueName, count, paused: z.boolean() })),
+  groups: z
+    .array(previewedGroup)
+    .optional()
+    .describe(
+      `The ${limits.filterValues} largest error groups of the eligible dead tasks. Only the first page has this field.`,
+    ),
   withoutThread: count,
   threadCount: count.describe(
     'The number of threads that the eligible tasks belong to, over all pages of `threads`.',

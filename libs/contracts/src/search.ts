@@ -25,8 +25,11 @@ export interface FilterPart {
   readonly value: string;
 }
 
-const partPattern = /(?=\S)(?:([A-Za-z]+):)?(?:"((?:[^"\\]|\\.)*)"?|(\S*))/g;
-const needsQuotes = /[\s"]|^$|^[A-Za-z]+:/;
+/** Other products exclude with `-queue:c`. As a word it would silently find nothing, so it is a key that is refused. */
+const negatedKey = String.raw`(?:[-!]|NOT\s+)(?:state|queue|type|thread|tag|join|priority|key|worker|error|errorType|group|attempts|payload|age|from|until)`;
+const keyPattern = `[A-Za-z]+|${negatedKey}`;
+const partPattern = new RegExp(String.raw`(?=\S)(?:(${keyPattern}):)?(?:"((?:[^"\\]|\\.)*)"?|(\S*))`, 'g');
+const needsQuotes = new RegExp(String.raw`[\s"]|^$|^NOT$|^(?:${keyPattern}):`);
 
 const unquote = (quoted: string): string => quoted.replaceAll(/\\(.)/g, '$1');
 
@@ -157,6 +160,8 @@ const compileExact = (
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
 
 const compilePart = ({ key, value }: FilterPart): CompiledPart => {
+  if (/[^A-Za-z]/.test(key))
+    return { issue: 'A filter cannot exclude. Name what it should find, or put a text in quotes.' };
   if (value === '') return { issue: 'The value is missing.' };
   switch (key) {
     case '':

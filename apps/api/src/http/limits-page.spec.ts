@@ -98,6 +98,7 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
   'Length of a search query': ['filterCharacters'],
   'Number of words and `key:value` terms in a search query': ['filterParts'],
   'Number of task ids in a request to export dead tasks': ['exportIds'],
+  'Number of error groups, or of queues, in a filter of dead tasks': ['filterValues'],
   'Number of exports that one caller has open on one replica': ['exportsPerCaller'],
   'Time after which a list, a search, a preview or another read counts as long': ['shortReadMs'],
   'Number of event streams that one caller has open on one replica': ['eventStreamsPerCaller'],

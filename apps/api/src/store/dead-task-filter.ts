@@ -1,10 +1,10 @@
 /** Turns a caller's filter of dead tasks into a selection. A task must match both the fields and the search `q`. */
 import { compileDeadFilter, type DeadTaskFilter, enqueueTimesOf } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
-import type { Caller } from '../shared/caller.js';
-import { validationFailed } from '../shared/spool-error.js';
+import { type Caller, coversQueue } from '../shared/caller.js';
+import { queueNotFound, validationFailed } from '../shared/spool-error.js';
 import type { DeadTaskSelection } from './dead-task-search.js';
-import { visibleQueueIds } from './queues.js';
+import { listQueues, visibleQueueIds } from './queues.js';
 import { readClock } from './sql.js';
 import { threadKeysOf } from './thread-scopes.js';
 
@@ -33,16 +33,32 @@ export const flattenSearch = async (sql: Sql, { q, ...fields }: Filter): Promise
   };
 };
 
+/** The queues that match both `queue` and `queues`; null for every queue. Throws `queue_not_found`. */
+export const selectedQueueIds = async (
+  sql: Sql,
+  caller: Caller,
+  { queue, queues }: Pick<DeadTaskFilter, 'queue' | 'queues'>,
+): Promise<readonly number[] | null> => {
+  const visible = await visibleQueueIds(sql, caller, queue);
+  if (queues === undefined) return visible;
+  const ids = new Map((await listQueues(sql)).map(({ name, id }) => [name, id]));
+  return [...new Set(queues)].flatMap((name) => {
+    const id = ids.get(name);
+    if (id === undefined || !coversQueue(caller, name)) throw queueNotFound(name);
+    return visible === null || visible.includes(id) ? id : [];
+  });
+};
+
 /** The selection from the newest death on. Throws `queue_not_found` and `validation_failed`. */
 export const deadSelectionOf = async (
   sql: Sql,
   filter: Filter,
   caller: Caller,
 ): Promise<Omit<DeadTaskSelection, 'rows'>> => {
-  const { queue, threadId, ...filters } = await flattenSearch(sql, filter);
+  const { queue, queues, threadId, ...filters } = await flattenSearch(sql, filter);
   return {
     ...filters,
-    queueIds: await visibleQueueIds(sql, caller, queue),
+    queueIds: await selectedQueueIds(sql, caller, { queue, queues }),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
     before: null,
   };

@@ -24,7 +24,7 @@ export const lookedBackTo = (
 /** A page of dead tasks: the filters, the position that the page starts after, the number of rows. */
 export interface DeadTaskSelection
   extends
-    Omit<DeadTaskQuery, 'queue' | 'threadId' | 'q' | 'limit' | 'cursor'>,
+    Omit<DeadTaskQuery, 'queue' | 'queues' | 'threadId' | 'q' | 'limit' | 'cursor'>,
     Pick<TaskSelection, 'priority' | 'limitKey' | 'expired'>,
     SearchOnly {
   /** Undefined for none. */
@@ -68,6 +68,14 @@ export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dead
   };
 };
 
+/** The search for a statement that reads every match. It needs no order, so it can read one range for each group. */
+export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
+  const { ids, threadKeys, groups } = selection;
+  const search = deadTaskSearch(selection);
+  const isByGroups = groups !== undefined && ids === undefined && threadKeys === null;
+  return isByGroups ? { ...search, index: 'dead_tasks_by_group' } : search;
+};
+
 /** The same selection, with the ids of its tag or its join where they are few: the primary key then finds its tasks. */
 export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
   sql: Sql,
@@ -88,12 +96,14 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
 };
 
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
-  const { ids, errorType, expired, group, from, to, before, texts = [] } = selection;
+  const { ids, errorType, expired, group, groups, from, to, before, texts = [] } = selection;
   const conditions = sharedConditions({ ...selection, texts, from: undefined, to: undefined });
   if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids.map(BigInt)]);
   if (expired === true) conditions.push([hasExpired.dead_tasks]);
   if (errorType !== undefined) conditions.push(['t.error_type = ?', errorType]);
   if (group !== undefined) conditions.push(['t.error_group = ?', Buffer.from(group, 'hex')]);
+  if (groups !== undefined)
+    conditions.push(['t.error_group IN (?)', groups.map((one) => Buffer.from(one, 'hex'))]);
   if (from !== undefined) conditions.push(['t.died_at >= ?', new Date(from)]);
   if (to !== undefined) conditions.push(['t.died_at < ?', new Date(to)]);
   if (before !== null) {

@@ -39,8 +39,10 @@ const isBehind = ([number, lastSeenAtMs, group]: GroupPosition, sort: DeadTaskGr
   const { column } = sorts[sort];
   const value = sort === 'count' ? number : new Date(number);
   const seenAt = new Date(lastSeenAtMs);
-  const text = `${column} <= ? AND (${column} < ? OR g.last_seen_at < ? OR (g.last_seen_at = ? AND g.error_group < ?))`;
-  return [text, value, value, seenAt, seenAt, Buffer.from(group, 'hex')];
+  // Each alternative is a range of the index, so a page does not read the earlier groups of the same size again.
+  const text = `(${column} < ? OR (${column} = ? AND g.last_seen_at < ?)
+    OR (${column} = ? AND g.last_seen_at = ? AND g.error_group < ?))`;
+  return [text, value, value, seenAt, value, seenAt, Buffer.from(group, 'hex')];
 };
 
 /** Groups that have dead tasks, the largest or the latest first. */

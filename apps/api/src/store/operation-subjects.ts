@@ -10,7 +10,7 @@ import {
 } from '@spool/contracts';
 import type { Sql } from '../database/pipelined-session.js';
 import { idsOf } from '../shared/collections.js';
-import { deadTaskSearch } from './dead-task-search.js';
+import { unorderedSearch } from './dead-task-search.js';
 import { type ErasureSelection, selectErased, selectErasedIds } from './erased-tasks.js';
 import { finishedState, isPinnedTask } from './finished-tasks.js';
 import { byFirstRun, withFirstTokens } from './first-runs.js';
@@ -25,7 +25,7 @@ import { fromView } from './task-views.js';
 /** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
 export interface OperationSelection
   extends
-    Omit<OperationFilter, 'queue' | 'threadId' | 'q' | 'ids'>,
+    Omit<OperationFilter, 'queue' | 'queues' | 'threadId' | 'q' | 'ids'>,
     Pick<ErasureSelection, 'linkedIds' | 'idRanges' | 'rowsPerTable'> {
   readonly action: OperationAction;
   readonly ids?: readonly string[] | undefined;
@@ -42,7 +42,7 @@ export interface OperationSelection
 const taskColumns = 't.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at';
 
 const deadTasks = (selection: OperationSelection): Prepared => {
-  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const { index, condition, parameters } = unorderedSearch({ ...selection, before: null });
   return [
     `SELECT ${taskColumns}, t.died_at AS since, t.error_group, FALSE AS is_pinned, t.restarted_from, t.attempt
      FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}`,

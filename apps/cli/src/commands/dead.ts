@@ -47,14 +47,14 @@ import { warnOfSideEffects } from './side-effects.js';
 import { printResults, showTask } from './tasks.js';
 
 interface DeadFilterOptions {
-  readonly queue?: string;
+  readonly queue?: readonly string[];
   readonly thread?: string;
   readonly type?: string;
   readonly tag?: string;
   /** Only operations have this filter. */
   readonly join?: string;
   readonly errorType?: string;
-  readonly group?: string;
+  readonly group?: readonly string[];
   readonly search?: string;
   readonly from?: string;
   readonly to?: string;
@@ -62,14 +62,24 @@ interface DeadFilterOptions {
 
 type OperationOptions = DeadFilterOptions & RunOptions;
 
+const collect = (value: string, before: readonly string[] = []): string[] => [...before, ...value.split(',')];
+
+/** A single value goes into the field that replicas of release 0.5.0 know too. */
+const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undefined) =>
+  values === undefined ? {} : { [values.length === 1 ? name : `${name}s`]: values.join(',') };
+
 const withDeadFilter = (command: Command): Command =>
   command
-    .option('-q, --queue <queue>', 'only in this queue')
+    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
     .option('--thread <id>', 'only in this thread')
     .option('--type <type>', 'only tasks of this type')
     .option('--tag <tag>', 'only tasks with this tag')
     .option('--error-type <type>', 'only tasks with this error type')
-    .option('--group <group>', 'only in this error group (see spool dead groups)')
+    .option(
+      '--group <group>',
+      'only in this error group (see spool dead groups); repeat it for several',
+      collect,
+    )
     .option(
       '--search <text>',
       'only tasks that match a search, such as "error:deadlock attempts:>1"',
@@ -98,7 +108,18 @@ const filterOf = ({
   from,
   to,
 }: DeadFilterOptions) => {
-  const filter = { queue, threadId: thread, type, tag, joinId: join, errorType, group, q: search, from, to };
+  const filter = {
+    ...oneOrSeveral('queue', queue),
+    threadId: thread,
+    type,
+    tag,
+    joinId: join,
+    errorType,
+    ...oneOrSeveral('group', group),
+    q: search,
+    from,
+    to,
+  };
   return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 };
 
@@ -145,7 +166,7 @@ const addReadCommands = (dead: Command): void => {
     ),
   );
   listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
-    .option('-q, --queue <queue>', 'only in this queue')
+    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
     .option('--search <text>', 'only groups whose error, note or queue has these words')
     .addOption(
       new Option('--status <status>', 'only groups with this status').choices(deadTaskGroupStatus.options),
@@ -158,7 +179,13 @@ const addReadCommands = (dead: Command): void => {
     .action(
       withContext((context, { queue, search, status, sort, ...options }: GroupOptions) =>
         printList(context, groupColumns, options, (paging) =>
-          context.client.deadTasks.groups({ queue, q: search, status, sort, ...paging }),
+          context.client.deadTasks.groups({
+            ...oneOrSeveral('queue', queue),
+            q: search,
+            status,
+            sort,
+            ...paging,
+          }),
         ),
       ),
     );

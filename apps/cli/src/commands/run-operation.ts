@@ -16,7 +16,7 @@ import type { Command } from 'commander';
 import { wholeNumberArgument } from '../arguments.js';
 import type { CommandContext } from '../context.js';
 import { CommandError, exitCodes, usageError } from '../errors.js';
-import { formatCounted, type ConfirmOptions } from '../terminal.js';
+import { formatCounted, formatError, type ConfirmOptions } from '../terminal.js';
 import { followOperation, printOutcome, type FollowOptions } from './operations.js';
 import { warnOfSideEffects } from './side-effects.js';
 
@@ -91,6 +91,12 @@ export const warnOfPending = (
     output.warning(`Matching tasks wait for their turn in ${describePending(other)}.`);
 };
 
+const noteGroups = ({ output }: CommandContext, { groups = [] }: OperationPreview): void => {
+  if (groups.length < 2) return;
+  for (const { group, queue, count, errorType: type, message, rootCause = { type, message } } of groups)
+    output.note(`${count} of group ${group} in ${queue}: ${formatError(rootCause.type, rootCause.message)}`);
+};
+
 const tooMany = (action: OperationAction, maxCount: number): CommandError =>
   new CommandError(describeExcess(action, maxCount), exitCodes.refused);
 
@@ -153,6 +159,7 @@ export const runOperation = async (
   const { eligible, queues } = preview;
   const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
   const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
+  noteGroups(context, preview);
   for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
   warnOfHolds(context, preview);
   warnOfPending(context, preview);

@@ -43,11 +43,11 @@ export class ErrorGroupsService {
   /** A page of the groups that have dead tasks. Throws `queue_not_found`. */
   async list(query: DeadTaskGroupQuery, caller: Caller, reads: Reads): Promise<Page<DeadTaskGroup>> {
     const page = this.cursors.page('dead-task-groups', query, [numberValue, timeValue, hexValue]);
-    const { queue, q, status, sort = 'count' } = query;
+    const { queue, queues, q, status, sort = 'count' } = query;
     await this.database.beforeRead(this.folding.catchUp());
     return await reads.read(async (sql) => {
       const rows = await selectErrorGroups(sql, {
-        ...(await deadSelectionOf(sql, { queue, q }, caller)),
+        ...(await deadSelectionOf(sql, { queue, queues, q }, caller)),
         status,
         sort,
         after: page.after,

@@ -29,6 +29,7 @@ import {
   selectSample,
 } from '../../store/operation-subjects.js';
 import { hidePending } from '../../store/pending-operations.js';
+import { selectGroupsTouched } from '../../store/previewed-groups.js';
 import { listQueues } from '../../store/queues.js';
 import {
   countRanPast,
@@ -100,6 +101,7 @@ export class OperationPreviewService {
         ...totals,
         threadCount: hasEveryThread ? items.length : await countThreadsTouched(sql, selection),
         messages: mayRead(caller) ? await readSomeMessages(sql, selection) : undefined,
+        groups: page.after === null ? await previewGroups(sql, selection, caller) : undefined,
         lookedBackTo,
         threads: { items: threads, nextCursor },
         heldThreads: action === 'delete' ? await countHeldBySelected(sql, selection) : undefined,
@@ -167,6 +169,11 @@ const toTotals = (action: OperationAction, counted: readonly SelectedOfQueue[]) 
     ),
     withoutThread: sum('withoutThread'),
   };
+};
+
+const previewGroups = async (sql: Sql, selection: OperationSelection, caller: Caller) => {
+  const groups = await selectGroupsTouched(sql, selection);
+  return mayRead(caller) ? groups : groups.map((group) => ({ ...group, message: '', rootCause: undefined }));
 };
 
 const previewSample = async (sql: Sql, selection: OperationSelection) => ({

@@ -4,7 +4,7 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, mayRead, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
-import { deadSelectionOf, flattenSearch } from '../../store/dead-task-filter.js';
+import { deadSelectionOf, flattenSearch, selectedQueueIds } from '../../store/dead-task-filter.js';
 import { findDeadIds, narrowByTag } from '../../store/dead-task-search.js';
 import {
   countByQueue,
@@ -61,12 +61,12 @@ export const resolveFilter = async (
   caller: Caller,
 ): Promise<OperationSelection> => {
   const { action, searchedIds } = request;
-  const { queue, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
+  const { queue, queues, threadId, texts: _texts, ...filters } = await flattenSearch(sql, request.filter);
   return await narrowByTag(sql, {
     ...filters,
     ids: searchedIds ?? filters.ids,
     action,
-    queueIds: await visibleQueueIds(sql, caller, queue),
+    queueIds: await selectedQueueIds(sql, caller, { queue, queues }),
     coveredQueueIds: await visibleQueueIds(sql, caller, undefined),
     threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
   });
