@@ -129,6 +129,10 @@ const limitsByRow: Readonly<Record<string, readonly (keyof typeof limits)[]>> = 
     ['awaitedEndingMs'],
   "Number of completed tasks that one page of a restart's preview reads, to count those that ran past a dead task":
     ['historyCompletions'],
+  'Number of strips in a page': ['strips', 'defaultStrips'],
+  'Number of tasks on each side of a strip': ['stripTasks', 'oneStripTasks'],
+  'Age of the ended tasks of a strip in a list': ['stripHistoryMs'],
+  'Number of tasks that a strip counts before a task': ['stripTasksCounted'],
   'Number of tasks that a forecast considers': ['lookAheadTasks'],
   'Size of a queue up to which the backlog of each limit key is exact': ['backlogSample'],
   'Size of a queue up to which the estimated backlog covers all tasks': ['backlogTasks'],
