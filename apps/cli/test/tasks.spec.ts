@@ -168,6 +168,27 @@ describe('The command line: the DLQ and operations', () => {
     expect((await cli.json<Page<unknown>>('operations', 'tasks', id, '--all')).items).toHaveLength(30);
   });
 
+  it('says what happened to each error group, and lets a stopped one go on', async () => {
+    await makeDead('by-group', 4);
+    const following = cli.start(...'dead restart -q by-group --canary-per-group 1 --yes'.split(' '));
+    const failCanary = async () => {
+      const held = await eventually('a canary', async () => (await tasks.dequeue('by-group'))[0] ?? null);
+      await tasks.fail([held], { error: { type: 'HTTP_503', message: 'The bank answered 503' } });
+    };
+    await failCanary();
+    const { code, stdout, stderr } = await following.ended();
+    expect(code).toBe(1);
+    expect(stdout).toMatch(/by-group +stopped +4 +1 died again, 3 still dead +HTTP_503/);
+    const [, id, group] = /spool operations resume (\d+) --group (\w+)/.exec(stderr);
+    await cli.json('operations', 'resume', id, '--group', group);
+    await failCanary();
+    expect((await cli.run(['operations', 'resume', id, '--anyway'])).stderr).toContain('needs --group');
+    await cli.json('operations', 'resume', id, '--group', group, '--anyway');
+    expect((await cli.run(['operations', 'follow', id])).stdout).toMatch(
+      /forced +4 +2 died again, 2 not ended yet/,
+    );
+  });
+
   it('leaves an operation running when the command is interrupted', async () => {
     await makeDead('slow', 40);
     const following = cli.start('dead', 'restart', '-q', 'slow', '--rate', '1', '--canary', '1', '--yes');

@@ -243,6 +243,14 @@ const numbersOfEdit = async (
 const addRestart = (dead: Command): void => {
   const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
   withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
+    .addOption(
+      new Option(
+        '--canary-per-group <number>',
+        'try this many tasks of each error group, and restart the rest of a group only if those complete',
+      )
+        .argParser(wholeNumberArgument)
+        .conflicts(['canary', 'at', 'payload']),
+    )
     .option(
       '--first <number>',
       'with a filter: only this many tasks, those that ran first',
@@ -272,7 +280,7 @@ const addRestart = (dead: Command): void => {
         if (first !== undefined) throw usageError('--first needs a filter or --all instead of ids.');
         checkMaxCount('restart', ids.length, options);
         const edited = withKeptNumbers('--payload', payload, await numbersOfEdit(context, ids, options));
-        if (options.dryRun === true)
+        if (options.dryRun === true || options.canaryPerGroup !== undefined)
           return await runOperation(context, { action: 'restart', filter: { ids } }, options);
         const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
         const preview = await context.client.operations.preview(restart, { limit: 1 });

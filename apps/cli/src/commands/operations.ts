@@ -17,7 +17,7 @@ import {
 import { Option, type Command } from 'commander';
 import { listCommand, printList, subcommand, type PagingOptions } from '../arguments.js';
 import { withContext, type CommandContext } from '../context.js';
-import { CommandError, endedEarly, exitCodes } from '../errors.js';
+import { CommandError, endedEarly, exitCodes, usageError } from '../errors.js';
 import {
   formatCounted,
   formatError,
@@ -26,6 +26,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../terminal.js';
+import { describePause, printGroups } from './operation-groups.js';
 import { ifReadable } from './side-effects.js';
 
 /** A filter of a later release can have any JSON. */
@@ -70,7 +71,8 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
   { title: 'SAMPLE', value: ({ sampleTaskId }) => sampleTaskId, align: 'right' },
 ];
 
-const showOperation = async ({ output }: CommandContext, operation: OperationDetail): Promise<void> => {
+const showOperation = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
+  const { output } = context;
   if (output.isJson) return await output.document(operation);
   const { verified, failures, failedAgain } = operation;
   const isRestart = traitsOf(operation.action).awaitsEnds === true;
@@ -93,11 +95,15 @@ const showOperation = async ({ output }: CommandContext, operation: OperationDet
     ['still to end', isRestart ? verified.waiting : null],
     ['rate', operation.ratePerSecond === null ? null : `${operation.ratePerSecond} a second`],
     ['canary', operation.canary],
+    ...(operation.canaryPerGroup === undefined
+      ? []
+      : [['canary per group', operation.canaryPerGroup] as const]),
     ['created', `${formatTime(operation.createdAt)} by ${operation.createdBy}`],
     ['finished', formatTime(operation.finishedAt)],
     ['verified', formatTime(operation.verifiedAt)],
     ...failures.map(({ code, count }) => [code, count] as const),
   ]);
+  await printGroups(context, operation);
   if (failedAgain.length === 0) return;
   await output.line('');
   await output.table(repeatedFailureColumns, failedAgain);
@@ -112,6 +118,7 @@ export const printOutcome = async (context: CommandContext, operation: Operation
   const not = failed === 0 ? '' : `, ${failed} not`;
   const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.`;
   await context.output.result(operation, sentence);
+  await printGroups(context, operation);
   if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
   if (failed === 0) return;
   const message = `${formatCounted(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
@@ -143,10 +150,11 @@ const progressOf = ({ action, state, total, done, failed, undone, verified }: Op
  * stop the operation, and if the operation is paused.
  */
 export const followOperation = async (
-  { client, output, signal }: CommandContext,
+  context: CommandContext,
   id: string,
   options: FollowOptions = {},
 ): Promise<OperationDetail> => {
+  const { client, output, signal } = context;
   const bar = new ProgressBar(output.terminal.stderr);
   const continues = `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`;
   output.terminal.ending.describe = () => `Show its state: spool operations show ${id}`;
@@ -154,11 +162,11 @@ export const followOperation = async (
     for (;;) {
       const operation = await client.operations.get(id, { signal });
       if (hasEnded(operation, options)) return operation;
-      if (operation.state === 'paused')
-        throw new CommandError(
-          `Operation ${id} is paused. Show it: spool operations show ${id}; resume it: spool operations resume ${id}`,
-          exitCodes.refused,
-        );
+      if (operation.state === 'paused') {
+        bar.clear();
+        await printGroups(context, operation);
+        throw new CommandError(describePause(operation), exitCodes.refused);
+      }
       bar.show(progressOf(operation));
       await wait(pollIntervalMs, undefined, { signal });
     }
@@ -215,6 +223,11 @@ const addReadCommands = (operations: Command): void => {
     );
 };
 
+interface ResumeOptions {
+  readonly group?: string;
+  readonly anyway?: true;
+}
+
 const addControlCommands = (operations: Command): void => {
   subcommand(operations, 'pause <id>', 'Pause a bulk operation').action(
     withContext(async ({ client, output }, id: string) =>
@@ -225,11 +238,22 @@ const addControlCommands = (operations: Command): void => {
     operations,
     'resume <id>',
     'Resume a paused bulk operation, even if its trial run (canary) failed',
-  ).action(
-    withContext(async ({ client, output }, id: string) =>
-      output.result(await client.operations.resume(id), `Operation ${id} is resumed.`),
-    ),
-  );
+  )
+    .option('--group <group>', 'after --canary-per-group: try more tasks of this stopped error group')
+    .option('--anyway', 'with --group: restart the rest of the group without another trial')
+    .action(
+      withContext(async ({ client, output }, id: string, { group, anyway }: ResumeOptions) => {
+        if (group === undefined && anyway === true) throw usageError('--anyway needs --group.');
+        if (group === undefined)
+          return await output.result(await client.operations.resume(id), `Operation ${id} is resumed.`);
+        const restart = anyway === true ? 'rest' : 'canary';
+        const doing = anyway === true ? 'restarts the rest' : 'tries more tasks';
+        await output.result(
+          await client.operations.resumeGroup(id, group, { restart }),
+          `Operation ${id} ${doing} of the group ${group}.`,
+        );
+      }),
+    );
   subcommand(operations, 'cancel <id>', 'Cancel a bulk operation, and keep the changes that it has made')
     .option('-y, --yes', 'do not ask for confirmation')
     .action(

@@ -25,6 +25,7 @@ export interface RunOptions extends ConfirmOptions, FollowOptions {
   readonly all?: true;
   readonly rate?: number;
   readonly canary?: number;
+  readonly canaryPerGroup?: number;
   readonly reason?: string;
   readonly maxCount?: number;
   readonly dryRun?: true;
@@ -131,6 +132,7 @@ const createAsPreviewed = async (
     maxCount,
     ratePerSecond: options.rate,
     canary: options.canary,
+    canaryPerGroup: options.canaryPerGroup,
     reason: options.reason,
   });
   if (operation === null) throw tooMany(request.action, maxCount ?? eligible);
