@@ -5,11 +5,13 @@ import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, setUpOperations, workOff } from '@spool/test-bed/support/operation-calls.js';
+import { setUpProcesses } from '@spool/test-bed/support/replicas.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { idsOf, repeat } from '@spool/test-bed/support/task-calls.js';
 import { StepOperations } from '../../src/features/operations/step-operations.job.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
+const startProcess = setUpProcesses(spool);
 
 const shared = { threadScope: 'installation' } as const;
 const failureOf = (type: string) => ({ error: { type, message: 'broken' }, retryable: false });
@@ -74,9 +76,14 @@ describe('A restart with a canary for each error group', () => {
     await untilWaiting(id, 15);
     await cancelEnqueued(hooks);
     await untilWaiting(id, 20);
-    const startAgain = await stopJobs(spool.applications()[0], StepOperations);
-    const ran = await workUntil(id, 'paused', queues, [crm]);
-    startAgain();
+    const doomed = await startProcess();
+    const starts = await Promise.all(spool.applications().map((one) => stopJobs(one, StepOperations)));
+    const killMidway = async () => {
+      await operations.until(id, 'past the first canaries', ({ done }) => done > 100);
+      await doomed.kill();
+      for (const start of starts) start();
+    };
+    const [ran] = await Promise.all([workUntil(id, 'paused', queues, [crm]), killMidway()]);
 
     const stopped = await operations.get(id);
     expect(stopped).toMatchObject({ action: 'restart', total: 3_000, canaryPerGroup: 5 });
@@ -100,7 +107,7 @@ describe('A restart with a canary for each error group', () => {
       expect(payload).toBeGreaterThan(lastSteps.get(threadId) ?? 0);
       lastSteps.set(threadId, payload);
     }
-  }, 180_000);
+  }, 300_000);
 
   it('passes small groups that wait behind each other in one thread, at a rate', async () => {
     const queues = [await here.makeQueue(shared), await here.makeQueue(shared)];
