@@ -142,7 +142,10 @@ describe('the first steps', () => {
 
     expect(output.match(/\w+(?= sample-order-1)/g)).toEqual(['charge', 'pack', 'ship']);
     expect(output).toMatch(/: ship, but fail once\n$/);
-    await expectCount(page.getByRole('region', { name: 'Sample threads' }).getByText('completed'), 6);
+    await expectCount(
+      page.getByRole('region', { name: 'Sample threads' }).getByRole('link', { name: 'completed' }),
+      6,
+    );
     await expectText(page, '4 of 4 done');
     await expectNoBarrier(page);
     await stepsOf(page).getByRole('link', { name: 'Dead tasks' }).click();

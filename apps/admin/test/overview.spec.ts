@@ -145,23 +145,6 @@ describe('the overview', () => {
   });
 });
 
-describe('the latest operations on the overview', () => {
-  it('show whether they are verified, and link to their page', async () => {
-    const { client } = stage;
-    await client.queues.put('repaired', {});
-    await makeDeadTask(client, 'repaired', { payload: 1 }, { type: 'HTTP_503', message: 'Answered 503' });
-    const filter = { queue: 'repaired' };
-    const { id } = await client.operations.create({ action: 'restart', filter, reason: 'It is back' });
-    const page = await stage.open('/');
-
-    const row = page.getByRole('table', { name: 'Recent operations' }).getByRole('row');
-    await expectShown(row.filter({ hasText: 'It is back' }).getByText('verifying'));
-    await row.getByRole('link', { name: `Restart ${id}` }).click();
-
-    await expectShown(page.getByRole('heading', { name: `Restart of 1 task, operation ${id}` }));
-  });
-});
-
 describe('the layout', () => {
   it('opens any id, thread, queue or command by the palette', async () => {
     await stage.client.queues.put('reached', {});

@@ -28,6 +28,7 @@ const stage = setUpConsole(async ({ client }) => {
 });
 
 const part = (page: Page, name: string) => page.getByRole('region', { name });
+const panel = (page: Page) => part(page, 'Selected task');
 const pathOf = (threadId: string): string => `/threads/line?threadId=${encodeURIComponent(threadId)}`;
 
 describe('a thread', () => {
@@ -35,22 +36,21 @@ describe('a thread', () => {
     const page = await stage.open(pathOf(story.threadId));
     const [head = '', second = ''] = story.waitingIds;
 
-    await expectShown(part(page, 'Now').getByText('worker-7'));
-    await expectShown(part(page, 'Now').getByRole('link', { name: story.runningId }));
-    await expectShown(part(page, 'Head').getByText(`Task ${head} is next.`));
-    expect(await part(page, 'Head').getByText('comes before').isVisible()).toBe(false);
-    await part(page, 'Head').getByText('Why this task?').click();
-    const why = await part(page, 'Head').getByText('comes before').innerText();
+    await expectShown(panel(page).getByText('worker-7'));
+    await expectShown(panel(page).getByRole('link', { name: story.runningId, exact: true }));
+    expect(await panel(page).getByText('comes before').isVisible()).toBe(false);
+    await panel(page).getByText('Why this task?').click();
+    const why = await panel(page).getByText('comes before').innerText();
     expect(why).toMatch(
       new RegExp(
         `^\\d\\d:\\d\\d:\\d\\d\\.\\d{3}, id ${head} comes before .*, id ${second}: (same time, smaller id|earlier time)\\.$`,
       ),
     );
     await expectShown(
-      part(page, 'Next').getByText(`When task ${story.runningId} finishes, task ${head} runs at once.`),
+      panel(page).getByText(`When task ${story.runningId} finishes, task ${head} runs at once.`),
     );
-    await expectShown(part(page, 'Next').getByText('If it fails, its attempt 2 of 5 is due at about'));
-    await expectSoundPage(page, 'overlap.', picturesOf('thread'));
+    await expectShown(panel(page).getByText('If it fails, its attempt 2 of 5 is due at about'));
+    await expectSoundPage(page, 'Why this task?', picturesOf('thread'));
   });
 
   it('keeps its tasks in place when its history comes late', async () => {
@@ -58,7 +58,7 @@ describe('a thread', () => {
     const page = await stage.open(pathOf(story.threadId));
     const before = await part(page, 'History').boundingBox();
     release();
-    await expectShown(page.getByText('overlap.'));
+    await expectShown(page.getByRole('group', { name: 'Timeline of runs' }));
     expect(await part(page, 'History').boundingBox()).toMatchObject({ height: before?.height });
   });
 
@@ -78,9 +78,10 @@ describe('a thread', () => {
   it('R1: shows the runs on a timeline, on which no two overlap, and is used with the keyboard', async () => {
     const page = await stage.open(pathOf(story.threadId));
     const history = part(page, 'History');
-    await expectShown(history.getByText(`No two of these ${story.pastIds.length + 2} runs overlap.`));
     const runs = history.getByRole('link', { name: /^Task \d+, attempt/ });
     await expectCount(runs, story.pastIds.length + 2);
+
+    expect(await history.getByRole('alert').count()).toBe(0);
 
     await runs.last().focus();
     await page.keyboard.press('Home');
@@ -126,7 +127,7 @@ describe('a thread', () => {
 
   it('is found by its prefix and opened from the list', async () => {
     const page = await stage.open('/threads?prefix=account-');
-    await rowWith(page, 'Threads', story.threadId).click();
+    await rowWith(page, 'Threads', story.threadId).getByRole('link', { name: story.threadId }).click();
 
     await expectShown(page.getByRole('heading', { name: `Thread ${story.threadId}` }));
   });
@@ -166,7 +167,7 @@ describe('a ledger whose task died', () => {
     await expectShown(dialog.getByText(`Now thread ledger-7 is held, and task ${next} waits.`));
     await takePicture(page, 'console-held-thread');
     await confirm('Restart in front');
-    await expectShown(part(page, 'Head').getByText('no task overtakes it'));
+    await expectShown(panel(page).getByText('no task overtakes it'));
 
     await page.getByRole('button', { name: 'Hold', exact: true }).click();
     await dialog.getByLabel('Reason').fill('audit');
@@ -191,7 +192,7 @@ describe('a thread that a death holds', () => {
     await makeDeadTask(client, 'mended', { payload: 'wrong', threadId: 'mended' }, { message: 'No' });
     const next = await enqueue(client, 'mended', { payload: 2, threadId: 'mended' });
     const page = await stage.open(pathOf('mended'));
-    await expectShown(part(page, 'Head').getByText(`Task ${next} waits until the hold ends.`));
+    await expectShown(panel(page).getByText(`Task ${next} waits until the hold ends.`));
 
     await part(page, 'Hold').getByRole('button', { name: 'Edit and restart' }).click();
     await page.getByRole('dialog').getByRole('textbox', { name: 'Payload' }).fill('"right"');
@@ -210,7 +211,7 @@ describe('a task that is held', () => {
     const second = await enqueue(client, 'stuck', { payload: 2, threadId: 'customer-42' });
     const { leaseToken } = await takeOne(client, 'stuck', 'worker-stuck');
     const page = await stage.open('/threads/line?threadId=customer-42');
-    await expectShown(page.getByRole('region', { name: 'Now' }).getByText('last heard'));
+    await expectShown(panel(page).getByText('last heard'));
 
     await page.getByRole('button', { name: 'Take back' }).click();
     const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
@@ -225,7 +226,7 @@ describe('a task that is held', () => {
     await dialog.getByRole('button', { name: 'Take back' }).click();
 
     await expectShown(toast(page, `Took task ${first} back`));
-    await expectGone(page.getByRole('region', { name: 'Now' }).getByText('worker-stuck'));
+    await expectGone(panel(page).getByText('worker-stuck'));
     await expectShown(page.locator('main:focus-within'));
     expect((await client.tasks.get(first)).history).toMatchObject([{ error: { type: 'TAKEN_BACK' } }]);
     await expect(client.tasks.complete(first, { leaseToken })).rejects.toMatchObject({ code: 'lease_lost' });

@@ -11,7 +11,7 @@ import {
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
 import { pageSize, useLiveList } from '../live/live-list.js';
-import { client, idOf, useChange, useRead } from './client.js';
+import { client, idOf, useChange } from './client.js';
 import { findEarlierDead } from './earlier-dead.js';
 
 /** The request that previews or creates an operation. */
@@ -20,12 +20,6 @@ export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dr
 /** Operations, newest first. */
 export const useOperations = () =>
   useLiveList(['operations', 'list'], (page, options) => client.operations.list(page, options), idOf, {
-    changes: ['operations'],
-  });
-
-/** The latest operations. */
-export const useRecentOperations = (limit: number) =>
-  useRead(['operations', 'recent', limit], (options) => client.operations.list({ limit }, options), {
     changes: ['operations'],
   });
 

@@ -1,4 +1,4 @@
-import type { BodyOf } from '@spool/client';
+import { SpoolProblem, type BodyOf } from '@spool/client';
 import {
   limits,
   type DeathHold,
@@ -8,6 +8,8 @@ import {
   type ThreadHistory,
   type ThreadMember,
   type ThreadRun,
+  type ThreadStripPage,
+  type ThreadStripQuery,
   type ThreadSummary,
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
@@ -19,7 +21,6 @@ import { client, idOf, useChange, useRead } from './client.js';
 interface ThreadFilter {
   readonly queue: string | undefined;
   readonly prefix: string | undefined;
-  readonly sort: 'oldest' | 'size';
 }
 
 /** Identifies a thread; `queue` when the thread is scoped to that queue. */
@@ -28,32 +29,51 @@ export interface ThreadKey {
   readonly queue: string | undefined;
 }
 
-const keyOfThread = ({ queue, threadId }: Pick<ThreadSummary, 'queue' | 'threadId'>): string =>
+export const keyOfThread = ({ queue, threadId }: Pick<ThreadSummary, 'queue' | 'threadId'>): string =>
   `${queue ?? ''} ${threadId}`;
 
 const membersAndPauses: LiveScope = { changes: ['tasks', 'queues'] };
 /** A hold also says whether its dead task is gone. */
 const membersAndHolds: LiveScope = { changes: ['tasks', 'queues', 'dead-tasks'] };
 
-/** Threads, by age or size. */
-export const useThreads = (filter: ThreadFilter) =>
+/** Threads, those with the most tasks first. */
+export const useLargestThreads = (filter: ThreadFilter) =>
   useLiveList(
     ['threads', 'list', filter],
-    (page, options) => client.threads.list({ ...filter, ...page }, options),
+    (page, options) => client.threads.list({ ...filter, ...page, sort: 'size' }, options),
     keyOfThread,
     membersAndPauses,
   );
 
-/** The oldest threads. */
-export const useOldestThreads = (limit: number) =>
+const stripScope: LiveScope = { ...membersAndHolds, minIntervalMs: 2_000 };
+
+const stripPagesOf = ({ pages }: InfiniteData<ThreadStripPage>) => ({
+  pages: pages.map(({ items }) => items),
+  stuck: pages[0]?.stuck,
+  running: pages[0]?.running,
+});
+
+/** Strips in pages, stuck threads first. A refresh reads each loaded page again. */
+export const useThreadStrips = (query: Partial<Omit<ThreadStripQuery, 'cursor'>>) =>
+  useInfiniteQuery({
+    queryKey: ['threads', 'strips', query],
+    queryFn: ({ pageParam, signal }) => client.threads.strips({ ...query, cursor: pageParam }, { signal }),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: ({ nextCursor }) => nextCursor ?? undefined,
+    select: stripPagesOf,
+    meta: { ...stripScope },
+  });
+
+/** The strip of one thread. It also has the task of `taskId`, however far from the front. */
+export const useThreadStrip = ({ threadId, queue }: ThreadKey, taskId?: string) =>
   useRead(
-    ['threads', 'oldest', limit],
-    (options) => client.threads.list({ sort: 'oldest', limit }, options),
-    {
-      ...membersAndPauses,
-      minIntervalMs: 2_000,
-    },
+    ['threads', 'strip', threadId, queue, taskId],
+    (options) => client.threads.strip(threadId, { queue, taskId }, options),
+    membersAndHolds,
   );
+
+export const isThreadNotFound = (error: Error | null): boolean =>
+  error instanceof SpoolProblem && error.code === 'thread_not_found';
 
 /** A thread: its running member, its head and what runs next. */
 export const useThread = ({ threadId, queue }: ThreadKey) =>
@@ -70,17 +90,6 @@ export const useHeldThreads = (queue: string | undefined) =>
     (page, options) => client.threads.holds({ queue, ...page }, options),
     keyOfThread,
     membersAndPauses,
-  );
-
-/** The hold of a thread without members; null for none. */
-export const useEmptyThreadHold = ({ threadId, queue }: ThreadKey) =>
-  useRead(
-    ['threads', 'hold', threadId, queue],
-    async (options) => {
-      const { items } = await client.threads.holds({ threadId }, options);
-      return items.find((hold) => hold.queue === queue) ?? items.find((hold) => hold.queue === null) ?? null;
-    },
-    membersAndHolds,
   );
 
 /** Holds a thread. */

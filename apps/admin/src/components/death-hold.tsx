@@ -83,6 +83,17 @@ export const EndHoldAction = ({
   );
 };
 
+/** Ends the hold of a dead task that can no longer be restarted or dropped. */
+export const SkipGoneAction = (
+  props: Pick<EndHoldActionProps, 'thread' | 'size'> & { readonly deadTaskId: string },
+) => (
+  <EndHoldAction
+    {...props}
+    action="skip"
+    text={`The thread goes on without task ${props.deadTaskId}, which is gone.`}
+  />
+);
+
 interface HoldNoticeProps {
   readonly label: string;
   readonly actions: ReactNode;

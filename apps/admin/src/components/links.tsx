@@ -2,7 +2,6 @@ import { Group } from '@mantine/core';
 import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { Column } from '../table/data-table.js';
-import { StatusBadge, statusOf } from './task-status.js';
 import { Dash, UntrustedText } from './text.js';
 
 /** A link to a task; a dash for none. */
@@ -92,15 +91,3 @@ export const HiddenTask = () => (
     hidden
   </span>
 );
-
-/** The id and status of a thread's member; a dash for none. */
-export const Member = ({ member }: { readonly member: ThreadMember | null }) => {
-  if (member === null) return <Dash />;
-  const task = visibleTask(member);
-  if (task === null) return <HiddenTask />;
-  return (
-    <span className="member">
-      <TaskLink id={task.id} /> <StatusBadge status={statusOf(task)} />
-    </span>
-  );
-};

@@ -66,12 +66,12 @@ export const threadsSearch = z.object({
   queue: text,
   prefix: text,
   sort: choice(['oldest', 'size']),
-  show: choice(['held']),
+  show: choice(['active', 'stuck', 'running', 'held', 'all']),
 });
 export type ThreadsSearch = z.output<typeof threadsSearch>;
 
-/** One thread; `runs` is the span of its history that is shown, in milliseconds since 1970. */
-export const threadSearch = z.object({ threadId: z.string().catch(''), queue: text, runs: text });
+/** One thread; `task` is the selected chip, and `runs` the shown span of its history, in milliseconds since 1970. */
+export const threadSearch = z.object({ threadId: z.string().catch(''), queue: text, runs: text, task: text });
 
 const deadTaskSearch = z.object({
   queue: text,

@@ -1,10 +1,9 @@
 import type { TaskSummary } from '@spool/contracts';
-import { Link } from '@tanstack/react-router';
 import { sampleTag, sampleThreads, useEnqueueSamples } from '../../api/samples.js';
 import { ActionButton } from '../../components/buttons.js';
 import { ThreadLink } from '../../components/links.js';
-import { BriefTaskBadge } from '../../components/task-status.js';
 import { showFailure } from '../../components/toasts.js';
+import { LiveStrip } from '../../strip/live-strip.js';
 import { failingPayload, sampleType } from './sample-workers.js';
 
 const steps = ['charge', 'pack', 'ship'];
@@ -34,7 +33,13 @@ export const EnqueueSamplesButton = ({ queue }: { readonly queue: string }) => {
   );
 };
 
-/** The sample threads one above the other, with the present state of each task. */
+/** All samples have one type, so that one handler runs them. Their tags name them. */
+const stepNames = (samples: readonly TaskSummary[]): Map<string, string> =>
+  new Map(
+    samples.map(({ id, tags }) => [id, steps.find((step) => tags?.includes(tagOf(step))) ?? sampleType]),
+  );
+
+/** The strips of the sample threads, one above the other. */
 export const SampleThreads = ({
   queue,
   samples,
@@ -48,17 +53,7 @@ export const SampleThreads = ({
         <span>
           Thread <ThreadLink threadId={threadId} queue={queue} />
         </span>
-        <ol>
-          {samples
-            .filter((task) => task.threadId === threadId)
-            .map((task) => (
-              <li key={task.id}>
-                <Link to="/tasks/$taskId" params={{ taskId: task.id }}>
-                  {steps.find((step) => task.tags?.includes(tagOf(step)))} <BriefTaskBadge task={task} />
-                </Link>
-              </li>
-            ))}
-        </ol>
+        <LiveStrip thread={{ threadId, queue }} names={stepNames(samples)} />
       </div>
     ))}
   </section>

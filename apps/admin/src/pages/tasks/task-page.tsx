@@ -19,6 +19,7 @@ import { ErrorSummary, IsolatedText, UntrustedBlock, UntrustedText } from '../..
 import { useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
 import type { TaskTab } from '../../routes/search.js';
+import { TaskPlace } from '../../strip/task-place.js';
 import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { auditColumns } from '../audit/audit-columns.js';
@@ -265,6 +266,7 @@ const TaskView = ({ task, onDeleted, ...choice }: TaskViewProps) => {
       <TaskHold task={task} onDeleted={onDeleted} />
       {isDead && tabs}
       <TaskFacts task={task} />
+      <TaskPlace task={task} />
       {hasChain(task) && <ChainSection key={task.id} id={task.id} />}
       {(task.history.length > 0 || task.state === 'ENQUEUED') && (
         <Section title="Time">

@@ -18,7 +18,7 @@ import { ErrorNotice } from '../../components/query-result.js';
 import { IsolatedText, UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
-import { dayMs, formatCount, formatTime, isoTime, minuteMs } from '../../format.js';
+import { dayMs, formatTime, isoTime, minuteMs } from '../../format.js';
 import {
   buildBars,
   moveSpan,
@@ -305,29 +305,16 @@ const RunTimeline = ({ bars, view, current, onCurrent }: RunTimelineProps) => {
   );
 };
 
-interface OverlapCheckProps {
-  readonly bars: readonly RunBar[];
-  readonly isComplete: boolean;
-}
-
-/** Reports whether any two runs overlap (R1). */
-const OverlapCheck = ({ bars, isComplete }: OverlapCheckProps) => {
-  if (bars.length < 2) return null;
+/** Reports runs that overlap, which R1 rules out. */
+const OverlapAlert = ({ bars }: { readonly bars: readonly RunBar[] }) => {
   const overlapCount = bars.filter(({ overlaps }) => overlaps).length;
-  if (overlapCount > 0)
-    return (
-      <p className="overlap-check" data-holds="false" role="alert">
+  return (
+    overlapCount > 0 && (
+      <p className="overlap-alert" role="alert">
         {overlapCount === 1 ? '1 run overlaps' : `${overlapCount} runs overlap`} another one. This violates
         the guarantee that at most one task of a thread runs: please report it.
       </p>
-    );
-  return (
-    <p className="overlap-check" data-holds="true">
-      <svg viewBox="0 0 16 16" aria-hidden="true">
-        <path d="M3 8.5 6.5 12 13 4.5" />
-      </svg>
-      No two of {isComplete ? 'these' : 'the newest'} {formatCount(bars.length)} runs overlap.
-    </p>
+    )
   );
 };
 
@@ -385,13 +372,12 @@ interface LoadedHistoryProps {
   readonly runs: readonly ThreadRun[];
   readonly selectedSpan: TimeSpan | null;
   readonly onSelectSpan: (span: TimeSpan | null) => void;
-  readonly isComplete: boolean;
 }
 
 /** While no run is in progress, the end of the timeline moves in steps of this length. */
 const idleStepMs = 10_000;
 
-const LoadedHistory = ({ runs, selectedSpan, onSelectSpan, isComplete }: LoadedHistoryProps) => {
+const LoadedHistory = ({ runs, selectedSpan, onSelectSpan }: LoadedHistoryProps) => {
   const nowMs = useNow();
   const hasRunning = runs.some(({ endedAt }) => endedAt === null);
   const endMs = hasRunning ? nowMs : Math.floor(nowMs / idleStepMs) * idleStepMs;
@@ -403,7 +389,7 @@ const LoadedHistory = ({ runs, selectedSpan, onSelectSpan, isComplete }: LoadedH
   return (
     <>
       <div className="timeline-header">
-        <OverlapCheck bars={bars} isComplete={isComplete} />
+        <OverlapAlert bars={bars} />
         <Legend />
         <ZoomButtons view={view} />
       </div>
@@ -437,7 +423,7 @@ export const HistorySection = ({ thread, isRunning, ...span }: HistorySectionPro
           No run of this thread was found{lookedBackTo === null ? '' : ' in the recent history'}.
         </p>
       )}
-      {runs.length > 0 && <LoadedHistory runs={runs} isComplete={!query.hasNextPage} {...span} />}
+      {runs.length > 0 && <LoadedHistory runs={runs} {...span} />}
       {query.hasNextPage && (
         <p className="timeline-older">
           <Button

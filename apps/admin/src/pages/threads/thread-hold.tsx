@@ -1,18 +1,18 @@
 import { Group, TextInput } from '@mantine/core';
-import { limits, type ThreadHold } from '@spool/contracts';
+import { limits, type ThreadHold, type ThreadStrip } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
-import { useEmptyThreadHold, useHold, type ThreadKey } from '../../api/threads.js';
+import { useHold, type ThreadKey } from '../../api/threads.js';
 import { DialogAction, DialogForm } from '../../components/buttons.js';
-import { EndHoldAction } from '../../components/death-hold.js';
+import { EndHoldAction, SkipGoneAction } from '../../components/death-hold.js';
 import { RestartWithPayloadAction } from '../../components/edit-and-restart.js';
 import { Forecast } from '../../components/forecast.js';
 import { TaskLink } from '../../components/links.js';
-import { PartUnknown } from '../../components/query-result.js';
 import { IsolatedText } from '../../components/text.js';
 import { TimeField, type TypedTime } from '../../components/time-field.js';
 import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
+import { StuckHeadline } from '../../strip/strip-status.js';
 
 interface ThreadProps {
   readonly thread: ThreadKey;
@@ -79,14 +79,7 @@ export const HoldAction = ({ thread, isHeld }: ThreadProps & { readonly isHeld: 
 const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone } }: HoldProps) => {
   const hold = { thread, deadTaskId };
   if (deadTaskId === undefined) return <EndHoldAction {...hold} action="release" />;
-  if (deadTaskGone === true)
-    return (
-      <EndHoldAction
-        {...hold}
-        action="skip"
-        text={`The thread goes on without task ${deadTaskId}, which is gone.`}
-      />
-    );
+  if (deadTaskGone === true) return <SkipGoneAction thread={thread} deadTaskId={deadTaskId} />;
   return (
     <>
       <EndHoldAction {...hold} action="retry" />
@@ -98,17 +91,13 @@ const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone } }: HoldProps) =
 };
 
 /** Why a thread is held, and the ways to end that (R22, R23). */
-export const HoldBanner = ({ thread, hold }: HoldProps) => (
+export const HoldBanner = ({ thread, hold, strip }: HoldProps & { readonly strip: ThreadStrip }) => (
   <section className="hold-banner" aria-label="Hold">
     <p>
-      <strong>
-        Held: <IsolatedText text={hold.reason} />
-      </strong>
-      <br />
-      <RelativeTime at={hold.heldAt} />,{' '}
+      <StuckHeadline strip={strip} />,{' '}
       {hold.deadTaskId === undefined ? (
         <>
-          by <IsolatedText text={hold.heldBy} />
+          by <IsolatedText text={hold.heldBy} />: <IsolatedText text={hold.reason} />
         </>
       ) : (
         <>
@@ -128,10 +117,3 @@ export const HoldBanner = ({ thread, hold }: HoldProps) => (
     </Group>
   </section>
 );
-
-/** The hold of a thread without members, if it has one. */
-export const EmptyThreadHold = ({ thread }: ThreadProps) => {
-  const { data, error } = useEmptyThreadHold(thread);
-  if (data === undefined) return error !== null && <PartUnknown name="Hold" error={error} />;
-  return data !== null && <HoldBanner thread={thread} hold={data} />;
-};

@@ -188,12 +188,11 @@ export const describeRunTime = ({ startedAt, endedAt }: ThreadRun, zone: string)
 const overtakeReasons = {
   backoff: 'waited for its retry',
   restart: 'was restarted',
-  scheduled_at: 'was scheduled for later',
 };
 
-/** Describes whom a run passed; empty for nobody. */
+/** Describes whom a run passed; empty for nobody, and for a task that was not due yet. */
 export const describeOvertake = ({ overtook }: ThreadRun): string =>
-  overtook === undefined
+  overtook === undefined || overtook.reason === 'scheduled_at'
     ? ''
     : `; it overtook task ${overtook.taskId}, which ${overtakeReasons[overtook.reason]}`;
 

@@ -1,63 +1,27 @@
-import { NativeSelect } from '@mantine/core';
-import type { HeldThread, ThreadSummary } from '@spool/contracts';
+import { Button } from '@mantine/core';
+import { limits, type HeldThread, type ThreadStripPage, type ThreadSummary } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
-import { z } from 'zod';
-import { useHeldThreads, useThreads } from '../../api/threads.js';
+import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
 import { QueueFilter, TextFilter } from '../../components/filters.js';
-import { Member, threadColumn, visibleTask } from '../../components/links.js';
+import { threadColumn } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
-import { StatusBadge } from '../../components/task-status.js';
+import { ErrorNotice, FactSkeletons, StaleNotice } from '../../components/query-result.js';
 import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
+import { formatCount } from '../../format.js';
 import type { ThreadsSearch } from '../../routes/search.js';
+import { StripList } from '../../strip/strip-list.js';
 import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { BulkMenu } from '../operations/bulk-menu.js';
+import './thread.css';
 
 const route = getRouteApi('/console/threads');
-
-/** The head, and its scheduled time when no member is running. */
-const Head = ({ thread: { head, inProgress } }: { readonly thread: ThreadSummary }) => {
-  if (head === null) return <Dash />;
-  const task = visibleTask(head);
-  return (
-    <span className="member">
-      <Member member={head} />
-      {task !== null && inProgress === null && <RelativeTime at={task.scheduledAt} />}
-    </span>
-  );
-};
 
 const columns: readonly Column<ThreadSummary>[] = [
   threadColumn(),
   countColumn('Tasks', ({ size }) => size, { meaning: 'The tasks of the thread that wait or run.' }),
   timeColumn('Began', ({ since }) => since),
-  {
-    name: 'In progress',
-    width: 190,
-    showsOnPhone: false,
-    cell: ({ inProgress, hold }) => {
-      if (inProgress !== null) return <Member member={inProgress} />;
-      return hold === null ? (
-        <span className="faint">none</span>
-      ) : (
-        <StatusBadge status="paused" label="held" />
-      );
-    },
-  },
-  {
-    name: 'Head',
-    meaning: 'The task that is next in the thread.',
-    width: 260,
-    showsOnPhone: false,
-    cell: (thread) => <Head thread={thread} />,
-  },
-  {
-    name: 'Keeps order in',
-    width: 140,
-    showsOnPhone: false,
-    cell: ({ queue }) => (queue === null ? <span className="faint">all queues</span> : <bdi>{queue}</bdi>),
-  },
 ];
 
 const holdColumns: readonly Column<HeldThread>[] = [
@@ -80,12 +44,12 @@ const useOpenThread = () => {
     void navigate({ to: '/threads/line', search: { threadId, queue: queue ?? undefined } });
 };
 
-const AllThreads = ({ queue, prefix, sort = 'oldest' }: ThreadsSearch) => (
+const LargestThreads = ({ queue, prefix }: ThreadsSearch) => (
   <LiveTable
     isFullHeight
     label="Threads"
     columns={columns}
-    list={useThreads({ queue, prefix, sort })}
+    list={useLargestThreads({ queue, prefix })}
     isFiltered={queue !== undefined || prefix !== undefined}
     emptyText="A thread is listed while at least one task with its threadId is waiting or running."
     onOpen={useOpenThread()}
@@ -104,66 +68,134 @@ const HeldThreads = ({ queue }: ThreadsSearch) => (
   />
 );
 
-const sortOrder = z.enum(['oldest', 'size']);
-const sortOrders = [
-  { value: 'oldest', label: 'Oldest first' },
-  { value: 'size', label: 'Most tasks first' },
-];
-const views = [
-  { value: 'all', label: 'All threads' },
-  { value: 'held', label: 'Held threads' },
-];
+const views = ['active', 'stuck', 'running', 'held', 'all', 'largest'] as const;
+type View = (typeof views)[number];
 
-/** Threads by age or size, or the held ones. */
+/** Without `show`, an order or a prefix searches all threads, as the palette and the links of 0.5.0 expect. */
+const viewOf = ({ show, sort, prefix }: ThreadsSearch): View => {
+  if (show !== undefined) return show;
+  if (sort === 'size') return 'largest';
+  return sort === undefined && prefix === undefined ? 'active' : 'all';
+};
+
+const searchOf = (view: View): ThreadsSearch =>
+  view === 'largest' ? { show: undefined, sort: 'size' } : { show: view, sort: undefined };
+
+const emptyTexts = {
+  active: 'No thread is running or stuck. Threads whose tasks are due later are under All.',
+  stuck: 'No thread is stuck.',
+  running: 'No thread is running.',
+  all: 'No thread has a waiting or running task.',
+};
+
+interface StripsProps {
+  readonly query: ReturnType<typeof useThreadStrips>;
+  readonly emptyText: string;
+}
+
+const Strips = ({ query, emptyText }: StripsProps) => {
+  const { data, error, hasNextPage } = query;
+  const retry = () => void query.refetch();
+  if (data === undefined)
+    return error === null ? <FactSkeletons /> : <ErrorNotice error={error} onRetry={retry} />;
+  return (
+    <>
+      {error !== null && <StaleNotice error={error} onRetry={retry} since={query.dataUpdatedAt} />}
+      <div className="thread-list">
+        <StripList pages={data.pages} emptyText={hasNextPage ? 'No match so far.' : emptyText} />
+        {hasNextPage && (
+          <Button
+            variant="default"
+            loading={query.isFetchingNextPage}
+            onClick={() => void query.fetchNextPage()}
+          >
+            Load more
+          </Button>
+        )}
+      </div>
+    </>
+  );
+};
+
+const TabCount = ({ of }: { readonly of: ThreadStripPage['stuck'] | undefined }) => (
+  <span className="tab-count">{of && `${formatCount(of.count)}${of.isAtLeast ? '+' : ''}`}</span>
+);
+
+interface ViewTabsProps {
+  readonly view: View;
+  readonly counts: StripsProps['query']['data'];
+  readonly onChange: (view: View) => void;
+}
+
+const ViewTabs = ({ view, counts, onChange }: ViewTabsProps) => (
+  <fieldset className="thread-views" aria-label="Show">
+    {views.map((name) => (
+      <button key={name} type="button" aria-pressed={name === view} onClick={() => onChange(name)}>
+        {name.charAt(0).toUpperCase() + name.slice(1)}{' '}
+        {(name === 'stuck' || name === 'running') && <TabCount of={counts?.[name]} />}
+      </button>
+    ))}
+  </fieldset>
+);
+
+const bulkRefusal = (view: View, prefix: string | undefined): string | null => {
+  if (view === 'stuck' || view === 'running') return `A bulk change cannot select the ${view} threads.`;
+  return view !== 'held' && prefix !== undefined
+    ? 'A bulk change cannot select by the beginning of an id.'
+    : null;
+};
+
+/** Threads as strips, stuck threads first; or the held or the largest threads as a table. */
 export const ThreadsPage = () => {
   const search = route.useSearch();
-  const { queue, prefix, sort = 'oldest', show } = search;
+  const { queue, prefix } = search;
+  const view = viewOf(search);
+  const isTable = view === 'held' || view === 'largest';
+  // The tabs show the counts of this response also above a table.
+  const filter = isTable ? { queue, prefix, limit: 1 } : { queue, prefix, show: view, limit: limits.strips };
+  const strips = useThreadStrips(filter);
   const navigate = route.useNavigate();
-  const filterBy = (change: Partial<ThreadsSearch>) =>
-    void navigate({ search: (before) => ({ ...before, ...change }), replace: true });
+  const change = (to: ThreadsSearch) =>
+    void navigate({ search: (before) => ({ ...before, ...searchOf(view), ...to }), replace: true });
+  const isFiltered = queue !== undefined || prefix !== undefined;
   return (
     <Page
       title="Threads"
-      isFullHeight
+      isFullHeight={isTable}
       aside={
         <PageActions>
           <BulkMenu
-            actions={show === 'held' ? ['release', 'retry', 'skip', 'drop'] : ['hold']}
+            actions={view === 'held' ? ['release', 'retry', 'skip', 'drop'] : ['hold']}
             filter={() => ({ queue })}
-            disabledReason={
-              show === undefined && prefix !== undefined
-                ? 'A bulk change cannot select by the beginning of an id.'
-                : null
-            }
+            disabledReason={bulkRefusal(view, prefix)}
           />
         </PageActions>
       }
     >
-      <search className="filters" aria-label="Filter threads">
-        <NativeSelect
-          label="Show"
-          value={show ?? 'all'}
-          data={views}
-          onChange={(event) => filterBy({ show: event.currentTarget.value === 'held' ? 'held' : undefined })}
+      <p className="page-text thread-meaning">
+        Each row is a thread: the tasks that share a thread id. They run one at a time, from left to right, so
+        a stuck task stops those behind it. Different threads run side by side.
+      </p>
+      <div className="thread-controls">
+        <ViewTabs view={view} counts={strips.data} onChange={(next) => change(searchOf(next))} />
+        <search className="filters" aria-label="Filter threads">
+          {view !== 'held' && (
+            <TextFilter label="Begins with" value={prefix} onChange={(value) => change({ prefix: value })} />
+          )}
+          <QueueFilter value={queue} onChange={(value) => change({ queue: value })} />
+        </search>
+      </div>
+      {view === 'held' && <HeldThreads {...search} />}
+      {view === 'largest' && <LargestThreads {...search} />}
+      {!isTable && (
+        <Strips
+          key={JSON.stringify(filter)}
+          query={strips}
+          emptyText={
+            isFiltered ? `No thread matches${view === 'all' ? '' : ' here. Try All'}.` : emptyTexts[view]
+          }
         />
-        <QueueFilter value={queue} onChange={(value) => filterBy({ queue: value })} />
-        {show === undefined && (
-          <>
-            <TextFilter
-              label="Begins with"
-              value={prefix}
-              onChange={(value) => filterBy({ prefix: value })}
-            />
-            <NativeSelect
-              label="Order"
-              value={sort}
-              data={sortOrders}
-              onChange={(event) => filterBy({ sort: sortOrder.parse(event.currentTarget.value) })}
-            />
-          </>
-        )}
-      </search>
-      {show === 'held' ? <HeldThreads {...search} /> : <AllThreads {...search} />}
+      )}
     </Page>
   );
 };

@@ -1,0 +1,308 @@
+import type { ThreadView } from '@spool/client';
+import type { OneStrip, StripTask, TaskSummary, ThreadMember } from '@spool/contracts';
+import { useExplanation, useTask } from '../../api/tasks.js';
+import type { MemberRow, ThreadKey } from '../../api/threads.js';
+import { ErrorCause } from '../../components/error-cause.js';
+import { QueueLink, TaskLink, visibleTask } from '../../components/links.js';
+import { PageActions } from '../../components/page.js';
+import { describeError, PartResult } from '../../components/query-result.js';
+import { awaitsRetry, RetryNowAction } from '../../components/retry-now.js';
+import { TakeBackAction } from '../../components/take-back.js';
+import { TaskBadge } from '../../components/task-status.js';
+import { IsolatedText, UntrustedText } from '../../components/text.js';
+import { RelativeTime, useNow, useZone, zoneName } from '../../components/time.js';
+import { formatDuration } from '../../format.js';
+import type { LiveList } from '../../live/live-list.js';
+import { tasksOf } from '../../strip/chips.js';
+import { frontOf, StuckHeadline } from '../../strip/strip-status.js';
+import { Strip } from '../../strip/strip.js';
+import { describeExplanation } from '../tasks/explanation.js';
+import { lastErrorOf } from '../tasks/task-error.js';
+import { HoldBanner } from './thread-hold.js';
+import {
+  agedForecast,
+  describeCompletion,
+  describeFailure,
+  describeHeadStep,
+  describeIdle,
+  describeOrder,
+  type TimeContext,
+  type VisibleHead,
+} from './thread-text.js';
+
+type Lease = NonNullable<TaskSummary['lease']>;
+
+/** The share of the lease below which its bar is highlighted. */
+const lowShare = 0.2;
+
+/** The running time of a lease's task, and the time that is left until the lease lapses. */
+const LeaseFacts = ({ lease }: { readonly lease: Lease }) => {
+  const nowMs = useNow();
+  const startedMs = Date.parse(lease.startedAt);
+  const expiresMs = Date.parse(lease.expiresAt);
+  const leftMs = Math.max(expiresMs - nowMs, 0);
+  const share = Math.min(leftMs / Math.max(expiresMs - startedMs, 1), 1);
+  return (
+    <>
+      <p className="state-line">
+        on <UntrustedText text={lease.workerId} /> for {formatDuration(Math.max(nowMs - startedMs, 0))}
+      </p>
+      <div className="lease">
+        <div className="lease-bar" aria-hidden="true">
+          <span style={{ width: `${share * 100}%` }} data-low={share < lowShare} />
+        </div>
+        <span className="faint">
+          {leftMs === 0
+            ? 'the lease has lapsed'
+            : `the lease lapses in ${formatDuration(leftMs)} without a keepalive`}
+          , last heard <RelativeTime at={lease.heardAt} />
+        </span>
+      </div>
+    </>
+  );
+};
+
+const IdleReason = ({ head }: { readonly head: TaskSummary }) => {
+  const { data, error } = useExplanation(head.id);
+  const nowMs = useNow();
+  return (
+    <p className="state-line">
+      {data === undefined ? 'No task is running.' : describeIdle(data.causes, head, nowMs)}
+      {data === undefined && error !== null && ` The reason is unknown: ${describeError(error)}`}
+    </p>
+  );
+};
+
+interface MembersProps {
+  readonly members: LiveList<MemberRow>;
+}
+
+/** The retry of one member covers the others. */
+const RetryThreadAction = ({ members: { rows, removed } }: MembersProps) => {
+  const nowMs = useNow();
+  const failed = rows
+    .flatMap(({ member, key }) => (removed.has(key) ? [] : (visibleTask(member) ?? [])))
+    .find((task) => awaitsRetry(task, nowMs));
+  return (
+    <PageActions>
+      <RetryNowAction
+        ids={failed === undefined ? [] : [failed.id]}
+        size="compact-xs"
+        isHidden={failed === undefined}
+      />
+    </PageActions>
+  );
+};
+
+/** Returns the member that would be the head without this one. */
+const memberAfterHead = (head: TaskSummary, members: readonly ThreadMember[]): VisibleHead => {
+  const at = members.findIndex((member) => !('hidden' in member) && member.id === head.id);
+  const after = members.slice(at + 1).find((member) => 'hidden' in member || member.state !== 'IN_PROGRESS');
+  return after === undefined ? null : (visibleTask(after) ?? 'hidden');
+};
+
+const HeadComparison = ({ head, other }: { readonly head: TaskSummary; readonly other: TaskSummary }) => {
+  const zone = zoneName(useZone());
+  const { headTime, otherTime, decidedBy, reason } = describeOrder(head, other, zone);
+  return (
+    <p className="comparison" data-decided-by={decidedBy} title={`Times in ${zone}`}>
+      <span className="comparison-member">
+        <span className="comparison-time">{headTime}</span>, id{' '}
+        <span className="comparison-id">{head.id}</span>
+      </span>{' '}
+      comes before{' '}
+      <span className="comparison-member">
+        <span className="comparison-time">{otherTime}</span>, id{' '}
+        <span className="comparison-id">
+          <TaskLink id={other.id} />
+        </span>
+      </span>
+      : <strong>{reason}</strong>.
+    </p>
+  );
+};
+
+interface HeadReasonProps {
+  readonly head: TaskSummary;
+  /** Null while they are unknown. */
+  readonly members: readonly ThreadMember[] | null;
+}
+
+const HeadReason = ({ head, members }: HeadReasonProps) => {
+  if (members === null) return <p className="state-line faint">The task after it is not known yet.</p>;
+  const other = memberAfterHead(head, members);
+  if (other === null) return <p className="state-line faint">No other task is waiting.</p>;
+  if (other === 'hidden')
+    return <p className="state-line faint">The task after it is in a queue that you may not read.</p>;
+  return (
+    <details className="head-proof">
+      <summary>Why this task?</summary>
+      <HeadComparison head={head} other={other} />
+    </details>
+  );
+};
+
+const nextSentences = (thread: ThreadView, readAtMs: number, context: TimeContext): string[] => {
+  const { inProgress, ifItFails, next } = thread;
+  const head = thread.head && (visibleTask(thread.head) ?? 'hidden');
+  if (thread.hold !== null)
+    return [
+      head === null || head === 'hidden'
+        ? 'No task starts until the hold ends.'
+        : `Task ${head.id} waits until the hold ends.`,
+    ];
+  if (inProgress === null) {
+    if (head === null || head === 'hidden' || next === undefined) return [];
+    return [describeHeadStep(next, head, context)];
+  }
+  const running = visibleTask(inProgress);
+  const completion = describeCompletion(running?.id ?? null, head, context);
+  return running === null || ifItFails === undefined
+    ? [completion]
+    : [
+        completion,
+        describeFailure(agedForecast(ifItFails, context.nowMs - readAtMs), running, head, context),
+      ];
+};
+
+/** What is known of a thread while it has a waiting or running task. */
+export interface LiveThread {
+  readonly view: ThreadView;
+  readonly readAtMs: number;
+  readonly members: LiveList<MemberRow>;
+}
+
+/** The comparison that makes a task the head (R2). */
+const WhyHead = ({ live: { view, members } }: { readonly live: LiveThread }) => {
+  const head = view.head && visibleTask(view.head);
+  if (head === null) return null;
+  if (view.pinned && view.inProgress === null)
+    return <p className="state-line">Task {head.id} stays in front: no task overtakes it.</p>;
+  const isKnown = !members.isLoading && members.loadError === null;
+  return <HeadReason head={head} members={isKnown ? members.rows.map(({ member }) => member) : null} />;
+};
+
+const NextSteps = ({ live }: { readonly live: LiveThread }) => {
+  const context = { nowMs: useNow(), zone: zoneName(useZone()) };
+  const { inProgress, head, hold } = live.view;
+  const idleHead = inProgress === null && hold === null ? head && visibleTask(head) : null;
+  return (
+    <>
+      {idleHead !== null && <IdleReason head={idleHead} />}
+      <p className="state-line">{nextSentences(live.view, live.readAtMs, context).join(' ')}</p>
+      <WhyHead live={live} />
+    </>
+  );
+};
+
+const TaskLine = ({ task }: { readonly task: TaskSummary }) => (
+  <p className="state-line">
+    <strong>
+      <IsolatedText text={task.type ?? task.queue} />
+    </strong>{' '}
+    <TaskBadge task={task} />{' '}
+    <span className="faint">
+      Task <TaskLink id={task.id} /> in <QueueLink queue={task.queue} />
+      {task.attempt > 0 && `, attempt ${task.attempt} of ${task.maxAttempts}`}
+    </span>{' '}
+    <TakeBackAction task={task} size="compact-xs" />
+  </p>
+);
+
+/** A strip has the root cause, but only the task itself has the trace. */
+const FrontError = ({
+  id,
+  error,
+  strip,
+}: { readonly strip: OneStrip } & Pick<TaskSummary, 'id' | 'error'>) => {
+  const { data } = useTask(id);
+  const shown = (data && lastErrorOf(data)) ?? error;
+  return shown !== undefined && <ErrorCause error={shown} rootCause={strip.rootCause} />;
+};
+
+interface FrontProps {
+  readonly thread: ThreadKey;
+  readonly strip: OneStrip;
+  readonly live: LiveThread | undefined;
+}
+
+const FrontFacts = ({ thread, strip, live }: FrontProps) => {
+  const front = frontOf(strip);
+  return (
+    <>
+      {strip.hold !== null && <HoldBanner thread={thread} hold={strip.hold} strip={strip} />}
+      {strip.hold === null && strip.stuck !== null && (
+        <p className="state-line">
+          <StuckHeadline strip={strip} />
+        </p>
+      )}
+      {front !== null && <TaskLine task={front} />}
+      {front === null && strip.front !== null && (
+        <p className="state-line">The task at the front is in a queue that you may not read.</p>
+      )}
+      {strip.front === null && <p className="state-line">No task of this thread waits or runs.</p>}
+      {front?.lease !== undefined && <LeaseFacts lease={front.lease} />}
+      {front?.error !== undefined && front.lease === undefined && (
+        <FrontError key={front.id} id={front.id} error={front.error} strip={strip} />
+      )}
+      {live !== undefined && <NextSteps live={live} />}
+    </>
+  );
+};
+
+const WaitReason = ({ id }: { readonly id: string }) => {
+  const { data } = useExplanation(id);
+  const nowMs = useNow();
+  return (
+    <p className="state-line">
+      {data !== undefined && <IsolatedText text={describeExplanation(data, { taskId: id, nowMs })} />}
+    </p>
+  );
+};
+
+const OtherFacts = ({
+  task: { id, endedAt },
+  live,
+}: { readonly task: StripTask } & Pick<FrontProps, 'live'>) => (
+  <PartResult name="Task" query={useTask(id)}>
+    {(task) => (
+      <>
+        <TaskLine task={task} />
+        {endedAt !== undefined && (
+          <p className="state-line">
+            It ended <RelativeTime at={endedAt} />.
+          </p>
+        )}
+        {task.state === 'ENQUEUED' && <WaitReason id={id} />}
+        {task.error !== undefined && <ErrorCause error={lastErrorOf(task) ?? task.error} />}
+        {live?.view.head && visibleTask(live.view.head)?.id === id && <WhyHead live={live} />}
+      </>
+    )}
+  </PartResult>
+);
+
+interface StripWithPanelProps extends FrontProps {
+  /** Without it, the panel follows the front. */
+  readonly selectedId: string | undefined;
+  readonly onSelect: (id: string | undefined) => void;
+}
+
+/** The strip of a thread, and the panel of its selected chip. */
+export const StripWithPanel = ({ selectedId, onSelect, ...front }: StripWithPanelProps) => {
+  const { strip, live } = front;
+  const frontId = frontOf(strip)?.id;
+  const other = tasksOf(strip).find(({ id }) => id === selectedId && id !== frontId);
+  return (
+    <div className="thread-strip">
+      <Strip
+        strip={strip}
+        selectedId={other?.id ?? frontId}
+        onSelect={(id) => onSelect(id === frontId || id === other?.id ? undefined : id)}
+      />
+      <section className="chip-panel" aria-label="Selected task">
+        {live !== undefined && <RetryThreadAction members={live.members} />}
+        {other === undefined ? <FrontFacts {...front} /> : <OtherFacts task={other} live={live} />}
+      </section>
+    </div>
+  );
+};

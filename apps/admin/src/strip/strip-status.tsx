@@ -1,0 +1,106 @@
+import type { StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { EndHoldAction, SkipGoneAction } from '../components/death-hold.js';
+import { ErrorCause } from '../components/error-cause.js';
+import { visibleTask } from '../components/links.js';
+import { RetryNowAction } from '../components/retry-now.js';
+import { TakeBackAction } from '../components/take-back.js';
+import { IsolatedText } from '../components/text.js';
+import { useNow } from '../components/time.js';
+import { formatDuration } from '../format.js';
+
+interface StripProps {
+  readonly strip: ThreadStrip;
+}
+
+/** The task at the front; null if there is none, or if the operator may not read it. */
+export const frontOf = ({ front }: ThreadStrip): TaskSummary | null => front && visibleTask(front);
+
+const headlines: Readonly<Record<StuckReason, string>> = {
+  held: 'Held',
+  retry: 'Blocked',
+  'long-run': 'Blocked',
+  paused: 'Paused',
+  'open-breaker': 'Not started',
+  'no-workers': 'Not started',
+  'no-worker-for-type': 'Not started',
+  ready: 'Not started',
+};
+
+/** How long a thread has been stuck; nothing if it is not. */
+export const StuckHeadline = ({ strip }: StripProps) => {
+  const nowMs = useNow();
+  if (strip.stuck === null) return null;
+  const { reason, since } = strip.stuck;
+  return (
+    <strong className="stuck-headline" data-dead={frontOf(strip)?.state === 'DEAD'}>
+      {headlines[reason]} for {formatDuration(Math.max(0, nowMs - Date.parse(since)))}
+    </strong>
+  );
+};
+
+const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, lease }: TaskSummary): string =>
+  ({
+    retry: 'The tasks wait behind a retry.',
+    'long-run': `The run on ${lease?.workerId ?? 'its worker'} takes unusually long.`,
+    paused: `Queue ${queue} is paused.`,
+    'open-breaker': `The breaker of ${queue} is open.`,
+    'no-workers': `Queue ${queue} has no worker.`,
+    'no-worker-for-type': `No worker of ${queue} takes ${type ?? 'tasks without a type'}.`,
+    ready: `It waits for a free worker or a limit of ${queue}.`,
+  })[reason];
+
+const Cause = ({ strip }: StripProps) => {
+  const { hold, stuck, rootCause } = strip;
+  const front = frontOf(strip);
+  const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
+  if (front?.state === 'DEAD') return <>Died of {error}</>;
+  if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
+  if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
+  if (front.phase === 'backoff' && error !== undefined) return <>Failed with {error}</>;
+  if (stuck !== null && stuck.reason !== 'held')
+    return <IsolatedText text={describeStuck(stuck.reason, front)} />;
+  return (
+    front.lease !== undefined && (
+      <IsolatedText className="faint" text={`Running on ${front.lease.workerId}`} />
+    )
+  );
+};
+
+const size = 'compact-xs';
+
+const Remedy = ({ strip }: StripProps) => {
+  const { threadId, queue, hold, stuck } = strip;
+  const front = frontOf(strip);
+  if (stuck === null || (front === null && strip.front !== null)) return null;
+  if (hold !== null) {
+    const { deadTaskId, deadTaskGone } = hold;
+    const shared = { thread: { threadId, queue: queue ?? undefined }, deadTaskId, size };
+    if (deadTaskId === undefined) return <EndHoldAction {...shared} action="release" />;
+    if (deadTaskGone === true) return <SkipGoneAction {...shared} deadTaskId={deadTaskId} />;
+    return <EndHoldAction key={deadTaskId} {...shared} action="retry" />;
+  }
+  if (front === null) return null;
+  if (stuck.reason === 'retry') return <RetryNowAction ids={[front.id]} size={size} />;
+  if (stuck.reason === 'long-run') return <TakeBackAction task={front} size={size} />;
+  return (
+    <Link to="/queues/$queue" params={{ queue: front.queue }}>
+      Open queue
+    </Link>
+  );
+};
+
+/** For a stuck thread its wait, its cause and the action that helps. For a running thread its worker. */
+export const StripStatus = ({ strip }: StripProps) => (
+  <>
+    {strip.stuck !== null && (
+      <div className="strip-remedy">
+        <StuckHeadline strip={strip} />
+        <Remedy strip={strip} />
+      </div>
+    )}
+    <div className="strip-cause">
+      <Cause strip={strip} />
+    </div>
+  </>
+);

@@ -1,0 +1,136 @@
+// @nightly It follows long paths in a browser.
+import { describe, expect, it } from '@jest/globals';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { eventually } from '@spool/test-bed/support/eventually.js';
+import { enqueue, takeOne } from '@spool/test-bed/support/picture.js';
+import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
+import { movePointerAway, rowWith, setUpConsole } from './support/console.js';
+import { expectCount, expectGone, expectShown, expectSoundPage, picturesOf } from './support/page-checks.js';
+
+const minutesAgo = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
+
+const add = (queue: string, threadId: string, types: string[], more = {}) =>
+  stage.client.tasks.enqueueBatch(
+    queue,
+    types.map((type) => ({ payload: 1, threadId, type, ...more })),
+  );
+
+const complete = async (queue: string, count: number) => {
+  for (let done = 0; done < count; done += 1) {
+    const { id, leaseToken } = await takeOne(stage.client, queue);
+    await stage.client.tasks.complete(id, { leaseToken });
+  }
+};
+
+const fail = async (queue: string, failure) => {
+  const { id, leaseToken } = await takeOne(stage.client, queue);
+  await stage.client.tasks.fail(id, { leaseToken, ...failure });
+};
+
+const unsupported = {
+  type: 'Error',
+  message: 'Could not charge order A-88213',
+  stack:
+    'Error: Could not charge order A-88213\n    at charge (/app/pay.js:9:1)\n' +
+    'Caused by: RangeError: Currency XOF is not supported\n    at convert (/app/pricing.js:41:3)',
+};
+
+const stage = setUpConsole(async ({ client, spool }) => {
+  for (const queue of ['orders', 'crm', 'exports', 'meters'])
+    await client.queues.put(queue, { keepaliveTimeoutMs: 3_600_000, onDeath: 'hold', retryOrder: 'block' });
+  await add('orders', 'customer-4711', ['order', 'verify', 'charge-card', 'pack', 'ship', 'invoice']);
+  await complete('orders', 2);
+  await fail('orders', { error: unsupported, retryable: false });
+  await add('crm', 'account-88', Array(214).fill('sync-contact'), {
+    scheduledAt: minutesAgo(19),
+  });
+  await add('exports', 'tenant-acme', ['export-ledger', 'send-report'], { scheduledAt: minutesAgo(12) });
+  await byHand(spool, 'UPDATE thread_holds SET held_at = held_at - INTERVAL 25 MINUTE');
+  await backdateEnqueues(spool, 'crm', 'exports');
+  await fail('crm', { error: { type: 'HTTP_503', message: 'The CRM is down' }, retryAfterMs: 240_000 });
+  for (const [threadId, done] of [
+    ['order-20417', 2],
+    ['order-20418', 1],
+    ['order-20421', 0],
+  ] as const) {
+    await add('orders', threadId, ['charge', 'pack', 'ship']);
+    await complete('orders', done);
+    await takeOne(client, 'orders', `shop-${done + 1}`);
+  }
+  await add('orders', 'order-20417', ['ask-for-review'], { delayMs: 3 * 86_400_000 + 600_000 });
+  await add('meters', 'device-7f3a', Array(18).fill('reading'));
+  await complete('meters', 8);
+  await takeOne(client, 'meters', 'ingest-3');
+  await eventually('the sample', async () =>
+    (await client.threads.strips()).items.length === 7 ? true : null,
+  );
+});
+
+const row = (threadId: string) => rowWith(stage.tab.page, 'Threads', threadId);
+const threadIds = () => stage.tab.page.locator('td.strip-thread a').allInnerTexts();
+
+describe('Threads', () => {
+  it('begins with the stuck threads, each with its wait, its cause and its action', async () => {
+    const page = await stage.open('/threads');
+
+    await expectShown(row('customer-4711').getByText('Currency XOF is not supported'));
+    await expectShown(row('customer-4711').getByRole('button', { name: 'Restart in front' }));
+    await expectShown(row('account-88').getByText('Blocked for 19 min'));
+    await expectShown(row('account-88').getByRole('button', { name: 'Retry now' }));
+    await expectShown(row('tenant-acme').getByText('Queue exports has no worker.'));
+    await expectShown(row('device-7f3a').getByRole('link', { name: 'reading ×8, completed' }));
+    expect((await threadIds()).slice(0, 3)).toEqual(['customer-4711', 'account-88', 'tenant-acme']);
+    await expectSoundPage(page, 'Currency XOF', picturesOf('threads'));
+  });
+
+  it('leads by keyboard to a thread, along its strip, and to the panel of a chip', async () => {
+    const page = await stage.open('/threads');
+    await expectShown(row('customer-4711'));
+    for (const key of ['j', 'Enter']) await page.keyboard.press(key);
+    const panel = page.getByRole('region', { name: 'Selected task' });
+    await expectShown(panel.getByRole('button', { name: 'Show the trace' }));
+    await expectShown(panel.getByText('Currency XOF is not supported'));
+
+    await page.getByRole('button', { name: 'charge-card dead' }).focus();
+    for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
+    await expectShown(page.getByRole('button', { name: 'pack, waiting', pressed: true }));
+    await expectShown(panel.getByText('Why this task?'));
+
+    await panel.getByRole('link', { name: /^\d+$/ }).first().click();
+    const place = page.getByRole('region', { name: 'Place in its thread' });
+    await expectShown(place.locator('[data-selected=true]', { hasText: 'pack' }));
+  });
+
+  it.each([
+    ['?sort=size', 'account-88', 'Largest'],
+    ['?sort=oldest', 'customer-4711', 'All'],
+    ['?prefix=tenant', 'tenant-acme', 'All'],
+  ])('opens the address %s of 0.5.0', async (search, first, view) => {
+    const page = await stage.open(`/threads${search}`);
+    await expectShown(page.getByRole('button', { name: view, exact: true, pressed: true }));
+    await expectShown(page.getByRole('table', { name: 'Threads' }).getByRole('row').nth(1).getByText(first));
+  });
+
+  it('gives its first five strips to the overview', async () => {
+    const page = await stage.open('/');
+    await expectCount(page.locator('.strip-row'), 5);
+  });
+
+  it('keeps its rows in place under the pointer, and orders them when the pointer leaves', async () => {
+    const { client } = stage;
+    await client.queues.put('steady', {});
+    for (const threadId of ['steady-1', 'steady-2']) {
+      await enqueue(client, 'steady', { payload: 1, threadId, delayMs: 3_600_000 });
+      await client.threads.hold(threadId, { reason: 'An audit' });
+    }
+    const page = await stage.open('/threads?queue=steady');
+    await row('steady-2').hover();
+
+    await client.threads.release('steady-1');
+    await expectShown(row('steady-1').getByText('No longer in this list'));
+    expect(await threadIds()).toEqual(['steady-1', 'steady-2']);
+
+    await movePointerAway(page);
+    await expectGone(row('steady-1'));
+  });
+});
