@@ -50,7 +50,7 @@ const pages = [
   ['create-key', '/settings?part=keys&create=yes', 'dequeue, complete and fail tasks'],
 ] as const;
 const pictured: readonly string[] = ['queue'];
-const picturedInBoth: readonly string[] = ['overview', 'dlq'];
+const picturedInBoth: readonly string[] = ['overview'];
 
 const pageOf = (path: string): string => path.replace(/\?.*/, '');
 const isFirstOfPage = (path: string): boolean =>

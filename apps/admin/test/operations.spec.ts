@@ -70,9 +70,9 @@ describe('an operation', () => {
     await start.click();
 
     await expectShown(page.getByRole('heading', { name: /Restart of 2,500 tasks/ }));
-    await expectShown(status(page).getByText('All are restarted, and verification is in progress'));
+    await expectShown(status(page).getByText('All are restarted'));
     while ((await work('all', { max: tasksAtOnce })) > 0);
-    await expectShown(status(page).getByText('Verified: 2,500 completed.'));
+    await expectShown(status(page).getByText('All have finished: 2,500 completed.'));
     expect((await calls.deadTasks({ queue: 'all', limit: '200' })).map(({ type }) => type)).toEqual(
       Array.from({ length: 100 }, () => 'late'),
     );
@@ -148,9 +148,9 @@ describe('an operator with a keyboard', () => {
     await tabTo(page, start);
     await page.keyboard.press('Enter');
 
-    await expectShown(status(page).getByText('The canary of 5 tasks is restarted'));
+    await expectShown(page.getByText('Waiting for 5 canary tasks'));
     await work('charges', { max: 5 });
-    await expectShown(status(page).getByText('All are restarted, and verification is in progress'));
+    await expectShown(status(page).getByText('All are restarted'));
     await work('charges', { max: 100, failing: 13 });
     await expectShown(status(page).getByText('92 completed, 13 failed again and 108 have not finished'));
     const again = page.getByRole('table', { name: 'Failed again' });
@@ -234,9 +234,9 @@ describe('an operation on threads', () => {
     await expectShown(action(page, 'Restart 3 threads'));
     await page.getByLabel('Error group').selectOption({ label: `${queue}: Late no answer` });
     await action(page, 'Restart 2 threads').click();
-    await expectShown(status(page).getByText('verification is in progress'));
+    await expectShown(status(page).getByText('All are restarted'));
     await work(queue, { max: 3 });
-    await expectShown(status(page).getByText('Verified: 2 completed.'));
+    await expectShown(status(page).getByText('All have finished: 2 completed.'));
   });
 });
 

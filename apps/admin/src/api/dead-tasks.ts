@@ -13,7 +13,8 @@ interface DeadTaskFilter {
   readonly type: string | undefined;
   readonly tag: string | undefined;
   readonly errorType: string | undefined;
-  readonly group: string | undefined;
+  readonly group?: string | undefined;
+  readonly groups?: string | undefined;
   readonly q: string | undefined;
   readonly from: string | undefined;
   readonly to: string | undefined;

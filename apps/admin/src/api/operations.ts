@@ -3,6 +3,7 @@ import {
   describePending,
   selectionTimeoutMs,
   type Operation,
+  type OperationGroupRequest,
   type OperationOutcome,
   type OperationPreview,
   type OperationTask,
@@ -26,8 +27,8 @@ export const useOperations = () =>
 const activePollMs = 1_000;
 
 /** Whether an operation, its undo or its verification is in progress. */
-const isActive = ({ state, verifiedAt, undo }: Operation): boolean =>
-  undo === 'running' || (state !== 'paused' && verifiedAt === null);
+const isActive = ({ state, verified, verifiedAt, undo }: Operation): boolean =>
+  undo === 'running' || (verifiedAt === null && (state !== 'paused' || verified.waiting > 0));
 
 /** An operation with its failures; polled every second while it is active. */
 export const useOperation = (id: string) =>
@@ -88,6 +89,11 @@ export type OperationCommand = 'pause' | 'resume' | 'cancel' | 'undo';
 
 export const useOperationCommand = (id: string) =>
   useChange((command: OperationCommand) => client.operations[command](id));
+
+export const useResumeGroup = (id: string, group: string) =>
+  useChange((restart: OperationGroupRequest['restart']) =>
+    client.operations.resumeGroup(id, group, { restart }),
+  );
 
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;

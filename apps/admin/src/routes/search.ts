@@ -98,6 +98,15 @@ export type DlqSearch = z.output<typeof dlqSearch>;
 /** The filter of dead tasks in an address, without the state of its page. */
 export const deadTaskFilterOf = (search: z.output<typeof deadTaskSearch>) => deadTaskSearch.parse(search);
 
+/**
+ * An address has several error groups in `group`, with commas between them. The console of release 0.5.0 then shows a
+ * refusal, whereas it would ignore a new parameter and offer every dead task.
+ */
+export const groupFilterOf = (
+  group: string | undefined,
+): { readonly group?: string | undefined; readonly groups?: string } =>
+  group?.includes(',') === true ? { groups: group } : { group };
+
 /** The same filter with the names of the API. */
 export const deadTaskQueryOf = ({ queue, thread, type, tag, error, group, q, from, to }: DlqSearch) => ({
   queue,
@@ -105,7 +114,7 @@ export const deadTaskQueryOf = ({ queue, thread, type, tag, error, group, q, fro
   type,
   tag,
   errorType: error,
-  group,
+  ...groupFilterOf(group),
   q,
   from,
   to,

@@ -127,6 +127,8 @@ export interface DataTableProps<Row> {
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
   readonly selection?: Selection | undefined;
+  /** Names a row for its tick box, where the key would say nothing. */
+  readonly rowName?: ((row: Row) => string) | undefined;
   readonly openKey?: string | undefined;
   readonly onOpen?: ((row: Row) => void) | undefined;
   /** The keys of rows that have left the list and are still shown. */
@@ -275,12 +277,18 @@ const SelectAllCell = <Row,>(props: DataTableProps<Row> & { selection: Selection
   );
 };
 
-const SelectCell = ({ rowId, selection }: { readonly rowId: string; readonly selection: Selection }) => (
+interface SelectCellProps {
+  readonly rowId: string;
+  readonly name: string;
+  readonly selection: Selection;
+}
+
+const SelectCell = ({ rowId, name, selection }: SelectCellProps) => (
   <td className="cell cell-choice">
     <input
       type="checkbox"
       tabIndex={-1}
-      aria-label={`Select ${rowId}`}
+      aria-label={`Select ${name}`}
       checked={selection.has(rowId)}
       onChange={(event) => selection.setAll([rowId], event.currentTarget.checked)}
     />
@@ -334,7 +342,9 @@ const BodyRow = <Row,>({ table, model, rowHeight, keys }: BodyRowProps<Row>) => 
         if (!isOnControl(event) && !hasSelectedText()) onOpen?.(row);
       }}
     >
-      {selection !== undefined && <SelectCell rowId={key} selection={selection} />}
+      {selection !== undefined && (
+        <SelectCell rowId={key} name={table.rowName?.(row) ?? key} selection={selection} />
+      )}
       {model.getAllCells().map((cell, position) => {
         const column = columns[position];
         return (

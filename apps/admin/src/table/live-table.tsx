@@ -9,7 +9,7 @@ import { Scroller, useHover } from './scroller.js';
 
 interface LiveTableProps<Row> extends Pick<
   DataTableProps<Row>,
-  'label' | 'columns' | 'selection' | 'openKey' | 'onOpen'
+  'label' | 'columns' | 'selection' | 'rowName' | 'openKey' | 'onOpen'
 > {
   readonly list: LiveList<Row>;
   /** Whether a filter is set; an empty list then reports that nothing matches. */

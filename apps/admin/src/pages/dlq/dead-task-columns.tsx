@@ -1,9 +1,10 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { describeWaiting, EndHoldAction, threadOf } from '../../components/death-hold.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { queueColumn, threadColumn } from '../../components/links.js';
 import { RestartRowButton } from '../../components/task-restart.js';
-import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
+import { Dash, UntrustedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { WithQueue } from './with-queue.js';
@@ -14,7 +15,11 @@ const OpenLink = ({ id }: { readonly id: string }) => (
   </Link>
 );
 
-const ErrorCell = ({ task: { error, rootCause, holds, queue } }: { readonly task: DeadTask }) => (
+const ErrorCell = ({
+  task: { error, rootCause, holds, queue, restartedFrom },
+}: {
+  readonly task: DeadTask;
+}) => (
   <WithQueue queue={queue}>
     {holds !== undefined && (
       <span
@@ -24,7 +29,12 @@ const ErrorCell = ({ task: { error, rootCause, holds, queue } }: { readonly task
         Holds thread, {formatCount(holds.waiting)} waiting.{' '}
       </span>
     )}
-    <ErrorSummary {...error} rootCause={rootCause} />
+    {restartedFrom !== undefined && (
+      <span className="holds-mark" title={`It is the restart of task ${restartedFrom}.`}>
+        Restarted before.{' '}
+      </span>
+    )}
+    <ErrorCause inline error={error} rootCause={rootCause} />
   </WithQueue>
 );
 

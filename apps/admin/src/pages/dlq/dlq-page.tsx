@@ -5,7 +5,13 @@ import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
 import { Page, PageActions } from '../../components/page.js';
 import { FilterIssues } from '../../components/query-result.js';
-import { deadTaskFilterOf, deadTaskQueryOf, isNarrowed, type DlqSearch } from '../../routes/search.js';
+import {
+  deadTaskFilterOf,
+  deadTaskQueryOf,
+  groupFilterOf,
+  isNarrowed,
+  type DlqSearch,
+} from '../../routes/search.js';
 import { LiveTable } from '../../table/live-table.js';
 import { useSelection } from '../../table/selection.js';
 import { PayloadSearchOffer } from '../tasks/payload-search.js';
@@ -29,12 +35,12 @@ interface MatchActionsProps {
 const MatchActions = ({ search, filterIssue }: MatchActionsProps) => {
   const navigate = useNavigate();
   const disabledReason = useMissingPermission('operate') ?? filterIssue;
-  const which = searchPartsOf(search).length === 0 ? 'all' : 'matching';
+  const which = searchPartsOf(search).length === 0 && search.group === undefined ? 'all' : 'matching';
   const open = (action: 'restart' | 'delete') =>
     void navigate({ to: '/dlq/plan', search: { action, ...deadTaskFilterOf(search) } });
   return (
     <PageActions>
-      {search.group === undefined && showsTaskList(search) && (
+      {groupFilterOf(search.group).group === undefined && showsTaskList(search) && (
         <>
           <ActionButton
             label={`Restart ${which}…`}
@@ -96,7 +102,15 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
         )
       }
     >
-      {group !== undefined && <ErrorGroupHeader {...filtered} />}
+      {filter.group !== undefined && <ErrorGroupHeader {...filtered} />}
+      {filter.groups !== undefined && (
+        <p className="group-search-hint">
+          These are the tasks of {filter.groups.split(',').length} selected errors.{' '}
+          <Link to="/dlq" search={{ ...search, group: undefined, view: 'tasks' }}>
+            Show the tasks of every error
+          </Link>
+        </p>
+      )}
       <DeadTaskFilters
         search={search}
         times={times}

@@ -5,12 +5,13 @@ import { useState } from 'react';
 import { useErrorGroup, useReopenGroup, useResolveGroup } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, DialogAction, DialogForm } from '../../components/buttons.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
 import { PageActions } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { PartResult } from '../../components/query-result.js';
 import { SampleMessages } from '../../components/sample-messages.js';
-import { ErrorSummary, IsolatedText } from '../../components/text.js';
+import { IsolatedText } from '../../components/text.js';
 import { RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
@@ -98,13 +99,14 @@ const GroupSummary = ({ group, ...filter }: GroupProps & FilterProps) => {
   const { errorType, message, rootCause, count, threads, firstSeenAt, lastSeenAt, status, note } = group;
   return (
     <>
-      <p className="group-error">
-        <ErrorSummary type={errorType} message={message} rootCause={rootCause} />
-      </p>
+      <div className="group-error">
+        <ErrorCause error={{ type: errorType, message }} rootCause={rootCause} />
+      </div>
       <p className="group-facts">
         <GroupStatusBadge status={status} />
         <span>
-          <strong>{formatCounted(count, 'task')}</strong> dead, in {formatCounted(threads, 'thread')}
+          <strong>{formatCounted(count, 'task')}</strong> dead
+          {threads > 0 && `, in ${formatCounted(threads, 'thread')}`}
         </span>
         <span>
           first <RelativeTime at={firstSeenAt} />, last <RelativeTime at={lastSeenAt} />

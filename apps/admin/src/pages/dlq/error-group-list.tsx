@@ -2,14 +2,16 @@ import { NativeSelect } from '@mantine/core';
 import { deadTaskGroupSort, deadTaskGroupStatus, type DeadTaskGroup } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
 import { queueColumn } from '../../components/links.js';
 import { FilterIssues } from '../../components/query-result.js';
-import { ErrorSummary } from '../../components/text.js';
 import { formatCount } from '../../format.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
+import { useSelection } from '../../table/selection.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
+import { ErrorSelectionBar } from './error-selection-bar.js';
 import { searchIssuesOf } from './search-text.js';
 import { WithQueue } from './with-queue.js';
 
@@ -25,7 +27,7 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
           className="error-name"
           title={rootCause?.message ?? message}
         >
-          <ErrorSummary type={errorType} message={message} rootCause={rootCause} />
+          <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
         </Link>
       </WithQueue>
     ),
@@ -63,6 +65,9 @@ const groupColumns: readonly Column<DeadTaskGroup>[] = [
   ),
 ];
 
+const nameOf = ({ queue, errorType, rootCause }: DeadTaskGroup): string =>
+  `${rootCause?.type ?? errorType ?? 'the error'} in ${queue}`;
+
 const statuses = [{ value: '', label: 'Any status' }, ...deadTaskGroupStatus.options];
 const sorts = [
   { value: '', label: 'Most tasks first' },
@@ -74,6 +79,7 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
   const navigate = useNavigate();
   const { queue, q, status, order: sort } = search;
   const list = useErrorGroupList({ queue, q, status, sort });
+  const selection = useSelection(list, { queue, q, status });
   const issues = searchIssuesOf(search).map(({ message }) => message);
   return (
     <>
@@ -113,11 +119,17 @@ export const ErrorGroupList = ({ search, onChange }: DlqViewProps) => {
           label="Errors"
           columns={groupColumns}
           list={list}
+          selection={selection}
+          rowName={nameOf}
           isFiltered={(queue ?? q ?? status) !== undefined}
           emptyText="No task is dead."
           onOpen={(row) => void navigate({ to: '/dlq', search: { group: row.group, queue: row.queue } })}
         />
       )}
+      <ErrorSelectionBar
+        errors={list.rows.filter((row) => selection.has(list.keyOf(row)))}
+        onClear={selection.clear}
+      />
     </>
   );
 };

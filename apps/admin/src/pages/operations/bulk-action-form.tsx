@@ -80,7 +80,9 @@ const withOptions = (
 ): NewOperation => ({
   ...operation,
   ...parameterOf(actionTraits[operation.action], value),
-  ...(canary === '' ? {} : { canary: Number(canary) }),
+  ...(canary === ''
+    ? {}
+    : { [operation.action === 'restart' ? 'canaryPerGroup' : 'canary']: Number(canary) }),
   ...(ratePerSecond === '' ? {} : { ratePerSecond: Number(ratePerSecond) }),
   ...(reason === '' ? {} : { reason }),
 });
@@ -177,7 +179,7 @@ const OptionFields = ({
       {awaitsEnds && (
         <TextInput
           {...register('canary')}
-          label="Canary"
+          label={action === 'restart' ? 'Canary for each error' : 'Canary'}
           description="How many tasks to restart first. The rest follow once all of these have completed."
           placeholder="none"
           inputMode="numeric"

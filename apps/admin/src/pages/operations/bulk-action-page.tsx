@@ -26,6 +26,7 @@ import {
   bulkActionSearch,
   deadTaskFilterOf,
   deadTaskQueryOf,
+  groupFilterOf,
   type BulkActionSearch,
 } from '../../routes/search.js';
 import { DataTable, type Column } from '../../table/data-table.js';
@@ -36,6 +37,7 @@ import { useFirstTasks } from './first-tasks.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
 import { actionTitle, actionWords, doneWord, isOnDeadTasks } from './operation-text.js';
+import { PreviewedErrors } from './previewed-errors.js';
 import './bulk-action.css';
 
 const exclusionReasons = {
@@ -61,7 +63,9 @@ const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'qu
 );
 
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
-  const { action, eligible, total, notEligible, queues, withoutThread, threadCount } = preview;
+  const { action, eligible, total, notEligible, queues, withoutThread, threadCount, groups = [] } = preview;
+  const listsErrors = groups.length > 1;
+  const listed = groups.map((group) => (group.rootCause ?? group).message);
   const returning = describeReturning(preview);
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
@@ -88,8 +92,14 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
         </p>
       ))}
       <PendingNotice lead="Excluded tasks wait for their turn in" operations={preview.pendingIn} />
-      <SampleMessages label="Some messages of the matching tasks" messages={preview.messages} />
-      {(queues.length > 1 || queues.some(({ paused }) => paused)) && (
+      {groups.length > 0 && <PreviewedErrors groups={groups} />}
+      {!listsErrors && (
+        <SampleMessages
+          label="Other messages"
+          messages={preview.messages?.filter((message) => !listed.includes(message))}
+        />
+      )}
+      {((queues.length > 1 && !listsErrors) || queues.some(({ paused }) => paused)) && (
         <PreviewQueues action={action} queues={queues} />
       )}
     </>
@@ -97,12 +107,25 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
 };
 
 const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation => {
-  const { action = 'restart', ids, thread, error, priority, q, to, asOf, first: _first, ...others } = search;
+  const {
+    action = 'restart',
+    ids,
+    thread,
+    error,
+    group,
+    priority,
+    q,
+    to,
+    asOf,
+    first: _first,
+    ...others
+  } = search;
   const isLater = to === undefined || Date.parse(to) > Date.parse(asOf ?? to);
   const filter = {
     ...others,
     to: isLater ? asOf : to,
     q: q === undefined ? undefined : withFixedAges(q, nowMs),
+    ...groupFilterOf(group),
     threadId: thread,
     errorType: error,
     priority: priority === undefined ? undefined : Number(priority),
@@ -172,10 +195,11 @@ const EverythingWarning = ({ operation }: { readonly operation: NewOperation }) 
 interface SubjectsProps {
   readonly operation: NewOperation;
   readonly search: BulkActionSearch;
+  readonly isErrorListed: boolean;
   readonly children: ReactNode;
 }
 
-const Subjects = ({ operation: { action, filter }, search, children }: SubjectsProps) => (
+const Subjects = ({ operation: { action, filter }, search, isErrorListed, children }: SubjectsProps) => (
   <Section
     title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}
     aside={
@@ -188,7 +212,7 @@ const Subjects = ({ operation: { action, filter }, search, children }: SubjectsP
     }
   >
     {actionTraits[action].subject === 'failed thread' && <GroupChoice {...filter} />}
-    <OperationFilter action={action} filter={filter} />
+    <OperationFilter action={action} filter={filter} isErrorListed={isErrorListed} />
     <p className="section-text faint">
       {isOnDeadTasks(action)
         ? 'Tasks that die after this time are not included.'
@@ -252,6 +276,7 @@ export const BulkActionPage = () => {
       <Subjects
         operation={preview === undefined ? operation : asPreviewed(operation, preview)}
         search={search}
+        isErrorListed={isOnDeadTasks(action) && (preview === undefined || (preview.groups ?? []).length > 0)}
       >
         <EverythingWarning operation={operation} />
         {action === 'restart' && first.field}

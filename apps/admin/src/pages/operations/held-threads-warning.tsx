@@ -3,7 +3,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { ActionButton } from '../../components/buttons.js';
 import { describeWaiting, HeldThreadText, HoldNotice } from '../../components/death-hold.js';
 import { formatCount, formatCounted } from '../../format.js';
-import type { BulkActionSearch } from '../../routes/search.js';
+import { groupFilterOf, type BulkActionSearch } from '../../routes/search.js';
 
 interface HeldThreadsWarningProps {
   readonly held: NonNullable<OperationPreview['heldThreads']>;
@@ -11,8 +11,8 @@ interface HeldThreadsWarningProps {
 }
 
 /** A drop has no such filters, so it would select more than the deletion. */
-const isDroppable = ({ type, tag, joinId, error, q }: BulkActionSearch): boolean =>
-  (type ?? tag ?? joinId ?? error ?? q) === undefined;
+const isDroppable = ({ type, tag, joinId, error, q, group }: BulkActionSearch): boolean =>
+  (type ?? tag ?? joinId ?? error ?? q ?? groupFilterOf(group).groups) === undefined;
 
 /** Warns that a bulk deletion leaves threads held, and leads to the plan that drops their dead tasks. */
 export const HeldThreadsWarning = ({ held: { count, waiting, sample }, search }: HeldThreadsWarningProps) => {

@@ -7,8 +7,10 @@ import {
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useErrorGroup } from '../../api/dead-tasks.js';
+import type { NewOperation } from '../../api/operations.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { JoinLink, QueueLink, ThreadLink } from '../../components/links.js';
-import { ErrorSummary, UntrustedText } from '../../components/text.js';
+import { UntrustedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
 import './operations.css';
 
@@ -22,7 +24,11 @@ const GroupLink = ({ group, queue }: GroupLinkProps) => {
   return (
     <Link to="/dlq" search={{ group, queue }} title={`Error group ${group}`}>
       {error && (error.errorType !== null || error.message !== '') ? (
-        <ErrorSummary type={error.errorType} message={error.message} rootCause={error.rootCause} />
+        <ErrorCause
+          inline
+          error={{ type: error.errorType, message: error.message }}
+          rootCause={error.rootCause}
+        />
       ) : (
         <>
           {error === null || error?.count === 0 ? 'of tasks that are no longer kept, group' : 'group'}{' '}
@@ -44,11 +50,23 @@ const events: Readonly<Record<OperationSubject, string>> = {
   'failed thread': 'held',
 };
 
-const partsOf = (filter: OperationFilterOut, event: string): Readonly<Record<string, ReactNode>> => {
+/** The filter of a request or of a response. */
+type Filter = Omit<OperationFilterOut, 'groups' | 'queues'> &
+  Pick<NewOperation['filter'], 'groups' | 'queues'>;
+
+const listOf = (values: string | readonly string[]): readonly string[] =>
+  typeof values === 'string' ? values.split(',') : values;
+
+const partsOf = (
+  filter: Filter,
+  event: string,
+  isErrorListed: boolean,
+): Readonly<Record<string, ReactNode>> => {
   const { ids, queue, threadId, type, tag, errorType, group, from, to } = filter;
   return {
     tasks: ids !== undefined && (ids.length === 1 ? ids[0] : `${ids.length} selected`),
     queue: queue !== undefined && <QueueLink queue={queue} />,
+    queues: filter.queues !== undefined && listOf(filter.queues).join(', '),
     thread: threadId !== undefined && <ThreadLink threadId={threadId} queue={queue ?? null} />,
     type: type !== undefined && <UntrustedText text={type} />,
     tag: tag !== undefined && <UntrustedText text={tag} />,
@@ -57,22 +75,25 @@ const partsOf = (filter: OperationFilterOut, event: string): Readonly<Record<str
     priority: filter.priority ?? false,
     'limit key': filter.limitKey !== undefined && <UntrustedText text={filter.limitKey} />,
     'error type': errorType !== undefined && <UntrustedText text={errorType} />,
-    error: group !== undefined && <GroupLink group={group} queue={queue} />,
+    error: group !== undefined && (isErrorListed ? '1 selected' : <GroupLink group={group} queue={queue} />),
+    errors: filter.groups !== undefined && `${listOf(filter.groups).length} selected`,
     search: filter.q !== undefined && <UntrustedText text={filter.q} />,
     [`${event} from`]: from !== undefined && <AbsoluteTime at={from} />,
     [`${event} before`]: to !== undefined && <AbsoluteTime at={to} />,
   };
 };
 
+interface OperationFilterProps extends Pick<Operation, 'action' | 'first'> {
+  readonly filter: Filter;
+  /** Whether the page shows the error elsewhere. */
+  readonly isErrorListed?: boolean;
+}
+
 /** The filter of an operation as a list. */
-export const OperationFilter = ({
-  action,
-  filter,
-  first,
-}: Pick<Operation, 'action' | 'filter' | 'first'>) => {
+export const OperationFilter = ({ action, filter, first, isErrorListed = false }: OperationFilterProps) => {
   const { subject } = actionTraits[action];
   const parts = Object.entries({
-    ...partsOf(filter, events[subject]),
+    ...partsOf(filter, events[subject], isErrorListed),
     'only the first': first ?? false,
   }).filter(([, value]) => value !== false);
   if (parts.length === 0) return `every ${subject}`;

@@ -19,6 +19,7 @@ import {
 } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction, CopyLink } from '../../components/buttons.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { ChoiceFilter } from '../../components/filters.js';
 import { queueColumn, QueueLink, TaskLink, threadColumn } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
@@ -26,15 +27,25 @@ import { PendingNotice } from '../../components/pending-operations.js';
 import { QueryResult } from '../../components/query-result.js';
 import { SideEffectsWarning } from '../../components/side-effects.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { ErrorSummary, IsolatedText } from '../../components/text.js';
+import { IsolatedText } from '../../components/text.js';
 import { AbsoluteTime, RelativeTime } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { formatCount, formatCounted } from '../../format.js';
 import { countColumn, DataTable, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
+import { describeUnfixed } from './error-progress-text.js';
+import { ErrorProgressList } from './error-progress.js';
 import { OperationFilter } from './operation-filter.js';
 import { OperationBadge, OperationReport, ProgressBar } from './operation-progress.js';
-import { awaitsEnds, describeOperation, doneWord, operationTitle, pendingCount } from './operation-text.js';
+import {
+  awaitsDecision,
+  awaitsEnds,
+  describeOperation,
+  doneWord,
+  isFinished,
+  operationTitle,
+  pendingCount,
+} from './operation-text.js';
 import './operations.css';
 
 const route = getRouteApi('/console/operations/$operationId');
@@ -45,9 +56,6 @@ const commandFailures: Readonly<Record<OperationCommand, string>> = {
   cancel: 'The operation was not cancelled',
   undo: 'The undo failed',
 };
-
-const isFinished = ({ state }: Operation): boolean =>
-  state === 'completed' || state === 'cancelled' || state === 'failed';
 
 const undoDisabledReason = ({ action, done, undo, verified }: Operation): string | null => {
   if (undo === 'running') return 'The undo is in progress.';
@@ -115,7 +123,8 @@ const OperationActions = ({ operation }: OperationProps) => {
   return (
     <>
       {(state === 'running' || state === 'canary') && <ActionButton label="Pause" {...button('pause')} />}
-      {(state === 'paused' || state === 'canary') && (
+      {((state === 'paused' && !awaitsDecision(operation)) ||
+        (state === 'canary' && operation.canaryPerGroup === undefined)) && (
         <ActionButton
           label={state === 'canary' ? 'Continue now' : 'Resume'}
           variant="filled"
@@ -144,13 +153,20 @@ const QueueLinks = ({ names }: { readonly names: readonly string[] }) => (
 
 const OperationFacts = ({ operation }: OperationProps) => {
   const { filter, queues, reason, createdBy, createdAt, finishedAt, verifiedAt } = operation;
-  const { ratePerSecond, canary, scheduledAt, priority, toQueue, until } = operation;
+  const { ratePerSecond, canary, canaryPerGroup, scheduledAt, priority, toQueue, until } = operation;
   const hasOtherQueues = queues.some((name) => name !== filter.queue && name !== toQueue);
   return (
     <div className="operation-facts">
       <Facts
         facts={{
-          Filter: <OperationFilter action={operation.action} filter={filter} first={operation.first} />,
+          Filter: (
+            <OperationFilter
+              action={operation.action}
+              filter={filter}
+              first={operation.first}
+              isErrorListed={(operation.groups ?? []).length > 0}
+            />
+          ),
           'New time': scheduledAt !== undefined && <AbsoluteTime at={scheduledAt} />,
           'New priority': priority !== undefined && String(priority),
           'New queue': toQueue !== undefined && <QueueLink queue={toQueue} />,
@@ -160,9 +176,10 @@ const OperationFacts = ({ operation }: OperationProps) => {
           By: <IsolatedText text={createdBy} />,
           Started: <RelativeTime at={createdAt} />,
           Finished: finishedAt !== null && <RelativeTime at={finishedAt} />,
-          Verified: verifiedAt !== null && <RelativeTime at={verifiedAt} />,
+          'Last task ended': awaitsEnds(operation) && verifiedAt !== null && <RelativeTime at={verifiedAt} />,
           Rate: ratePerSecond === null ? 'no limit' : `${formatCount(ratePerSecond)} per second`,
           Canary: canary !== null && formatCounted(canary, 'task'),
+          'Canary for each error': canaryPerGroup !== undefined && formatCounted(canaryPerGroup, 'task'),
         }}
       />
     </div>
@@ -174,7 +191,7 @@ const failureColumns: readonly Column<RepeatedFailure>[] = [
     name: 'Error',
     cell: ({ errorType, message, group }) => (
       <Link to="/dlq" search={{ group }} className="plain-link">
-        <ErrorSummary type={errorType} message={message ?? 'message no longer kept'} />
+        <ErrorCause inline error={{ type: errorType, message: message ?? 'message no longer kept' }} />
       </Link>
     ),
   },
@@ -208,7 +225,10 @@ const failureReasons: Readonly<Record<OperationFailureCode, string>> = {
   internal_error: 'Spool had an internal error, which you find in its log',
 };
 
-const OperationFailures = ({ operation: { failedAgain, failures } }: OperationProps) => {
+const OperationFailures = ({ operation }: OperationProps) => {
+  const { failures, groups } = operation;
+  // The row of each error already counts the tasks that died of it again.
+  const failedAgain = operation.failedAgain.filter(({ isNew }) => isNew || groups === undefined);
   if (failedAgain.length === 0 && failures.length === 0) return null;
   return (
     <Section title="Failures">
@@ -327,7 +347,7 @@ export const OperationPage = () => {
           <>
             <div className="operation-summary">
               <output className="operation-sentence" aria-label="Operation status">
-                {describeOperation(operation)}
+                <strong>{describeUnfixed(operation.groups)}</strong> {describeOperation(operation)}
               </output>
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"
@@ -336,8 +356,9 @@ export const OperationPage = () => {
               <ProgressBar operation={operation} />
               <OperationReport operation={operation} />
             </div>
-            <OperationFacts operation={operation} />
+            <ErrorProgressList operation={operation} />
             <OperationFailures operation={operation} />
+            <OperationFacts operation={operation} />
             <OperationTasks operation={operation} />
           </>
         )}

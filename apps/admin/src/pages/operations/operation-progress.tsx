@@ -22,8 +22,8 @@ const statusIcons: Readonly<Record<OperationStatus, TaskStatus>> = {
   canary: 'scheduled',
   paused: 'paused',
   'nothing done': 'paused',
-  verifying: 'backoff',
-  verified: 'done',
+  restarted: 'waiting',
+  'some failed': 'backoff',
   'failed again': 'dead',
   deleted: 'done',
   completed: 'done',
@@ -36,8 +36,7 @@ const statusIcons: Readonly<Record<OperationStatus, TaskStatus>> = {
 /** The status of an operation as icon and text. */
 export const OperationBadge = ({ operation }: OperationProps) => {
   const status = operationStatus(operation);
-  const hasFailures = status === 'verified' && operation.verified.failedAgain > 0;
-  return <StatusBadge status={hasFailures ? 'backoff' : statusIcons[status]} label={status} />;
+  return <StatusBadge status={statusIcons[status]} label={status} />;
 };
 
 export const OperationLink = ({ operation: { id, action } }: OperationProps) => (
@@ -46,7 +45,7 @@ export const OperationLink = ({ operation: { id, action } }: OperationProps) => 
   </Link>
 );
 
-const restartOutcomes = ({ verified }: Operation): OutcomeCount[] => [
+export const restartOutcomes = ({ verified }: Pick<Operation, 'verified'>): OutcomeCount[] => [
   { name: 'completed', tone: 'done', count: verified.passed },
   { name: 'failed again', tone: 'dead', count: verified.failedAgain },
   { name: 'still waiting', tone: 'waiting', count: verified.waiting },

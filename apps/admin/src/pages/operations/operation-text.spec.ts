@@ -46,8 +46,8 @@ describe('the status of an operation', () => {
     ],
     [
       { state: 'completed', done: 2_413, verified: { ...nothing, passed: 2_400, waiting: 13 } },
-      'verifying',
-      'All are restarted, and verification is in progress: 2,400 completed and 13 have not finished.',
+      'restarted',
+      'All are restarted: 2,400 completed and 13 have not finished.',
     ],
     [
       {
@@ -57,8 +57,8 @@ describe('the status of an operation', () => {
         verified: { ...nothing, passed: 2_400, failedAgain: 10 },
         verifiedAt: at,
       },
-      'verified',
-      'Verified: 2,400 completed and 10 failed again. 3 tasks could not be processed.',
+      'some failed',
+      'All have finished: 2,400 completed and 10 failed again. 3 tasks could not be processed.',
     ],
     [
       {

@@ -1,4 +1,10 @@
-import { actionTraits, unitOf, type Operation, type OperationAction } from '@spool/contracts';
+import {
+  actionTraits,
+  unitOf,
+  type Operation,
+  type OperationAction,
+  type OperationDetail,
+} from '@spool/contracts';
 import { formatCount, formatCounted } from '../../format.js';
 
 /** The words for an action: on a button, as the name of an operation, and its effect. */
@@ -71,12 +77,12 @@ export const actionTitle = (action: OperationAction, subjects?: string): string 
 export const doneWord = (action: OperationAction): string =>
   actionTraits[action === 'retry' ? 'restart' : action].done;
 
-/** The status of an operation. A completed restart is `verified` once the outcome of every task is known. */
+/** The status of an operation. A restart stays `restarted` until the outcome of every task is known. */
 export type OperationStatus =
   | Operation['state']
   | 'nothing done'
-  | 'verifying'
-  | 'verified'
+  | 'restarted'
+  | 'some failed'
   | 'failed again'
   | 'deleted'
   | 'undoing'
@@ -102,9 +108,13 @@ export const operationStatus = ({
   if (state !== 'completed') return state;
   if (total === 0 && action !== 'erase') return 'nothing done';
   if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'completed';
-  if (verifiedAt === null) return 'verifying';
-  return haveAllFailed(verified) ? 'failed again' : 'verified';
+  if (verifiedAt === null) return 'restarted';
+  if (verified.failedAgain === 0) return 'completed';
+  return haveAllFailed(verified) ? 'failed again' : 'some failed';
 };
+
+export const isFinished = ({ state }: Operation): boolean =>
+  state === 'completed' || state === 'cancelled' || state === 'failed';
 
 /** Returns the number of tasks that are not processed yet. */
 export const pendingCount = ({ total, done, failed, undone }: Operation): number =>
@@ -116,7 +126,9 @@ const joinList = (parts: readonly string[]): string =>
 const unfinished = (count: number): string =>
   `${formatCount(count)} ${count === 1 ? 'has' : 'have'} not finished`;
 
-const describeResults = ({ verified: { passed, failedAgain, deleted, waiting } }: Operation): string =>
+export const describeResults = ({
+  verified: { passed, failedAgain, deleted, waiting },
+}: Pick<Operation, 'verified'>): string =>
   joinList([
     `${formatCount(passed)} completed`,
     ...(failedAgain === 0 ? [] : [`${formatCount(failedAgain)} failed again`]),
@@ -135,7 +147,14 @@ const describeCanary = (operation: Operation): string => {
   return `The canary of ${canary} is restarted: ${describeResults(operation)}. The other ${formatCount(pendingCount(operation))} follow when all of them have completed.`;
 };
 
-const describePaused = (operation: Operation): string => {
+/** Whether a restart has only tasks left that a failed canary keeps back, so that Resume would change nothing. */
+export const awaitsDecision = ({ groups }: Pick<OperationDetail, 'groups'>): boolean =>
+  groups?.every(({ state, pending, blocked }) => state === 'stopped' || pending === blocked) === true;
+
+type DescribedOperation = Operation & Pick<OperationDetail, 'groups'>;
+
+const describePaused = (operation: DescribedOperation): string => {
+  if (awaitsDecision(operation)) return describeProgress(operation);
   const { canary, done, verified } = operation;
   const pending = formatCount(pendingCount(operation));
   if (canary !== null && done <= canary && verified.failedAgain > 0)
@@ -152,8 +171,8 @@ const describeCompleted = (operation: Operation): string => {
   if (!awaitsEnds(operation))
     return `${formatCounted(done, unitOf(action))} ${done === 1 ? 'is' : 'are'} ${doneWord(action)}.${failures}`;
   return verifiedAt === null
-    ? `All are restarted, and verification is in progress: ${describeResults(operation)}.${failures}`
-    : `${haveAllFailed(operation.verified) ? 'The restart did not help' : 'Verified'}: ${describeResults(operation)}.${failures}`;
+    ? `All are restarted: ${describeResults(operation)}.${failures}`
+    : `${haveAllFailed(operation.verified) ? 'The restart did not help' : 'All have finished'}: ${describeResults(operation)}.${failures}`;
 };
 
 const describeCancelled = (operation: Operation): string => {
@@ -178,14 +197,14 @@ const describeUndoneRestart = ({ undo, undone, done, verified: { waiting } }: Op
 };
 
 /** Describes the progress and the results of an operation in one or two sentences. */
-export const describeOperation = (operation: Operation): string => {
+export const describeOperation = (operation: DescribedOperation): string => {
   if (operation.undo !== null)
     return awaitsEnds(operation) ? describeUndoneRestart(operation) : describeUndo(operation);
   switch (operation.state) {
     case 'running':
       return describeProgress(operation);
     case 'canary':
-      return describeCanary(operation);
+      return operation.canaryPerGroup === undefined ? describeCanary(operation) : describeProgress(operation);
     case 'paused':
       return describePaused(operation);
     case 'completed':

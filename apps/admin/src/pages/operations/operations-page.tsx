@@ -11,7 +11,7 @@ const route = getRouteApi('/console/operations');
 
 const columns: readonly Column<Operation>[] = [
   { name: 'Operation', width: 160, cell: (operation) => <OperationLink operation={operation} /> },
-  { name: 'State', width: 110, cell: (operation) => <OperationBadge operation={operation} /> },
+  { name: 'State', width: 116, cell: (operation) => <OperationBadge operation={operation} /> },
   {
     name: 'Progress',
     width: 100,

@@ -1,0 +1,65 @@
+import type { Operation, OperationGroup } from '@spool/contracts';
+import { formatCount, formatCounted } from '../../format.js';
+import { describeResults, isFinished } from './operation-text.js';
+
+/** What happened to the tasks of one error, and what that leaves. */
+export interface ErrorProgress {
+  readonly headline: string;
+  readonly tone: 'dead' | 'done' | 'plain';
+  readonly notes: readonly string[];
+}
+
+const countCanaries = (
+  { canaries }: OperationGroup,
+  outcome: OperationGroup['canaries'][number]['outcome'],
+): number => canaries.filter((canary) => canary.outcome === outcome).length;
+
+const describeStop = (group: OperationGroup): string => {
+  const died = countCanaries(group, 'failed_again');
+  if (group.canaries.length === 1) return 'Stopped: its canary task died again';
+  return `Stopped: ${died === group.canaries.length ? 'all' : `${formatCount(died)} of`} ${formatCount(group.canaries.length)} died again`;
+};
+
+const headlineOf = (group: OperationGroup, hasEnded: boolean): Omit<ErrorProgress, 'notes'> => {
+  const { state, total, pending, failed, undone, verified } = group;
+  if (verified.passed === total)
+    return { headline: total === 1 ? 'Completed' : `All ${formatCount(total)} completed`, tone: 'done' };
+  if (state === 'stopped') return { headline: describeStop(group), tone: 'dead' };
+  const running = countCanaries(group, 'restarted');
+  if (state === 'canary' && !hasEnded)
+    return { headline: `Waiting for ${formatCounted(running, 'canary task')}`, tone: 'plain' };
+  if (pending + failed + undone === total)
+    return {
+      headline: hasEnded || pending === 0 ? 'None is restarted' : 'Waiting for its turn',
+      tone: 'plain',
+    };
+  return { headline: describeResults(group), tone: verified.failedAgain > 0 ? 'dead' : 'plain' };
+};
+
+export const describeErrorProgress = (group: OperationGroup, operation: Operation): ErrorProgress => {
+  const { state, pending, blocked, behind, failed, undone } = group;
+  const hasEnded = isFinished(operation);
+  const notes: readonly (readonly [count: number, one: string, several: string])[] = [
+    [hasEnded || state === 'stopped' ? pending : 0, 'stays dead', 'stay dead'],
+    [
+      hasEnded ? 0 : behind,
+      'task waits behind this error in its thread',
+      'tasks wait behind this error in their threads',
+    ],
+    [hasEnded ? 0 : blocked, 'waits behind a task that is not fixed', 'wait behind tasks that are not fixed'],
+    [undone, 'is dead again after the undo', 'are dead again after the undo'],
+    [failed, 'was not processed', 'were not processed'],
+  ];
+  return {
+    ...headlineOf(group, hasEnded),
+    notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : formatCounted(count, one, several))),
+  };
+};
+
+/** Null while no canary has stopped an error. */
+export const describeUnfixed = (groups: readonly OperationGroup[] = []): string | null => {
+  const stopped = groups.filter(({ state }) => state === 'stopped').length;
+  if (stopped === 0) return null;
+  if (groups.length === 1) return 'The error is not fixed.';
+  return `${formatCount(stopped)} of ${formatCount(groups.length)} errors ${stopped === 1 ? 'is' : 'are'} not fixed.`;
+};

@@ -1,0 +1,143 @@
+import type { OperationDetail, OperationGroup, OperationGroupRequest } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
+import { useResumeGroup } from '../../api/operations.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ActionButton } from '../../components/buttons.js';
+import { ErrorCause } from '../../components/error-cause.js';
+import { OutcomeBar } from '../../components/outcome-bar.js';
+import { Section } from '../../components/page.js';
+import { showFailure } from '../../components/toasts.js';
+import { formatCount } from '../../format.js';
+import { describeErrorProgress } from './error-progress-text.js';
+import { restartOutcomes } from './operation-progress.js';
+import { isFinished } from './operation-text.js';
+import './error-progress.css';
+
+interface GroupProps {
+  readonly operation: OperationDetail;
+  readonly group: OperationGroup;
+}
+
+const canaryLooks = {
+  restarted: { text: 'has not finished', tone: 'waiting', Icon: IconDots },
+  passed: { text: 'completed', tone: 'done', Icon: IconCheck },
+  failed_again: { text: 'died again', tone: 'dead', Icon: IconX },
+  removed: { text: 'was deleted or cancelled', tone: 'failed', Icon: IconMinus },
+  undone: { text: 'was undone', tone: 'returned', Icon: IconMinus },
+} as const;
+
+const maxShownCanaries = 10;
+
+const Canaries = ({ canaries }: Pick<OperationGroup, 'canaries'>) => (
+  <div className="canaries">
+    {canaries.slice(0, maxShownCanaries).map(({ id, newId, outcome }) => {
+      const { text, tone, Icon } = canaryLooks[outcome];
+      const taskId = outcome === 'undone' ? id : (newId ?? id);
+      const label = `Canary task ${taskId} ${text}`;
+      return (
+        <Link
+          key={id}
+          to="/tasks/$taskId"
+          params={{ taskId }}
+          data-tone={tone}
+          title={label}
+          aria-label={label}
+        >
+          <Icon size={12} stroke={3} aria-hidden />
+        </Link>
+      );
+    })}
+    {canaries.length > maxShownCanaries && (
+      <span className="faint">and {formatCount(canaries.length - maxShownCanaries)} more</span>
+    )}
+  </div>
+);
+
+/** A canary task that stays dead keeps its thread back, also when its error has no task left or has passed since. */
+const ErrorActions = ({ operation, group: { group, state, pending, behind } }: GroupProps) => {
+  const { id, canaryPerGroup = 1 } = operation;
+  const disabledReason = useMissingPermission('operate');
+  const { run, isPending } = useResumeGroup(id, group);
+  const canTry = state === 'stopped' && pending > 0;
+  const keepsOthersBack = behind > 0 && state !== 'canary';
+  if (isFinished(operation) || !(canTry || keepsOthersBack)) return null;
+  const button = (restart: OperationGroupRequest['restart']) => ({
+    disabledReason,
+    isBusy: isPending,
+    onClick: () => run(restart, { notifyFailure: (error) => showFailure('No task was restarted', error) }),
+  });
+  return (
+    <div className="error-progress-actions">
+      {canTry && (
+        <ActionButton
+          label={`Try ${formatCount(Math.min(canaryPerGroup, pending))} more`}
+          variant="filled"
+          {...button('canary')}
+        />
+      )}
+      <ActionButton
+        label={canTry ? `Restart ${formatCount(pending)} anyway` : 'Go on anyway'}
+        {...button('rest')}
+      />
+    </div>
+  );
+};
+
+const ErrorRow = ({ operation, group }: GroupProps) => {
+  const { queue, errorType, message, rootCause, pending, failed, undone } = group;
+  const { headline, tone, notes } = describeErrorProgress(group, operation);
+  return (
+    <li>
+      <Link to="/dlq" search={{ group: group.group, queue }} className="plain-link error-link">
+        <ErrorCause compact error={{ type: errorType, message: message ?? '' }} rootCause={rootCause} />
+        <span className="faint">in {queue}</span>
+      </Link>
+      <Canaries canaries={group.canaries} />
+      <OutcomeBar
+        isSlim={false}
+        outcomes={[
+          ...restartOutcomes(group),
+          { name: 'dead again', tone: 'returned', count: undone },
+          { name: 'not processed', tone: 'failed', count: failed },
+          { name: 'not restarted', tone: 'pending', count: pending },
+        ]}
+      />
+      <div className="error-progress-result">
+        <div>
+          <p data-result={tone}>{headline}</p>
+          {notes.length > 0 && <p className="faint">{notes.join(', and ')}</p>}
+        </div>
+        <ErrorActions operation={operation} group={group} />
+      </div>
+    </li>
+  );
+};
+
+/** The count of deaths never falls, so a row stays under the pointer when its error is tried again. */
+const hasDied = ({ verified }: OperationGroup): number => Number(verified.failedAgain > 0);
+
+/** The canary, the progress and the result of each error of a restart. Errors whose tasks died again come first. */
+export const ErrorProgressList = ({ operation }: Pick<GroupProps, 'operation'>) => {
+  const { groups = [] } = operation;
+  if (groups.length === 0) return null;
+  return (
+    <Section title="Errors">
+      <div className="error-progress">
+        <div className="error-progress-head faint" aria-hidden>
+          <span>Error</span>
+          <span>Canary</span>
+          <span>Progress</span>
+          <span>Result</span>
+        </div>
+        <ul aria-label="Progress of each error">
+          {groups
+            .toSorted((left, right) => hasDied(right) - hasDied(left))
+            .map((group) => (
+              <ErrorRow key={group.group} operation={operation} group={group} />
+            ))}
+        </ul>
+      </div>
+    </Section>
+  );
+};

@@ -1,0 +1,28 @@
+import { limits, type PreviewedGroup } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { ErrorCause } from '../../components/error-cause.js';
+import { queueColumn } from '../../components/links.js';
+import { countColumn, DataTable, type Column } from '../../table/data-table.js';
+
+const columns: readonly Column<PreviewedGroup>[] = [
+  {
+    name: 'Error',
+    hasTwoLines: true,
+    cell: ({ group, queue, errorType, message, rootCause }) => (
+      <Link to="/dlq" search={{ group, queue }} className="plain-link error-link">
+        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
+      </Link>
+    ),
+  },
+  { ...queueColumn(130), showsOnPhone: true },
+  countColumn('Tasks', ({ count }) => count, { width: 64 }),
+];
+
+export const PreviewedErrors = ({ groups }: { readonly groups: readonly PreviewedGroup[] }) => (
+  <div className="previewed-errors">
+    <DataTable label="Errors of the tasks" columns={columns} rows={groups} rowKey={({ group }) => group} />
+    {groups.length === limits.filterValues && (
+      <p className="section-text faint">These are the {limits.filterValues} errors with the most tasks.</p>
+    )}
+  </div>
+);

@@ -1,0 +1,118 @@
+// @slow It follows a long path in a browser.
+import { readFile } from 'node:fs/promises';
+import { describe, expect, it } from '@jest/globals';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { makeDead } from '@spool/test-bed/support/operation-calls.js';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { rowsOf, setUpConsole } from './support/console.js';
+import {
+  expectCount,
+  expectGone,
+  expectRowCount,
+  expectShown,
+  expectSoundPage,
+  picturesOf,
+} from './support/page-checks.js';
+
+const stage = setUpConsole();
+const calls = new TaskCalls(stage.spool.call);
+
+const errorOf = (type: string, message: string, frame: string) => ({
+  type,
+  message,
+  stack: `${type}: ${message}\n    at ${frame}`,
+});
+
+const errors = {
+  crm: errorOf('HttpError', 'CRM responded 401 Unauthorized', 'syncContact (/app/crm.ts:52:9)'),
+  orders: errorOf(
+    'TypeError',
+    "Cannot read properties of undefined (reading 'net')",
+    'priceOf (/app/cart.ts:88:3)',
+  ),
+  invoices: errorOf('QueryError', "Unknown column 'vat_id' in 'field list'", 'save (/app/invoices.ts:17:5)'),
+  webhooks: errorOf('SignatureError', 'The key has the wrong length', 'sign (/app/hooks.ts:31:7)'),
+  emails: errorOf('MailError', '550 No such mailbox', 'send (/app/mail.ts:12:3)'),
+};
+
+/** Completes this many tasks as they arrive, or fails them with the error of their queue. */
+const work = async (queue: keyof typeof errors, count: number, outcome: 'complete' | 'fail' = 'complete') => {
+  let left = count;
+  await until(`${count} tasks of ${queue}`, async () => {
+    const held = await calls.dequeue(queue, { max: left });
+    if (held.length === 0) return false;
+    if (outcome === 'fail') await calls.fail(held, { error: errors[queue], retryable: false });
+    else await calls.complete(held);
+    left -= held.length;
+    return left === 0;
+  });
+};
+
+describe('the recovery from a bad deploy', () => {
+  it('restarts four ticked errors of five, stops the one that is not fixed, and goes on after its fix', async () => {
+    const die = async (
+      queue: keyof typeof errors,
+      count: number,
+      last: readonly { threadId: string }[] = [],
+    ) => {
+      await calls.putQueue(queue, { threadScope: 'installation' });
+      await makeDead(calls, queue, [...repeat(count, {}), ...last], { error: errors[queue] });
+    };
+    const shared = [{ threadId: 'customer-1' }, { threadId: 'customer-2' }];
+    await die('crm', 18, shared);
+    await die('orders', 38, shared);
+    await die('invoices', 30);
+    await die('webhooks', 10);
+    await die('emails', 6);
+    const page = await stage.open('/dlq');
+    const desk = page.viewportSize();
+    for (const queue of ['crm', 'orders', 'invoices', 'webhooks'] as const)
+      await page.getByRole('checkbox', { name: `Select ${errors[queue].type} in ${queue}` }).check();
+    await expectSoundPage(page, '4 errors, 100 tasks', picturesOf('dlq'));
+    await page.setViewportSize(desk);
+
+    const bar = page.getByRole('toolbar', { name: 'Selected errors' });
+    const download = page.waitForEvent('download');
+    await bar.getByRole('button', { name: 'Export' }).click();
+    await page.getByText('JSON Lines, for a developer').click();
+    expect((await readFile(await (await download).path(), 'utf8')).trim().split('\n')).toHaveLength(100);
+    await bar.getByRole('button', { name: 'Restart…' }).click();
+    await expectRowCount(page, 'Errors of the tasks', 4);
+    await page.getByRole('button', { name: 'Restart 100 tasks' }).click();
+
+    const rowOf = (queue: keyof typeof errors) =>
+      page
+        .getByRole('list', { name: 'Progress of each error' })
+        .getByRole('listitem')
+        .filter({ hasText: errors[queue].type });
+    await work('crm', 5, 'fail');
+    await work('orders', 38);
+    await work('invoices', 30);
+    await work('webhooks', 3);
+    await expectShown(rowOf('crm').getByText('Stopped: all 5 died again'));
+    await expectShown(rowOf('crm').getByText('15 stay dead, and 2 tasks wait behind this error'));
+    await expectShown(rowOf('orders').getByText('38 completed', { exact: true }));
+    await expectShown(rowOf('invoices').getByText('All 30 completed'));
+    await expectShown(rowOf('webhooks').getByText('Waiting for 2 canary tasks'));
+    expect(await rowOf('crm').getByRole('button').allTextContents()).toEqual([
+      'Try 5 more',
+      'Restart 15 anyway',
+    ]);
+    await stage.load(new URL(page.url()).pathname);
+    await expectSoundPage(page, '1 of 4 errors is not fixed', picturesOf('recovery'));
+    await page.setViewportSize(desk);
+
+    await page.getByRole('button', { name: 'Try 5 more' }).click();
+    await work('crm', 5, 'fail');
+    await page.getByRole('button', { name: 'Restart 10 anyway' }).click();
+    await work('crm', 10);
+    await work('orders', 2);
+    await work('webhooks', 7);
+    await expectShown(page.getByText('All have finished: 90 completed and 10 failed again.'));
+    await expectGone(page.getByText(/verif/i));
+    expect(await calls.deadTasks({ queue: 'emails' })).toHaveLength(6);
+
+    await stage.open('/dlq?view=tasks&queue=crm');
+    await expectCount(rowsOf(page, 'Dead tasks').getByText('Restarted before.'), 10);
+  });
+});
