@@ -136,6 +136,8 @@ const filledTables = [
   'recent_attempts',
   'lanes',
   'rate_buckets',
+  // It keeps its one row. MySQL would count the first opening of the table among the reads of a statement.
+  'primary_server',
 ];
 
 /** Half of the tasks have no thread, half are in threads of twenty; some are due, some much later. */

@@ -54,7 +54,9 @@ export const selectErrorGroups = async (
   const conditions = texts.map(groupTextCondition);
   if (errorType !== undefined) conditions.push(['g.error_type = ?', errorType]);
   if (status !== undefined) conditions.push([hasStatus[status]]);
-  const scan = conditions.length > 0 || sort !== 'count' ? '/* scan: groups are far fewer than tasks */' : '';
+  // No index orders the groups of several queues, so a page reads past the groups of the other queues.
+  const isIndexed = conditions.length === 0 && sort === 'count' && (queueIds?.length ?? 0) <= 1;
+  const scan = isIndexed ? '' : '/* scan: groups are far fewer than tasks */';
   if (queueIds !== null) conditions.push(['g.queue_id IN (?)', queueIds]);
   if (after !== null) conditions.push(isBehind(after, sort));
   const statement = `

@@ -4,6 +4,7 @@ import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
+import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
 import { Database } from '../../src/database/database.js';
 import { expectStallToBeReported } from '../support/commit-stalls.js';
 
@@ -37,7 +38,7 @@ describe('A slow write', () => {
   it('is no stall, although nothing else commits', async () => {
     const idle = await spool.startSibling();
     await stopJobs(idle.application);
-    const database = idle.application.app.get(Database);
+    const database = withoutRecording(idle.application.app.get(Database));
     await byHand(spool, 'CREATE TABLE notes (id INT PRIMARY KEY)');
     expect(await byHand({ database }, 'INSERT INTO notes SELECT SLEEP(13)')).toBe(1);
     expect(database.stalledSinceMs).toBeNull();

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { BareStore } from '@spool/test-bed/support/bare-store.js';
 import { fillTables } from '@spool/test-bed/support/filled-tables.js';
+import { traitsOf } from '../../src/database/server/kinds.js';
 import { threadKeyOf } from '../../src/store/threads.js';
 import '@spool/test-bed/support/spool.js';
 import { countRowsLookedAt, explain, readPlan } from '../support/query-plan.js';
@@ -45,7 +46,16 @@ const takesLocks = ({ text }: RecordedStatement): boolean =>
 /** A statement that may read a whole table or index names the reason in a comment. */
 const mayScan = ({ text }: RecordedStatement): boolean => text.includes('/* scan:');
 
-const statements = readRecordedStatements().filter(isPlanned).map(withExistingKeys);
+/** A statement may have been recorded on the other kind of server, which names itself by other variables. */
+const withOwnIdentity = ({ text, parameters }: RecordedStatement): RecordedStatement => {
+  const [own, other] =
+    process.env['SPOOL_TEST_SERVER'] === 'mysql'
+      ? [traitsOf.mysql, traitsOf.mariadb]
+      : [traitsOf.mariadb, traitsOf.mysql];
+  return { text: text.replaceAll(other.identity, own.identity), parameters };
+};
+
+const statements = readRecordedStatements().filter(isPlanned).map(withOwnIdentity).map(withExistingKeys);
 const named = (chosen: readonly RecordedStatement[]): (readonly [string, RecordedStatement])[] =>
   chosen.map((statement) => [statement.text, statement]);
 
