@@ -6,6 +6,7 @@ import {
   filterTextOf,
   formatFilter,
   formatFilterPart,
+  isAboutEnd,
   parseFilter,
   type TaskFilter,
 } from './search.js';
@@ -22,8 +23,8 @@ const compileWithout =
   };
 
 export const compileDeadFilter = compileWithout(
-  ({ key, value }) => key === 'state' && value !== 'dead' && value !== 'expired',
-  'A dead task has the state dead or expired.',
+  (part) => isAboutEnd(part) || (part.key === 'state' && part.value !== 'dead' && part.value !== 'expired'),
+  'A dead task has the state dead or expired. Select the time of its death with age, from or until.',
 );
 
 /** An error group has no thread, type or time of its own. */

@@ -74,7 +74,7 @@ export interface SearchedText {
   readonly text: string;
 }
 
-/** The exact values of a filter. Ages and times are those of the enqueue. */
+/** The exact values of a filter. Ages and times are those of the enqueue, unless their names say otherwise. */
 interface FilterValues extends StateQuery {
   readonly queue?: string;
   readonly type?: string;
@@ -90,16 +90,46 @@ interface FilterValues extends StateQuery {
   readonly maxAgeMs?: number;
   readonly from?: number;
   readonly to?: number;
+  readonly minEndAgeMs?: number;
+  readonly maxEndAgeMs?: number;
+  readonly endedFrom?: number;
+  readonly endedTo?: number;
 }
 
-/** The times of the enqueue that both the times and the ages of a filter allow. */
-export const enqueueTimesOf = (
-  { from, to, minAgeMs, maxAgeMs }: FilterValues,
+const timesOf = (
+  {
+    from,
+    to,
+    minAgeMs,
+    maxAgeMs,
+  }: Partial<Record<'from' | 'to' | 'minAgeMs' | 'maxAgeMs', number | undefined>>,
   nowMs: number,
-): { readonly from: number | undefined; readonly to: number | undefined } => ({
+) => ({
   from: maxAgeMs === undefined ? from : Math.max(from ?? 0, nowMs - maxAgeMs),
   to: minAgeMs === undefined ? to : Math.min(to ?? Infinity, Math.max(0, nowMs - minAgeMs)),
 });
+
+/** The times of the enqueue that both the times and the ages of a filter allow. */
+export const enqueueTimesOf = (
+  values: FilterValues,
+  nowMs: number,
+): { readonly from: number | undefined; readonly to: number | undefined } => timesOf(values, nowMs);
+
+/** The same for the end of a task. */
+export const endTimesOf = (
+  { endedFrom, endedTo, minEndAgeMs, maxEndAgeMs }: FilterValues,
+  nowMs: number,
+): Pick<TaskQuery, 'endedFrom' | 'endedTo'> => {
+  const { from, to } = timesOf(
+    { from: endedFrom, to: endedTo, minAgeMs: minEndAgeMs, maxAgeMs: maxEndAgeMs },
+    nowMs,
+  );
+  return { endedFrom: from, endedTo: to };
+};
+
+/** Whether a part of a filter is about the time at which a task ended. */
+export const isAboutEnd = ({ key }: FilterPart): boolean =>
+  ['ended', 'endedFrom', 'endedUntil'].includes(key);
 
 /** A part of a filter that is not valid, by its position. */
 export interface FilterIssue {
@@ -119,11 +149,14 @@ type CompiledPart = { readonly values: FilterValues } | SearchedText | { readonl
 const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const agePattern = /^([<>])(\d{1,6})([smhd])$/;
 
-const compileAge = (value: string): CompiledPart => {
+const compileAge = (
+  value: string,
+  [min, max]: readonly [keyof FilterValues, keyof FilterValues],
+): CompiledPart => {
   const [, sign, count, unit = ''] = agePattern.exec(value) ?? [];
   if (sign === undefined) return { issue: 'Write an age such as >2h or <30m, with s, m, h or d.' };
   const ageMs = Number(count) * (unitMs[unit] ?? 0);
-  return { values: sign === '>' ? { minAgeMs: ageMs } : { maxAgeMs: ageMs } };
+  return { values: { [sign === '>' ? min : max]: ageMs } };
 };
 
 const compileAttempts = (value: string): CompiledPart => {
@@ -154,7 +187,7 @@ const compileName = (field: keyof typeof nameSchemas, text: string): CompiledPar
 };
 
 const compileExact = (
-  name: 'priority' | 'limitKey' | 'tag' | 'joinId' | 'from' | 'to',
+  name: 'priority' | 'limitKey' | 'tag' | 'joinId' | 'from' | 'to' | 'endedFrom' | 'endedTo',
   { data, error }: z.ZodSafeParseResult<unknown>,
 ): CompiledPart =>
   error === undefined ? { values: { [name]: data } } : { issue: error.issues[0]?.message ?? '' };
@@ -184,7 +217,13 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     case 'attempts':
       return compileAttempts(value);
     case 'age':
-      return compileAge(value);
+      return compileAge(value, ['minAgeMs', 'maxAgeMs']);
+    case 'ended':
+      return compileAge(value, ['minEndAgeMs', 'maxEndAgeMs']);
+    case 'endedFrom':
+      return compileExact('endedFrom', timestampIn.safeParse(value));
+    case 'endedUntil':
+      return compileExact('endedTo', timestampIn.safeParse(value));
     case 'from':
       return compileExact('from', timestampIn.safeParse(value));
     case 'until':
@@ -197,7 +236,7 @@ const compilePart = ({ key, value }: FilterPart): CompiledPart => {
     default:
       return {
         issue:
-          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, errorType, attempts, payload, age, from or until, ` +
+          `There is no filter "${key}". Use state, queue, type, thread, tag, join, priority, key, worker, error, errorType, attempts, payload, age, from, until, ended, endedFrom or endedUntil, ` +
           `or put a text with a colon in quotes. For a tag, write tag:${key}:${value}.`,
       };
   }
@@ -222,6 +261,9 @@ export const compileFilter = (text: string): TaskFilter => {
       const isTime = part.key === 'from' || part.key === 'until';
       if (isTime && (values.to ?? Infinity) <= (values.from ?? -1))
         refuse('The time of "until" must be after the time of "from".');
+      const isEndTime = part.key === 'endedFrom' || part.key === 'endedUntil';
+      if (isEndTime && (values.endedTo ?? Infinity) <= (values.endedFrom ?? -1))
+        refuse('The time of "endedUntil" must be after the time of "endedFrom".');
     }
   }
   return { values, texts, issues };

@@ -14,7 +14,7 @@ import {
   workerId,
 } from './scalars.js';
 import { taskState, type TaskState, taskPhase } from './task.js';
-import { timeRange } from './time.js';
+import { timeRange, timestampIn } from './time.js';
 
 /** States in a query: separated by commas, or as a repeated parameter. */
 const taskStates = z
@@ -54,10 +54,25 @@ export const taskQuery = z.strictObject({
   ...timeRange,
   ...paging,
   expired: booleanText.optional().describe('Only the tasks that have `expired: true`, or only the others.'),
+  endedFrom: timestampIn
+    .optional()
+    .describe(
+      'Only tasks that ended at this time or later. A dead task ended when it died, any other at `finishedAt`.',
+    ),
+  endedTo: timestampIn.optional().describe('Only tasks that ended before this time.'),
 });
 export type TaskQuery = z.output<typeof taskQuery>;
 
 /** The ENQUEUED tasks that a bulk change is about: the filters of their list, or ids. */
 export const liveTaskFilter = taskQuery
-  .omit({ state: true, workerId: true, joinId: true, expired: true, limit: true, cursor: true })
+  .omit({
+    state: true,
+    workerId: true,
+    joinId: true,
+    expired: true,
+    endedFrom: true,
+    endedTo: true,
+    limit: true,
+    cursor: true,
+  })
   .extend({ priority: priority.optional(), ids: z.array(taskId).min(1).max(limits.batchItems).optional() });

@@ -123,6 +123,27 @@ const withErrorType = (sources: TaskSource[], { errorType }: TaskSelection): Tas
           conditions: [...conditions, ['t.error_type = ?', errorType]],
         }));
 
+export const hasEndTimes = ({ endedFrom, endedTo }: TaskSelection): boolean =>
+  (endedFrom ?? endedTo) !== undefined;
+
+export const endConditions = (
+  table: Exclude<TaskTable, 'tasks'>,
+  { endedFrom, endedTo }: TaskSelection,
+): Condition[] => {
+  const column = table === 'dead_tasks' ? 't.died_at' : 't.finished_at';
+  const conditions: Condition[] = [];
+  if (endedFrom !== undefined) conditions.push([`${column} >= ?`, new Date(endedFrom)]);
+  if (endedTo !== undefined) conditions.push([`${column} < ?`, new Date(endedTo)]);
+  return conditions;
+};
+
+const withEndTimes = (sources: TaskSource[], selection: TaskSelection): TaskSource[] =>
+  hasEndTimes(selection)
+    ? sources.flatMap(({ table, conditions }): TaskSource | [] =>
+        table === 'tasks' ? [] : { table, conditions: [...conditions, ...endConditions(table, selection)] },
+      )
+    : sources;
+
 export const hasTexts = ({ texts = [] }: TaskSelection): boolean => texts.length > 0;
 
 const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: TaskSelection): TaskSource => ({
@@ -132,6 +153,6 @@ const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: Tas
 
 /** The tables that can hold the selected tasks. */
 export const sourcesOf = (selection: TaskSelection): TaskSource[] =>
-  withExpiry(withErrorType(tablesOf(selection), selection), selection).map((source) =>
-    withTexts(source, selection),
+  withExpiry(withErrorType(withEndTimes(tablesOf(selection), selection), selection), selection).map(
+    (source) => withTexts(source, selection),
   );

@@ -7,7 +7,7 @@ import { finishedState } from './finished-tasks.js';
 import { readLanesWithFuture } from './lanes.js';
 import { inMainLane, isDue } from './ready-index.js';
 import { type Condition, keyValues, type Prepared, valuesOf, whereOf } from './sql.js';
-import { isFinishedState, type TaskSelection } from './task-conditions.js';
+import { endConditions, hasEndTimes, isFinishedState, type TaskSelection } from './task-conditions.js';
 import type { TaskTable } from './task-views.js';
 
 /** The entries `t` of an index. Any condition other than a range could make a read pass entries without bound. */
@@ -46,8 +46,9 @@ const queueIndexes = {
 export const indexOf = async (
   sql: Sql,
   table: TaskTable,
-  { queueIds, threadKeys, state, phase }: TaskSelection,
+  selection: TaskSelection,
 ): Promise<IndexPart | null> => {
+  const { queueIds, threadKeys, state, phase } = selection;
   const ranges: Condition[] = isFinishedState(state) ? [['t.state = ?', finishedState[state]]] : [];
   if (threadKeys !== null) {
     if (table === 'finished_tasks') return { from: finishedOfThreads(threadKeys), ranges, maxSorted: null };
@@ -57,6 +58,12 @@ export const indexOf = async (
   if (queueIds === null) return null;
   ranges.push(['t.queue_id IN (?)', queueIds]);
   if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
+  if (table !== 'tasks' && hasEndTimes(selection)) {
+    // The index has the state before the time, so the time is a range only within named states.
+    if (table === 'finished_tasks' && state === undefined)
+      ranges.push(['t.state IN (?)', Object.values(finishedState)]);
+    ranges.push(...endConditions(table, selection));
+  }
   const covered: Condition[] = phase === 'backoff' ? [['t.attempt > 0']] : [];
   // With FORCE, MySQL estimates the ranges by averages, and scans the whole index where one queue has most rows.
   return { from: [`${table} t USE INDEX (${queueIndexes[table]})`, []], ranges, covered, maxSorted: 200_000 };

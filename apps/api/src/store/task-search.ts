@@ -5,7 +5,7 @@ import { lookedBackTo, searchBudgetMs } from './dead-task-search.js';
 import { readIdRanges } from './id-spans.js';
 import { listQueues } from './queues.js';
 import { valuesOf, whereOf } from './sql.js';
-import { hasTexts, isFinishedState, type TaskSelection } from './task-conditions.js';
+import { hasEndTimes, hasTexts, isFinishedState, type TaskSelection } from './task-conditions.js';
 import { readTask, selectView, type TaskRecord, type TaskViewRow, toRecords } from './task-views.js';
 import { type Walk, walksOf } from './task-walks.js';
 
@@ -18,13 +18,11 @@ export interface FoundTasks {
   readonly lookedBackTo: string | undefined;
 }
 
-/** The queues to search. The indexes of phases and of rare states begin with the queue, so a search for one names them. */
-const queuesOf = async (
-  sql: Sql,
-  { queueIds, phase, state, expired }: TaskSelection,
-): Promise<TaskSelection['queueIds']> => {
+/** The queues to search. The indexes of phases, of rare states and of ends begin with the queue, so a search for one names them. */
+const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelection['queueIds']> => {
+  const { queueIds, phase, state, expired } = selection;
   const isRareState = expired === true || (isFinishedState(state) && state !== 'COMPLETED');
-  if (queueIds !== null || (phase === undefined && !isRareState)) return queueIds;
+  if (queueIds !== null || (phase === undefined && !isRareState && !hasEndTimes(selection))) return queueIds;
   return (await listQueues(sql))
     .filter(({ isPaused }) => phase === undefined || isPaused === (phase === 'paused'))
     .map(({ id }) => id);

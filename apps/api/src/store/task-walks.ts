@@ -6,7 +6,13 @@ import { findFinishedByExpiry, hasFewNotCompleted } from './expired-tasks.js';
 import { type IdRanges, isInRanges } from './id-spans.js';
 import { findTasksOfJoin, findTasksOfSmallJoin } from './join-tasks.js';
 import { type Condition, idValues, sortedIds, valuesOf, whereOf } from './sql.js';
-import { liveConditions, sourcesOf, type TaskSelection, type TaskSource } from './task-conditions.js';
+import {
+  hasEndTimes,
+  liveConditions,
+  sourcesOf,
+  type TaskSelection,
+  type TaskSource,
+} from './task-conditions.js';
 import { findNewest, hasAtMost, indexOf, type IndexPart } from './task-indexes.js';
 import { findRarelyTagged, findTagged } from './task-tags.js';
 import type { TaskTable } from './task-views.js';
@@ -186,6 +192,7 @@ const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): 
   const { queueIds, threadKeys, state = 'COMPLETED', expired, tag, joinId } = selection;
   if (table !== 'finished_tasks' || queueIds === null || queueIds.length > maxWalkedQueues) return null;
   if (state !== 'COMPLETED' || expired === true || (threadKeys ?? tag ?? joinId) !== undefined) return null;
+  if (hasEndTimes(selection)) return null;
   const firstRows = Math.ceil(rowsOfFirstWindow / queueIds.length);
   return queueIds.map((id) =>
     throughWindows(

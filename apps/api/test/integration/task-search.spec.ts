@@ -41,6 +41,27 @@ const newestFirst = (ids: readonly string[]): string[] =>
   [...ids].sort((left, right) => Number(right) - Number(left));
 
 describe('A list of tasks', () => {
+  it('finds tasks by when they ended, however long ago they were enqueued', async () => {
+    const queue = await calls.makeQueue({ maxAttempts: 1 });
+    const [early, late, dead] = idsOf(await calls.enqueueBatch(queue, repeat(4, {})));
+    const held = await calls.dequeue(queue, { max: 3 });
+    await calls.complete(held.filter(({ id }) => id !== dead));
+    await calls.fail(held.filter(({ id }) => id === dead));
+    const [first, second] = ['2001-02-03T04:00:00.000Z', '2001-02-03T05:00:00.000Z'];
+    await store.byHand('UPDATE finished_tasks SET finished_at = ? WHERE id = ?', [new Date(first), early]);
+    const search = (q: string) => allIds(`q=${encodeURIComponent(q)}`, 1, '/v1/search');
+
+    expect(await allIds(`endedFrom=${first}&endedTo=${second}`, 1)).toEqual([early]);
+    expect(await allIds(`queue=${queue}&endedTo=${first}`, 1)).toEqual([]);
+    expect(await allIds(`queue=${queue}&endedFrom=${second}`, 1)).toEqual([dead, late]);
+    expect(await allIds(`queue=${queue}&state=ENQUEUED,DEAD&endedFrom=${first}`, 1)).toEqual([dead]);
+    expect(await search(`queue:${queue} state:completed ended:<1h`)).toEqual([late]);
+    expect(await search(`queue:${queue} ended:>1h`)).toEqual([early]);
+    expect(await search(`endedFrom:${first} endedUntil:${second}`)).toEqual([early]);
+    expect(await allIds(`endedFrom=${second}&state=COMPLETED`, 200)).toContain(late);
+    expect((await spool.call('GET', '/v1/dead-tasks?q=ended:%3C1h')).status).toBe(400);
+  });
+
   it('finds exactly the matching tasks of every table, with each filter and page size', async () => {
     const queue = freshName('queue');
     const threadId = freshName('thread');

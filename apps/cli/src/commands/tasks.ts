@@ -223,6 +223,8 @@ interface TaskListOptions extends PagingOptions {
   readonly limitKey?: string;
   readonly from?: string;
   readonly to?: string;
+  readonly endedFrom?: string;
+  readonly endedTo?: string;
 }
 
 const addListCommand = (tasks: Command): void => {
@@ -240,7 +242,12 @@ const addListCommand = (tasks: Command): void => {
     .option('--limit-key <key>', 'only tasks with this limit key')
     .option('--from <time>', 'enqueued at this time or later', timeArgument)
     .option('--to <time>', 'enqueued before this time', timeArgument)
-    .addHelpText('after', '\nExample:\n  spool tasks --queue orders --state ENQUEUED --from -1h')
+    .option('--ended-from <time>', 'ended at this time or later', timeArgument)
+    .option('--ended-to <time>', 'ended before this time', timeArgument)
+    .addHelpText(
+      'after',
+      '\nExamples:\n  spool tasks --queue orders --state ENQUEUED --from -1h\n  spool tasks --state COMPLETED --ended-from -1h',
+    )
     .action(
       withContext((context, options: TaskListOptions) => {
         const { queue, state, phase, thread, type, tag, worker, priority, limitKey, from, to } = options;
@@ -258,6 +265,8 @@ const addListCommand = (tasks: Command): void => {
           limitKey,
           from,
           to,
+          endedFrom: options.endedFrom,
+          endedTo: options.endedTo,
         };
         return printList(context, taskColumns, options, (paging) =>
           context.client.tasks.list({ ...query, ...paging }),

@@ -1,6 +1,6 @@
 import { compileFilter, formatFilter, parseFilter } from '@spool/contracts';
 import { useState } from 'react';
-import { TimeFilter } from '../../components/filters.js';
+import { ChoiceFilter, TimeFilter } from '../../components/filters.js';
 import { isoTime } from '../../format.js';
 
 const labels = { from: 'Enqueued from', until: 'Until' } as const;
@@ -23,7 +23,32 @@ interface EnqueueTimesProps {
   readonly onChange: (q: string | undefined) => void;
 }
 
-/** Date fields for the parts `from:` and `until:` of a filter. */
+const endChoices = [
+  { value: '<10m', label: 'In the last 10 minutes' },
+  { value: '<1h', label: 'In the last hour' },
+  { value: '<24h', label: 'In the last 24 hours' },
+  { value: '>24h', label: 'Over 24 hours ago' },
+];
+
+const EndFilter = ({ q, onChange }: Omit<EnqueueTimesProps, 'times'>) => {
+  const parts = parseFilter(q);
+  const chosen = parts.find(({ key }) => key === 'ended')?.value;
+  const isTyped = chosen !== undefined && endChoices.every(({ value }) => value !== chosen);
+  return (
+    <ChoiceFilter
+      label="Ended"
+      all="Any time, or not yet"
+      value={chosen}
+      choices={isTyped ? [...endChoices, { value: chosen, label: chosen }] : endChoices}
+      onChange={(value) => {
+        const others = parts.filter(({ key }) => key !== 'ended');
+        onChange(formatFilter(value === undefined ? others : [...others, { key: 'ended', value }]));
+      }}
+    />
+  );
+};
+
+/** Fields for the parts `from:`, `until:` and `ended:` of a filter. */
 export const EnqueueTimes = ({ q, times, onChange }: EnqueueTimesProps) => {
   const { from, to } = compileFilter(q).values;
   const field = (key: TimeKey, ms: number | undefined) => (
@@ -41,6 +66,7 @@ export const EnqueueTimes = ({ q, times, onChange }: EnqueueTimesProps) => {
     <div className="filters">
       {field('from', from)}
       {field('until', to)}
+      <EndFilter q={q} onChange={onChange} />
     </div>
   );
 };

@@ -29,4 +29,7 @@ export const useFilterFields = (tasks: readonly TaskSummary[], event: 'enqueue' 
     hint: `time since the ${event}`,
     values: ['>10m', '>1h', '>2h', '>24h', '<10m', '<1h', '<24h'],
   },
+  ...(event === 'death'
+    ? []
+    : [{ key: 'ended', hint: 'time since the task ended', values: ['<10m', '<1h', '<24h', '>24h'] }]),
 ];

@@ -34,6 +34,8 @@ const actionsOn = (state: TaskFilter['values']['state']): readonly OperationActi
 const refusalOf = (action: OperationAction, { values, texts }: TaskFilter): string | null => {
   const { state: _state, minAgeMs, maxAgeMs, from, to, ...others } = values;
   const { subject } = actionTraits[action];
+  if ((values.minEndAgeMs ?? values.maxEndAgeMs ?? values.endedFrom ?? values.endedTo) !== undefined)
+    return 'A bulk change cannot select tasks by when they ended. The Dead tasks page selects by the time of death.';
   const hasTimes = (minAgeMs ?? maxAgeMs ?? from ?? to) !== undefined;
   if (hasTimes && (subject === 'dead task' || subject === 'cancelled task'))
     return `A bulk change cannot select ${subject}s by ${(from ?? to) === undefined ? 'age' : 'the time of their enqueue'}.`;

@@ -1,8 +1,9 @@
 import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import { ErrorCause } from '../../components/error-cause.js';
 import { queueColumn, threadColumn } from '../../components/links.js';
 import { BriefTaskBadge } from '../../components/task-status.js';
-import { Dash, ErrorSummary, UntrustedText } from '../../components/text.js';
+import { Dash, UntrustedText } from '../../components/text.js';
 import { timeColumn, type Column } from '../../table/data-table.js';
 import { PayloadExcerpt } from './payload-search.js';
 
@@ -38,7 +39,7 @@ export const attemptColumn: Column<TaskSummary> = {
 /** The latest error of a task. */
 export const errorColumn: Column<TaskSummary> = {
   name: 'Error',
-  cell: ({ error }) => (error === undefined ? <Dash /> : <ErrorSummary {...error} />),
+  cell: ({ error }) => (error === undefined ? <Dash /> : <ErrorCause inline error={error} />),
 };
 
 const payload: Column<FoundTask> = {
@@ -75,6 +76,11 @@ const withExpiry = [
   { ...enqueued, showsOnPhone: false },
   timeColumn<TaskSummary>('Expired', ({ expiresAt }) => expiresAt),
 ];
+const withEnd = [
+  ...usual.filter((column) => column !== scheduled && column !== enqueued),
+  { ...enqueued, showsOnPhone: false },
+  timeColumn<TaskSummary>('Ended', ({ finishedAt }) => finishedAt),
+];
 const withPayload = [...compact, payload, { ...enqueued, showsOnPhone: false }];
 
 /** Whether a task is in its queue again after a failed attempt. */
@@ -87,6 +93,10 @@ export const taskColumns = (
 ): readonly Column<FoundTask>[] => {
   if (texts.some(({ field }) => field === 'payload')) return withPayload;
   if (values.expired === true) return withExpiry;
+  const asksForEnd =
+    (values.minEndAgeMs ?? values.maxEndAgeMs ?? values.endedFrom ?? values.endedTo) !== undefined;
+  // The summary of a dead task does not have the time of its death.
+  if (asksForEnd) return rows.some((row) => row.state === 'DEAD') ? withError : withEnd;
   const asksForErrors =
     values.phase === 'backoff' || values.state === 'DEAD' || texts.some(({ field }) => field === 'error');
   return asksForErrors || rows.some(hasFailed) ? withError : usual;

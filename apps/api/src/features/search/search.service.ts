@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   compileFilter,
+  endTimesOf,
   enqueueTimesOf,
   type FoundTask,
   limits,
@@ -50,9 +51,11 @@ export class SearchService {
     const page = this.cursors.page('search', query, [idValue]);
     const search = reads.readSnapshot(async (sql) => {
       const { queue, threadId, ...exact } = values;
+      const nowMs = await readClock(sql);
       const { rows, searchedDownTo, lookedBackTo } = await searchTasks(sql, {
         ...exact,
-        ...enqueueTimesOf(values, await readClock(sql)),
+        ...enqueueTimesOf(values, nowMs),
+        ...endTimesOf(values, nowMs),
         texts,
         queueIds: await visibleQueueIds(sql, caller, queue),
         threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
