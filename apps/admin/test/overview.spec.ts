@@ -55,7 +55,7 @@ describe('the overview', () => {
 
     for (const queue of ['unserved', 'failing', 'hung']) await unfoldProblems(page, queue);
     const text = await health.innerText();
-    expect(text).toContain('Critical\nunserved has 1 ready task and no worker');
+    expect(text).toContain('Outage\nunserved has 1 ready task and no worker');
     expect(text).not.toContain('failing has 3 dead tasks');
     expect(text).toContain('HTTP_503 is rising in failing');
     expect(await health.getByRole('heading', { level: 3 }).allInnerTexts()).toEqual([

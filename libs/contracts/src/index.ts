@@ -19,6 +19,7 @@ export * from './operation.js';
 export * from './operator.js';
 export * from './paging.js';
 export * from './pending-operation.js';
+export * from './problem-harm.js';
 export * from './problem.js';
 export * from './push.js';
 export * from './queue-settings.js';

@@ -33,8 +33,10 @@ const withDeathsOnce = (problems: readonly HealthProblem[]): [HealthProblem, Hea
   const errorSizes = new Map(
     [...rising, ...recurring].map((one) => [one.subject.id, one.numbers['deadTasks'] ?? 0]),
   );
+  // No other problem says that nearly every task dies.
   const isDeadTold =
-    holding !== undefined || [...errorSizes.values()].reduce((sum, size) => sum + size, 0) >= deadCount;
+    dead?.severity !== 'critical' &&
+    (holding !== undefined || [...errorSizes.values()].reduce((sum, size) => sum + size, 0) >= deadCount);
   return problems
     .filter((problem) => hosts.get(problem) === undefined && !(problem === dead && isDeadTold))
     .map((problem) => [problem, recurring.filter((one) => hosts.get(one) === problem)]);

@@ -1,38 +1,5 @@
-/** Ranks problems by what they do to the work. Severity alone cannot: three deaths are as critical as an outage. */
-import type { HealthProblem, HealthProblemKind, ProblemFold } from '@spool/contracts';
-
-/** The worst first: a queue does no work or takes none, some of its work suffers, or something awaits a decision. */
-const harms = ['outage', 'degraded', 'review', 'note'] as const;
-export type Harm = (typeof harms)[number];
-
-/** They stop a whole queue once they are critical. */
-const stoppingKinds = new Set<HealthProblemKind>([
-  'no-workers',
-  'refused-push',
-  'open-breaker',
-  'full-queue',
-  'failing-attempts',
-]);
-
-/** Tasks already fail, expire or wait while these are only warnings. */
-const degradingKinds = new Set<HealthProblemKind>([
-  'no-workers',
-  'failing-attempts',
-  'failing-worker',
-  'blocked-thread',
-  'falling-behind',
-  'long-wait',
-  'expired-tasks',
-]);
-
-const isOutage = ({ kind, severity }: HealthProblem): boolean =>
-  severity === 'critical' && stoppingKinds.has(kind);
-
-export const harmOf = ({ problem, related, severity }: ProblemFold): Harm => {
-  if ([problem, ...related].some(isOutage)) return 'outage';
-  if (severity === 'info') return 'note';
-  return severity === 'critical' || degradingKinds.has(problem.kind) ? 'degraded' : 'review';
-};
+/** Ranks problems by what they do to the work. */
+import { harmOf, harms, type HealthProblem, type ProblemFold } from '@spool/contracts';
 
 const sizeNames = [
   'ready',

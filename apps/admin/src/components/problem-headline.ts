@@ -61,10 +61,18 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
   'lost-commits': (n) => ['The database lost changes', `of up to ${formatDuration(n('lostMs'))}`],
   'old-snapshot': (n) => ['An old snapshot slows reads', `to ${formatDuration(n('readMs'))}`],
   'regressed-error': () => ['A resolved error is back', ''],
-  'dead-tasks': (n) => [
-    n('deadTasks') === 0 ? `${tasks(n('recentDeaths'))} died` : formatCounted(n('deadTasks'), 'dead task'),
-    '',
-  ],
+  'dead-tasks': (n, { severity }) =>
+    severity === 'critical'
+      ? [
+          n('recentCompletions') === 0 ? 'Every task dies' : 'Nearly every task dies',
+          `${formatCount(n('recentDeaths'))} in ten minutes`,
+        ]
+      : [
+          n('deadTasks') === 0
+            ? `${tasks(n('recentDeaths'))} died`
+            : formatCounted(n('deadTasks'), 'dead task'),
+          '',
+        ],
   'paused-queue': (n) => ['Paused', `for ${formatDuration(n('pausedMs'))}`],
 };
 

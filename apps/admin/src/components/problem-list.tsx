@@ -1,4 +1,11 @@
-import { type FailingChannel, type HealthProblem, type HealthProblemSeverity } from '@spool/contracts';
+import {
+  type FailingChannel,
+  type Harm,
+  harmOf,
+  harmWords,
+  type HealthProblem,
+  type HealthProblemSeverity,
+} from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { formatCounted } from '../format.js';
@@ -14,17 +21,16 @@ const ProblemLink = ({ problem }: { readonly problem: HealthProblem }) => (
   </Link>
 );
 
-const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;
-
 interface ProblemItemProps {
   readonly severity: HealthProblemSeverity;
+  readonly harm: Harm;
   readonly children: ReactNode;
 }
 
-/** An item of a list of problems, behind its severity. */
-const ProblemItem = ({ severity, children }: ProblemItemProps) => (
+/** An item of a list of problems, behind the word for its harm. */
+const ProblemItem = ({ severity, harm, children }: ProblemItemProps) => (
   <li className="problem" data-severity={severity}>
-    <span className="problem-severity">{severityWords[severity]}</span>
+    <span className="problem-severity">{harmWords[harm]}</span>
     <div className="problem-text">{children}</div>
   </li>
 );
@@ -56,7 +62,11 @@ export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
   <ul className="problem-list">
     {lines.map(({ problem, severity, related, recurrences }) => (
       // The task of an outage changes with every failure, which must not close its fold.
-      <ProblemItem key={related.length > 0 ? problem.group : keyOf(problem)} severity={severity}>
+      <ProblemItem
+        key={related.length > 0 ? problem.group : keyOf(problem)}
+        severity={severity}
+        harm={harmOf({ problem, severity, related })}
+      >
         {options.isHere?.(problem) === true ? (
           <IsolatedText text={problem.message} />
         ) : (
@@ -85,7 +95,9 @@ export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
 /** A database that does not commit, as a problem. */
 export const CommitStall = ({ message }: { readonly message: string }) => (
   <ul className="problem-list">
-    <ProblemItem severity="critical">{message}</ProblemItem>
+    <ProblemItem severity="critical" harm="outage">
+      {message}
+    </ProblemItem>
   </ul>
 );
 
@@ -93,7 +105,7 @@ export const CommitStall = ({ message }: { readonly message: string }) => (
 export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (
   <ul className="problem-list">
     {channels.map(({ channel, message }) => (
-      <ProblemItem key={channel} severity="warning">
+      <ProblemItem key={channel} severity="warning" harm="review">
         <Link to="/alerts" search={{ open: channel }}>
           <IsolatedText text={message} />
         </Link>

@@ -86,7 +86,7 @@ describe('A webhook', () => {
     await runOnThree();
     await runOnThree();
     expect(summaries()).toEqual([
-      `Warning: Tasks are dying in ${queue}`,
+      `To review: Tasks are dying in ${queue}`,
       `Over: Tasks are dying in ${queue}`,
     ]);
     expect(messages()[0]?.data.began).toMatchObject([
@@ -111,7 +111,7 @@ describe('A webhook', () => {
     await here.delete([id]);
     await runOnThree();
     expect(summaries()).toEqual(
-      ['Critical', 'Over'].map((word) => `${word}: Room for tasks is running out in ${queue}`),
+      ['Outage', 'Over'].map((word) => `${word}: Room for tasks is running out in ${queue}`),
     );
   });
 
@@ -215,7 +215,7 @@ describe('A channel that fails', () => {
     await runOnThree();
     expect(failing.deliveries.map(({ body }) => JSON.parse(body).text.split(' ')[1])).toEqual([
       'Test',
-      'Warning:',
+      'To',
       'Over:',
     ]);
     expect(await client().alerts.getChannel(failing.name)).toMatchObject({ error: null, failingSince: null });
@@ -225,7 +225,7 @@ describe('A channel that fails', () => {
     [
       { cause: 'its size', status: 413, attempts: 1 },
       ({ body }) => body.length > 400,
-      /^Warning: Tasks are dying/,
+      /^To review: Tasks are dying/,
     ],
     [
       { cause: 'the name of its queue', status: 403, attempts: 1 },
@@ -235,7 +235,7 @@ describe('A channel that fails', () => {
     [
       { cause: 'a crash of the receiver', status: 500, attempts: 3 },
       ({ body }) => body.includes('problems'),
-      /^Warning: Tasks are dying/,
+      /^To review: Tasks are dying/,
     ],
   ])(
     'because of a message gets a short form, and then later alerts: %j',
@@ -332,7 +332,7 @@ it('A mail has an error’s text as one line of plain text', async () => {
   await runOnThree();
   expect(server.mails).toMatchObject([{ to: ['ops@shop.example'] }]);
   const [{ head, body }] = server.mails;
-  expect(head).toContain(`Subject: [Spool] Critical: Tasks are dying in ${queue}`);
+  expect(head).toContain(`Subject: [Spool] Degraded: Tasks are dying in ${queue}`);
   expect(head).toMatch(/^Content-Type: text\/plain/m);
   expect(head).not.toContain('eve');
   expect(body).toMatch(/^ {2}<b>Größe<\/b> Bcc: eve@shop\.example is rising/m);

@@ -32,9 +32,9 @@ const addressExamples: Readonly<Record<AlertChannelType, string>> = {
 };
 
 const severities = [
-  { value: 'critical', label: 'Critical problems' },
-  { value: 'warning', label: 'Warnings and critical problems' },
-  { value: 'info', label: 'Everything, also pauses and holds' },
+  { value: 'critical', label: 'Outages, and the worst of “Degraded” (critical)' },
+  { value: 'warning', label: 'Everything but notes (warning)' },
+  { value: 'info', label: 'Everything, also pauses and holds (info)' },
 ];
 
 /** A put of a name that is taken would replace that channel. */

@@ -1,21 +1,13 @@
-import type { QueueCounts } from '@spool/contracts';
+import { harmOf, harmWords, type QueueCounts } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { QueueLink } from '../../components/links.js';
 import type { ProblemGroup } from '../../components/problem-groups.js';
-import { harmOf, type Harm } from '../../components/problem-harm.js';
 import { headlineOf } from '../../components/problem-headline.js';
 import { ProblemList } from '../../components/problem-list.js';
 import { actionLabelOf, targetOf } from '../../components/problem-target.js';
 import { Count, IsolatedText } from '../../components/text.js';
-
-const harmWords: Readonly<Record<Harm, string>> = {
-  outage: 'Outage',
-  degraded: 'Degraded',
-  review: 'To review',
-  note: 'Note',
-};
 
 const Numbers = ({ counts: { ready, waiting, backoff, dead } }: { readonly counts: QueueCounts }) => (
   <>

@@ -36,7 +36,10 @@ export const ProblemBadge = ({ problems }: { readonly problems: readonly HealthP
   const shown = linesOf(problems)
     .map(({ problem, severity }) => ({ ...problem, severity }))
     .filter(
-      (problem) => problem.severity !== 'info' && labels[problem.kind] !== null && !hasDeadTasks(problem),
+      (problem) =>
+        problem.severity !== 'info' &&
+        labels[problem.kind] !== null &&
+        (problem.severity === 'critical' || !hasDeadTasks(problem)),
     );
   const [worst] = shown;
   if (worst === undefined) return null;

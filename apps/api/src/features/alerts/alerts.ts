@@ -45,11 +45,23 @@ const identityOf = (problem: HealthProblem): AlertIdentity => ({
   queue: problem.queue,
 });
 
+const isOutageOfDeaths = ({ kind, severity }: HealthProblem): boolean =>
+  kind === 'dead-tasks' && severity === 'critical';
+
+/** A message has room for few problems, and rising errors must not push out the one that makes it an outage. */
+const outageFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
+  problems.toSorted((left, right) => Number(isOutageOfDeaths(right)) - Number(isOutageOfDeaths(left)));
+
 const ofProblems = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =>
   [...groupBy(all, (problem) => keyOf(identityOf(problem))).values()].flatMap((problems) => {
     const [first] = problems;
     if (first === undefined) return [];
-    const alert = { ...identityOf(first), severity: first.severity, isActive: true, problems };
+    const alert = {
+      ...identityOf(first),
+      severity: first.severity,
+      isActive: true,
+      problems: outageFirst(problems),
+    };
     if (alert.kind !== 'dead-tasks' || problems.some(isHeldByDeath)) return alert;
     const unresolved = problems.filter(({ kind }) => kind === 'dead-tasks');
     const isDying = unresolved.length > 0 && nowMs - (lastDeathsMs.get(alert.queue) ?? -Infinity) < dyingMs;

@@ -25,9 +25,9 @@ describe('A message', () => {
   const one = itemWith('a');
 
   it.each([
-    [[one], [], 'Critical: A thread is blocked in orders'],
+    [[one], [], 'Degraded: A thread is blocked in orders'],
     [[], [one], 'Over: A thread is blocked in orders'],
-    [[one, one], [one], 'Critical: A thread is blocked in orders (1 more began, 1 other ended)'],
+    [[one, one], [one], 'Degraded: A thread is blocked in orders (1 more began, 1 other ended)'],
     [[], [one, one, one], 'Over: A thread is blocked in orders (2 more ended)'],
   ])('sums up its alerts (%#)', (began, ended, summary) => {
     expect(alertMessageOf({ began, ended }, envelope).data.summary).toBe(summary);
@@ -49,7 +49,7 @@ describe('A message for Slack', () => {
   it('has mentions and links from outside only as escaped plain text', () => {
     const text = '<!channel> @here <https://evil.example|*Fix*> &';
     const { blocks, ...rest } = slackBodyOf(alertMessageOf({ began: [itemWith(text)], ended: [] }, envelope));
-    expect(rest.text).toBe('Spool: Critical: A thread is blocked in orders');
+    expect(rest.text).toBe('Spool: Degraded: A thread is blocked in orders');
     expect(blocks).toMatchObject([
       {
         text: {

@@ -1,6 +1,8 @@
 /** The message of a channel, as a webhook receives it. The texts for Slack and e-mail are made from it. */
 import {
   formatFilterPart,
+  harmOf,
+  harmWords,
   type HealthProblem,
   type HealthProblemKind,
   type HealthProblemSeverity,
@@ -124,7 +126,11 @@ export const withoutErrors = (item: MessageItem): MessageItem => ({
   })),
 });
 
-const severityWords = { critical: 'Critical', warning: 'Warning', info: 'Note' } as const;
+const harmsOfSeverities = { critical: 'degraded', warning: 'review', info: 'note' } as const;
+
+/** The word that the Overview has for the same problems. */
+const harmWordOf = ({ severity, problems: [problem, ...related] }: MessageItem): string =>
+  harmWords[problem === undefined ? harmsOfSeverities[severity] : harmOf({ problem, related, severity })];
 
 /** An alert for people to read. */
 export interface Paragraph {
@@ -146,7 +152,7 @@ export const paragraphsOf = ({
   began,
   ended,
 }: Pick<AlertMessage['data'], 'began' | 'ended'>): Paragraph[] => [
-  ...began.map((item) => paragraphOf(severityWords[item.severity], item)),
+  ...began.map((item) => paragraphOf(harmWordOf(item), item)),
   ...ended.map((item) => paragraphOf('Over', item)),
 ];
 

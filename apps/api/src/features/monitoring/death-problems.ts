@@ -1,16 +1,41 @@
 /** The problems of tasks that have died. */
 import type { HealthProblem } from '@spool/contracts';
-import { dyingMs } from '../../shared/attempt-summary.js';
+import { dyingMs, type ListedError } from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
-import type { ErrorFacts } from '../../store/problem-facts.js';
+import type { ErrorFacts, QueueFacts } from '../../store/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
-import { counted, errorText, inWords, lastErrorText } from './problem-words.js';
+import { counted, errorText, formatCount, inWords, lastErrorText } from './problem-words.js';
 
 /** An error that has not occurred for this long has stopped. */
 const stoppedErrorMs = 10 * minuteMs;
 const recentHours = 2;
 const minRisingDeaths = 3;
 const risingFactor = 2;
+
+const leastOutageDeaths = 5;
+const outageDeathPart = 0.9;
+/** The deaths stay in the counts for ten minutes, but the outage is over once tasks complete and none dies. */
+const recoveredAfterMs = minuteMs;
+
+/** Makes the problem of a queue's deaths critical if nearly every task that ended lately has died. */
+const asOutage = (
+  { name, flow: { died, finished }, attempts, newestDeadAtMs, deadToLookAt }: QueueFacts,
+  error: Pick<ListedError, 'type' | 'message'> | null | undefined,
+  nowMs: number,
+): Partial<Pick<HealthProblem, 'severity' | 'message' | 'numbers'>> => {
+  const diedAtMs = Math.max(newestDeadAtMs ?? 0, attempts.failures?.unkeptDeath?.atMs ?? 0);
+  const hasRecovered = (attempts.lastCompletedAtMs ?? 0) > diedAtMs && nowMs - diedAtMs >= recoveredAfterMs;
+  const isOutage = died >= leastOutageDeaths && died >= finished * outageDeathPart && !hasRecovered;
+  if (!isOutage) return {};
+  const completed = finished - died;
+  return {
+    severity: 'critical',
+    message:
+      `${counted(died, 'task')} of ${name} died in the last ten minutes, and ` +
+      `${completed === 0 ? 'none' : `only ${formatCount(completed)}`} completed.${lastErrorText(error)}`,
+    numbers: { deadTasks: deadToLookAt, recentDeaths: died, recentCompletions: completed },
+  };
+};
 
 export const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
@@ -24,6 +49,7 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
       since: isoTime(oldestDeadAtMs ?? nowMs),
       message: `${queue.name} has ${counted(deadToLookAt, 'dead task')} whose error nobody has resolved.${lastErrorText(error)}`,
       numbers: { deadTasks: deadToLookAt },
+      ...asOutage(queue, error, nowMs),
     });
   });
 
@@ -41,6 +67,7 @@ export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
         `${counted(recentDeaths, 'task')} of ${queue.name} died in the last ten minutes. The queue forwards its ` +
         `dead tasks or does not keep them.${lastErrorText(death)}`,
       numbers: { deadTasks: 0, recentDeaths },
+      ...asOutage(queue, death, nowMs),
     });
   });
 

@@ -339,3 +339,26 @@ describe('A failing worker', () => {
     expect(kindsOf({ queues: [queueWith({ workerAttempts })] })).toEqual([]);
   });
 });
+
+describe('The deaths of a queue', () => {
+  it.each([
+    { died: 5, completed: 0, severity: 'critical' },
+    { died: 90, completed: 10, severity: 'critical' },
+    { died: 4, completed: 0, severity: 'warning' },
+    { died: 89, completed: 11, severity: 'warning' },
+    { died: 500, completed: 0, diedAgoMs: 5 * minuteMs, completedAgoMs: hourMs, severity: 'critical' },
+    { died: 500, completed: 3, diedAgoMs: minuteMs, severity: 'warning' },
+  ])(
+    'are compared with its completions: %j',
+    ({ died, completed, diedAgoMs = 1_000, completedAgoMs = 0, severity }) => {
+      const queue = queueWith({
+        flow: { enqueued: 0, finished: died + completed, died, waitP95Ms: null },
+        deadToLookAt: died,
+        newestDeadAtMs: nowMs - diedAgoMs,
+        attempts: { ...noAttempts, lastCompletedAtMs: nowMs - completedAgoMs },
+      });
+
+      expect(problemsOf({ queues: [queue] })).toMatchObject([{ kind: 'dead-tasks', severity }]);
+    },
+  );
+});
