@@ -24,6 +24,24 @@ const expectCell = async (row: Locator, column: string, text: string): Promise<v
 };
 
 describe('queues', () => {
+  it('are sorted by a count', async () => {
+    for (const [queue, length] of Object.entries({ 'sorted-a': 1, 'sorted-b': 3, 'sorted-c': 2 })) {
+      await stage.client.queues.put(queue, {});
+      await stage.client.tasks.enqueueBatch(
+        queue,
+        Array.from({ length }, () => ({ payload: 0 })),
+      );
+    }
+    const page = await stage.open('/queues?name=sorted-');
+
+    await page.getByLabel('Sort by').selectOption('Most ready');
+
+    await expectParameter(page, 'sort', 'ready');
+    await expectShown(
+      page.getByRole('table', { name: 'Queues' }).filter({ hasText: /sorted-b.*sorted-c.*sorted-a/ }),
+    );
+  });
+
   it('show their counts, and update them without a reload', async () => {
     await stage.client.queues.put('counted', {});
     await stage.client.tasks.enqueueBatch('counted', [

@@ -2,6 +2,7 @@ import type { Page, Queue, QueueConfiguration } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
 import { useLive, type LiveScope } from '../live/live-updates.js';
+import type { QueueSort } from '../routes/search.js';
 import { client, useChange, useRead, type PauseChange } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;
@@ -24,13 +25,44 @@ const findQueues = async (
     : findQueues(namePart, nextCursor, options);
 };
 
+/** The highest value comes first. */
+const sortValues: Readonly<Record<QueueSort, (queue: Queue) => number>> = {
+  ready: ({ counts }) => counts.ready,
+  running: ({ counts }) => counts.inProgress,
+  waiting: ({ counts }) => counts.waiting,
+  scheduled: ({ counts }) => counts.scheduled,
+  backoff: ({ counts }) => counts.backoff,
+  dead: ({ counts }) => counts.dead,
+  oldest: ({ oldestReadyAt }) =>
+    oldestReadyAt === null ? Number.MIN_SAFE_INTEGER : -Date.parse(oldestReadyAt),
+};
+
+/** The API lists queues only by name, so another order needs all of them. */
+const sortQueues = async (
+  namePart: string,
+  sort: QueueSort,
+  options: { readonly signal: AbortSignal },
+): Promise<Page<Queue>> => {
+  const queues: Queue[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await findQueues(namePart, cursor, options);
+    queues.push(...page.items);
+    cursor = page.nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  const valueOf = sortValues[sort];
+  return { items: queues.toSorted((left, right) => valueOf(right) - valueOf(left)), nextCursor: null };
+};
+
 /** The queues whose names contain a text, with their counts, as a live list. */
-export const useQueueList = (text = '') => {
+export const useQueueList = (text = '', sort?: QueueSort) => {
   const namePart = text.trim().toLowerCase();
   return useLiveList(
-    ['queues', 'list', namePart],
-    (page, options) =>
-      namePart === '' ? client.queues.list(page, options) : findQueues(namePart, page.cursor, options),
+    ['queues', 'list', namePart, sort],
+    (page, options) => {
+      if (sort !== undefined) return sortQueues(namePart, sort, options);
+      return namePart === '' ? client.queues.list(page, options) : findQueues(namePart, page.cursor, options);
+    },
     nameOf,
     queuesAndCounts,
   );

@@ -31,8 +31,15 @@ const choice = <const Values extends readonly [string, ...string[]]>(values: Val
 /** The sign-in; `from` is the page to open afterwards. */
 export const signInSearch = z.object({ from: consolePath.optional().catch(undefined) });
 
+export const queueSort = z.enum(['ready', 'running', 'waiting', 'scheduled', 'backoff', 'dead', 'oldest']);
+export type QueueSort = z.output<typeof queueSort>;
+
 /** The list of queues; `name` is a part of their names, and `create` opens the form of a new queue. */
-export const queuesSearch = z.object({ name: text, create: text });
+export const queuesSearch = z.object({
+  name: text,
+  create: text,
+  sort: queueSort.optional().catch(undefined),
+});
 
 /**
  * One queue; `edit` opens the form of its configuration, or of its push if it is `push`; `enqueue` the form of a new

@@ -5,7 +5,7 @@ import { useAllWorkers, useProblems, useQueueActivity } from '../../api/monitori
 import { useQueueList } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
-import { TextFilter } from '../../components/filters.js';
+import { ChoiceFilter, TextFilter } from '../../components/filters.js';
 import { QueueLink } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
 import { PartUnknown } from '../../components/query-result.js';
@@ -13,6 +13,7 @@ import { DepthSparkline } from '../../components/statistics.js';
 import { phaseMeanings, StatusBadge } from '../../components/task-status.js';
 import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
+import { queueSort, type QueueSort } from '../../routes/search.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { ProblemBadge } from './problem-badge.js';
@@ -129,9 +130,37 @@ const columnsOf = (extras: QueueExtras): readonly Column<Queue>[] => [
   actionsColumn(84, (queue) => <PauseControl queue={queue} />),
 ];
 
+const sortLabels: Readonly<Record<QueueSort, string>> = {
+  ready: 'Most ready',
+  running: 'Most running',
+  waiting: 'Most waiting',
+  scheduled: 'Most scheduled',
+  backoff: 'Most in backoff',
+  dead: 'Most dead',
+  oldest: 'Oldest ready task',
+};
+
+const SortChoice = ({ sort }: { readonly sort: QueueSort | undefined }) => {
+  const navigate = route.useNavigate();
+  return (
+    <ChoiceFilter
+      label="Sort by"
+      all="Name"
+      value={sort}
+      choices={queueSort.options.map((value) => ({ value, label: sortLabels[value] }))}
+      onChange={(value) =>
+        void navigate({
+          search: (before) => ({ ...before, sort: queueSort.safeParse(value).data }),
+          replace: true,
+        })
+      }
+    />
+  );
+};
+
 /** Queues with their counts. */
 export const QueuesPage = () => {
-  const { create, name: namePart } = route.useSearch();
+  const { create, name: namePart, sort } = route.useSearch();
   const navigate = route.useNavigate();
   const activity = useQueueActivity();
   const workers = useAllWorkers().data?.items;
@@ -151,13 +180,13 @@ export const QueuesPage = () => {
           <ActionButton
             label="Create a queue"
             disabledReason={useMissingPermission('admin')}
-            onClick={() => void navigate({ search: { name: namePart, create: 'yes' } })}
+            onClick={() => void navigate({ search: { name: namePart, sort, create: 'yes' } })}
           />
         </PageActions>
       }
       panel={
         create !== undefined && (
-          <CreatePanel onClose={() => void navigate({ search: { name: namePart } })} onCreated={open} />
+          <CreatePanel onClose={() => void navigate({ search: { name: namePart, sort } })} onCreated={open} />
         )
       }
     >
@@ -167,6 +196,7 @@ export const QueuesPage = () => {
           value={namePart}
           onChange={(name) => void navigate({ search: (before) => ({ ...before, name }), replace: true })}
         />
+        <SortChoice sort={sort} />
       </div>
       {found === undefined && problems.error !== null && (
         <PartUnknown name="Problems" error={problems.error} />
@@ -175,7 +205,7 @@ export const QueuesPage = () => {
         isFullHeight
         label="Queues"
         columns={columns}
-        list={useQueueList(namePart)}
+        list={useQueueList(namePart, sort)}
         isFiltered={namePart !== undefined}
         emptyText="Create the first queue here, or with PUT /v1/queues/orders."
         onOpen={({ name }) => open(name)}
