@@ -72,7 +72,7 @@ describe('a page without barriers in light and in dark, on a desk and on a phone
   it('a task beside its list', async () => {
     const page = await stage.open('/tasks?q=state:dead');
     await rowsOf(page, 'Tasks').nth(2).click();
-    await expectShown(page.getByText('It is dead'));
+    await page.getByRole('button', { name: 'Show the trace' }).click();
     await expectShown(page.getByText('at deliver'));
 
     await expectNoBarrier(page, { light: 'console-task-light' });

@@ -68,9 +68,9 @@ describe('untrusted text', () => {
     const id = await makeDeadTask(stage.client, 'turned', task, { message: 'No \u202Eelif' });
     const page = await stage.open(`/tasks/${id}?tab=attempts`);
 
-    await expectShown(page.getByRole('table', { name: 'Attempts' }).getByText('U+202E'));
+    await expectShown(page.getByRole('region', { name: 'Root cause' }).getByText('U+202E'));
 
-    expect(await page.getByText('invoice').innerText()).toBe('invoiceU+202Efdp.exe');
+    expect(await page.getByRole('definition').getByText('invoice').innerText()).toBe('invoiceU+202Efdp.exe');
     expect(await page.getByRole('main').innerText()).not.toContain('\u202E');
   });
 

@@ -29,9 +29,9 @@ describe('follow-ups', () => {
     await page.getByRole('button', { name: 'Show all 13' }).click();
     await expectCount(rowsOf(page, 'Steps'), 13);
     await page.getByRole('region', { name: 'Explanation' }).getByRole('link').click();
-    await expectShown(page.getByRole('heading', { name: `Task ${followUpIds[11]}`, exact: true }));
+    await expectShown(page.getByRole('heading', { name: new RegExp(`Task ${followUpIds[11]}$`) }));
     await fact(page, 'Follows from').getByRole('link').click();
-    await expectShown(page.getByRole('heading', { name: `Task ${id}`, exact: true }));
+    await expectShown(page.getByRole('heading', { name: new RegExp(`Task ${id}$`) }));
 
     await stage.open(`/tasks?q=queue:${queue}&open=${followUpIds[11]}`);
     await expectShown(rowsOf(page, 'Steps').first());

@@ -38,7 +38,13 @@ describe('a dead task', () => {
       await page.setViewportSize(viewport);
       const cause = page.getByRole('region', { name: 'Root cause' });
       expect(await cause.innerText()).toMatch(
-        /\nSQLException Deadlock.*Ledger.book · Ledger.java:41.*"order":17/s,
+        /^SQLException in Ledger.book from Orders.pay \(Ledger.java:41\)\s+Deadlock/,
+      );
+      await expectShown(
+        page
+          .getByText(/^order$|"order":17/)
+          .filter({ visible: true })
+          .first(),
       );
       const box = await cause.boundingBox();
       expect(box && box.y + box.height).toBeLessThan(viewport.height);
@@ -48,12 +54,35 @@ describe('a dead task', () => {
   it('shows its trace as text, with the cause marked and library frames folded', async () => {
     const { id } = await die(wrapped(`${deadlock} <img src=x>\u202E`));
     const page = await stage.open(`/tasks/${id}`);
+    await page.getByRole('button', { name: 'Show the trace' }).click();
     const stack = page.getByRole('region', { name: 'Stack' });
     expect(await stack.innerText()).toContain(`Root cause\nCaused by: ${deadlock} <img src=x>U+202E`);
     expect(await stack.innerText()).not.toContain('step49');
     await stack.getByText('50 library frames').click();
     expect(await stack.innerText()).toContain('step49');
     await expectNoBarrier(page);
+  });
+
+  it('is named by its type and thread, says its error once, and has the trace of each attempt', async () => {
+    const { queues, tasks } = stage.client;
+    const queue = freshName('errors');
+    await queues.put(queue, { maxAttempts: 2, backoff: { initialMs: 0, maxMs: 0 } });
+    const { id } = await tasks.enqueue(queue, {
+      payload: { order: 17 },
+      type: 'charge-card',
+      threadId: 'customer-4711',
+    });
+    for (const cause of ['java.net.ConnectException: Refused', deadlock]) {
+      const [held] = (await tasks.dequeue(queue, { workerId: 'w', waitMs: 5_000 })).tasks;
+      await tasks.fail(id, { leaseToken: held?.leaseToken ?? '', error: wrapped(cause) });
+    }
+    const page = await stage.open(`/tasks/${id}?tab=attempts`);
+    await expectShown(page.getByRole('heading', { name: `charge-card · customer-4711 Task ${id}` }));
+
+    await page.getByRole('button', { name: 'Trace of attempt 1' }).click();
+
+    await expectShown(page.getByRole('region', { name: 'Stack' }).getByText('ConnectException: Refused'));
+    expect(await page.getByText('Deadlock').count()).toBe(1);
   });
 
   it('is listed by its root cause, without the package', async () => {

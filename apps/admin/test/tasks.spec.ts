@@ -111,14 +111,56 @@ describe('the filter of tasks', () => {
 
     await page.keyboard.press('ControlOrMeta+k');
     await paletteField(page).fill(number);
-    await expectShown(page.getByRole('button', { name: `Task ${number} ready in ordered` }));
+    await expectShown(page.getByRole('button', { name: `ordered Task ${number} · ready in ordered` }));
     await expectShown(page.getByRole('button', { name: `Thread order-${number}` }));
-    await expectShown(page.getByRole('button', { name: `Task ${paid}, ready in shipped ${excerpt}` }));
+    await expectShown(
+      page.getByRole('button', { name: `shipped (task ${paid}), ready in shipped ${excerpt}` }),
+    );
     await page.getByRole('button', { name: `Search tasks for ${number}` }).click();
     await expectShown(panel(page, number));
     await page.getByRole('link', { name: `Search payloads for ${number}` }).click();
 
     await expectShown(rowWith(page, 'Tasks', paid).getByTitle(excerpt).locator('mark', { hasText: number }));
+  });
+
+  it('shows a task and a stuck thread with the same number, and lets the operator choose', async () => {
+    const { client } = stage;
+    await client.queues.put('charged', { onDeath: 'hold' });
+    await client.queues.put('unrelated', {});
+    const number = await enqueue(client, 'unrelated', { payload: 0, type: 'send-mail' });
+    const threadId = `customer-${number}`;
+    await makeDeadTask(client, 'charged', { payload: 0, type: 'charge-card', threadId }, failure);
+    const page = await stage.open('/queues');
+    await expectShown(page.getByRole('heading', { name: 'Queues' }));
+
+    await page.keyboard.press('ControlOrMeta+k');
+    await paletteField(page).fill(number);
+    await page.keyboard.press('Enter');
+    await expectShown(
+      page.getByRole('button', { name: `Thread ${threadId} held · charge-card · TimeoutError: No answer` }),
+    );
+    await expectShown(page.getByRole('button', { name: `send-mail Task ${number} · ready in unrelated` }));
+    await page.keyboard.press('Enter');
+    await expectShown(page.getByText('A task and a thread match.'));
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+
+    await expectShown(page.getByRole('heading', { name: `Thread ${threadId}` }));
+  });
+
+  it('selects tasks by when they ended, and offers no bulk change of more than those', async () => {
+    await stage.client.queues.put('ended', {});
+    const id = await makeDeadTask(stage.client, 'ended', { payload: 1 }, failure);
+    await enqueue(stage.client, 'ended', { payload: 2 });
+    const page = await stage.open('/tasks?q=queue:ended');
+    await expectCount(rowsOf(page, 'Tasks'), 2);
+
+    await page.getByLabel('Ended', { exact: true }).selectOption('In the last hour');
+
+    await expectParameter(page, 'q', 'queue:ended ended:<1h');
+    await expectCount(rowsOf(page, 'Tasks'), 1);
+    await expectShown(rowWith(page, 'Tasks', id));
+    await expectShown(page.getByRole('button', { name: 'Change all', disabled: true }));
   });
 
   it('is saved under a name, and is there for another operator', async () => {
@@ -219,10 +261,12 @@ describe('a task', () => {
     const id = await makeDeadTask(stage.client, 'detailed', task, failure);
     const page = await stage.open(`/tasks/${id}`);
     await expectShown(page.getByRole('list', { name: 'Waterfall' }).getByText(/failed/));
+    await page.getByRole('button', { name: 'Show the trace' }).click();
     await expectShown(page.getByText(failure.stack));
     const trace = page.getByRole('link', { name: 'Open the trace' });
     expect(await trace.getAttribute('href')).toBe(`https://traces.example/trace/${traceId}`);
 
+    await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByRole('tab', { name: 'Payload' }).click();
     await expectShown(page.getByText('order', { exact: true }));
     await page.getByText('Raw', { exact: true }).click();
@@ -239,7 +283,7 @@ describe('a task', () => {
 
     await page.setViewportSize({ width: 390, height: 600 });
 
-    await expectCount(page.getByText(failure.message), 2);
+    await expectCount(page.getByText(failure.message), 1);
     expect((await page.getByText(failure.message).first().boundingBox())?.y).toBeLessThan(400);
   });
 
@@ -409,7 +453,7 @@ describe('a task', () => {
     await page.keyboard.press('ControlOrMeta+k');
     await paletteField(page).fill('Prioritize');
     await page.keyboard.press('Enter');
-    await expectShown(page.getByRole('dialog', { name: `Prioritize task ${id}` }));
+    await expectShown(page.getByRole('dialog', { name: new RegExp(`^Prioritize .+ \\(task ${id}\\)$`) }));
   });
 
   it('is rescheduled, and has its previous time again after Undo', async () => {

@@ -214,7 +214,7 @@ describe('a task that is held', () => {
     await expectShown(panel(page).getByText('last heard'));
 
     await page.getByRole('button', { name: 'Take back' }).click();
-    const dialog = page.getByRole('dialog', { name: `Take task ${first} back?` });
+    const dialog = page.getByRole('dialog', { name: `(task ${first})?` });
     await expectShown(dialog.getByText(`${second} runs next in the thread.`));
     await expectShown(dialog.getByText('overtakes this task'));
     expect(await dialog.innerText()).toMatch(/as a failed attempt[^]*overtakes this task[^]*does not count/);

@@ -11,6 +11,7 @@ import { Forecast } from './forecast.js';
 import { TaskLink } from './links.js';
 import { findPayloadIssue } from './payload-issue.js';
 import { PartResult } from './query-result.js';
+import { type NamedTask, taskNameAndId } from './task-name.js';
 import { RestartedTask } from './task-restart.js';
 import { showFailure, showSuccess } from './toasts.js';
 import './death-hold.css';
@@ -116,14 +117,16 @@ const LoadedPayloadForm = ({ id, onDone }: { readonly id: string; readonly onDon
 
 interface RestartWithPayloadProps extends Pick<ActionButtonProps, 'isHidden'> {
   readonly id: string;
+  /** The task of that id, whose name the dialog then shows. */
+  readonly task?: NamedTask;
 }
 
 /** Restarts a dead task with another payload. */
-export const RestartWithPayloadAction = ({ id, ...button }: RestartWithPayloadProps) => (
+export const RestartWithPayloadAction = ({ id, task, ...button }: RestartWithPayloadProps) => (
   <DialogAction
     {...button}
     label="Edit and restart"
-    title={`Edit and restart task ${id}`}
+    title={`Edit and restart ${task === undefined ? `task ${id}` : taskNameAndId(task)}`}
     dialogSize="lg"
     disabledReason={useMissingPermission('operate')}
   >

@@ -2,8 +2,8 @@ import type { DeadTaskGroup, DeadTaskGroupStatus } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { formatCount } from '../format.js';
 import { countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
+import { ErrorCause } from './error-cause.js';
 import { StatusBadge, type TaskStatus } from './task-status.js';
-import { ErrorSummary } from './text.js';
 import './charts.css';
 
 const widthPx = 84;
@@ -60,9 +60,10 @@ export const GroupStatusBadge = ({ status }: { readonly status: DeadTaskGroupSta
 const columns: readonly Column<DeadTaskGroup>[] = [
   {
     name: 'Error',
+    hasTwoLines: true,
     cell: ({ errorType, message, rootCause, queue, group }) => (
       <Link to="/dlq" search={{ queue, group }} title={message}>
-        <ErrorSummary type={errorType ?? 'Error'} message={message} rootCause={rootCause} />
+        <ErrorCause compact error={{ type: errorType, message }} rootCause={rootCause} />
       </Link>
     ),
   },

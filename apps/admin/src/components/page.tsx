@@ -9,6 +9,8 @@ import './page.css';
 
 interface PageProps {
   readonly title: string;
+  /** Follows the title in a lighter type, such as an id after a name. */
+  readonly subtitle?: string | undefined;
   readonly aside?: ReactNode;
   readonly parent?: ReactNode;
   readonly panel?: ReactNode;
@@ -30,10 +32,18 @@ const dialogFocusMs = 50;
 /** The same after a dialog, whose button may have gone. */
 export const restoreFocusAfterDialog = (): void => void window.setTimeout(restoreFocus, dialogFocusMs);
 
-export const Page = ({ title, aside, parent, panel, isFullHeight = false, children }: PageProps) => {
+export const Page = ({
+  title,
+  subtitle,
+  aside,
+  parent,
+  panel,
+  isFullHeight = false,
+  children,
+}: PageProps) => {
   useEffect(() => {
-    document.title = `${showMarks(title)} · Spool`;
-  }, [title]);
+    document.title = [showMarks(title), subtitle, 'Spool'].filter(Boolean).join(' · ');
+  }, [title, subtitle]);
   return (
     <div className="page-layout">
       <Scroller
@@ -44,6 +54,12 @@ export const Page = ({ title, aside, parent, panel, isFullHeight = false, childr
         <div className="page-heading">
           <h1>
             <IsolatedText text={title} />
+            {subtitle !== undefined && (
+              <>
+                {' '}
+                <span className="subtitle">{subtitle}</span>
+              </>
+            )}
           </h1>
           {aside}
         </div>

@@ -3,13 +3,13 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { actionsColumn, countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
+import { ErrorCause } from './error-cause.js';
 import { queueColumn, TaskLink } from './links.js';
 import { PageActions, Section } from './page.js';
 import { PartResult } from './query-result.js';
 import { PlanRetryAction } from './retry-now.js';
-import { ErrorSummary } from './text.js';
 
-const error: Column<RecentError> = { name: 'Error', cell: (row) => <ErrorSummary {...row.error} /> };
+const error: Column<RecentError> = { name: 'Error', cell: (row) => <ErrorCause inline error={row.error} /> };
 const details: readonly Column<RecentError>[] = [
   countColumn('Attempts', ({ count }) => count, { showsOnPhone: false }),
   {

@@ -8,6 +8,7 @@ import { TaskLink } from './links.js';
 import { PartResult } from './query-result.js';
 import { UntrustedText } from './text.js';
 import { RelativeTime, useNow } from './time.js';
+import { type NamedTask, taskNameAndId } from './task-name.js';
 import { showFailure, showSuccess } from './toasts.js';
 
 type Lease = NonNullable<TaskSummary['lease']>;
@@ -115,7 +116,7 @@ const TakeBackForm = ({ task, onClose }: { readonly task: HeldTask; readonly onC
 };
 
 interface TakeBackActionProps extends Pick<ActionButtonProps, 'size'> {
-  readonly task: Omit<HeldTask, 'lease'> & { readonly lease?: Lease | undefined };
+  readonly task: NamedTask & Omit<HeldTask, 'lease'> & { readonly lease?: Lease | undefined };
 }
 
 /** Takes a task back from its worker, after a preview. */
@@ -125,7 +126,7 @@ export const TakeBackAction = ({ task, size = 'xs' }: TakeBackActionProps) => {
   return (
     <DialogAction
       label="Take back"
-      title={`Take task ${task.id} back?`}
+      title={`Take back ${taskNameAndId(task)}?`}
       size={size}
       disabledReason={missing}
       isHidden={lease === undefined}

@@ -16,6 +16,7 @@ import { PageActions } from './page.js';
 import { awaitsRetry, RetryNowAction } from './retry-now.js';
 import { DeadDeletionNotice, SideEffectsNotice } from './side-effects.js';
 import { TakeBackAction } from './take-back.js';
+import { taskNameAndId } from './task-name.js';
 import { RestartButton } from './task-restart.js';
 import { TimeField, type TypedTime } from './time-field.js';
 import { useNow, useZone, zoneName } from './time.js';
@@ -81,7 +82,7 @@ const RescheduleAction = ({ task }: TaskProps) => {
   return (
     <DialogAction
       label="Reschedule"
-      title={`Reschedule task ${task.id}`}
+      title={`Reschedule ${taskNameAndId(task)}`}
       disabledReason={missing}
       isHidden={task.state !== 'ENQUEUED'}
     >
@@ -132,7 +133,7 @@ const PriorityAction = ({ task }: TaskProps) => {
   return (
     <DialogAction
       label="Prioritize"
-      title={`Prioritize task ${task.id}`}
+      title={`Prioritize ${taskNameAndId(task)}`}
       disabledReason={missing}
       isHidden={task.state !== 'ENQUEUED'}
     >
@@ -145,14 +146,15 @@ interface TaskActionsProps extends TaskProps {
   readonly onDeleted: () => void;
 }
 
-const DeleteAction = ({ task: { id, state, holds }, onDeleted }: TaskActionsProps) => {
+const DeleteAction = ({ task, onDeleted }: TaskActionsProps) => {
+  const { id, state, holds } = task;
   const deletion = useDeleteTask(id);
   return (
     <ConfirmedAction
       label="Delete"
       isDestructive
       disabledReason={useMissingPermission('operate')}
-      title={`Delete task ${id}?`}
+      title={`Delete ${taskNameAndId(task)}?`}
       confirmLabel="Delete task"
       isBusy={deletion.isPending}
       onConfirm={(close) =>
@@ -179,7 +181,8 @@ const DeleteAction = ({ task: { id, state, holds }, onDeleted }: TaskActionsProp
   );
 };
 
-const CancelOrRestoreAction = ({ task: { id, state, joinId, expiresAt } }: TaskProps) => {
+const CancelOrRestoreAction = ({ task }: TaskProps) => {
+  const { id, state, joinId, expiresAt } = task;
   const missing = useMissingPermission('operate');
   const change = useCancelOrRestore(id);
   if (state !== 'ENQUEUED' && state !== 'CANCELLED') return null;
@@ -198,9 +201,15 @@ const CancelOrRestoreAction = ({ task: { id, state, joinId, expiresAt } }: TaskP
     });
   // Only a join or an expiry can make the change irreversible.
   if ((joinId ?? expiresAt) === undefined) return <ActionButton {...button} onClick={() => run()} />;
-  const name = `${action === 'cancel' ? 'Cancel' : 'Restore'} task ${id}`;
+  const verb = action === 'cancel' ? 'Cancel' : 'Restore';
   return (
-    <ConfirmedAction key={action} {...button} title={`${name}?`} confirmLabel={name} onConfirm={run}>
+    <ConfirmedAction
+      key={action}
+      {...button}
+      title={`${verb} ${taskNameAndId(task)}?`}
+      confirmLabel={`${verb} task ${id}`}
+      onConfirm={run}
+    >
       <SideEffectsNotice operation={{ action, filter: { ids: [id] } }} />
     </ConfirmedAction>
   );
@@ -225,11 +234,12 @@ export const TaskActions = ({ task, onDeleted }: TaskActionsProps) => {
     <PageActions key={id}>
       <RestartButton
         ids={[id]}
+        task={task}
         label={holds === undefined ? 'Restart' : 'Restart in front'}
         variant="filled"
         isHidden={state !== 'DEAD'}
       />
-      <RestartWithPayloadAction id={id} isHidden={state !== 'DEAD'} />
+      <RestartWithPayloadAction id={id} task={task} isHidden={state !== 'DEAD'} />
       <RetryNowAction ids={[id]} isHidden={!isInBackoff} />
       <RescheduleAction task={task} />
       <TakeBackAction task={task} />

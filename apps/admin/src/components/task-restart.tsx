@@ -22,6 +22,8 @@ import { EarlierDeadWarning } from './earlier-dead.js';
 import { TaskLink } from './links.js';
 import { restoreFocusAfterDialog } from './page.js';
 import { SideEffectsWarning } from './side-effects.js';
+import { type NamedTask, taskNameAndId } from './task-name.js';
+import { visibleNode } from './text.js';
 import { showFailure, showUndoable } from './toasts.js';
 
 const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
@@ -124,12 +126,14 @@ const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: 
 
 interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size' | 'isHidden'> {
   readonly ids: readonly string[];
+  /** The task of a single id, whose name the dialog then shows. */
+  readonly task?: NamedTask;
   readonly label?: string;
   readonly onRestarted?: () => void;
 }
 
 /** Restarts a few dead tasks; the toast offers an undo. It asks only when the preview has a warning. */
-export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProps) => {
+export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButtonProps) => {
   const missing = useMissingPermission('operate');
   const restart = useRestartTasks();
   const [preview, setPreview] = useState<OperationPreview | null>(null);
@@ -164,7 +168,9 @@ export const RestartButton = ({ ids, onRestarted, ...button }: RestartButtonProp
         opened={preview !== null}
         onClose={close}
         onExitTransitionEnd={restoreFocusAfterDialog}
-        title={`Restart ${subject}${preview?.earlierDead === undefined ? '' : ' out of order'}?`}
+        title={visibleNode(
+          `Restart ${task === undefined ? subject : taskNameAndId(task)}${preview?.earlierDead === undefined ? '' : ' out of order'}?`,
+        )}
         size="lg"
       >
         {preview !== null && (

@@ -1,4 +1,4 @@
-import { errorSummary, type RootCause, type TaskError, withoutPackage } from '@spool/contracts';
+import { errorSummary, type RootCause, withoutPackage } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { formatCount } from '../format.js';
 import './text.css';
@@ -118,15 +118,3 @@ export const ErrorSummary = ({ rootCause, ...reported }: ErrorSummaryProps) => {
     </>
   );
 };
-
-/** The type, if any, and the message of an error as a paragraph. */
-export const ErrorText = ({ error: { type, message } }: { readonly error: TaskError }) => (
-  <p className="error-text">
-    {type !== null && (
-      <>
-        <UntrustedText text={type} />{' '}
-      </>
-    )}
-    <IsolatedText className="error-message" text={message} />
-  </p>
-);

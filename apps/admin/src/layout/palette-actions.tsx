@@ -5,6 +5,7 @@ import {
   formatFilterPart,
   parseFilter,
   type FoundTask,
+  limits,
   type SuggestedThread,
   type TaskSummary,
 } from '@spool/contracts';
@@ -12,13 +13,14 @@ import { useNavigate } from '@tanstack/react-router';
 import { filterOf, useFirstMatches, useSuggestions } from '../api/tasks.js';
 import { usePageCommands } from '../components/page.js';
 import { describeError } from '../components/query-result.js';
+import { taskName } from '../components/task-name.js';
 import { taskStatusLabel } from '../components/task-status.js';
 import { IsolatedText, showMarks } from '../components/text.js';
 import { setZone, useZone, zoneName } from '../components/time.js';
-import { formatCounted } from '../format.js';
 import { openKeyHelp } from '../keys.js';
 import { useLive } from '../live/live-updates.js';
 import { navigationItems } from './navigation.js';
+import { isNamedBy, type OfferedThread, useStuckThreads, useThreadStates } from './palette-threads.js';
 
 const taskIdPattern = /^[1-9][0-9]{0,18}$/;
 const typingPauseMs = 150;
@@ -60,13 +62,7 @@ const useOpenActions = () => {
 };
 
 const describeTask = (task: TaskSummary): string =>
-  [
-    `${taskStatusLabel(task)} in ${task.queue}`,
-    task.type,
-    task.threadId,
-    task.error?.type,
-    ...(task.tags ?? []),
-  ]
+  [`Task ${task.id}`, `${taskStatusLabel(task)} in ${task.queue}`, task.error?.type, ...(task.tags ?? [])]
     .filter(Boolean)
     .join(' · ');
 
@@ -79,14 +75,53 @@ const useWhenPaused = (text: string): string => {
 };
 
 /** A thread without members is suggested only for its complete id, but a part of the id finds its tasks. */
-const threadsOf = (tasks: readonly TaskSummary[], text: string): Map<string, string> =>
-  new Map(
-    tasks.flatMap(({ threadId, queue }) =>
-      threadId?.toLowerCase().includes(text.toLowerCase()) === true ? [[threadId, queue] as const] : [],
-    ),
+const threadsOf = (tasks: readonly TaskSummary[], text: string): OfferedThread[] =>
+  tasks.flatMap(({ threadId, queue }) =>
+    threadId?.toLowerCase().includes(text.toLowerCase()) === true ? { threadId, queue } : [],
   );
 
-/** The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. */
+const withoutIdsOf = (known: readonly OfferedThread[], threads: readonly OfferedThread[]): OfferedThread[] =>
+  threads.filter(
+    ({ threadId }, index) =>
+      ![...known, ...threads.slice(0, index)].some((other) => other.threadId === threadId),
+  );
+
+/** The threads for a text, in the order of the palette. Stuck threads that the text names come first. */
+const useThreadActions = (
+  text: string,
+  suggested: readonly SuggestedThread[],
+  tasks: readonly TaskSummary[],
+) => {
+  const opening = useOpenActions();
+  const { threads: stuck, isPending } = useStuckThreads(text);
+  const exact = suggested.filter(({ threadId }) => threadId === text);
+  const urgent = stuck
+    .filter(({ threadId }) => threadId !== text && isNamedBy(threadId, text))
+    .slice(0, limits.suggestions);
+  const others = suggested.filter(
+    (one) =>
+      !exact.includes(one) &&
+      !urgent.some(({ threadId, queue }) => threadId === one.threadId && queue === one.queue),
+  );
+  const listed = [...exact, ...urgent, ...others];
+  const threads = text === '' ? [] : [...listed, ...withoutIdsOf(listed, threadsOf(tasks, text))];
+  const states = useThreadStates(threads);
+  const offers = threads.map(({ threadId, queue }, index) => ({
+    isNamed: isNamedBy(threadId, text),
+    isPrefixed: threadId.startsWith(text),
+    // The state comes later. It is no part of the id, so that the selection stays where it is.
+    action: {
+      ...action(`Thread ${threadId}`, opening.thread(threadId, queue ?? undefined), states[index]),
+      id: JSON.stringify([threadId, queue]),
+    },
+  }));
+  return { isPending, offers };
+};
+
+/**
+ * The results of the service for a text: those that it names, threads that it may mean, and tasks that match it. The
+ * text is ambiguous if it names both a task and a thread.
+ */
 export const useFoundActions = (text: string) => {
   const opening = useOpenActions();
   const searched = useWhenPaused(text);
@@ -94,32 +129,34 @@ export const useFoundActions = (text: string) => {
   const { data: matches, isPending: isMatching } = useFirstMatches(
     searched === '' ? null : filterOf(searched),
   );
-  const isPending = isSuggesting || isMatching;
-  if (suggested === undefined) return { isPending, found: [], meant: [], matching: [] };
-  const ofTask = (task: TaskSummary) => action(`Task ${task.id}`, opening.task(task.id), describeTask(task));
-  const ofThread = ({ threadId, queue, size }: SuggestedThread) =>
-    action(
-      `Thread ${threadId}`,
-      opening.thread(threadId, queue ?? undefined),
-      `${size === 0 ? 'finished' : formatCounted(size, 'task')}${queue === null ? '' : ` in ${queue}`}`,
-    );
-  const { task, tagged, queues, threads } = suggested;
+  const threads = useThreadActions(searched, suggested?.threads ?? [], matches?.items ?? []);
+  const isPending = isSuggesting || isMatching || threads.isPending;
+  if (suggested === undefined)
+    return { isPending, hasTask: false, isAmbiguous: false, found: [], meant: [], matching: [] };
+  const ofTask = (task: TaskSummary) => ({
+    ...action(taskName(task), opening.task(task.id), describeTask(task)),
+    id: `Task ${task.id}`,
+  });
+  const { task, tagged, queues } = suggested;
   const named = [...(task === null ? [] : [task]), ...tagged.filter(({ id }) => id !== task?.id)];
   const tags = new Set(tagged.flatMap((one) => one.tags ?? []).filter((tag) => isMeantTag(tag, text)));
   const ofTag = (value: string) =>
     action(`Tasks with tag ${value}`, opening.tasks(formatFilterPart({ key: 'tag', value })));
-  const ofMatches = [...threadsOf(matches?.items ?? [], text)]
-    .filter(([id]) => threads.every(({ threadId }) => threadId !== id))
-    .map(([id, queue]) => action(`Thread ${id}`, opening.thread(id, queue)));
+  const hasTask = named.length > 0;
+  const rivals = threads.offers.filter(({ isNamed }) => hasTask && isNamed);
+  const others = threads.offers.filter((offer) => !rivals.includes(offer));
   return {
     isPending,
+    hasTask,
+    isAmbiguous: rivals.length > 0,
     found: [
+      ...rivals.map((offer) => offer.action),
       ...named.map(ofTask),
       ...[...tags].map(ofTag),
       ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
-      ...threads.filter(({ match }) => match === 'prefix').map(ofThread),
+      ...others.filter(({ isPrefixed }) => isPrefixed).map((offer) => offer.action),
     ],
-    meant: [...ofMatches, ...threads.filter(({ match }) => match !== 'prefix').map(ofThread)],
+    meant: others.filter(({ isPrefixed }) => !isPrefixed).map((offer) => offer.action),
     matching: (matches?.items ?? []).filter(({ id }) => named.every((one) => one.id !== id)).map(ofTask),
   };
 };
@@ -139,7 +176,7 @@ export const usePayloadActions = (text: string) => {
   const { data, error, isLoading } = useFirstMatches(isSearched ? q : null);
   const ofTask = (task: FoundTask) =>
     action(
-      `Task ${task.id}, ${taskStatusLabel(task)} in ${task.queue}`,
+      `${taskName(task)} (task ${task.id}), ${taskStatusLabel(task)} in ${task.queue}`,
       opening.task(task.id),
       describeMatch(task),
     );
@@ -163,7 +200,7 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
     action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
   ];
-  return all.filter(({ label }) => found.every((other) => other.label !== label));
+  return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));
 };
 
 export const useCommandActions = (): Group[] => {

@@ -33,6 +33,16 @@ const useFirstSelected = (shown: string): void => {
   }, [shown]);
 };
 
+/** Takes back the first selection once a text turns out to be ambiguous, so that Enter opens nothing by itself. */
+const useNoneSelected = (ambiguousText: string | null): void => {
+  useEffect(() => {
+    const { listId, selected } = store.getState();
+    if (ambiguousText === null || selected > 0) return;
+    document.getElementById(listId)?.querySelector('[data-selected]')?.removeAttribute('data-selected');
+    store.updateState((state) => ({ ...state, selected: -1 }));
+  }, [ambiguousText]);
+};
+
 /**
  * Holds back an Enter that comes before the results of its text, and chooses the first once they are there. Returns the
  * function that sets the entered text, or withdraws the Enter with null.
@@ -49,7 +59,7 @@ const useHeldEnter = (text: string, isWaiting: boolean) => {
 export const Palette = ({ opening }: { readonly opening: number }) => {
   const [query, setQuery] = useState('');
   const text = query.trim();
-  const { found, meant, matching, isPending } = useFoundActions(text);
+  const { found, meant, matching, isPending, hasTask, isAmbiguous } = useFoundActions(text);
   const commands = filterCommands(useCommandActions(), text);
   const { tasks: inPayloads, offer, isLoading } = usePayloadActions(text);
   const ids = useIdActions(text, [...found, ...meant]);
@@ -59,17 +69,21 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
     if (opening > 0) spotlight.open();
   }, [opening]);
   const groups = [
-    { group: 'Found', actions: found },
+    { group: isAmbiguous ? 'A task and a thread match. Choose one.' : 'Found', actions: found },
     ...commands,
     { group: 'Did you mean', actions: meant },
     { group: 'In payloads', actions: isOfferEarly ? [...offer, ...inPayloads] : [] },
     { group: 'Matching tasks', actions: matching },
     { group: 'Go to', actions: isOfferEarly ? ids : [...ids, ...offer] },
   ];
-  useFirstSelected(text === '' ? '' : groups.flatMap(({ actions }) => actions.map(({ id }) => id)).join());
+  useNoneSelected(isAmbiguous ? text : null);
+  useFirstSelected(
+    text === '' || isAmbiguous ? '' : groups.flatMap(({ actions }) => actions.map(({ id }) => id)).join(),
+  );
   const isNamed = found.length > 0 || commands.some(({ actions }) => actions.length > 0);
-  const isWaiting = !isNamed && (isPending || isLoading);
-  const holdEnter = useHeldEnter(text, isWaiting);
+  // A task may still get a thread as its rival.
+  const isWaiting = isNamed ? hasTask && !isAmbiguous && isPending : isPending || isLoading;
+  const holdEnter = useHeldEnter(text, isWaiting || isAmbiguous);
   return (
     <Spotlight
       store={store}

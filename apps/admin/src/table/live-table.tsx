@@ -54,7 +54,6 @@ const ListLine = <Row,>({ list }: { readonly list: LiveList<Row> }) => {
   return (
     <div className="list-line">
       <span className="faint row-count">
-        {hasMore && `${formatCounted(rows.length, 'row')} so far`}
         {!hasMore && rows.length > 0 && formatCounted(rows.length - removed.size, 'row')}
       </span>
       {search !== null && <SearchProgress {...search} />}

@@ -3,7 +3,8 @@ import { usePushResponses } from '../../api/push.js';
 import { TaskLink } from '../../components/links.js';
 import { PartResult } from '../../components/query-result.js';
 import { StatusBadge } from '../../components/task-status.js';
-import { Dash, ErrorSummary } from '../../components/text.js';
+import { ErrorCause } from '../../components/error-cause.js';
+import { Dash } from '../../components/text.js';
 import { RelativeTime, useNow } from '../../components/time.js';
 import { formatPreciseDuration } from '../../format.js';
 import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
@@ -17,7 +18,7 @@ const columns: readonly Column<PushResponse>[] = [
     ),
   },
   { name: 'Task', width: 92, showsOnPhone: false, cell: ({ taskId }) => <TaskLink id={taskId} /> },
-  { name: 'Error', cell: ({ error }) => (error === null ? <Dash /> : <ErrorSummary {...error} />) },
+  { name: 'Error', cell: ({ error }) => (error === null ? <Dash /> : <ErrorCause inline error={error} />) },
   {
     name: 'Took',
     width: 80,

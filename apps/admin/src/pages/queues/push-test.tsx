@@ -4,7 +4,8 @@ import { useState } from 'react';
 import { useTestPush } from '../../api/push.js';
 import { DialogForm } from '../../components/buttons.js';
 import { describeError } from '../../components/query-result.js';
-import { ErrorText, UntrustedBlock } from '../../components/text.js';
+import { ErrorCause } from '../../components/error-cause.js';
+import { UntrustedBlock } from '../../components/text.js';
 import { releaseEdits } from '../../edits/unsaved-edits.js';
 import { formatCount } from '../../format.js';
 
@@ -27,7 +28,7 @@ const TestResult = ({
       <strong>{delivered ? 'Delivered.' : 'Not delivered.'}</strong>{' '}
       {status === null ? 'No response' : `Status ${status}`} after {formatCount(durationMs)} ms.
     </p>
-    {status === null && error !== null && <ErrorText error={error} />}
+    {status === null && error !== null && <ErrorCause error={error} />}
     {body !== '' && <UntrustedBlock label="Body of the response" text={body} />}
   </>
 );

@@ -1,10 +1,11 @@
 import type { Cause, Explanation, NextStep, TaskState, TaskSummary } from '@spool/contracts';
 import { formatRelativeTime } from '../../format.js';
 
+/** The badge and the error of a dead task say it all. */
 const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
   IN_PROGRESS: 'It is in progress.',
   COMPLETED: 'It is completed.',
-  DEAD: 'It is dead: it runs again only when an operator restarts it.',
+  DEAD: '',
   RESTARTED: 'It was restarted as a new task.',
   FORWARDED: 'It was forwarded to another queue as a new task.',
   CANCELLED: 'It is cancelled. It can be restored until its retention ends.',
@@ -116,7 +117,7 @@ export const describeExplanation = ({ state, causes }: Explanation, context: Exp
 /** Describes the end of a task that has expired. */
 export const describeExpiry = ({ state, attempt, expiresAt }: TaskSummary, nowMs: number): string => {
   const expired = `It expired${timeLabel(expiresAt, nowMs)}, before attempt ${attempt + 1} could start.`;
-  return state === 'ENQUEUED' ? expired : `${expired} ${stateSentences[state]}`;
+  return state === 'ENQUEUED' ? expired : `${expired} ${stateSentences[state]}`.trim();
 };
 
 /** Describes the backoff of a task whose explanation is about the tasks in front of it. */

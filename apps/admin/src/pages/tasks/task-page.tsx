@@ -1,6 +1,6 @@
 import { Tabs } from '@mantine/core';
 import { JsonText, SpoolProblem } from '@spool/client';
-import type { TaskAttempt, TaskDetail, TaskLog } from '@spool/contracts';
+import type { TaskDetail, TaskLog } from '@spool/contracts';
 import { IconHelpCircle } from '@tabler/icons-react';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
@@ -9,60 +9,29 @@ import { useMissingPermission } from '../../api/session.js';
 import { hasChain, useExplanation, useTaskLog, useTaskWithChain } from '../../api/tasks.js';
 import { CopyText } from '../../components/buttons.js';
 import { EndHoldAction, HeldThreadText, HoldNotice, threadOf } from '../../components/death-hold.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { TaskLink } from '../../components/links.js';
 import { Page, Section, SidePanel } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
 import { TaskActions } from '../../components/task-actions.js';
+import { taskName } from '../../components/task-name.js';
 import { isWaitingInBackoff, TaskBadge } from '../../components/task-status.js';
-import { ErrorSummary, IsolatedText, UntrustedBlock, UntrustedText } from '../../components/text.js';
+import { IsolatedText, UntrustedBlock } from '../../components/text.js';
 import { useNow } from '../../components/time.js';
 import { formatCurl, formatPreciseDuration } from '../../format.js';
 import type { TaskTab } from '../../routes/search.js';
 import { TaskPlace } from '../../strip/task-place.js';
-import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { auditColumns } from '../audit/audit-columns.js';
+import { AttemptTable } from './attempt-table.js';
 import { describeExpiry, describeExplanation, describeNextStep, describeOwnBackoff } from './explanation.js';
 import { JsonView } from './json-view.js';
 import { ChainSection, ChainSummary } from './task-chain.js';
-import { DeathCause, ErrorTab, lastErrorOf } from './task-error.js';
+import { DeathCause, lastErrorOf } from './task-error.js';
 import { TaskFacts } from './task-facts.js';
 import { buildWaterfall, type Segment } from './waterfall.js';
 import './tasks.css';
-
-const attemptDuration = ({ startedAt, endedAt }: TaskAttempt): string =>
-  endedAt === null ? '–' : formatPreciseDuration(Date.parse(endedAt) - Date.parse(startedAt));
-
-const attemptColumns: readonly Column<TaskAttempt>[] = [
-  { name: 'Attempt', width: 70, cell: ({ attempt }) => attempt },
-  { name: 'Outcome', width: 90, cell: ({ outcome }) => outcome ?? 'running' },
-  {
-    name: 'Worker',
-    width: 150,
-    showsOnPhone: false,
-    cell: ({ workerId }) => <UntrustedText text={workerId} />,
-  },
-  {
-    name: 'Error',
-    cell: ({ error }) => error !== undefined && <ErrorSummary type={null} message={error.message} />,
-  },
-  { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: attemptDuration },
-  timeColumn('Started', ({ startedAt }) => startedAt),
-];
-
-/** The attempts of a task, in order. */
-const AttemptTable = ({ attempts }: { readonly attempts: readonly TaskAttempt[] }) =>
-  attempts.length === 0 ? (
-    <p className="faint section-text">It has not been dequeued yet.</p>
-  ) : (
-    <DataTable
-      label="Attempts"
-      columns={attemptColumns}
-      rows={attempts}
-      rowKey={({ attempt, startedAt }) => `${attempt} ${startedAt}`}
-    />
-  );
 
 interface TaskProps {
   readonly task: TaskDetail;
@@ -189,13 +158,14 @@ const tabsOf = (task: TaskDetail): TabContent[] => {
   const tabs: TabContent[] = [];
   if (state === 'COMPLETED')
     tabs.push({ tab: 'result', label: 'Result', body: <ResultTab result={result} /> });
-  if (error !== undefined) {
+  // The error of a dead task is at the top of its page.
+  if (error !== undefined && state !== 'DEAD') {
     const label = state === 'COMPLETED' ? 'Earlier error' : 'Error';
-    tabs.push({ tab: 'error', label, body: <ErrorTab error={error} /> });
+    tabs.push({ tab: 'error', label, body: <ErrorCause key={id} error={error} /> });
   }
   tabs.push({ tab: 'payload', label: 'Payload', body: <PayloadTab task={task} /> });
   const label = history.length === 0 ? 'Attempts' : `Attempts ${history.length}`;
-  tabs.push({ tab: 'attempts', label, body: <AttemptTable attempts={history} /> });
+  tabs.push({ tab: 'attempts', label, body: <AttemptTable task={task} /> });
   tabs.push({ tab: 'log', label: 'Log', body: <LogTab task={task} /> });
   tabs.push({ tab: 'audit', label: 'Audit', body: <AuditTab id={id} /> });
   return tabs;
@@ -261,7 +231,7 @@ const TaskView = ({ task, onDeleted, ...choice }: TaskViewProps) => {
   return (
     <>
       {isDead && <DeathCause task={task} />}
-      <ExplanationText task={task} />
+      {(!isDead || task.expired === true || hasChain(task)) && <ExplanationText task={task} />}
       <PendingNotice lead="This task waits for its turn in" operations={task.pendingIn} />
       <TaskHold task={task} onDeleted={onDeleted} />
       {isDead && tabs}
@@ -292,7 +262,10 @@ export const TaskPanel = ({ id, label, onClose, ...view }: TaskPanelProps) => {
       label={label}
       title={
         <>
-          Task <TaskLink id={id} />
+          {query.data !== undefined && <IsolatedText text={taskName(query.data)} />}{' '}
+          <span className="subtitle">
+            Task <TaskLink id={id} />
+          </span>
         </>
       }
       aside={query.data !== undefined && <TaskBadge task={query.data} />}
@@ -335,7 +308,8 @@ export const TaskPage = () => {
   const leave = () => void navigate({ to: '/tasks' });
   return (
     <Page
-      title={`Task ${taskId}`}
+      title={query.data === undefined ? `Task ${taskId}` : taskName(query.data)}
+      subtitle={query.data && `Task ${taskId}`}
       aside={
         query.data !== undefined && (
           <>

@@ -134,9 +134,8 @@ describe('the explanation of a task', () => {
   it('describes the state of a task that is not enqueued', () => {
     const dead: Explanation = { state: 'DEAD', phase: null, causes: [], next: { code: 'none' } };
 
-    expect(describeExplanation(dead, context)).toBe(
-      'It is dead: it runs again only when an operator restarts it.',
-    );
+    expect(describeExplanation(dead, context)).toBe('');
+    expect(describeExplanation({ ...dead, state: 'COMPLETED' }, context)).toBe('It is completed.');
   });
 });
 
