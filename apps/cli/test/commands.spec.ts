@@ -303,6 +303,21 @@ describe('The command line: queues, tasks and threads', () => {
     });
   });
 
+  it('says that a run passed a task in backoff, but not a task that was not due yet', async () => {
+    const queue = await tasks.makeQueue({ backoff: { initialMs: 3_600_000, maxMs: 3_600_000 } });
+    const passedIn = async (threadId: string) => {
+      await tasks.enqueue(queue, { threadId });
+      await tasks.takeOne(queue);
+      return (await cli.run(['threads', 'history', threadId])).stdout.match(/\d+ \(\w+\)/g);
+    };
+    const failed = await tasks.enqueue(queue, { threadId: 'passes-retry' });
+    await tasks.fail(await tasks.dequeue(queue));
+    await tasks.enqueue(queue, { threadId: 'passes-future', scheduledAt: '2100-01-01T00:00:00Z' });
+
+    expect(await passedIn('passes-retry')).toEqual([`${failed.id} (backoff)`]);
+    expect(await passedIn('passes-future')).toBeNull();
+  });
+
   it('shows a thread, and explains, reschedules and deletes its tasks', async () => {
     await cli.json('queues', 'create', 'lines');
     const [first, second] = await tasks.enqueueBatch('lines', [

@@ -47,6 +47,12 @@ const memberColumns: readonly Column<ThreadMember>[] = taskColumns.map(({ value,
   value: (member) => ('hidden' in member ? (column.title === 'ID' ? hidden : '') : value(member)),
 }));
 
+/** A task that was not due yet has lost no turn. */
+const describeOvertake = ({ overtook }: ThreadRun): string | undefined =>
+  overtook === undefined || overtook.reason === 'scheduled_at'
+    ? undefined
+    : `${overtook.taskId} (${overtook.reason})`;
+
 const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
   { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
@@ -56,7 +62,7 @@ const runColumns: readonly Column<ThreadRun>[] = [
   { title: 'WORKER', value: ({ workerId }) => workerId },
   { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
   { title: 'ERROR', value: ({ error }) => error && errorSummary(error.message) },
-  { title: 'PASSED', value: ({ overtook }) => overtook && `${overtook.taskId} (${overtook.reason})` },
+  { title: 'PASSED', value: describeOvertake },
 ];
 
 const holdColumns: readonly Column<HeldThread>[] = [
