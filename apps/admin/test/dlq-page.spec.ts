@@ -202,7 +202,9 @@ describe('the page of dead tasks, task by task', () => {
     const page = await stage.open('/dlq?queue=opened&view=tasks');
     await page.getByRole('link', { name: id }).click();
 
+    await panel(page, id).getByRole('button', { name: 'Show the trace' }).click();
     await expectShown(panel(page, id).getByText(error.stack));
+    await panel(page, id).getByRole('tab', { name: 'Log' }).click();
     await panel(page, id).getByRole('tab', { name: 'Payload' }).click();
     await expectParameter(page, 'tab', 'payload');
     await page.reload();
@@ -227,8 +229,11 @@ describe('the page of dead tasks, task by task', () => {
       await rows.nth(1).getByText('The receiver of 1 answered 503').click();
       const taskPanel = page.getByRole('complementary', { name: /^Dead task / });
       await expectShown(taskPanel.getByRole('button', { name: 'Edit and restart' }));
-      const heading = await taskPanel.getByRole('heading', { name: /^Task / }).boundingBox();
-      expect(heading?.height).toBeLessThan(lineHeightPx);
+      const id = await taskPanel
+        .getByRole('heading')
+        .getByText(/^Task \d+$/)
+        .boundingBox();
+      expect(id?.height).toBeLessThan(lineHeightPx);
 
       await page.goBack();
 

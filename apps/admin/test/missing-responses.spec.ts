@@ -189,7 +189,6 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'dead-tasks/groups/{group}',
     'dead-tasks/histogram',
     'tasks/{deadId}',
-    'tasks/{deadId}/explain',
     'workers',
   ],
   '/dlq/plan?group={group}': ['dead-tasks/groups/{group}', 'dead-tasks/histogram', 'operations'],

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { makeDeadTask } from '@spool/test-bed/support/picture.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { rowsOf, setUpConsole } from './support/console.js';
-import { expectGone, expectNoBarrier, expectShown } from './support/page-checks.js';
+import { expectCount, expectGone, expectNoBarrier, expectShown } from './support/page-checks.js';
 
 const stage = setUpConsole();
 
@@ -87,12 +87,26 @@ describe('a dead task', () => {
 
   it('is listed by its root cause, without the package', async () => {
     const { queue } = await die();
-    for (const address of [`/dlq?queue=${queue}`, `/dlq?view=tasks&queue=${queue}`]) {
-      const page = await stage.open(address);
-      await expectShown(
-        page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book from Orders.pay/ }),
-      );
-    }
+    const page = await stage.open(`/dlq?queue=${queue}`);
+    await expectShown(
+      page.getByRole('cell', { name: /^SQLException in Ledger.book from Orders.pay Deadlock/ }),
+    );
+    await stage.open(`/dlq?view=tasks&queue=${queue}`);
+    await expectShown(
+      page.getByRole('cell', { name: /^SQLException Deadlock · Ledger.book from Orders.pay/ }),
+    );
+  });
+
+  it('shows its message under the header of its error only if the header has another', async () => {
+    const { queue } = await die(wrapped(`${deadlock} on row 1`));
+    await die(wrapped(`${deadlock} on row 2`), queue);
+    const page = await stage.open(`/dlq?queue=${queue}`);
+
+    await page.getByRole('link', { name: /^SQLException/ }).click();
+
+    const rows = rowsOf(page, 'Dead tasks');
+    await expectCount(rows.filter({ hasText: 'The error above' }), 1);
+    await expectCount(rows.filter({ hasText: 'Deadlock on row' }), 1);
   });
 
   it('takes the focus into its panel, and returns it to its row', async () => {

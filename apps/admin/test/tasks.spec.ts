@@ -141,7 +141,8 @@ describe('the filter of tasks', () => {
     );
     await expectShown(page.getByRole('button', { name: `send-mail Task ${number} · ready in unrelated` }));
     await page.keyboard.press('Enter');
-    await expectShown(page.getByText('A task and a thread match.'));
+    // The label of a group is drawn by CSS.
+    expect(await page.getByRole('dialog').ariaSnapshot()).toContain('A task and a thread match.');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
 

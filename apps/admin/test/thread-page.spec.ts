@@ -96,7 +96,7 @@ describe('a thread', () => {
     await runs.first().focus();
     await page.keyboard.press('Enter');
 
-    await expectShown(page.getByRole('heading', { name: /^Task \d+/ }));
+    await expectShown(page.getByRole('heading', { name: /Task \d+$/ }));
   });
 
   it('lists the outcomes of its tasks in every queue that shares it, when it has no members', async () => {
@@ -155,14 +155,18 @@ describe('a ledger whose task died', () => {
       .filter({ hasText: 'ledger' })
       .getByRole('link', { name: 'Open threads' })
       .click();
-    const held = rowWith(page, 'Held threads', `task ${dead} died: HTTP_503`);
+    const held = rowWith(page, 'Held threads', 'The bank answered 503');
     await expectShown(held);
     await expectSteadyPage(page);
     await held.getByRole('link').click();
     await expectShown(rowWith(page, 'Tasks of the thread', next));
+    await expectShown(part(page, 'History').getByText(`Task ${dead}, attempt 1`).last());
+    await expectShown(rowWith(page, 'Tasks of the thread', 'The error above'));
+    await expectCount(page.getByText('The bank answered 503'), 1);
     await expectNoBarrier(page);
     await page.emulateMedia({ colorScheme: 'light' });
     await part(page, 'Hold').getByRole('button', { name: 'Restart in front' }).click();
+    await expectShown(dialog.getByText(`Restart in front: deposit · ledger-7 (task ${dead})?`));
     await expectShown(dialog.getByText(`Afterwards it runs tasks ${dead}, ${next}.`));
     await expectShown(dialog.getByText(`Now thread ledger-7 is held, and task ${next} waits.`));
     await takePicture(page, 'console-held-thread');

@@ -7,6 +7,7 @@ import { ActionButton, ConfirmedAction, type ActionButtonProps } from './buttons
 import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
 import { ThreadLink } from './links.js';
+import { type NamedTask, taskNameAndId } from './task-name.js';
 import { showFailure, showSuccess } from './toasts.js';
 import './death-hold.css';
 
@@ -40,6 +41,8 @@ const endings = {
 interface EndHoldActionProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size'> {
   readonly thread: ThreadKey;
   readonly deadTaskId: string | undefined;
+  /** The dead task, whose name the dialog then shows. */
+  readonly task?: NamedTask | undefined;
   readonly action: Resolution | 'release';
   /** Replaces the usual description of the action. */
   readonly text?: string;
@@ -50,6 +53,7 @@ interface EndHoldActionProps extends Pick<ActionButtonProps, 'name' | 'variant' 
 export const EndHoldAction = ({
   thread,
   deadTaskId,
+  task,
   action,
   text,
   onEnded,
@@ -60,7 +64,7 @@ export const EndHoldAction = ({
   return (
     <ConfirmedAction
       label={label}
-      title={`${label}?`}
+      title={`${label}: ${task === undefined ? `thread ${thread.threadId}` : taskNameAndId(task)}?`}
       confirmLabel={label}
       variant={action === 'retry' ? 'filled' : 'default'}
       {...button}

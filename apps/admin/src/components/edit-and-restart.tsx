@@ -118,7 +118,7 @@ const LoadedPayloadForm = ({ id, onDone }: { readonly id: string; readonly onDon
 interface RestartWithPayloadProps extends Pick<ActionButtonProps, 'isHidden'> {
   readonly id: string;
   /** The task of that id, whose name the dialog then shows. */
-  readonly task?: NamedTask;
+  readonly task?: NamedTask | undefined;
 }
 
 /** Restarts a dead task with another payload. */

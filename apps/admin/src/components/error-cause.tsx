@@ -119,6 +119,9 @@ const CauseBlock = ({ error, cause }: { readonly error: ReportedError; readonly 
   );
 };
 
+/** Stands in a row for the error that the top of its view shows. */
+export const ErrorAbove = () => <span className="faint">The error above</span>;
+
 /** An error by its root cause: the type and the function, the message below, and the trace on request. */
 export const ErrorCause = ({ error, rootCause, compact = false, inline = false }: ErrorCauseProps) => {
   const { type, message, stack } = error;

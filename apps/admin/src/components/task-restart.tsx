@@ -189,6 +189,6 @@ export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButt
 };
 
 /** The restart button of a row. */
-export const RestartRowButton = ({ id }: { readonly id: string }) => (
-  <RestartButton ids={[id]} name={`Restart ${id}`} variant="subtle" size="compact-xs" />
+export const RestartRowButton = ({ task }: { readonly task: NamedTask }) => (
+  <RestartButton ids={[task.id]} task={task} name={`Restart ${task.id}`} variant="subtle" size="compact-xs" />
 );

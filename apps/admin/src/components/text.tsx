@@ -1,4 +1,3 @@
-import { errorSummary, type RootCause, withoutPackage } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { formatCount } from '../format.js';
 import './text.css';
@@ -83,38 +82,3 @@ export const UntrustedBlock = ({ label, text }: { readonly label: string; readon
     </pre>
   </section>
 );
-
-const phoneTypeCharacters = 12;
-
-interface ErrorSummaryProps {
-  readonly type: string | null;
-  readonly message: string;
-  /** Shown in place of the reported error, whose wrapper is the same for many causes. */
-  readonly rootCause?: RootCause | undefined;
-}
-
-/** The type, if any, and the message of an error in one line. An HTML page is shown by its title. */
-export const ErrorSummary = ({ rootCause, ...reported }: ErrorSummaryProps) => {
-  const { type, message } = rootCause ?? reported;
-  const functions = [rootCause?.function, rootCause?.caller].flatMap((name) =>
-    name === undefined ? [] : withoutPackage(name),
-  );
-  const where = functions.join(' from ') || rootCause?.place;
-  const shortType = withoutPackage(type ?? '');
-  const isLong = shortType.length > phoneTypeCharacters && message !== '';
-  const text = [errorSummary(message), where].filter(Boolean).join(' · ');
-  return (
-    <>
-      {type !== null && (
-        <>
-          <IsolatedText
-            className={isLong ? 'untrusted long-error-type' : 'untrusted'}
-            title={type}
-            text={shortType}
-          />{' '}
-        </>
-      )}
-      <IsolatedText className="faint" title={text} text={text} />
-    </>
-  );
-};

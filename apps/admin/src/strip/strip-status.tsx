@@ -16,6 +16,12 @@ interface StripProps {
 /** The task at the front; null if there is none, or if the operator may not read it. */
 export const frontOf = ({ front }: ThreadStrip): TaskSummary | null => front && visibleTask(front);
 
+/** The dead task that holds a thread, if the operator may read it. */
+export const holdingTaskOf = (strip: ThreadStrip): TaskSummary | undefined => {
+  const front = frontOf(strip);
+  return front !== null && front.id === strip.hold?.deadTaskId ? front : undefined;
+};
+
 const headlines: Readonly<Record<StuckReason, string>> = {
   held: 'Held',
   retry: 'Blocked',
@@ -78,7 +84,7 @@ const Remedy = ({ strip }: StripProps) => {
     const shared = { thread: { threadId, queue: queue ?? undefined }, deadTaskId, size };
     if (deadTaskId === undefined) return <EndHoldAction {...shared} action="release" />;
     if (deadTaskGone === true) return <SkipGoneAction {...shared} deadTaskId={deadTaskId} />;
-    return <EndHoldAction key={deadTaskId} {...shared} action="retry" />;
+    return <EndHoldAction key={deadTaskId} {...shared} task={holdingTaskOf(strip)} action="retry" />;
   }
   if (front === null) return null;
   if (stuck.reason === 'retry') return <RetryNowAction ids={[front.id]} size={size} />;

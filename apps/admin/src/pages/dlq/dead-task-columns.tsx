@@ -1,7 +1,8 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import { describeWaiting, EndHoldAction, threadOf } from '../../components/death-hold.js';
-import { ErrorCause } from '../../components/error-cause.js';
+import { ErrorAbove, ErrorCause } from '../../components/error-cause.js';
 import { queueColumn, threadColumn } from '../../components/links.js';
 import { RestartRowButton } from '../../components/task-restart.js';
 import { Dash, UntrustedText } from '../../components/text.js';
@@ -17,8 +18,10 @@ const OpenLink = ({ id }: { readonly id: string }) => (
 
 const ErrorCell = ({
   task: { error, rootCause, holds, queue, restartedFrom },
+  messageAbove,
 }: {
   readonly task: DeadTask;
+  readonly messageAbove: string | undefined;
 }) => (
   <WithQueue queue={queue}>
     {holds !== undefined && (
@@ -34,11 +37,15 @@ const ErrorCell = ({
         Restarted before.{' '}
       </span>
     )}
-    <ErrorCause inline error={error} rootCause={rootCause} />
+    {(rootCause ?? error).message === messageAbove ? (
+      <ErrorAbove />
+    ) : (
+      <ErrorCause inline error={error} rootCause={rootCause} />
+    )}
   </WithQueue>
 );
 
-const facts: readonly Column<DeadTask>[] = [
+const factsOf = (messageAbove: string | undefined): readonly Column<DeadTask>[] => [
   { name: 'Task', width: 96, cell: ({ id }) => <OpenLink id={id} /> },
   timeColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false, showsWhenNarrow: true }),
   queueColumn(130),
@@ -49,21 +56,22 @@ const facts: readonly Column<DeadTask>[] = [
     showsOnPhone: false,
     cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
   },
-  { name: 'Error', hasTwoLines: true, cell: (task) => <ErrorCell task={task} /> },
+  { name: 'Error', hasTwoLines: true, cell: (task) => <ErrorCell task={task} messageAbove={messageAbove} /> },
   { name: 'Attempts', width: 80, align: 'end', showsOnPhone: false, cell: ({ attempt }) => attempt },
 ];
 
-const restart = actionsColumn<DeadTask>(86, ({ id }) => <RestartRowButton id={id} />);
+const restart = actionsColumn<DeadTask>(86, (task) => <RestartRowButton task={task} />);
 
 const drop = actionsColumn<DeadTask>(
   64,
-  ({ id, holds }) =>
-    holds !== undefined && (
+  (task) =>
+    task.holds !== undefined && (
       <EndHoldAction
-        thread={threadOf(holds)}
-        deadTaskId={id}
+        thread={threadOf(task.holds)}
+        deadTaskId={task.id}
+        task={task}
         action="drop"
-        name={`Drop ${id}`}
+        name={`Drop ${task.id}`}
         variant="subtle"
         size="compact-xs"
       />
@@ -71,9 +79,17 @@ const drop = actionsColumn<DeadTask>(
   { name: 'Drop', showsOnPhone: false, showsWhenNarrow: true },
 );
 
-const withoutDrop = [...facts, restart];
-const withDrop = [...facts, drop, restart];
-
-/** The columns of dead tasks. Drop takes room only when one of them holds its thread. */
-export const deadTaskColumns = (tasks: readonly DeadTask[]): readonly Column<DeadTask>[] =>
-  tasks.some(({ holds }) => holds !== undefined) ? withDrop : withoutDrop;
+/**
+ * The columns of dead tasks. Drop takes room only when one of them holds its thread. A row does not repeat the message
+ * that the header of its error shows.
+ */
+export const useDeadTaskColumns = (
+  tasks: readonly DeadTask[],
+  messageAbove: string | undefined,
+): readonly Column<DeadTask>[] => {
+  const hasDrop = tasks.some(({ holds }) => holds !== undefined);
+  return useMemo(
+    () => [...factsOf(messageAbove), ...(hasDrop ? [drop] : []), restart],
+    [hasDrop, messageAbove],
+  );
+};

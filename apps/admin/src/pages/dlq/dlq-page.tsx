@@ -1,6 +1,6 @@
 import { formatFilter, isPartOfGroups, parseFilter } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
-import { useDeadTasks } from '../../api/dead-tasks.js';
+import { useDeadTasks, useErrorGroup } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton } from '../../components/buttons.js';
 import { Page, PageActions } from '../../components/page.js';
@@ -17,7 +17,7 @@ import { useSelection } from '../../table/selection.js';
 import { PayloadSearchOffer } from '../tasks/payload-search.js';
 import { TaskPanel } from '../tasks/task-page.js';
 import type { DlqViewProps } from './dead-search-bar.js';
-import { deadTaskColumns } from './dead-task-columns.js';
+import { useDeadTaskColumns } from './dead-task-columns.js';
 import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';
 import { ErrorGroupHeader } from './error-group-header.js';
 import { ErrorGroupList } from './error-group-list.js';
@@ -77,6 +77,8 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
   const filter = deadTaskQueryOf(search);
   const list = useDeadTasks(filter);
   const selection = useSelection(list, filter);
+  const { data: above } = useErrorGroup(filter.group, queue);
+  const columns = useDeadTaskColumns(list.rows, (above?.rootCause ?? above)?.message);
   const times = useTimeFields(search);
   const issues = searchIssuesOf(search).map(({ message }) => message);
   const filtered = { search, filterIssue: times.issue };
@@ -123,7 +125,7 @@ const DeadTaskList = ({ search, onChange }: DlqViewProps) => {
         <LiveTable
           isFullHeight
           label="Dead tasks"
-          columns={deadTaskColumns(list.rows)}
+          columns={columns}
           list={list}
           isFiltered={queue !== undefined || group !== undefined || isNarrowed(search)}
           emptyText="No task is dead."

@@ -225,6 +225,11 @@ const failureReasons: Readonly<Record<OperationFailureCode, string>> = {
   internal_error: 'Spool had an internal error, which you find in its log',
 };
 
+const Unfixed = ({ operation }: OperationProps) => {
+  const text = describeUnfixed(operation.groups);
+  return text !== null && <strong>{text} </strong>;
+};
+
 const OperationFailures = ({ operation }: OperationProps) => {
   const { failures, groups } = operation;
   // The row of each error already counts the tasks that died of it again.
@@ -347,7 +352,8 @@ export const OperationPage = () => {
           <>
             <div className="operation-summary">
               <output className="operation-sentence" aria-label="Operation status">
-                <strong>{describeUnfixed(operation.groups)}</strong> {describeOperation(operation)}
+                <Unfixed operation={operation} />
+                {describeOperation(operation)}
               </output>
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"

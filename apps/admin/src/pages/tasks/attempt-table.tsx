@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import type { TaskAttempt, TaskDetail, TaskError } from '@spool/contracts';
-import { useMemo, useState } from 'react';
-import { ErrorCause } from '../../components/error-cause.js';
+import { useMemo, useState, type ReactNode } from 'react';
+import { ErrorAbove, ErrorCause } from '../../components/error-cause.js';
 import { StackTrace } from '../../components/stack-trace.js';
 import { UntrustedText } from '../../components/text.js';
 import { formatPreciseDuration } from '../../format.js';
@@ -10,7 +10,7 @@ import { lastErrorOf } from './task-error.js';
 
 interface AttemptRow extends TaskAttempt {
   /** Stands for an error that the view shows already. */
-  readonly repetition: string | null;
+  readonly repetition: ReactNode;
 }
 
 const keyOf = ({ attempt, startedAt }: TaskAttempt): string => `${attempt} ${startedAt}`;
@@ -24,9 +24,12 @@ const isSame = (left: TaskError | undefined, right: TaskError | undefined): bool
 const rowsOf = (task: TaskDetail): AttemptRow[] => {
   const death = task.state === 'DEAD' ? lastErrorOf(task) : undefined;
   return task.history.map((attempt, index) => {
-    if (isSame(attempt.error, death)) return { ...attempt, repetition: 'The error above' };
+    if (isSame(attempt.error, death)) return { ...attempt, repetition: <ErrorAbove /> };
     const isRepeated = isSame(attempt.error, task.history[index - 1]?.error);
-    return { ...attempt, repetition: isRepeated ? 'The same error again' : null };
+    return {
+      ...attempt,
+      repetition: isRepeated ? <span className="faint">The same error again</span> : null,
+    };
   });
 };
 
@@ -46,12 +49,7 @@ const factColumns: readonly Column<AttemptRow>[] = [
     name: 'Error',
     hasTwoLines: true,
     cell: ({ error, repetition }) =>
-      error !== undefined &&
-      (repetition === null ? (
-        <ErrorCause compact error={error} />
-      ) : (
-        <span className="faint">{repetition}</span>
-      )),
+      error !== undefined && (repetition ?? <ErrorCause compact error={error} />),
   },
   { name: 'Took', width: 80, align: 'end', showsOnPhone: false, cell: durationOf },
   timeColumn('Started', ({ startedAt }) => startedAt, { showsOnPhone: false, showsWhenNarrow: true }),

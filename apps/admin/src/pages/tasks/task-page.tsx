@@ -178,14 +178,17 @@ interface TaskViewProps extends TaskProps {
 }
 
 /** The thread that a dead task holds. Its restart is among the actions of the task. */
-const TaskHold = ({ task: { id, holds }, onDeleted }: Pick<TaskViewProps, 'task' | 'onDeleted'>) =>
-  holds !== undefined && (
+const TaskHold = ({ task, onDeleted }: Pick<TaskViewProps, 'task' | 'onDeleted'>) => {
+  const { id, holds } = task;
+  if (holds === undefined) return null;
+  const hold = { thread: threadOf(holds), deadTaskId: id, task };
+  return (
     <HoldNotice
       label="Hold"
       actions={
         <>
-          <EndHoldAction thread={threadOf(holds)} deadTaskId={id} action="skip" />
-          <EndHoldAction thread={threadOf(holds)} deadTaskId={id} action="drop" onEnded={onDeleted} />
+          <EndHoldAction {...hold} action="skip" />
+          <EndHoldAction {...hold} action="drop" onEnded={onDeleted} />
         </>
       }
     >
@@ -194,6 +197,7 @@ const TaskHold = ({ task: { id, holds }, onDeleted }: Pick<TaskViewProps, 'task'
       </p>
     </HoldNotice>
   );
+};
 
 const TaskTabs = ({ task, tab, onTab }: Omit<TaskViewProps, 'onDeleted'>) => {
   const tabs = tabsOf(task);

@@ -281,6 +281,15 @@ const OtherFacts = ({
   </PartResult>
 );
 
+const otherThanFront = (strip: OneStrip, selectedId: string | undefined): StripTask | undefined =>
+  tasksOf(strip).find(({ id }) => id === selectedId && id !== frontOf(strip)?.id);
+
+/** The task whose error the panel shows, if that task has one. */
+export const idOfPanelError = (strip: OneStrip, selectedId: string | undefined): string | undefined => {
+  const front = frontOf(strip);
+  return otherThanFront(strip, selectedId)?.id ?? (front?.lease === undefined ? front?.id : undefined);
+};
+
 interface StripWithPanelProps extends FrontProps {
   /** Without it, the panel follows the front. */
   readonly selectedId: string | undefined;
@@ -291,7 +300,7 @@ interface StripWithPanelProps extends FrontProps {
 export const StripWithPanel = ({ selectedId, onSelect, ...front }: StripWithPanelProps) => {
   const { strip, live } = front;
   const frontId = frontOf(strip)?.id;
-  const other = tasksOf(strip).find(({ id }) => id === selectedId && id !== frontId);
+  const other = otherThanFront(strip, selectedId);
   return (
     <div className="thread-strip">
       <Strip

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
-import { errorSummary, type ThreadRun } from '@spool/contracts';
+import type { ThreadRun } from '@spool/contracts';
 import { useRouter } from '@tanstack/react-router';
 import {
   useEffect,
@@ -12,10 +12,11 @@ import {
   type RefObject,
 } from 'react';
 import { useThreadRuns, type ThreadKey } from '../../api/threads.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { TaskLink } from '../../components/links.js';
 import { Section } from '../../components/page.js';
 import { ErrorNotice } from '../../components/query-result.js';
-import { IsolatedText, UntrustedText } from '../../components/text.js';
+import { UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
 import { dayMs, formatTime, isoTime, minuteMs } from '../../format.js';
@@ -345,7 +346,8 @@ const ZoomButtons = ({ view }: { readonly view: TimelineView }) => (
   </fieldset>
 );
 
-const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
+/** The error waits for a choice, because the page shows that of the last run already. */
+const RunFacts = ({ run, isChosen }: { readonly run: ThreadRun; readonly isChosen: boolean }) => {
   const zone = zoneName(useZone());
   const { taskId, attempt, workerId, error } = run;
   return (
@@ -358,10 +360,9 @@ const RunFacts = ({ run }: { readonly run: ThreadRun }) => {
       <span className="run-times">
         {zone}: {describeRunTime(run, zone)}
       </span>
-      {error !== undefined && (
+      {isChosen && error !== undefined && (
         <span className="run-error">
-          {error.type !== null && <UntrustedText text={error.type} />}{' '}
-          <IsolatedText text={errorSummary(error.message)} />
+          <ErrorCause inline error={error} />
         </span>
       )}
     </p>
@@ -394,7 +395,7 @@ const LoadedHistory = ({ runs, selectedSpan, onSelectSpan }: LoadedHistoryProps)
         <ZoomButtons view={view} />
       </div>
       <RunTimeline bars={bars} view={view} current={current} onCurrent={({ key }) => setCurrentKey(key)} />
-      {current !== undefined && <RunFacts run={current.run} />}
+      {current !== undefined && <RunFacts run={current.run} isChosen={current.key === currentKey} />}
     </>
   );
 };

@@ -12,7 +12,7 @@ import { IsolatedText } from '../../components/text.js';
 import { TimeField, type TypedTime } from '../../components/time-field.js';
 import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
-import { StuckHeadline } from '../../strip/strip-status.js';
+import { holdingTaskOf, StuckHeadline } from '../../strip/strip-status.js';
 
 interface ThreadProps {
   readonly thread: ThreadKey;
@@ -20,6 +20,7 @@ interface ThreadProps {
 
 interface HoldProps extends ThreadProps {
   readonly hold: ThreadHold;
+  readonly strip: ThreadStrip;
 }
 
 const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => void }) => {
@@ -67,7 +68,7 @@ const HoldForm = ({ thread, onClose }: ThreadProps & { readonly onClose: () => v
 export const HoldAction = ({ thread, isHeld }: ThreadProps & { readonly isHeld: boolean }) => (
   <DialogAction
     label="Hold"
-    title="Hold the thread"
+    title={`Hold thread ${thread.threadId}`}
     disabledReason={useMissingPermission('operate')}
     isHidden={isHeld}
   >
@@ -76,14 +77,15 @@ export const HoldAction = ({ thread, isHeld }: ThreadProps & { readonly isHeld: 
 );
 
 /** Without its dead task there is nothing to restart or to drop. */
-const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone } }: HoldProps) => {
-  const hold = { thread, deadTaskId };
+const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone }, strip }: HoldProps) => {
+  const task = holdingTaskOf(strip);
+  const hold = { thread, deadTaskId, task };
   if (deadTaskId === undefined) return <EndHoldAction {...hold} action="release" />;
   if (deadTaskGone === true) return <SkipGoneAction thread={thread} deadTaskId={deadTaskId} />;
   return (
     <>
       <EndHoldAction {...hold} action="retry" />
-      <RestartWithPayloadAction id={deadTaskId} />
+      <RestartWithPayloadAction id={deadTaskId} task={task} />
       <EndHoldAction {...hold} action="skip" />
       <EndHoldAction {...hold} action="drop" />
     </>
@@ -91,7 +93,7 @@ const EndActions = ({ thread, hold: { deadTaskId, deadTaskGone } }: HoldProps) =
 };
 
 /** Why a thread is held, and the ways to end that (R22, R23). */
-export const HoldBanner = ({ thread, hold, strip }: HoldProps & { readonly strip: ThreadStrip }) => (
+export const HoldBanner = ({ thread, hold, strip }: HoldProps) => (
   <section className="hold-banner" aria-label="Hold">
     <p>
       <StuckHeadline strip={strip} />,{' '}
@@ -113,7 +115,7 @@ export const HoldBanner = ({ thread, hold, strip }: HoldProps & { readonly strip
       )}
     </p>
     <Group gap="xs" key={hold.deadTaskId}>
-      <EndActions thread={thread} hold={hold} />
+      <EndActions thread={thread} hold={hold} strip={strip} />
     </Group>
   </section>
 );

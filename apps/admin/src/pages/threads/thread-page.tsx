@@ -12,27 +12,28 @@ import {
   type MemberRow,
   type ThreadKey,
 } from '../../api/threads.js';
+import { ErrorAbove, ErrorCause } from '../../components/error-cause.js';
 import { HiddenTask, QueueLink, TaskLink } from '../../components/links.js';
 import { Page, PageActions, Section } from '../../components/page.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../components/query-result.js';
 import { BelowProblems } from '../../components/subject-problems.js';
 import { RestartRowButton } from '../../components/task-restart.js';
 import { TaskBadge } from '../../components/task-status.js';
-import { ErrorSummary, UntrustedText } from '../../components/text.js';
+import { UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { RelativeTime, useNow } from '../../components/time.js';
 import { formatCounted } from '../../format.js';
 import type { LiveList } from '../../live/live-list.js';
 import { actionsColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { StripWithPanel, type LiveThread } from './chip-panel.js';
+import { idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
 import { FinishedTasks } from './finished-tasks.js';
 import { HistorySection } from './history-section.js';
 import { HoldAction } from './thread-hold.js';
 import { threadTaskRows, type ThreadTaskRow } from './thread-text.js';
 import './thread.css';
 
-const columns: readonly Column<ThreadTaskRow>[] = [
+const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTaskRow>[] => [
   {
     name: 'Position',
     width: 68,
@@ -72,7 +73,17 @@ const columns: readonly Column<ThreadTaskRow>[] = [
     name: 'Error',
     showsOnPhone: false,
     cell: (row) =>
-      row.kind !== 'hidden' && row.task.error !== undefined && <ErrorSummary {...row.task.error} />,
+      row.kind !== 'hidden' &&
+      row.task.error !== undefined &&
+      (row.task.id === idOfErrorAbove ? (
+        <ErrorAbove />
+      ) : (
+        <ErrorCause
+          inline
+          error={row.task.error}
+          rootCause={row.kind === 'dead' ? row.task.rootCause : undefined}
+        />
+      )),
   },
   {
     name: 'Attempt',
@@ -96,7 +107,7 @@ const columns: readonly Column<ThreadTaskRow>[] = [
       );
     },
   },
-  actionsColumn(84, (row) => row.kind === 'dead' && <RestartRowButton id={row.task.id} />, {
+  actionsColumn(84, (row) => row.kind === 'dead' && <RestartRowButton task={row.task} />, {
     showsOnPhone: false,
   }),
 ];
@@ -109,14 +120,21 @@ interface ThreadTasksProps {
   readonly thread: ThreadKey;
   readonly members: LiveList<MemberRow>;
   readonly view: ThreadView;
+  readonly idOfErrorAbove: string | undefined;
 }
 
 /** The members of a thread in running order, and its dead tasks at the position of a restart. */
-const ThreadTasks = ({ thread, members, view: { deadCount = 0, hold, pinned } }: ThreadTasksProps) => {
+const ThreadTasks = ({
+  thread,
+  members,
+  idOfErrorAbove,
+  view: { deadCount = 0, hold, pinned },
+}: ThreadTasksProps) => {
   const { data: dead, error: deadError } = useThreadDeadTasks(thread, deadCount > 0);
   // Rounded up: a restart comes after the members that have just arrived.
   const nowMs = Math.ceil(useNow() / updateIntervalMs) * updateIntervalMs;
   const { rows, hasMore } = members;
+  const columns = useMemo(() => columnsOf(idOfErrorAbove), [idOfErrorAbove]);
   const list: LiveList<ThreadTaskRow> = useMemo(
     () => ({
       ...members,
@@ -163,20 +181,27 @@ interface ThreadProps {
   readonly thread: ThreadView;
 }
 
-interface ThreadDetailsProps extends ThreadProps {
+interface ThreadDetailsProps extends ThreadProps, Pick<ThreadTasksProps, 'idOfErrorAbove'> {
   readonly readAtMs: number;
   readonly threadKey: ThreadKey;
   readonly renderStrip: (live: LiveThread) => ReactNode;
   readonly children: ReactNode;
 }
 
-const ThreadDetails = ({ thread, readAtMs, threadKey, renderStrip, children }: ThreadDetailsProps) => {
+const ThreadDetails = ({
+  thread,
+  readAtMs,
+  threadKey,
+  idOfErrorAbove,
+  renderStrip,
+  children,
+}: ThreadDetailsProps) => {
   const members = useMembers(threadKey);
   return (
     <>
       {renderStrip({ view: thread, readAtMs, members })}
       {children}
-      <ThreadTasks thread={threadKey} members={members} view={thread} />
+      <ThreadTasks thread={threadKey} members={members} view={thread} idOfErrorAbove={idOfErrorAbove} />
     </>
   );
 };
@@ -218,7 +243,7 @@ const parseSpan = (text: string | undefined): TimeSpan | null => {
 
 /** One thread: its strip, its history and its tasks. */
 export const ThreadPage = () => {
-  const { threadId, queue, runs } = route.useSearch();
+  const { threadId, queue, runs, task } = route.useSearch();
   const navigate = route.useNavigate();
   const threadKey: ThreadKey = { threadId, queue };
   const query = useThread(threadKey);
@@ -271,6 +296,7 @@ export const ThreadPage = () => {
                 readAtMs={query.dataUpdatedAt}
                 thread={thread}
                 threadKey={threadKey}
+                idOfErrorAbove={strip.data && idOfPanelError(strip.data, task)}
                 renderStrip={renderStrip}
               >
                 {history}

@@ -1,7 +1,15 @@
 import { Button } from '@mantine/core';
-import { limits, type HeldThread, type ThreadStripPage, type ThreadSummary } from '@spool/contracts';
+import {
+  limits,
+  type HeldThread,
+  type ThreadStrip,
+  type ThreadStripPage,
+  type ThreadSummary,
+} from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMemo } from 'react';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
+import { ErrorCause } from '../../components/error-cause.js';
 import { QueueFilter, TextFilter } from '../../components/filters.js';
 import { threadColumn } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
@@ -11,6 +19,7 @@ import { RelativeTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
 import type { ThreadsSearch } from '../../routes/search.js';
 import { StripList } from '../../strip/strip-list.js';
+import { holdingTaskOf } from '../../strip/strip-status.js';
 import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { BulkMenu } from '../operations/bulk-menu.js';
@@ -24,9 +33,27 @@ const columns: readonly Column<ThreadSummary>[] = [
   timeColumn('Began', ({ since }) => since),
 ];
 
-const holdColumns: readonly Column<HeldThread>[] = [
+interface HoldReasonProps {
+  readonly hold: HeldThread;
+  readonly strips: readonly ThreadStrip[];
+}
+
+/** The reason of a hold names only a task and its error's type. The root cause is in the first page of strips. */
+const HoldReason = ({ hold: { threadId, queue, reason }, strips }: HoldReasonProps) => {
+  const strip = strips.find((one) => one.threadId === threadId && one.queue === queue);
+  const task = strip && holdingTaskOf(strip);
+  if (task?.error === undefined) return <UntrustedText text={reason} />;
+  return (
+    <>
+      <IsolatedText text={task.type ?? task.queue} /> died of{' '}
+      <ErrorCause inline error={task.error} rootCause={strip?.rootCause} />
+    </>
+  );
+};
+
+const holdColumnsOf = (strips: readonly ThreadStrip[]): readonly Column<HeldThread>[] => [
   threadColumn(),
-  { name: 'Reason', cell: ({ reason }) => <UntrustedText text={reason} /> },
+  { name: 'Reason', cell: (hold) => <HoldReason hold={hold} strips={strips} /> },
   countColumn('Tasks', ({ size }) => size),
   timeColumn('Hold began', ({ heldAt }) => heldAt),
   { name: 'By', width: 160, showsOnPhone: false, cell: ({ heldBy }) => <IsolatedText text={heldBy} /> },
@@ -56,11 +83,11 @@ const LargestThreads = ({ queue, prefix }: ThreadsSearch) => (
   />
 );
 
-const HeldThreads = ({ queue }: ThreadsSearch) => (
+const HeldThreads = ({ queue, strips }: ThreadsSearch & Pick<HoldReasonProps, 'strips'>) => (
   <LiveTable
     isFullHeight
     label="Held threads"
-    columns={holdColumns}
+    columns={useMemo(() => holdColumnsOf(strips), [strips])}
     list={useHeldThreads(queue)}
     isFiltered={queue !== undefined}
     emptyText="No thread is held. An operator can hold a thread, and a queue can be set to hold a thread when one of its tasks dies."
@@ -138,6 +165,8 @@ const ViewTabs = ({ view, counts, onChange }: ViewTabsProps) => (
   </fieldset>
 );
 
+const noStrips: readonly ThreadStrip[] = [];
+
 const bulkRefusal = (view: View, prefix: string | undefined): string | null => {
   if (view === 'stuck' || view === 'running') return `A bulk change cannot select the ${view} threads.`;
   return view !== 'held' && prefix !== undefined
@@ -152,7 +181,10 @@ export const ThreadsPage = () => {
   const view = viewOf(search);
   const isTable = view === 'held' || view === 'largest';
   // The tabs show the counts of this response also above a table.
-  const filter = isTable ? { queue, prefix, limit: 1 } : { queue, prefix, show: view, limit: limits.strips };
+  const filter =
+    view === 'largest'
+      ? { queue, prefix, limit: 1 }
+      : { queue, prefix, show: view === 'held' ? 'stuck' : view, limit: limits.strips };
   const strips = useThreadStrips(filter);
   const navigate = route.useNavigate();
   const change = (to: ThreadsSearch) =>
@@ -185,7 +217,7 @@ export const ThreadsPage = () => {
           <QueueFilter value={queue} onChange={(value) => change({ queue: value })} />
         </search>
       </div>
-      {view === 'held' && <HeldThreads {...search} />}
+      {view === 'held' && <HeldThreads {...search} strips={strips.data?.pages[0] ?? noStrips} />}
       {view === 'largest' && <LargestThreads {...search} />}
       {!isTable && (
         <Strips
