@@ -43,7 +43,7 @@ describe('A filter of dead tasks with several error groups or queues', () => {
     ['queues and another queue', () => ({ queues: ['a', 'b'], queue: 'c' }), []],
   ])('selects by %s in the list, the histogram, the export and the preview', async (_, filterOf, types) => {
     const filter = filterOf();
-    const expected = types.flatMap((type) => ids[type]).toSorted();
+    const expected = types.flatMap((type): string[] => ids[type]).toSorted();
 
     expect(idsOf((await get('', filter)).body.items).toSorted()).toEqual(expected);
     expect((await get('/histogram', filter)).body.total).toBe(expected.length);

@@ -11,8 +11,9 @@ import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 const { spool, here } = setUpReplica();
 
 const list = (query, calls = here) =>
-  calls.read(threadStripPage, `/v1/thread-strips?${new URLSearchParams(query)}`);
-const strip = (query, calls = here) => calls.read(oneStrip, `/v1/thread-strip?${new URLSearchParams(query)}`);
+  calls.read(threadStripPage, `/v1/thread-strips?${new URLSearchParams(query).toString()}`);
+const strip = (query, calls = here) =>
+  calls.read(oneStrip, `/v1/thread-strip?${new URLSearchParams(query).toString()}`);
 /** The sample behind a list is a moment old. */
 const listWhen = (query, holds, calls = here) =>
   eventually('the list', async () => {
