@@ -191,7 +191,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{deadId}',
     'workers',
   ],
-  '/dlq/plan?group={group}': ['dead-tasks/groups/{group}', 'dead-tasks/histogram', 'operations'],
+  '/dlq/plan?group={group}': ['dead-tasks/histogram', 'operations'],
   '/operations': ['operations'],
   '/operations/{operation}': ['operations/{operation}', 'operations/{operation}/tasks'],
   '/operations/plan?action=cancel&queue=orders': ['operations'],

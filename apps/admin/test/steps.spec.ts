@@ -191,7 +191,7 @@ describe('expiry', () => {
     await tasks.fail([await tasks.takeOne(queue)], { error: { message: 'Busy.' }, retryAfterMs: 3_600_000 });
     await endTimeToLive(stage.spool, [id]);
     const page = await stage.open(`/tasks/${id}`);
-    await expectShown(page.getByRole('tabpanel').getByText('EXPIRED').first());
+    await expectShown(page.getByRole('region', { name: 'Root cause' }).getByText('EXPIRED', { exact: true }));
   });
 });
 

@@ -155,7 +155,7 @@ describe('a ledger whose task died', () => {
       .filter({ hasText: 'ledger' })
       .getByRole('link', { name: 'Open threads' })
       .click();
-    const held = rowWith(page, 'Held threads', 'The bank answered 503');
+    const held = rowWith(page, 'Held threads', 'deposit died of HTTP_503 The bank answered 503');
     await expectShown(held);
     await expectSteadyPage(page);
     await held.getByRole('link').click();

@@ -57,7 +57,9 @@ it('The first screen shows the counts and 8 queues with 35 problems, the outage 
   const calls = new TaskCalls(stage.spool.call);
   for (const [queue, errors] of Object.entries({ crm: 4, ledger: 5, media: 6, refunds: 7, search: 10 })) {
     await calls.putQueue(queue);
-    await calls.enqueueBatch(queue, repeat(errors * 3));
+    await calls.enqueueBatch(queue, repeat(errors * 4));
+    // Without completions, the deaths would be an outage too.
+    await calls.complete(await calls.dequeue(queue, { max: errors }));
     for (const letter of 'ABCDEFGHIJ'.slice(0, errors)) {
       const error = { type: `${letter}Error`, message: 'The receiver refused it. '.repeat(12) };
       await calls.fail(await calls.dequeue(queue, { max: 3 }), { error, retryable: false });

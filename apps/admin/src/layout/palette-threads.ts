@@ -2,6 +2,7 @@
 import { errorSummary, limits, type StuckReason, type ThreadStrip, withoutPackage } from '@spool/contracts';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { client } from '../api/client.js';
+import { isThreadNotFound } from '../api/threads.js';
 import { taskStatusLabel } from '../components/task-status.js';
 import { formatCounted } from '../format.js';
 
@@ -45,13 +46,16 @@ const reasonWords: Readonly<Record<StuckReason, string>> = {
   ready: 'waits long for a worker',
 };
 
+const describeFinished = (queue: string | null): string =>
+  queue === null ? 'finished' : `finished in ${queue}`;
+
 const describeStrip = ({ front, rootCause, waiting, moreWaiting, stuck, queue }: ThreadStrip): string => {
   const task = front !== null && 'id' in front ? front : undefined;
   const cause = rootCause ?? task?.error;
   const behind = waiting.length + moreWaiting;
-  const state = task === undefined ? behind === 0 && front === null && 'finished' : taskStatusLabel(task);
+  if (front === null && behind === 0 && stuck === null) return describeFinished(queue);
   return [
-    stuck === null ? state : reasonWords[stuck.reason],
+    stuck === null ? task && taskStatusLabel(task) : reasonWords[stuck.reason],
     task?.type ?? task?.queue ?? queue,
     cause && [withoutPackage(cause.type ?? ''), errorSummary(cause.message)].filter(Boolean).join(': '),
     behind > 0 && formatCounted(behind, 'task waits', 'tasks wait'),
@@ -69,4 +73,8 @@ export const useThreadStates = (threads: readonly OfferedThread[]): (string | un
         client.threads.strip(threadId, { queue: queue ?? undefined }, { signal }),
       meta: { isLive: false },
     })),
-  }).map(({ data }) => data && describeStrip(data));
+  }).map(({ data, error }, index) => {
+    if (data !== undefined) return describeStrip(data);
+    // A thread that finished long ago has no strip.
+    return isThreadNotFound(error) ? describeFinished(threads[index]?.queue ?? null) : undefined;
+  });

@@ -55,19 +55,14 @@ const useHeldEnter = (text: string, isWaiting: boolean) => {
   return setEntered;
 };
 
-/** The command palette: direct results, the commands that contain the text, further results, then the text as an id. */
-export const Palette = ({ opening }: { readonly opening: number }) => {
-  const [query, setQuery] = useState('');
-  const text = query.trim();
+/** Direct results, the commands that contain the text, further results, then the text as an id. */
+const useResults = (text: string) => {
   const { found, meant, matching, isPending, hasTask, isAmbiguous } = useFoundActions(text);
   const commands = filterCommands(useCommandActions(), text);
   const { tasks: inPayloads, offer, isLoading } = usePayloadActions(text);
   const ids = useIdActions(text, [...found, ...meant]);
   // What an id or a tag names may not be what was meant, so the offer stands right below it.
   const isOfferEarly = found.length + inPayloads.length > 0;
-  useEffect(() => {
-    if (opening > 0) spotlight.open();
-  }, [opening]);
   const groups = [
     { group: isAmbiguous ? 'A task and a thread match. Choose one.' : 'Found', actions: found },
     ...commands,
@@ -83,6 +78,17 @@ export const Palette = ({ opening }: { readonly opening: number }) => {
   const isNamed = found.length > 0 || commands.some(({ actions }) => actions.length > 0);
   // A task may still get a thread as its rival.
   const isWaiting = isNamed ? hasTask && !isAmbiguous && isPending : isPending || isLoading;
+  return { groups, isWaiting, isAmbiguous };
+};
+
+/** The command palette. */
+export const Palette = ({ opening }: { readonly opening: number }) => {
+  const [query, setQuery] = useState('');
+  const text = query.trim();
+  useEffect(() => {
+    if (opening > 0) spotlight.open();
+  }, [opening]);
+  const { groups, isWaiting, isAmbiguous } = useResults(text);
   const holdEnter = useHeldEnter(text, isWaiting || isAmbiguous);
   return (
     <Spotlight

@@ -56,7 +56,7 @@ const factColumns: readonly Column<AttemptRow>[] = [
 ];
 
 /** A long list of attempts would leave the trace below the screen. */
-const reveal = (trace: HTMLElement | null): void => void trace?.scrollIntoView({ block: 'nearest' });
+const reveal = (trace: HTMLElement | null): void => trace?.scrollIntoView({ block: 'nearest' });
 
 /** The attempts of a task in order, and the trace of one of them on request. */
 export const AttemptTable = ({ task }: { readonly task: TaskDetail }) => {

@@ -346,8 +346,7 @@ const ZoomButtons = ({ view }: { readonly view: TimelineView }) => (
   </fieldset>
 );
 
-/** The error waits for a choice, because the page shows that of the last run already. */
-const RunFacts = ({ run, isChosen }: { readonly run: ThreadRun; readonly isChosen: boolean }) => {
+const RunFacts = ({ run, showsError }: { readonly run: ThreadRun; readonly showsError: boolean }) => {
   const zone = zoneName(useZone());
   const { taskId, attempt, workerId, error } = run;
   return (
@@ -360,7 +359,7 @@ const RunFacts = ({ run, isChosen }: { readonly run: ThreadRun; readonly isChose
       <span className="run-times">
         {zone}: {describeRunTime(run, zone)}
       </span>
-      {isChosen && error !== undefined && (
+      {showsError && error !== undefined && (
         <span className="run-error">
           <ErrorCause inline error={error} />
         </span>
@@ -370,6 +369,8 @@ const RunFacts = ({ run, isChosen }: { readonly run: ThreadRun; readonly isChose
 };
 
 interface LoadedHistoryProps {
+  /** The page shows the error of the last run already, so an error waits until its run is chosen. */
+  readonly isLastErrorAbove?: boolean;
   readonly runs: readonly ThreadRun[];
   readonly selectedSpan: TimeSpan | null;
   readonly onSelectSpan: (span: TimeSpan | null) => void;
@@ -378,7 +379,12 @@ interface LoadedHistoryProps {
 /** While no run is in progress, the end of the timeline moves in steps of this length. */
 const idleStepMs = 10_000;
 
-const LoadedHistory = ({ runs, selectedSpan, onSelectSpan }: LoadedHistoryProps) => {
+const LoadedHistory = ({
+  runs,
+  selectedSpan,
+  onSelectSpan,
+  isLastErrorAbove = false,
+}: LoadedHistoryProps) => {
   const nowMs = useNow();
   const hasRunning = runs.some(({ endedAt }) => endedAt === null);
   const endMs = hasRunning ? nowMs : Math.floor(nowMs / idleStepMs) * idleStepMs;
@@ -395,12 +401,14 @@ const LoadedHistory = ({ runs, selectedSpan, onSelectSpan }: LoadedHistoryProps)
         <ZoomButtons view={view} />
       </div>
       <RunTimeline bars={bars} view={view} current={current} onCurrent={({ key }) => setCurrentKey(key)} />
-      {current !== undefined && <RunFacts run={current.run} isChosen={current.key === currentKey} />}
+      {current !== undefined && (
+        <RunFacts run={current.run} showsError={!isLastErrorAbove || current.key === currentKey} />
+      )}
     </>
   );
 };
 
-interface HistorySectionProps extends Pick<LoadedHistoryProps, 'selectedSpan' | 'onSelectSpan'> {
+interface HistorySectionProps extends Omit<LoadedHistoryProps, 'runs'> {
   readonly thread: ThreadKey;
   /** Whether the thread runs a task or may do so: then its history is not empty, but not read yet. */
   readonly isRunning: boolean;

@@ -33,7 +33,7 @@ import { HoldAction } from './thread-hold.js';
 import { threadTaskRows, type ThreadTaskRow } from './thread-text.js';
 import './thread.css';
 
-const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTaskRow>[] => [
+const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   {
     name: 'Position',
     width: 68,
@@ -69,6 +69,10 @@ const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTa
     showsOnPhone: false,
     cell: (row) => row.kind !== 'hidden' && row.task.type !== null && <UntrustedText text={row.task.type} />,
   },
+];
+
+const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTaskRow>[] => [
+  ...leadingColumns,
   {
     name: 'Error',
     showsOnPhone: false,
@@ -259,6 +263,7 @@ export const ThreadPage = () => {
     });
   const history = (
     <HistorySection
+      isLastErrorAbove
       thread={threadKey}
       isRunning={(query.data?.inProgress ?? null) !== null}
       selectedSpan={parseSpan(runs)}
