@@ -47,8 +47,8 @@ describe('A list of tasks', () => {
     const held = await calls.dequeue(queue, { max: 3 });
     await calls.complete(held.filter(({ id }) => id !== dead));
     await calls.fail(held.filter(({ id }) => id === dead));
-    const [first, second] = ['2001-02-03T04:00:00.000Z', '2001-02-03T05:00:00.000Z'];
-    await store.byHand('UPDATE finished_tasks SET finished_at = ? WHERE id = ?', [new Date(first), early]);
+    const [first, second] = [90, 80].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
+    await byHand(spool, 'UPDATE finished_tasks SET finished_at = ? WHERE id = ?', [new Date(first), early]);
     const search = (q: string) => allIds(`q=${encodeURIComponent(q)}`, 1, '/v1/search');
 
     expect(await allIds(`endedFrom=${first}&endedTo=${second}`, 1)).toEqual([early]);
