@@ -65,7 +65,9 @@ describe('A restart with a canary for each error group', () => {
     };
     await kill(orders, 600);
     await kill(invoices, 800);
-    await kill(crm, 400);
+    // The tasks of one dequeue come back in any order. No canary task may be among the twelve that have a successor.
+    await kill(crm, 388);
+    await kill(crm, 12, 388);
     await kill(orders, 600, 388);
     await kill(hooks, 600, 400);
 
