@@ -152,7 +152,7 @@ describe('the page of dead tasks, task by task', () => {
 
     await page.getByRole('button', { name: 'Plan the restart' }).click();
     await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
-    await expectShown(page.getByText('tasks 12 selected'));
+    await expectShown(page.getByText('selected tasks: 12'));
     await page.getByRole('button', { name: /^Restart 12/ }).click();
 
     await expectShown(page.getByRole('heading', { name: /^Restart of 12 tasks/ }));

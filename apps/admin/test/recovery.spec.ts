@@ -78,6 +78,7 @@ describe('the recovery from a bad deploy', () => {
     expect((await readFile(await (await download).path(), 'utf8')).trim().split('\n')).toHaveLength(100);
     await bar.getByRole('button', { name: 'Restart…' }).click();
     await expectRowCount(page, 'Errors of the tasks', 4);
+    await expectShown(page.getByText('selected errors: 4'));
     await page.getByRole('button', { name: 'Restart 100 tasks' }).click();
 
     const rowOf = (queue: keyof typeof errors) =>
@@ -105,6 +106,7 @@ describe('the recovery from a bad deploy', () => {
     await page.getByRole('button', { name: 'Try 5 more' }).click();
     await work('crm', 5, 'fail');
     await page.getByRole('button', { name: 'Restart 10 anyway' }).click();
+    await page.getByRole('button', { name: 'Go on without a canary' }).click();
     await work('crm', 10);
     await work('orders', 2);
     await work('webhooks', 7);
@@ -114,5 +116,50 @@ describe('the recovery from a bad deploy', () => {
 
     await stage.open('/dlq?view=tasks&queue=crm');
     await expectCount(rowsOf(page, 'Dead tasks').getByText('Restarted before.'), 10);
+  });
+
+  it('offers first to restart the dead canary tasks, asks before it passes them, and keeps the order', async () => {
+    await calls.putQueue('steps', {});
+    const failure = { error: errors.orders, retryable: false };
+    const threadIds = ['a', 'b'].map((name) => `steps-${name}`);
+    for (const payload of [0, 1, 2])
+      await makeDead(
+        calls,
+        'steps',
+        threadIds.map((threadId) => ({ threadId, payload })),
+        failure,
+      );
+    const takeBoth = async (payload: number) => {
+      const held = [];
+      await until('a task of each thread', async () => {
+        held.push(...(await calls.dequeue('steps', { max: 2 })));
+        return held.length === 2;
+      });
+      expect(held).toMatchObject([{ payload }, { payload }]);
+      return held;
+    };
+    const { id } = await stage.client.operations.create({
+      action: 'restart',
+      filter: { queue: 'steps' },
+      canaryPerGroup: 5,
+    });
+    await calls.fail(await takeBoth(0), failure);
+    const page = await stage.open(`/operations/${id}`);
+    const buttons = page.getByRole('list', { name: 'Progress of each error' }).getByRole('button');
+    await expectShown(page.getByText('Stopped: all 2 died again'));
+    expect(await buttons.allTextContents()).toEqual(['Restart 2 canary tasks and go on', 'Restart 4 anyway']);
+
+    await buttons.last().click();
+    const dialog = page.getByRole('dialog');
+    await expectShown(dialog.getByText('4 later tasks will pass dead tasks of their threads'));
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+    await buttons.first().click();
+    await expectCount(buttons, 0);
+    await calls.fail(await takeBoth(0), failure);
+    await expectShown(page.getByText('4 tasks wait behind this error in their threads', { exact: true }));
+    await page.getByRole('button', { name: 'Restart 2 canary tasks and go on' }).click();
+    for (const payload of [0, 1, 2]) await calls.complete(await takeBoth(payload));
+    await expectShown(page.getByText('All have finished'));
   });
 });

@@ -4,7 +4,7 @@ import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { enqueue, takeOne } from '@spool/test-bed/support/picture.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
-import { movePointerAway, rowWith, setUpConsole } from './support/console.js';
+import { movePointerAway, paletteField, rowsOf, rowWith, setUpConsole } from './support/console.js';
 import { expectCount, expectGone, expectShown, expectSoundPage, picturesOf } from './support/page-checks.js';
 
 const minutesAgo = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
@@ -132,5 +132,57 @@ describe('Threads', () => {
 
     await movePointerAway(page);
     await expectGone(row('steady-1'));
+  });
+
+  it('shows whole ids and a known cause at once, and leads from `j` into the strip', async () => {
+    await stage.client.queues.put('halted', {});
+    await stage.client.queues.pause('halted');
+    const threadId = '3f2b8c1e-7a4d-4e9b-a1c6-5d8e2f7b9c04';
+    await add('halted', threadId, ['sync']);
+    const page = await stage.open('/threads?queue=halted&sort=oldest');
+    await expectShown(row(threadId).getByText('Queue halted is paused.'));
+    await expectShown(row(threadId).getByRole('link', { name: 'Open queue' }));
+    const cut = `[...document.querySelectorAll('td.strip-thread *')].filter((part) => part.scrollWidth > part.clientWidth).length`;
+    expect(await page.evaluate(cut)).toBe(0);
+
+    for (const key of ['j', 'ArrowRight']) await page.keyboard.press(key);
+    await expectShown(row(threadId).locator('.chip:focus'));
+  });
+
+  it('keeps apart two threads of one id, and says that the dead task of a hold is gone', async () => {
+    await stage.client.queues.put('common', { threadScope: 'installation', onDeath: 'hold' });
+    await stage.client.queues.put('own', { threadScope: 'queue', onDeath: 'hold' });
+    for (const queue of ['common', 'own']) {
+      await add(queue, 'twin', [`${queue}-first`, `${queue}-second`]);
+      await fail(queue, { error: unsupported, retryable: false });
+    }
+    const page = await stage.open('/threads/line?threadId=twin');
+    const tasks = rowsOf(page, 'Tasks of the thread');
+    await expectShown(tasks.getByText('common-first'));
+    await expectCount(tasks, 2);
+
+    const [{ id }] = (await stage.client.deadTasks.list({ queue: 'own' })).items;
+    await stage.client.deadTasks.delete([id]);
+    await stage.open('/threads?queue=own');
+    await expectShown(page.getByText(`Task ${id} died and is gone.`));
+  });
+
+  it('is offered by the palette beside a task of the same number, and Enter alone opens neither', async () => {
+    await stage.client.queues.put('rivals', {});
+    const id = await enqueue(stage.client, 'rivals', { payload: 1 });
+    await add('rivals', `client-${id}`, ['sync']);
+    await stage.client.threads.hold(`client-${id}`, { reason: 'An audit' });
+    const page = await stage.open('/workers');
+    await expectShown(page.getByRole('heading', { name: 'Workers' }));
+    await page.keyboard.press('ControlOrMeta+k');
+    await paletteField(page).fill(id);
+    await page.keyboard.press('Enter');
+    await expectShown(page.getByText(`Thread client-${id}`));
+    await page.keyboard.press('Enter');
+    await expectCount(page.locator('[data-action][data-selected]'), 0);
+    expect(new URL(page.url()).pathname).toBe('/workers');
+
+    for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+    await expectShown(page.getByRole('heading', { name: `Thread client-${id}` }));
   });
 });

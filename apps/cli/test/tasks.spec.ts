@@ -189,6 +189,29 @@ describe('The command line: the DLQ and operations', () => {
     );
   });
 
+  it('names the commands that restart dead canary tasks and keep the order of their threads', async () => {
+    await tasks.putQueue('in-order', {});
+    await tasks.enqueueBatch(
+      'in-order',
+      [0, 1].map((payload) => ({ payload, threadId: 'in-order' })),
+    );
+    const take = () => eventually('a task', async () => (await tasks.dequeue('in-order'))[0] ?? null);
+    const kill = async () => tasks.fail([await take()], { error: { message: 'broken' }, retryable: false });
+    await kill();
+    await kill();
+    const following = cli.start(...'dead restart -q in-order --canary-per-group 1 --yes'.split(' '));
+    await kill();
+    const { stderr } = await following.ended();
+    expect(stderr).toContain('--anyway (1 task would then run before an earlier task');
+    for (const command of /in order: spool (.+) && spool (.+)/.exec(stderr).slice(1))
+      await cli.json(...command.split(' '));
+    for (const payload of [0, 1]) {
+      const held = await take();
+      expect(held.payload).toBe(payload);
+      await tasks.complete([held]);
+    }
+  });
+
   it('leaves an operation running when the command is interrupted', async () => {
     await makeDead('slow', 40);
     const following = cli.start('dead', 'restart', '-q', 'slow', '--rate', '1', '--canary', '1', '--yes');

@@ -343,6 +343,15 @@ export const operationGroup = z.object({
   behind: count.describe(
     'The `blocked` tasks that wait behind this group. A task counts for the first such group in its thread.',
   ),
+  deadCanaries: z
+    .array(taskId)
+    .describe(
+      'The present ids of the canary tasks that are dead again. To keep the order of their threads, restart them and resume the operation. A forced group has none.',
+    ),
+  triable: count.describe('How many tasks a new canary of a stopped group would restart now.'),
+  wouldPass: count.describe(
+    'The pending tasks that would pass a canary task of this group that died, if the rest were restarted anyway.',
+  ),
 });
 export type OperationGroup = z.infer<typeof operationGroup>;
 

@@ -14,6 +14,7 @@ export const stripTask = z.object({
     .shape,
   startedAt: timestampOut.optional().describe('When the attempt that completed the task started.'),
   endedAt: timestampOut.optional().describe('When the task ended. Absent while the task waits.'),
+  expiresAt: timestampOut.optional().describe('When a waiting task expires.'),
 });
 export type StripTask = z.infer<typeof stripTask>;
 
@@ -54,6 +55,12 @@ export const threadStrip = z.object({
     .object({ reason: stuckReason, since: timestampOut })
     .nullable()
     .describe('Why the thread makes no progress, and since when. Null if the thread is not stuck.'),
+  obstacle: z
+    .enum(['paused', 'open-breaker', 'no-workers', 'no-worker-for-type'])
+    .optional()
+    .describe(
+      'What is known to keep the due task at the front from starting, also before the thread is stuck.',
+    ),
 });
 export type ThreadStrip = z.infer<typeof threadStrip>;
 

@@ -4,8 +4,10 @@
 export interface CanaryTask {
   readonly threadKey: string | null;
   readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
-  /** Whether it died again and is still in the DLQ. */
+  /** Whether it died again, and it or its latest restart is in the DLQ. */
   readonly isDead: boolean;
+  /** Set if somebody has restarted it after that death, and the latest restart is live or has completed. */
+  readonly restart?: 'running' | 'completed' | undefined;
 }
 
 /** An error group of a restart, with every task that was tried. */
@@ -44,16 +46,24 @@ export const groupStateOf = (group: CanaryGroup, size: number, hasPending: boole
   return passed > 0 ? 'passed' : 'untested';
 };
 
+const isRunning = ({ outcome, restart }: CanaryTask): boolean =>
+  outcome === 'restarted' || restart === 'running';
+
+/** How many canary tasks have died and now run again. */
+export const countRunningAgain = (groups: readonly CanaryGroup[]): number =>
+  groups.flatMap(({ canaries }) => canaries).filter(({ restart }) => restart === 'running').length;
+
 /** Whether a canary task has not ended, so that the restart may go on without an operator. */
 export const awaitsCanary = (groups: readonly CanaryGroup[]): boolean =>
-  groups.some(({ canaries }) => canaries.some(({ outcome }) => outcome === 'restarted'));
+  groups.some(({ canaries }) => canaries.some(isRunning));
 
 /** The canary tasks whose deaths keep the rest of their threads back. One that was forwarded or discarded does so while its group is stopped. */
-const deathsOf = (group: CanaryGroup): CanaryTask[] =>
+export const deathsOf = <Task extends CanaryTask>(group: CanaryGroup<Task>): Task[] =>
   group.isForced
     ? []
     : group.canaries.filter(
-        ({ outcome, isDead }, index) => outcome === 'failed_again' && (isDead || index >= group.superseded),
+        ({ outcome, isDead, restart }, index) =>
+          outcome === 'failed_again' && (isDead || (index >= group.superseded && restart === undefined)),
       );
 
 /** How many more tasks a group may restart now. */
@@ -86,9 +96,7 @@ export const pickRestarts = <Task extends PendingRestart>(
   { size, limit, triesHeld }: PickOptions,
 ): PickedRestart<Task>[] => {
   const allowances = new Map(groups.map((group) => [group.group, allowanceOf(group, size)]));
-  const running = groups
-    .flatMap(({ canaries, isForced }) => (isForced ? [] : canaries))
-    .filter(({ outcome }) => outcome === 'restarted');
+  const running = groups.flatMap(({ canaries, isForced }) => (isForced ? [] : canaries)).filter(isRunning);
   const closed = new Set([...running, ...groups.flatMap(deathsOf)].map(({ threadKey }) => threadKey));
   const picked: PickedRestart<Task>[] = [];
   for (const task of pending) {
@@ -129,9 +137,9 @@ export const findBlocked = (
   });
 };
 
-/** Whether {@link findBlocked} can find any task. */
+/** Whether {@link findBlocked} or {@link findTriable} can find any task. */
 export const hasDeaths = (groups: readonly CanaryGroup[]): boolean =>
-  groups.some((group) => deathsOf(group).length > 0);
+  groups.some((group) => deathsOf(group).length > 0 || countLatest(group, 'failed_again') > 0);
 
 /** The group after an operator's command, or null if it is refused. A command whose effect holds already succeeds again. */
 export const resumeGroup = <Group extends CanaryGroup>(
@@ -143,4 +151,22 @@ export const resumeGroup = <Group extends CanaryGroup>(
   const state = groupStateOf(group, size, true);
   if (state === 'stopped') return { ...group, superseded: group.canaries.length };
   return state === 'passed' || state === 'forced' ? null : group;
+};
+
+/**
+ * The tasks that a new canary of each stopped group would restart now. A task of such a group keeps its thread back
+ * whether it is tried or not, so one pass serves all groups.
+ */
+export const findTriable = (
+  pending: readonly PendingRestart[],
+  groups: readonly CanaryGroup[],
+  size: number,
+): PendingRestart[] => {
+  const stopped = new Set(
+    groups.filter((group) => groupStateOf(group, size, true) === 'stopped').map(({ group }) => group),
+  );
+  const resumed = groups.map((group) => resumeGroup(group, size, 'canary') ?? group);
+  return pickRestarts(pending, resumed, { size, limit: Infinity, triesHeld: true }).flatMap(({ task }) =>
+    stopped.has(task.group) ? task : [],
+  );
 };

@@ -22,8 +22,10 @@ export interface OperationSnapshot {
   readonly undone: number;
   readonly canary: number | null;
   readonly isPastCanary: boolean;
-  /** Only with a canary for each error group: how many restarted tasks had ended when no task was eligible. */
+  /** Only with a canary for each error group: how many restarted tasks had ended when no task was eligible, less `runningAgain`. */
   readonly endsSeen?: number | undefined;
+  /** How many canary tasks have died and now run again. The operation waits for their ends too. */
+  readonly runningAgain?: number;
   /** How many restarted tasks ended, and how. */
   readonly ended: { readonly passed: number; readonly failedAgain: number; readonly deleted: number };
   readonly isVerified: boolean;
@@ -96,9 +98,9 @@ const decideRunning = (operation: OperationSnapshot, nowUs: number, limit: numbe
  * deleted proves nothing, so another is tried. With a canary for each group, every end can make further tasks eligible.
  */
 const decideCanary = (operation: OperationSnapshot): OperationStep => {
-  const { canary, ended, endsSeen } = operation;
+  const { canary, ended, endsSeen, runningAgain = 0 } = operation;
   if (endsSeen !== undefined)
-    return { kind: countEnded(operation) === endsSeen ? 'wait' : 'continue-canary' };
+    return { kind: countEnded(operation) - runningAgain === endsSeen ? 'wait' : 'continue-canary' };
   if (countWaiting(operation) > 0) return { kind: 'wait' };
   if (ended.failedAgain > 0) return { kind: 'fail-canary' };
   return { kind: ended.passed < (canary ?? 0) ? 'continue-canary' : 'pass-canary' };

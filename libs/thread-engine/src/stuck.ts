@@ -4,6 +4,8 @@
 export const longWaitMs = 5 * 60_000;
 /** A pause or a hold is deliberate, so it is a problem only after this time. */
 export const longPauseMs = 3_600_000;
+/** Workers may take this long to start. */
+export const noWorkersAfterMs = 30_000;
 
 /** The current member of a thread. */
 export interface FrontState {

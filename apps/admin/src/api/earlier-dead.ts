@@ -21,17 +21,22 @@ export const useEarlierDead = (id: string) =>
     meta: { isLive: false },
   });
 
+/** Returns a lookup of the scope of a queue's threads: the queue itself, or null for the installation. It reads each queue once. */
+export const threadScopes = () => {
+  const scopes = new Map<string, string | null>();
+  return async (queue: string): Promise<string | null> => {
+    if (!scopes.has(queue))
+      scopes.set(queue, (await client.queues.get(queue)).threadScope === 'queue' ? queue : null);
+    return scopes.get(queue) ?? null;
+  };
+};
+
 /** Adds all dead tasks of some threads to the ids. A queue with its own scope can have another thread of the same id. */
 export const withWholeThreads = async (
   ids: readonly string[],
   { sample }: EarlierDead,
 ): Promise<string[]> => {
-  const scopes = new Map<string, string | null>();
-  const scopeOf = async (queue: string): Promise<string | null> => {
-    if (!scopes.has(queue))
-      scopes.set(queue, (await client.queues.get(queue)).threadScope === 'queue' ? queue : null);
-    return scopes.get(queue) ?? null;
-  };
+  const scopeOf = threadScopes();
   const all = new Set(ids);
   for (const { threadId, queue } of sample)
     for await (const task of client.deadTasks.list({ threadId, limit: limits.listItems })) {

@@ -1,8 +1,10 @@
 import {
   createConfirmed,
   describePending,
+  limits,
   selectionTimeoutMs,
   type Operation,
+  type OperationGroup,
   type OperationGroupRequest,
   type OperationOutcome,
   type OperationPreview,
@@ -94,6 +96,16 @@ export const useResumeGroup = (id: string, group: string) =>
   useChange((restart: OperationGroupRequest['restart']) =>
     client.operations.resumeGroup(id, group, { restart }),
   );
+
+/** Restarts the dead canary tasks of a group, and lets the operation go on. It keeps their threads back until they complete. */
+export const useRestartCanaries = (id: string) =>
+  useChange(async ({ group, state, pending, deadCanaries }: OperationGroup) => {
+    for (let from = 0; from < deadCanaries.length; from += limits.batchItems)
+      await client.deadTasks.restart({ ids: deadCanaries.slice(from, from + limits.batchItems) });
+    return state === 'stopped' && pending > 0
+      ? await client.operations.resumeGroup(id, group, { restart: 'canary' })
+      : await client.operations.resume(id);
+  });
 
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;

@@ -17,6 +17,7 @@ import { useMemo } from 'react';
 import { pageSize, useLiveList } from '../live/live-list.js';
 import type { LiveScope } from '../live/live-updates.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { threadScopes } from './earlier-dead.js';
 
 interface ThreadFilter {
   readonly queue: string | undefined;
@@ -181,8 +182,15 @@ export const useThreadDeadTasks = ({ threadId, queue }: ThreadKey, isEnabled: bo
     enabled: isEnabled,
     meta: { changes: ['dead-tasks'] },
     queryFn: async ({ signal }) => {
-      const { items } = await client.deadTasks.list({ threadId, limit: pageSize }, { signal });
-      const dead = items.filter((task) => queue === undefined || task.queue === queue);
+      // The filter by id also finds the threads of that id in queues with their own scope.
+      const scopeOf = threadScopes();
+      const scope = queue === undefined ? null : await scopeOf(queue);
+      const { items } = await client.deadTasks.list(
+        { threadId, queue: scope ?? undefined, limit: pageSize },
+        { signal },
+      );
+      const dead: typeof items = [];
+      for (const task of items) if ((await scopeOf(task.queue)) === scope) dead.push(task);
       if (dead.length < 2) return dead;
       const { threads, taskIds } = await client.threads.forecast(
         { action: 'restart', ids: dead.map(idOf) },

@@ -1,6 +1,7 @@
 import { Group } from '@mantine/core';
 import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
+import type { KeyboardEventHandler } from 'react';
 import type { Column } from '../table/data-table.js';
 import { Dash, UntrustedText } from './text.js';
 
@@ -24,14 +25,20 @@ interface ThreadLinkProps {
   readonly threadId: string | null;
   /** A queue of the thread's members: it identifies the thread when threads are scoped to queues. */
   readonly queue?: string | null;
+  readonly onKeyDown?: KeyboardEventHandler<HTMLElement>;
 }
 
 /** A link to a thread; a dash for none. */
-export const ThreadLink = ({ threadId, queue = null }: ThreadLinkProps) =>
+export const ThreadLink = ({ threadId, queue = null, onKeyDown }: ThreadLinkProps) =>
   threadId === null ? (
     <Dash />
   ) : (
-    <Link to="/threads/line" search={{ threadId, queue: queue ?? undefined }} aria-label={threadId}>
+    <Link
+      to="/threads/line"
+      search={{ threadId, queue: queue ?? undefined }}
+      aria-label={threadId}
+      onKeyDown={onKeyDown}
+    >
       <UntrustedText text={threadId} />
     </Link>
   );

@@ -29,6 +29,19 @@ describe('the chips of a strip', () => {
     expect(texts(pieces({ waiting }, '3').waiting)).toEqual(['a ×2', 'a', 'a', 'a']);
   });
 
+  it('mark an expired task, and keep it apart from its neighbours', () => {
+    const [expired, fresh] = [task(1, 'otp', { expiresAt: at(0) }), task(2, 'otp', { expiresAt: at(1) })];
+    expect(pieces({ front: expired, waiting: [expired, fresh] })).toMatchObject({
+      front: { note: 'expired' },
+      waiting: [{ note: 'expired' }, { note: '' }],
+    });
+  });
+
+  it('give the time of a run in one unit', () => {
+    const front = task(1, 'a', { state: 'IN_PROGRESS', lease: { startedAt: at(-8.5) } });
+    expect(pieces({ front }).front.note).toBe('running 8 min');
+  });
+
   it('have a label for idle time', () => {
     const ended = [done(1, -130), done(2, -10), done(3, -9)];
     expect(texts(pieces({ ended }).ended)).toEqual(['sync ×2', '2 h idle', 'sync']);

@@ -12,6 +12,7 @@ export interface Chip {
   readonly name: string;
   readonly status: TaskStatus;
   readonly note: string;
+  readonly isExpired?: true;
   readonly count: number;
 }
 
@@ -64,9 +65,16 @@ const statuses: Partial<Record<StripTask['state'], TaskStatus>> = {
   FORWARDED: 'forwarded',
 };
 
+const expiredNote = 'expired';
+
+/** An expired task stays in its thread until Spool ends it, and will not run. */
+const isExpired = ({ state, expiresAt }: StripTask, nowMs: number): boolean =>
+  state === 'ENQUEUED' && expiresAt !== undefined && Date.parse(expiresAt) <= nowMs;
+
 const sideChip = (task: StripTask, name: string, nowMs: number): Chip => {
   const chip = { kind: 'chip', task, name, note: '', count: 1 } as const;
   if (task.state !== 'ENQUEUED') return { ...chip, status: statuses[task.state] ?? 'done' };
+  if (isExpired(task, nowMs)) return { ...chip, status: 'waiting', note: expiredNote, isExpired: true };
   if (Date.parse(task.scheduledAt) <= nowMs) return { ...chip, status: 'waiting' };
   const note = formatRelativeTime(task.scheduledAt, nowMs);
   return { ...chip, status: task.attempt > 0 ? 'backoff' : 'scheduled', note };
@@ -80,8 +88,10 @@ const frontChip = (strip: DrawnStrip, nameOf: (task: StripTask) => string, nowMs
   const chip = { kind: 'chip', task, name: nameOf(task), status, count: 1 } as const;
   if (task.lease !== undefined) {
     const runMs = Math.max(0, nowMs - Date.parse(task.lease.startedAt));
-    return { ...chip, note: `running for ${formatDuration(runMs)}` };
+    // The chip has room for one unit.
+    return { ...chip, note: `running ${formatDuration(runMs).split(' ', 2).join(' ')}` };
   }
+  if (isExpired(task, nowMs)) return { ...chip, note: expiredNote, isExpired: true };
   if (task.state === 'ENQUEUED' && hold !== null) return { ...chip, status: 'paused', note: 'held' };
   const due = formatRelativeTime(task.scheduledAt, nowMs);
   if (status === 'backoff') return { ...chip, note: `retry ${due}` };
@@ -101,7 +111,8 @@ const idleBetween = ({ endedAt }: StripTask, next: Member | null, nowMs: number)
 const merge = (pieces: readonly Piece[], selectedId: string | undefined): Piece[] => {
   const mayMerge = (piece: Piece | undefined): piece is Chip =>
     piece?.kind === 'chip' && (piece.task === null || piece.task.id !== selectedId);
-  const likeness = ({ name, status, task }: Chip): string => `${status} ${task?.queue ?? ''} ${name}`;
+  const likeness = (chip: Chip): string =>
+    JSON.stringify([chip.status, chip.isExpired, chip.task?.queue, chip.name]);
   const merged: Piece[] = [];
   for (const piece of pieces) {
     const last = merged.at(-1);

@@ -1,5 +1,5 @@
 import type { ThreadStrip } from '@spool/contracts';
-import { useState } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { keyOfThread } from '../api/threads.js';
 import { ThreadLink } from '../components/links.js';
 import { useKeyCommands } from '../keys.js';
@@ -14,10 +14,20 @@ const toneOf = ({ strip, isGone }: StripRow): string => {
   return frontOf(strip)?.state === 'DEAD' ? 'dead' : 'stuck';
 };
 
+/** Three lines of the column. A longer id is cut in its middle. */
+const maxWholeId = 60;
+
+/** `j` and `k` focus the id of a thread, so the arrow keys lead from there into its strip. */
+const enterStrip = (event: KeyboardEvent<HTMLElement>): void => {
+  if (!['ArrowLeft', 'ArrowRight'].includes(event.key) || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  event.currentTarget.closest('tr')?.querySelector<HTMLElement>('.chip[tabindex="0"]')?.focus();
+};
+
 const Row = ({ strip, isGone }: StripRow) => (
   <tr className="strip-row" data-tone={toneOf({ strip, isGone })}>
-    <td className="strip-thread">
-      <ThreadLink threadId={strip.threadId} queue={strip.queue} />
+    <td className="strip-thread" data-whole={strip.threadId.length <= maxWholeId}>
+      <ThreadLink threadId={strip.threadId} queue={strip.queue} onKeyDown={enterStrip} />
       {strip.queue !== null && <div className="faint">in {strip.queue}</div>}
     </td>
     <td className="strip-cell">

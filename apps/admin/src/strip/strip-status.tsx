@@ -53,19 +53,27 @@ const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, leas
     'open-breaker': `The breaker of ${queue} is open.`,
     'no-workers': `Queue ${queue} has no worker.`,
     'no-worker-for-type': `No worker of ${queue} takes ${type ?? 'tasks without a type'}.`,
-    ready: `It waits for a free worker or a limit of ${queue}.`,
+    ready: `The workers of queue ${queue} are busy, or one of its limits is reached.`,
   })[reason];
 
+/** Why a thread is stuck, or what is already known to keep its tasks waiting. */
+const reasonOf = (strip: ThreadStrip): StuckReason | undefined => {
+  const isBehindRetry = frontOf(strip)?.phase === 'backoff' && strip.waiting.length > 0;
+  return strip.stuck?.reason ?? strip.obstacle ?? (isBehindRetry ? 'retry' : undefined);
+};
+
 const Cause = ({ strip }: StripProps) => {
-  const { hold, stuck, rootCause } = strip;
+  const { hold, rootCause } = strip;
+  const reason = reasonOf(strip);
   const front = frontOf(strip);
   const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
   if (front?.state === 'DEAD') return <>Died of {error}</>;
+  if (hold?.deadTaskId !== undefined && hold.deadTaskGone === true)
+    return `Task ${hold.deadTaskId} died and is gone. Skip goes on without it.`;
   if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
   if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
   if (front.phase === 'backoff' && error !== undefined) return <>Failed with {error}</>;
-  if (stuck !== null && stuck.reason !== 'held')
-    return <IsolatedText text={describeStuck(stuck.reason, front)} />;
+  if (reason !== undefined && reason !== 'held') return <IsolatedText text={describeStuck(reason, front)} />;
   return (
     front.lease !== undefined && (
       <IsolatedText className="faint" text={`Running on ${front.lease.workerId}`} />
@@ -76,9 +84,10 @@ const Cause = ({ strip }: StripProps) => {
 const size = 'compact-xs';
 
 const Remedy = ({ strip }: StripProps) => {
-  const { threadId, queue, hold, stuck } = strip;
+  const { threadId, queue, hold } = strip;
+  const reason = reasonOf(strip);
   const front = frontOf(strip);
-  if (stuck === null || (front === null && strip.front !== null)) return null;
+  if (front === null && strip.front !== null) return null;
   if (hold !== null) {
     const { deadTaskId, deadTaskGone } = hold;
     const shared = { thread: { threadId, queue: queue ?? undefined }, deadTaskId, size };
@@ -87,8 +96,8 @@ const Remedy = ({ strip }: StripProps) => {
     return <EndHoldAction key={deadTaskId} {...shared} task={holdingTaskOf(strip)} action="retry" />;
   }
   if (front === null) return null;
-  if (stuck.reason === 'retry') return <RetryNowAction ids={[front.id]} size={size} />;
-  if (stuck.reason === 'long-run') return <TakeBackAction task={front} size={size} />;
+  if (reason === 'retry') return <RetryNowAction ids={[front.id]} size={size} />;
+  if (reason === 'long-run') return <TakeBackAction task={front} size={size} />;
   return (
     <Link to="/queues/$queue" params={{ queue: front.queue }}>
       Open queue
@@ -96,12 +105,12 @@ const Remedy = ({ strip }: StripProps) => {
   );
 };
 
-/** For a stuck thread its wait, its cause and the action that helps. For a running thread its worker. */
+/** For a thread that is stuck or cannot go on, its cause and the action that helps. For a running thread its worker. */
 export const StripStatus = ({ strip }: StripProps) => (
   <>
-    {strip.stuck !== null && (
+    {reasonOf(strip) !== undefined && (
       <div className="strip-remedy">
-        <StuckHeadline strip={strip} />
+        {strip.stuck === null ? <span className="faint">Waiting</span> : <StuckHeadline strip={strip} />}
         <Remedy strip={strip} />
       </div>
     )}

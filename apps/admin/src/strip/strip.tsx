@@ -49,6 +49,7 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
     'data-task': task.id,
     // The router sets `data-status` on the link to the present page.
     'data-state': status,
+    'data-expired': chip.isExpired,
     'data-selected': isSelected,
     'aria-label': label,
     title: `${label} (task ${task.id} in ${task.queue})`,

@@ -7,6 +7,7 @@ import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engi
 import type { Sql } from '../database/pipelined-session.js';
 import { countKind, noGroup, outcomeNumber } from './operation-tasks.js';
 import { namesByNumber } from './sql.js';
+import { readTasksInAnyState, type TaskRecord } from './task-views.js';
 
 const rowKind = {
   /** `count` is the number of superseded canary tasks, and `sample_id` the place of the group's last task. */
@@ -20,6 +21,8 @@ const rowKind = {
 export interface StoredCanary extends CanaryTask {
   readonly id: string;
   readonly newId: string | null;
+  /** The id under which it is in the DLQ now. */
+  readonly deadId: string | null;
 }
 
 export interface StoredGroup extends CanaryGroup<StoredCanary> {
@@ -84,23 +87,56 @@ interface Row {
   readonly dead_id: string | null;
 }
 
-const canaryOf = (row: Row): StoredCanary => ({
+/** Follows tasks through their restarts, and returns the last task of each by its first id. */
+const readLatestRestarts = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskRecord>> => {
+  const latest = new Map<string, TaskRecord>();
+  let firstIds = new Map(ids.map((id) => [id, id]));
+  while (firstIds.size > 0) {
+    const next = new Map<string, string>();
+    for (const task of await readTasksInAnyState(sql, [...firstIds.keys()])) {
+      const firstId = firstIds.get(task.id) ?? task.id;
+      latest.set(firstId, task);
+      if (task.state === 'RESTARTED' && task.successorId !== null) next.set(task.successorId, firstId);
+    }
+    firstIds = next;
+  }
+  return latest;
+};
+
+const restartStates: Partial<Record<TaskRecord['state'], CanaryTask['restart']>> = {
+  ENQUEUED: 'running',
+  IN_PROGRESS: 'running',
+  COMPLETED: 'completed',
+};
+
+const canaryOf = (row: Row, latest: TaskRecord | undefined): StoredCanary => ({
   id: row.task_id,
   newId: row.new_id,
   threadKey: row.thread_key,
   // Only a task that was restarted is stored as a canary task.
   outcome: outcomeByNumber.get(row.outcome) as CanaryTask['outcome'],
-  isDead: row.dead_id !== null,
+  isDead: row.dead_id !== null || latest?.state === 'DEAD',
+  deadId: latest?.state === 'DEAD' ? latest.id : row.dead_id,
+  restart: latest && restartStates[latest.state],
 });
 
 export const readOperationGroups = async (sql: Sql, operationId: string): Promise<StoredGroup[]> => {
   const groups = new Map<string, StoredGroup & { canaries: StoredCanary[]; isForced: boolean }>();
-  for (const row of await sql.rows<Row>(selectRows, [operationId])) {
+  const rows = await sql.rows<Row>(selectRows, [operationId]);
+  const leftDlq = rows.filter(
+    ({ kind, outcome, dead_id }) =>
+      kind === rowKind.canary && outcome === outcomeNumber.failed_again && dead_id === null,
+  );
+  const latest = await readLatestRestarts(
+    sql,
+    leftDlq.flatMap(({ new_id }) => new_id ?? []),
+  );
+  for (const row of rows) {
     const { kind, group, queue, count: superseded, task_id: sampleTaskId } = row;
     const known = groups.get(group);
     if (kind === rowKind.group)
       groups.set(group, { group, queue, sampleTaskId, superseded, canaries: [], isForced: false });
-    else if (kind === rowKind.canary) known?.canaries.push(canaryOf(row));
+    else if (kind === rowKind.canary) known?.canaries.push(canaryOf(row, latest.get(row.new_id ?? '')));
     else if (known !== undefined) known.isForced = true;
   }
   return [...groups.values()];

@@ -15,6 +15,7 @@ export interface StripRecord {
   readonly scheduledAtMs: number;
   readonly startedAtMs: number | null;
   readonly endedAtMs: number | null;
+  readonly expiresAtMs: number | null;
 }
 
 interface StripRow {
@@ -26,11 +27,12 @@ interface StripRow {
   readonly scheduled_at: Date;
   readonly started_at?: Date | null;
   readonly ended_at?: Date;
+  readonly expiry?: Date | null;
 }
 
 const columns = 't.thread_key, t.id, t.queue_id, t.type, t.attempt, t.scheduled_at';
 const selectMembers = `(
-  SELECT ${columns} FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? ORDER BY t.scheduled_at, t.id LIMIT ?)`;
+  SELECT ${columns}, t.expiry FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? ORDER BY t.scheduled_at, t.id LIMIT ?)`;
 const selectDead = `(
   SELECT ${columns}, t.died_at AS ended_at FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
   WHERE t.thread_key = ? AND t.died_at >= ? ORDER BY t.died_at DESC, t.id DESC LIMIT ?)`;
@@ -54,6 +56,7 @@ const byThread = (state: TaskState, rows: readonly StripRow[]): (readonly [strin
       scheduledAtMs: row.scheduled_at.getTime(),
       startedAtMs: msOrNull(row.started_at ?? null),
       endedAtMs: msOrNull(row.ended_at ?? null),
+      expiresAtMs: msOrNull(row.expiry ?? null),
     },
   ]);
 

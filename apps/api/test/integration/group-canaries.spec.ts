@@ -145,6 +145,32 @@ describe('A restart with a canary for each error group', () => {
     expect(await groupOf(id, queue)).toMatchObject({ state: 'forced' });
   });
 
+  it.each([
+    ['its own group', 0],
+    ['another group', 1],
+  ])('keeps a task of %s behind a canary task until a restart of that completes', async (_, second) => {
+    const queues = [await here.makeQueue(shared), await here.makeQueue(shared)];
+    const threadId = freshName('thread');
+    await makeDead(here, queues[0], [{ threadId, payload: 0 }]);
+    await makeDead(here, queues[second], [{ threadId, payload: 1 }]);
+    const id = await restart({ threadId });
+    await workUntil(id, 'paused', queues, queues);
+    const restartCanary = async () => {
+      const { group, state, pending, deadCanaries, ...counts } = await groupOf(id, queues[0]);
+      expect([deadCanaries.length, counts.triable, counts.wouldPass]).toEqual([1, 0, 1]);
+      await spool.call('POST', '/v1/dead-tasks/restart', { ids: deadCanaries });
+      if (state === 'stopped' && pending > 0) await operations.resumeGroup(id, group, 'canary');
+      else await operations.command(id, 'resume');
+      await untilWaiting(id, 1);
+      return await here.takeOne(queues[0]);
+    };
+
+    await here.fail([await restartCanary()], failureOf('Broken'));
+    expect((await operations.untilState(id, 'paused')).done).toBe(1);
+    await here.complete([await restartCanary()]);
+    expect(await workUntil(id, 'completed', queues)).toMatchObject([{ payload: 1 }]);
+  });
+
   it('stays stopped when its dead canary tasks are deleted', async () => {
     const queue = await here.makeQueue();
     await makeDead(here, queue, repeat(7));

@@ -89,6 +89,18 @@ describe('The strip of a thread', () => {
     });
   });
 
+  it('has the expiry of a waiting task, and names a pause before the thread is stuck', async () => {
+    const { queue, threadId } = await makeThread();
+    const expiresAt = ago(-hourMs);
+    await enqueue(queue, threadId, ['first', 'otp'], { expiresAt });
+    await spool.call('POST', `/v1/queues/${queue}/pause`, {});
+    expect(await strip({ threadId })).toMatchObject({
+      waiting: [{ expiresAt }],
+      stuck: null,
+      obstacle: 'paused',
+    });
+  });
+
   it('outlives its thread, and is missing for an unknown thread', async () => {
     const { queue, threadId } = await makeThread({ threadScope: 'queue' });
     await enqueue(queue, threadId, ['only']);

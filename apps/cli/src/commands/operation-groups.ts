@@ -1,5 +1,5 @@
 /** Says what a restart with a canary for each error group has done about each error. */
-import type { OperationDetail, OperationGroup } from '@spool/contracts';
+import { limits, type OperationDetail, type OperationGroup } from '@spool/contracts';
 import type { CommandContext } from '../context.js';
 import { formatCounted, formatError, type Column } from '../terminal.js';
 
@@ -15,7 +15,9 @@ const describeResult = ({ verified, pending, blocked, behind, failed, undone }: 
     [blocked, 'kept back for the order of their threads'],
   ] as const;
   const own = counts.flatMap(([count, text]) => (count > 0 ? `${count.toLocaleString('en')} ${text}` : []));
-  return own.join(', ') + (behind > 0 ? `; ${formatCounted(behind, 'task')} behind this group` : '');
+  // The tasks behind a group can be its own, which are counted already.
+  if (behind === 0 || behind === blocked) return own.join(', ');
+  return `${own.join(', ')}; ${formatCounted(behind, 'task')} behind this group in all`;
 };
 
 const groupColumns: readonly Column<OperationGroup>[] = [
@@ -38,21 +40,33 @@ export const printGroups = async ({ output }: CommandContext, { groups = [] }: O
   await output.table(groupColumns, groups);
 };
 
+const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): string =>
+  `To go on without a canary: ${resume} --group ${group} --anyway` +
+  (wouldPass === 0
+    ? ''
+    : ` (${formatCounted(wouldPass, 'task')} would then run before an earlier task of the same thread, which stays dead)`);
+
 /** Why an operation is paused, and the commands that let it go on. */
 export const describePause = ({ id, groups = [] }: OperationDetail): string => {
   const resume = `spool operations resume ${id}`;
   const stopped = groups.filter(({ state }) => state === 'stopped');
-  const next = stopped.find(({ pending }) => pending > 0);
+  const next = stopped.find(({ triable }) => triable > 0);
   if (next !== undefined)
     return (
       `Operation ${id} is paused, because tasks of ${stopped.length} of ${formatCounted(groups.length, 'error group')} died again. ` +
-      `After a fix, try more tasks: ${resume} --group ${next.group}; to restart the rest of the group, add --anyway`
+      `After a fix, try more tasks: ${resume} --group ${next.group}\n${describeAnyway(resume, next)}`
     );
-  const blocker = groups.find(({ behind }) => behind > 0);
+  const blockers = groups.filter(
+    ({ state, pending, behind }) => behind > 0 || (state === 'stopped' && pending > 0),
+  );
+  const blocker = blockers.find(({ deadCanaries }) => deadCanaries.length > 0) ?? blockers[0];
   if (blocker === undefined)
     return `Operation ${id} is paused. Show it: spool operations show ${id}; resume it: ${resume}`;
-  return (
-    `Operation ${id} is paused, because tasks wait in their threads behind tasks that died again. ` +
-    `Go on without those: ${resume} --group ${blocker.group} --anyway`
-  );
+  const { group, state, pending, deadCanaries } = blocker;
+  const goOn = state === 'stopped' && pending > 0 ? `${resume} --group ${group}` : resume;
+  const inOrder =
+    deadCanaries.length === 0
+      ? ''
+      : `\nAfter a fix, restart those and go on in order: spool dead restart ${deadCanaries.slice(0, limits.batchItems).join(' ')} && ${goOn}`;
+  return `Operation ${id} is paused, because tasks wait in their threads behind canary tasks that died again.${inOrder}\n${describeAnyway(resume, blocker)}`;
 };

@@ -20,6 +20,12 @@ const untouched = {
 describe('the progress of an error', () => {
   it.each([
     ['canary', { blocked: 9 }, 'Waiting for its turn', ['9 wait behind tasks that are not fixed']],
+    [
+      'paused',
+      { blocked: 9, behind: 9 },
+      'Waiting for its turn',
+      ['9 tasks wait behind this error in their threads'],
+    ],
     ['cancelled', { blocked: 9 }, 'None is restarted', ['9 stay dead']],
     [
       'paused',

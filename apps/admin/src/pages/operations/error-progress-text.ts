@@ -46,7 +46,12 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
       'task waits behind this error in its thread',
       'tasks wait behind this error in their threads',
     ],
-    [hasEnded ? 0 : blocked, 'waits behind a task that is not fixed', 'wait behind tasks that are not fixed'],
+    // The tasks behind this error can be its own. Any others are counted in the row of the error that they wait for.
+    [
+      hasEnded || behind > 0 ? 0 : blocked,
+      'waits behind a task that is not fixed',
+      'wait behind tasks that are not fixed',
+    ],
     [undone, 'is dead again after the undo', 'are dead again after the undo'],
     [failed, 'was not processed', 'were not processed'],
   ];
@@ -54,6 +59,19 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
     ...headlineOf(group, hasEnded),
     notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : formatCounted(count, one, several))),
   };
+};
+
+/** What it means to go on without the canary of an error. */
+export const describeAnyway = ({ wouldPass }: OperationGroup): string => {
+  const rest =
+    'Spool restarts the remaining tasks without waiting for a canary of this error, even if they die again.';
+  if (wouldPass === 0) return rest;
+  const passing = formatCounted(
+    wouldPass,
+    'later task will pass a dead task of its thread',
+    'later tasks will pass dead tasks of their threads',
+  );
+  return `${passing}. That changes the order in which the tasks run. ${rest}`;
 };
 
 /** Null while no canary has stopped an error. */

@@ -1,15 +1,15 @@
-import type { OperationDetail, OperationGroup, OperationGroupRequest } from '@spool/contracts';
+import type { OperationDetail, OperationGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
-import { useResumeGroup } from '../../api/operations.js';
+import { useRestartCanaries, useResumeGroup } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
+import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { ErrorCause } from '../../components/error-cause.js';
 import { OutcomeBar } from '../../components/outcome-bar.js';
 import { Section } from '../../components/page.js';
 import { showFailure } from '../../components/toasts.js';
-import { formatCount } from '../../format.js';
-import { describeErrorProgress } from './error-progress-text.js';
+import { formatCount, formatCounted } from '../../format.js';
+import { describeAnyway, describeErrorProgress } from './error-progress-text.js';
 import { restartOutcomes } from './operation-progress.js';
 import { isFinished } from './operation-text.js';
 import './error-progress.css';
@@ -55,31 +55,44 @@ const Canaries = ({ canaries }: Pick<OperationGroup, 'canaries'>) => (
 );
 
 /** A canary task that stays dead keeps its thread back, also when its error has no task left or has passed since. */
-const ErrorActions = ({ operation, group: { group, state, pending, behind } }: GroupProps) => {
-  const { id, canaryPerGroup = 1 } = operation;
+const ErrorActions = ({ operation, group }: GroupProps) => {
+  const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
   const disabledReason = useMissingPermission('operate');
-  const { run, isPending } = useResumeGroup(id, group);
-  const canTry = state === 'stopped' && pending > 0;
+  const resume = useResumeGroup(operation.id, group.group);
+  const restartCanaries = useRestartCanaries(operation.id);
+  const hasRest = state === 'stopped' && pending > 0;
   const keepsOthersBack = behind > 0 && state !== 'canary';
-  if (isFinished(operation) || !(canTry || keepsOthersBack)) return null;
-  const button = (restart: OperationGroupRequest['restart']) => ({
-    disabledReason,
-    isBusy: isPending,
-    onClick: () => run(restart, { notifyFailure: (error) => showFailure('No task was restarted', error) }),
-  });
+  if (isFinished(operation) || !(hasRest || keepsOthersBack)) return null;
+  const shared = { disabledReason, isBusy: resume.isPending || restartCanaries.isPending };
+  const notifyFailure = (error: Error) => showFailure('The operation did not go on', error);
+  const anyway = hasRest ? `Restart ${formatCount(pending)} anyway` : 'Go on anyway';
   return (
     <div className="error-progress-actions">
-      {canTry && (
+      {triable > 0 && (
         <ActionButton
-          label={`Try ${formatCount(Math.min(canaryPerGroup, pending))} more`}
+          {...shared}
+          label={`Try ${formatCount(triable)} more`}
           variant="filled"
-          {...button('canary')}
+          onClick={() => resume.run('canary', { notifyFailure })}
         />
       )}
-      <ActionButton
-        label={canTry ? `Restart ${formatCount(pending)} anyway` : 'Go on anyway'}
-        {...button('rest')}
-      />
+      {triable === 0 && deadCanaries.length > 0 && (
+        <ActionButton
+          {...shared}
+          label={`Restart ${formatCounted(deadCanaries.length, 'canary task')} and go on`}
+          variant="filled"
+          onClick={() => restartCanaries.run(group, { notifyFailure })}
+        />
+      )}
+      <ConfirmedAction
+        {...shared}
+        label={anyway}
+        title={`${anyway}?`}
+        confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
+        onConfirm={(close) => resume.run('rest', { notify: close, notifyFailure })}
+      >
+        {describeAnyway(group)}
+      </ConfirmedAction>
     </div>
   );
 };

@@ -64,7 +64,8 @@ const partsOf = (
 ): Readonly<Record<string, ReactNode>> => {
   const { ids, queue, threadId, type, tag, errorType, group, from, to } = filter;
   return {
-    tasks: ids !== undefined && (ids.length === 1 ? ids[0] : `${ids.length} selected`),
+    task: ids?.length === 1 && ids[0],
+    'selected tasks:': ids !== undefined && ids.length > 1 && ids.length,
     queue: queue !== undefined && <QueueLink queue={queue} />,
     queues: filter.queues !== undefined && listOf(filter.queues).join(', '),
     thread: threadId !== undefined && <ThreadLink threadId={threadId} queue={queue ?? null} />,
@@ -75,8 +76,9 @@ const partsOf = (
     priority: filter.priority ?? false,
     'limit key': filter.limitKey !== undefined && <UntrustedText text={filter.limitKey} />,
     'error type': errorType !== undefined && <UntrustedText text={errorType} />,
-    error: group !== undefined && (isErrorListed ? '1 selected' : <GroupLink group={group} queue={queue} />),
-    errors: filter.groups !== undefined && `${listOf(filter.groups).length} selected`,
+    error: group !== undefined && !isErrorListed && <GroupLink group={group} queue={queue} />,
+    'selected errors:':
+      filter.groups === undefined ? group !== undefined && isErrorListed && 1 : listOf(filter.groups).length,
     search: filter.q !== undefined && <UntrustedText text={filter.q} />,
     [`${event} from`]: from !== undefined && <AbsoluteTime at={from} />,
     [`${event} before`]: to !== undefined && <AbsoluteTime at={to} />,

@@ -132,7 +132,7 @@ const ThreadTasks = ({
   thread,
   members,
   idOfErrorAbove,
-  view: { deadCount = 0, hold, pinned },
+  view: { deadCount = 0, hold, pinned, queue: scope },
 }: ThreadTasksProps) => {
   const { data: dead, error: deadError } = useThreadDeadTasks(thread, deadCount > 0);
   // Rounded up: a restart comes after the members that have just arrived.
@@ -158,7 +158,7 @@ const ThreadTasks = ({
       aside={
         <Group gap="md">
           {deadCount > 0 && (
-            <Link to="/dlq" search={{ thread: thread.threadId, queue: thread.queue }}>
+            <Link to="/dlq" search={{ thread: thread.threadId, queue: scope ?? undefined }}>
               {formatCounted(deadCount, 'dead task')} of this thread
             </Link>
           )}

@@ -1,14 +1,12 @@
 /** The problems of queues whose ready tasks do not start, or start late. */
 import type { HealthProblemSeverity } from '@spool/contracts';
-import { longPauseMs, longWaitMs } from '@spool/thread-engine';
-import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
+import { longPauseMs, longWaitMs, noWorkersAfterMs } from '@spool/thread-engine';
+import { isoTime, minuteMs } from '../../shared/time.js';
 import type { QueueFacts } from '../../store/problem-facts.js';
 import { lowerBoundOf } from '../../store/queue-stats.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
-/** Workers may take this long to start. */
-const noWorkersAfterMs = 30 * secondMs;
 /** A queue falls behind when, in ten minutes, this many more tasks arrive than end, and they wait. */
 const flowMinutes = 10;
 const leastSurplus = 10;

@@ -2,7 +2,9 @@
 import { limits, type OperationGroup, type OperationGroupRequest, operationOutcome } from '@spool/contracts';
 import {
   awaitsCanary,
+  deathsOf,
   findBlocked,
+  findTriable,
   groupStateOf,
   hasDeaths,
   latestCanaries,
@@ -12,6 +14,7 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
+import { groupBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { readDeathErrors } from '../../store/death-errors.js';
@@ -25,6 +28,7 @@ import {
   storeOperationGroup,
 } from '../../store/operation-groups.js';
 import type { OperationRecord } from '../../store/operations.js';
+import { readHolds } from '../../store/thread-holds.js';
 
 /** Throws `validation_failed` for too many groups. */
 export const createGroups = async (sql: Sql, operationId: string): Promise<void> => {
@@ -95,6 +99,26 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
   return errors;
 };
 
+/** Returns a count of the pending tasks that would pass the dead canary tasks of a group. None passes a task that holds its thread. */
+const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: readonly PendingPlace[]) => {
+  const byThread = groupBy(
+    pending.filter(({ hold }) => hold !== 'own'),
+    ({ threadKey }) => threadKey,
+  );
+  const keys = groups
+    .flatMap(deathsOf)
+    .flatMap(({ threadKey }) => (threadKey !== null && byThread.has(threadKey) ? threadKey : []));
+  const holds = keys.length === 0 ? undefined : await readHolds(sql, keys);
+  return (group: StoredGroup): number => {
+    const open = deathsOf(group).flatMap(({ threadKey, deadId }) =>
+      threadKey === null || (deadId !== null && holds?.get(threadKey)?.deadTaskId === deadId)
+        ? []
+        : threadKey,
+    );
+    return [...new Set(open)].reduce((sum, key) => sum + (byThread.get(key)?.length ?? 0), 0);
+  };
+};
+
 /** The groups of an operation for a response, largest first. */
 export const describeGroups = async (sql: Sql, id: string, size: number): Promise<OperationGroup[]> => {
   const groups = await readOperationGroups(sql, id);
@@ -102,6 +126,8 @@ export const describeGroups = async (sql: Sql, id: string, size: number): Promis
   const errors = await readErrors(sql, groups);
   const pending = hasDeaths(groups) ? await readPendingPlaces(sql, id, 0, maxCheckedTasks) : [];
   const blocked = findBlocked(pending, groups, size);
+  const triable = findTriable(pending, groups, size);
+  const countPassing = await readPassing(sql, groups, pending);
   const described = groups.map((stored): OperationGroup => {
     const { group, queue, sampleTaskId } = stored;
     return {
@@ -126,6 +152,9 @@ export const describeGroups = async (sql: Sql, id: string, size: number): Promis
       },
       blocked: blocked.filter((task) => task.group === group).length,
       behind: blocked.filter((task) => task.behind === group).length,
+      deadCanaries: deathsOf(stored).flatMap(({ deadId }) => deadId ?? []),
+      triable: triable.filter((task) => task.group === group).length,
+      wouldPass: countPassing(stored),
     };
   });
   return described.toSorted((left, right) => right.total - left.total);

@@ -3,6 +3,7 @@ import {
   awaitsCanary,
   consumeRate,
   countEnded,
+  countRunningAgain,
   decideOperation,
   newRateLimit,
   type OperationSnapshot,
@@ -11,7 +12,7 @@ import {
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { storeCanaries, storeEndsSeen } from '../../store/operation-groups.js';
+import { readOperationGroups, storeCanaries, storeEndsSeen } from '../../store/operation-groups.js';
 import {
   type CoveredTask,
   noTaskId,
@@ -68,6 +69,18 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
   rateLimit: rateLimitOf(operation),
 });
 
+/** The counts of an operation miss the restarts of its dead canary tasks, so those are read while it waits for them. */
+const readSnapshot = async (
+  sql: Sql,
+  operation: OperationRecord,
+  counts: SummedCounts,
+): Promise<OperationSnapshot> => {
+  const snapshot = snapshotOf(operation, counts);
+  const { state, endsSeen } = snapshot;
+  if (state !== 'canary' || endsSeen === undefined || endsSeen === countEnded(snapshot)) return snapshot;
+  return { ...snapshot, runningAgain: countRunningAgain(await readOperationGroups(sql, operation.id)) };
+};
+
 const rateLimitOf = ({ ratePerSecond, pacedUntilUs }: OperationRecord): RateLimit | null =>
   ratePerSecond === null ? null : { perSecond: ratePerSecond, usedUntilUs: pacedUntilUs };
 
@@ -83,12 +96,15 @@ export const withStepsToTake = async (
   if (operations.length === 0) return [];
   const counts = await readOperationCounts(sql, idsOf(operations));
   const nowUs = (await readClock(sql)) * 1_000;
-  return operations.filter((operation) => {
+  const due: OperationRecord[] = [];
+  for (const operation of operations) {
     const counted = counts.get(operation.id);
     // The replicas of a later release carry out its actions.
-    if (counted === undefined || !isKnownAction(operation.action)) return false;
-    return decideOperation(snapshotOf(operation, counted), { nowUs, limit: 1 }).kind !== 'wait';
-  });
+    if (counted === undefined || !isKnownAction(operation.action)) continue;
+    const snapshot = await readSnapshot(sql, operation, counted);
+    if (decideOperation(snapshot, { nowUs, limit: 1 }).kind !== 'wait') due.push(operation);
+  }
+  return due;
 };
 
 /** The subjects that a step processed, by result. */
@@ -121,7 +137,7 @@ export const stepOperation = async (
 
 const takeStep = async (step: Step, counts: SummedCounts, limit: number): Promise<StepResult> => {
   const { operation, nowMs } = step;
-  const snapshot = snapshotOf(operation, counts);
+  const snapshot = await readSnapshot(step.transaction.sql, operation, counts);
   const size = operation.parameters?.canaryPerGroup;
   const decision = decideOperation(snapshot, { nowUs: nowMs * 1_000, limit });
   switch (decision.kind) {
@@ -197,7 +213,7 @@ const workByGroup = async (
   const { id } = step.operation;
   const { groups, picked } = await findNextRestarts(sql, id, options);
   if (picked.length === 0) {
-    storeEndsSeen(sql, id, ends);
+    storeEndsSeen(sql, id, ends - countRunningAgain(groups));
     return saveOperation(step, { state: awaitsCanary(groups) ? 'canary' : 'paused' });
   }
   const places = picked.map(({ task }) => task.place);

@@ -1,6 +1,6 @@
 /** Reads the strips of threads. The number of statements does not depend on the number of threads. */
-import type { RootCause, StripTask, StuckReason, ThreadStrip } from '@spool/contracts';
-import { type Stuck, stuckOf } from '@spool/thread-engine';
+import type { RootCause, StripTask, ThreadStrip } from '@spool/contracts';
+import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -36,6 +36,7 @@ export const toStripTask = (task: StripRecord, queue: string): StripTask => ({
   scheduledAt: isoTime(task.scheduledAtMs),
   startedAt: task.startedAtMs === null ? undefined : isoTime(task.startedAtMs),
   endedAt: task.endedAtMs === null ? undefined : isoTime(task.endedAtMs),
+  expiresAt: task.state !== 'ENQUEUED' || task.expiresAtMs === null ? undefined : isoTime(task.expiresAtMs),
 });
 
 interface Parts {
@@ -81,12 +82,14 @@ const readParts = async (sql: Sql, threads: readonly ThreadIdentity[], read: Str
   });
 };
 
-/** Why the ready task of each stuck thread does not start, by task id. */
-const readWaitReasons = async (
+type Obstacle = ThreadStrip['obstacle'];
+
+/** What is known to keep each due task from starting, by task id. */
+const readObstacles = async (
   sql: Sql,
   ready: readonly TaskRecord[],
-  { queues }: ProblemFacts,
-): Promise<Map<string, StuckReason>> => {
+  { facts: { queues }, nowMs }: StripRead,
+): Promise<Map<string, Obstacle>> => {
   const factsOf = indexBy(queues, ({ id }) => id);
   const unhandled = [...new Set(ready.map(({ queueId }) => queueId))].filter(
     (id) => (factsOf.get(id)?.unhandledTasks ?? 0) > 0,
@@ -94,13 +97,14 @@ const readWaitReasons = async (
   const requested = new Map(
     await Promise.all(unhandled.map(async (id) => [id, await readRequestedTypes(sql, id)] as const)),
   );
-  const reasonOf = ({ queueId, phase, type }: TaskRecord): StuckReason => {
+  const reasonOf = ({ queueId, phase, type, scheduledAtMs }: TaskRecord): Obstacle => {
     const [queue, types] = [factsOf.get(queueId), requested.get(queueId)];
     if (phase === 'paused') return 'paused';
-    if (queue === undefined) return 'ready';
+    if (queue === undefined) return undefined;
     if (queue.openBreaker !== null) return 'open-breaker';
+    if (nowMs - scheduledAtMs <= noWorkersAfterMs) return undefined;
     if (queue.workers + queue.tasks.in_progress === 0) return 'no-workers';
-    return typeof types === 'object' && !types.has(type) ? 'no-worker-for-type' : 'ready';
+    return typeof types === 'object' && !types.has(type) ? 'no-worker-for-type' : undefined;
   };
   return new Map(ready.map((task) => [task.id, reasonOf(task)]));
 };
@@ -127,7 +131,7 @@ interface Found {
   readonly queues: ReadonlyMap<number, QueueRecord>;
   readonly members: ReadonlyMap<string, StripRecord[]>;
   readonly ended: ReadonlyMap<string, StripRecord[]>;
-  readonly reasons: ReadonlyMap<string, StuckReason>;
+  readonly obstacles: ReadonlyMap<string, Obstacle>;
   readonly causes: ReadonlyMap<string, RootCause | undefined>;
 }
 
@@ -146,6 +150,7 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
     : [...found.queues.values()].filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
   const goneIds = new Set(parts.isDeadTaskGone ? [hold?.deadTaskId ?? '0'] : []);
   const isShown = front !== undefined && coversQueue(caller, front.queue);
+  const obstacle = found.obstacles.get(front?.id ?? '');
   return {
     threadId: thread.threadId,
     queue: found.queues.get(thread.scopeQueueId)?.name ?? null,
@@ -157,9 +162,10 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
     moreWaiting: Math.max(0, behind - waiting.length),
     hold: hold === undefined ? null : toHoldResponse(hold, queueIds, goneIds),
     stuck: stuck && {
-      reason: found.reasons.get(front?.id ?? '') ?? stuck.kind,
+      reason: obstacle ?? stuck.kind,
       since: isoTime(stuck.sinceMs),
     },
+    obstacle,
   };
 };
 
@@ -180,10 +186,14 @@ export const readStrips = async (
   ]);
   const frontsOf = (some: readonly Parts[]): TaskRecord[] =>
     some.flatMap(({ front }) => (front !== undefined && coversQueue(read.caller, front.queue) ? front : []));
-  const [reasons, causes] = await Promise.all([
-    readWaitReasons(sql, frontsOf(all.filter(({ stuck }) => stuck?.kind === 'ready')), read.facts),
+  const isDue = ({ front, stuck }: Parts): boolean =>
+    stuck === null
+      ? (front?.phase === 'ready' || front?.phase === 'paused') && front.scheduledAtMs <= read.nowMs
+      : stuck.kind === 'ready';
+  const [obstacles, causes] = await Promise.all([
+    readObstacles(sql, frontsOf(all.filter(isDue)), read),
     readRootCauses(sql, frontsOf(all)),
   ]);
-  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, reasons, causes };
+  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, obstacles, causes };
   return all.map((parts) => toStrip(parts, found, read));
 };
