@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { limits, oneStrip, threadStripPage } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { byHand, countStatements } from '@spool/test-bed/support/database-faults.js';
+import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
@@ -260,4 +260,22 @@ it('a limited key sees only the tasks of its queues, and no thread in which it h
   expect((await list({ show: 'all' }, limited)).items).toMatchObject([{ threadId: shared }]);
   expect(await list({ prefix: foreign }, limited)).toMatchObject({ items: [], stuck: { count: 0 } });
   expect((await limited.call('GET', `/v1/thread-strips?queue=${other}`)).status).toBe(404);
+});
+
+describe('While the facts of the problems are slow', () => {
+  it('a replica that has never read them lists the running threads, and says that it may miss stuck ones', async () => {
+    const { queue, threadId } = await makeThread();
+    await enqueue(queue, threadId, ['charge']);
+    await here.takeOne(queue);
+    const lock = await holdOpen(spool, 'LOCK TABLES slow_queues WRITE', []);
+    try {
+      const sibling = await spool.startSibling();
+      expect(await list({ queue }, new TaskCalls(sibling.call))).toMatchObject({
+        items: [{ threadId, front: { type: 'charge' } }],
+        stuck: { count: 0, isAtLeast: true },
+      });
+    } finally {
+      await lock.end();
+    }
+  });
 });

@@ -1,6 +1,8 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limits } from '@spool/contracts';
 import { LeaseGrace } from '../../core/lease-grace.js';
+import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -24,10 +26,13 @@ import { findFailingChannels, findProblems } from './problem-checks.js';
 
 /** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
 const usualRunsFreshMs = 300_000;
+/** How long a prompt read waits, and how old the facts may be that it takes instead. */
+const prompt = { waitMs: 300, maxAgeMs: 60_000 } as const;
+const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], isComplete: false };
 
 /** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
 @Injectable()
-export class ProblemFactsCache {
+export class ProblemFactsCache implements ProblemFactsSource {
   private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
   private latest: { readonly facts: ProblemFacts; readonly atMs: number } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
@@ -46,6 +51,11 @@ export class ProblemFactsCache {
   /** The facts of all queues. Concurrent callers share one read. */
   read(): Promise<ProblemFacts> {
     return this.shared.read(() => this.readNow());
+  }
+
+  async readPromptly(): Promise<ThreadFacts> {
+    const fresh = await Promise.race([this.read(), pause(prompt.waitMs, null, { ref: false })]);
+    return fresh ?? this.lastWithin(prompt.maxAgeMs) ?? noFacts;
   }
 
   /** The facts of the last read; null when that is longer ago. */

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { longWaitMs } from '@spool/thread-engine';
-import { ProblemFactsSource } from '../../core/problem-facts-source.js';
+import { ProblemFactsSource, type ThreadFacts } from '../../core/problem-facts-source.js';
 import { Database } from '../../database/database.js';
 import { groupBy } from '../../shared/collections.js';
 import { SharedRead } from '../../shared/shared-read.js';
 import { retriesRead } from '../../store/blocking-retries.js';
-import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { QueueFacts } from '../../store/problem-facts.js';
+import { listQueues } from '../../store/queues.js';
 import { readClock } from '../../store/sql.js';
 import {
   readThreadFronts,
@@ -18,7 +19,7 @@ import { threadKeyOf } from '../../store/threads.js';
 export interface ActiveSample {
   /** The time for which it says whether threads are stuck. */
   readonly nowMs: number;
-  readonly facts: ProblemFacts;
+  readonly facts: ThreadFacts;
   readonly longTaskIds: ReadonlySet<string>;
   readonly threads: readonly ThreadFront[];
   /** By thread key, the queues whose tasks have waited long behind the front. */
@@ -30,17 +31,14 @@ export interface ActiveSample {
 const keyOf = ({ id, scopeQueueId }: { readonly id: string; readonly scopeQueueId: number }): string =>
   threadKeyOf(scopeQueueId, id);
 
-export const longTaskIdsOf = ({ leases }: ProblemFacts): ReadonlySet<string> =>
+export const longTaskIdsOf = ({ leases }: ThreadFacts): ReadonlySet<string> =>
   new Set(leases.map(({ taskId }) => taskId));
 
-const mayHaveMoreStuck = (
-  { queues, retries, isComplete }: ProblemFacts,
-  cutReady: ReadonlySet<number>,
-): Set<number> => {
+const mayHaveMoreStuck = ({ queues, retries }: ThreadFacts, cutReady: ReadonlySet<number>): number[] => {
   const blocked = groupBy(retries, ({ queueId }) => queueId);
   const isCut = ({ id, oldestReadyAgeMs }: QueueFacts): boolean =>
     (cutReady.has(id) && oldestReadyAgeMs > longWaitMs) || blocked.get(id)?.length === retriesRead.threads;
-  return new Set(queues.filter((queue) => !isComplete || isCut(queue)).map(({ id }) => id));
+  return queues.filter(isCut).map(({ id }) => id);
 };
 
 /** No index finds the threads that are stuck or running, so all consoles of a replica share a bounded sample of them. */
@@ -54,21 +52,22 @@ export class ActiveThreads {
   ) {}
 
   async read(): Promise<ActiveSample> {
-    const facts = await this.problems.read();
+    const facts = await this.problems.readPromptly();
     return await this.sample.read(() => this.readNow(facts));
   }
 
-  private readNow(facts: ProblemFacts): Promise<ActiveSample> {
+  private readNow(facts: ThreadFacts): Promise<ActiveSample> {
     const longTaskIds = longTaskIdsOf(facts);
     const known = [...facts.stalls, ...facts.retries, ...facts.leases].flatMap(({ thread }) =>
       thread === null ? [] : keyOf(thread),
     );
     const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
     // The facts may be a few seconds old, so a queue that was empty then is read if it has workers.
-    const queueIds = facts.queues
-      .filter(({ tasks, workers }) => workers + tasks.ready + tasks.in_progress > 0)
-      .map(({ id }) => id);
+    const idle = facts.queues.filter(({ tasks, workers }) => workers + tasks.ready + tasks.in_progress === 0);
+    const idleIds = new Set(idle.map(({ id }) => id));
     return this.database.read(async (sql) => {
+      const allIds = (await listQueues(sql)).map(({ id }) => id);
+      const queueIds = allIds.filter((id) => !idleIds.has(id));
       const [nowMs, leases, ready] = await Promise.all([
         readClock(sql),
         sampleLeasedThreads(sql, queueIds),
@@ -81,7 +80,10 @@ export class ActiveThreads {
         longTaskIds,
         threads: await readThreadFronts(sql, keys, longTaskIds, nowMs),
         waitingQueueIds: new Map(stalls.map(([key, own]) => [key, own.map(({ queueId }) => queueId)])),
-        cut: { running: leases.cutQueueIds, stuck: mayHaveMoreStuck(facts, ready.cutQueueIds) },
+        cut: {
+          running: leases.cutQueueIds,
+          stuck: new Set(facts.isComplete ? mayHaveMoreStuck(facts, ready.cutQueueIds) : allIds),
+        },
       };
     });
   }

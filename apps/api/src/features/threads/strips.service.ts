@@ -194,7 +194,7 @@ export class StripsService {
 
   /** A thread that has ended has a strip as long as its tasks are kept. Throws `thread_not_found`, `queue_not_found`. */
   async get({ threadId, queue, taskId }: OneStripQuery, caller: Caller, reads: Reads): Promise<OneStrip> {
-    const facts = await this.problems.read();
+    const facts = await this.problems.readPromptly();
     return await reads.readSnapshot(async (sql) => {
       const [scopeQueueId, queueIds, nowMs, hours] = await Promise.all([
         threadScopeNamed(sql, caller, queue),

@@ -1,6 +1,7 @@
 /** Reads the strips of threads. The number of statements does not depend on the number of threads. */
 import type { RootCause, StripTask, ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
+import type { ThreadFacts } from '../../core/problem-facts-source.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -8,7 +9,6 @@ import { indexBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { isoTime } from '../../shared/time.js';
 import { readLatestTraces } from '../../store/failed-attempts.js';
-import type { ProblemFacts } from '../../store/problem-facts.js';
 import { listQueues, type QueueRecord } from '../../store/queues.js';
 import { type Period, readFirstMembers, readLastEnded, type StripRecord } from '../../store/strip-tasks.js';
 import { readTasksInAnyState, type TaskRecord } from '../../store/task-views.js';
@@ -20,7 +20,7 @@ import { longTaskIdsOf } from './active-threads.js';
 
 export interface StripRead {
   readonly caller: Caller;
-  readonly facts: ProblemFacts;
+  readonly facts: ThreadFacts;
   readonly nowMs: number;
   readonly period: Period;
   /** The most tasks on each side of the front. */
