@@ -64,7 +64,10 @@ async function writeModules() {
     input: Object.fromEntries(
       sources.map((source) => [source.slice('./src/'.length, -'.ts'.length), source]),
     ),
-    external: (name) => /^[@a-z]/.test(name) && !name.startsWith('@oxc-project/') && !included.includes(name),
+    external: (name) =>
+      /^[@a-z]/.test(name) &&
+      !name.startsWith('@oxc-project/') &&
+      !included.includes(name.split('/', 2).join('/')),
     platform: 'neutral',
     resolve: { conditionNames: ['@spool/source', 'import'] },
   });

@@ -39,7 +39,7 @@ const otherProjects = {
   message: 'Another project is imported by its package name.',
 };
 const apiPackages = {
-  group: ['@spool/*', '!@spool/thread-engine', '!@spool/contracts'],
+  group: ['@spool/*', '!@spool/thread-engine', '!@spool/contracts', '!@spool/contracts/cron'],
   message: 'api imports thread-engine and contracts alone.',
 };
 const drivers = {
@@ -131,16 +131,30 @@ const overrides = [
     group: allBut('zod', 'zod/**'),
     message: 'contracts imports zod alone.',
   }),
+  restrict(['libs/contracts/src/cron/**'], {
+    group: allBut('croner'),
+    message: 'The cron expressions of contracts import croner alone.',
+  }),
   restrict(['libs/client/src/**'], {
     group: allBut('zod', 'zod/**', '@standard-schema', '@standard-schema/spec', '@spool', '@spool/contracts'),
     message: 'client imports contracts, zod and the types of Standard Schema alone.',
   }),
   restrict(['libs/client/src/testing/**'], {
-    group: allBut('zod', '@spool', '@spool/contracts', '@spool/thread-engine'),
+    group: allBut('zod', '@spool', '@spool/contracts', '@spool/contracts/cron', '@spool/thread-engine'),
     message: 'The Spool in memory imports contracts, thread-engine and zod alone.',
   }),
   restrict(['libs/nestjs/src/**'], {
-    group: allBut('node:async_hooks', '@nestjs', '@nestjs/common', '@nestjs/core', '@spool', '@spool/client'),
+    group: allBut(
+      'node:async_hooks',
+      'node:timers',
+      'node:timers/promises',
+      '@nestjs',
+      '@nestjs/common',
+      '@nestjs/core',
+      '@spool',
+      '@spool/client',
+      '@spool/client/outbox',
+    ),
     message: 'nestjs imports its peer dependencies alone.',
   }),
   restrict(['apps/cli/src/**'], cliPackages('pg', ...mysql)),

@@ -24,6 +24,7 @@ export * from './problem.js';
 export * from './push.js';
 export * from './queue-settings.js';
 export * from './queue.js';
+export { mergeQueuePatch } from './queue-patch.js';
 export * from './recent-errors.js';
 export * from './retry-after.js';
 export * from './route.js';

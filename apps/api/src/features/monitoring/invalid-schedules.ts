@@ -1,5 +1,5 @@
+import { refusalsOfStored } from '@spool/contracts/cron';
 import type { Database } from '../../database/database.js';
-import { refusalsOfStored } from '../../shared/cron/schedule-checks.js';
 import type { InvalidSchedule } from '../../store/problem-facts.js';
 import { readSpecsAfter } from '../../store/schedules.js';
 

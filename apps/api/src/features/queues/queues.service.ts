@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  isObject,
+  mergeQueuePatch,
   type LaterSetting,
   type Page,
   type Queue,
@@ -344,46 +344,5 @@ const recordConfiguration = (
 ): void => recordAudit(sql, audit, { target: { type: 'queue', id: name }, queue: name, ...states });
 
 /** Merges a patch into a configuration, including nested settings, and validates the result. Throws `validation_failed`. */
-export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration => {
-  const { backoff, deadLetter, retention, limits: limitsPatch = {}, push, ...others } = patch;
-  const merged = Object.entries(others).map(([name, value]): [string, unknown] => [
-    name,
-    mergeMembers(Reflect.get(current, name), value),
-  ]);
-  return validate(queueConfiguration, {
-    ...current,
-    ...Object.fromEntries(merged),
-    backoff: { ...current.backoff, ...backoff },
-    deadLetter: mergeDeadLetter(current.deadLetter, deadLetter),
-    retention: { ...current.retention, ...retention },
-    limits: mergeMembers(current.limits, limitsPatch) ?? {},
-    push: push === undefined ? current.push : mergePush(current.push, push),
-  });
-};
-
-/** The deepest setting has `limits`, `perKey` and `rate`. */
-const maxLevels = 3;
-
-/** Merges a setting member by member; null removes one (RFC 7396). */
-const mergeMembers = (current: unknown, patch: unknown, levels = maxLevels): unknown => {
-  if (!isObject(patch) || levels === 0) return patch;
-  const merged = new Map(Object.entries(isObject(current) ? current : {}));
-  for (const [name, value] of Object.entries(patch)) {
-    if (value === null) merged.delete(name);
-    else merged.set(name, mergeMembers(merged.get(name), value, levels - 1));
-  }
-  return Object.fromEntries(merged);
-};
-
-/** Absent headers would keep the stored ones, so `"headers": null` leaves an empty map. */
-const mergePush = (current: QueueConfiguration['push'], patch: Record<string, unknown> | null): unknown => {
-  const merged = mergeMembers(current, patch);
-  return isObject(merged) ? { headers: {}, ...merged } : merged;
-};
-
-/** A mode without a target drops the current target, unless the patch names one. */
-const mergeDeadLetter = (current: QueueConfiguration['deadLetter'], patch: QueuePatch['deadLetter']) => {
-  if (patch === undefined || patch['mode'] === undefined || patch['mode'] === 'forward')
-    return { ...current, ...patch };
-  return patch;
-};
+export const mergeConfiguration = (current: QueueConfiguration, patch: QueuePatch): QueueConfiguration =>
+  validate(queueConfiguration, mergeQueuePatch(current, patch));

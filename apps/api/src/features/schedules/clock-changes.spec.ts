@@ -1,7 +1,7 @@
 // @nightly It compares each minute around many changes of the clocks.
 import { expect, it } from '@jest/globals';
+import { cronTimesOf } from '@spool/contracts/cron';
 import * as fc from 'fast-check';
-import { cronTimesOf } from '../../shared/cron/cron.js';
 import { timesBetween } from './schedule-times.js';
 
 const minuteMs = 60_000;

@@ -1,6 +1,6 @@
 import type { ScheduleSpec } from '@spool/contracts';
+import { cronTimesOf, joinTimes } from '@spool/contracts/cron';
 import { nextMultiple, type NextTime } from '@spool/thread-engine';
-import { cronTimesOf } from '../../shared/cron/cron.js';
 
 /** Which times a schedule has: those of all its specifications, from `startAt` (included) to `endAt` (not included). */
 export interface ScheduleTimes {
@@ -9,22 +9,11 @@ export interface ScheduleTimes {
   readonly endAt: number | null;
 }
 
-/** A time that is delayed by its jitter must still fit the calendar of the database, which ends with the year 9999. */
-const endOfTimesMs = Date.parse('9999-12-30T00:00:00Z');
-
 const timesOfSpec = (spec: ScheduleSpec): NextTime =>
   'cron' in spec ? cronTimesOf(spec) : (afterMs) => nextMultiple(afterMs, spec.everyMs, spec.anchor);
 
 /** The times of a schedule (R16). */
-export const nextTimeOf = ({ specs, startAt, endAt }: ScheduleTimes): NextTime => {
-  const timesOfSpecs = specs.map(timesOfSpec);
-  return (afterMs) => {
-    const from = startAt === null ? afterMs : Math.max(afterMs, startAt - 1);
-    const candidates = timesOfSpecs.flatMap((nextTime) => nextTime(from) ?? []);
-    const next = candidates.length === 0 ? null : Math.min(...candidates);
-    return next !== null && next < Math.min(endAt ?? endOfTimesMs, endOfTimesMs) ? next : null;
-  };
-};
+export const nextTimeOf = (times: ScheduleTimes): NextTime => joinTimes(times.specs.map(timesOfSpec), times);
 
 /** The times from one (included) to another (not included), oldest first; at most so many. */
 export const timesBetween = (

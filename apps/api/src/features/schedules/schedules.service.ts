@@ -13,6 +13,7 @@ import {
   type SchedulePatch,
   type ScheduleQuery,
 } from '@spool/contracts';
+import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
 import { firstTimeAfterChange, scheduledThreadId } from '@spool/thread-engine';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
@@ -30,7 +31,6 @@ import {
   requireSharedThreads,
   mayRead,
 } from '../../shared/caller.js';
-import { issuesOfSpecs, warningsOfSpecs } from '../../shared/cron/schedule-checks.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
 import { hasExactNumber, parseExact, prepareExact } from '../../shared/exact-json.js';
 import { Refusals } from '../../shared/refusals.js';

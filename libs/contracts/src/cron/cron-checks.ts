@@ -1,5 +1,4 @@
 /** Finds cron expressions that mean something else than their author is likely to expect. */
-import { messageOf } from '../error-message.js';
 import { isSingleDate, parseExpression } from './cron.js';
 
 const form =
@@ -37,7 +36,7 @@ const findSyntaxIssue = (text: string): string | null => {
     if (parseExpression(text).firstFrom(0) === null)
       return 'This expression is never due, because the calendar has no such day.';
   } catch (error) {
-    const reason = messageOf(error).replace(/^\w+: /, '');
+    const reason = (error instanceof Error ? error.message : String(error)).replace(/^\w+: /, '');
     // The library's own count of fields allows a year.
     const isOfCount = /space separated parts|requires exactly/.test(reason);
     const what = isOfCount ? '' : `: ${reason.replace(/\.$/, '')}`;

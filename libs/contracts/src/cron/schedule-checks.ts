@@ -1,8 +1,13 @@
-import type { IntervalSpec, ScheduleSpec } from '@spool/contracts';
-import type { RequestIssue } from '../spool-error.js';
-import { secondMs } from '../time.js';
+import type { IntervalSpec, ScheduleSpec } from '../schedule.js';
 import { findCronIssue, findCronWarnings } from './cron-checks.js';
 import { findZoneIssue, findZoneWarnings } from './zone-checks.js';
+
+interface RequestIssue {
+  readonly path: string;
+  readonly message: string;
+}
+
+const secondMs = 1_000;
 
 /** Times of several specifications are at least a second apart when all of them are whole seconds. */
 const intervalIssues = ({ everyMs, anchor }: IntervalSpec, isAlone: boolean): RequestIssue[] => {

@@ -2,11 +2,12 @@
  * The times of cron expressions. croner matches an expression against the calendar. The changes of a zone's clock are
  * applied here, because croner treats them by the spelling of an expression, and loses a time in a gap at midnight.
  */
-import type { CronSpec } from '@spool/contracts';
-import type { NextTime } from '@spool/thread-engine';
 import { Cron, CronPattern } from 'croner';
-import { dayMs } from '../time.js';
+import type { CronSpec } from '../schedule.js';
 import { clockOf, findClockChange, type ZoneClock } from './zone-clock.js';
+
+/** The first time later than another, both in milliseconds since 1970; null after the last. */
+export type NextTime = (afterMs: number) => number | null;
 
 /** An expression without a zone. A local time is the reading of a clock, written as if it were UTC. */
 export interface Expression {
@@ -16,6 +17,7 @@ export interface Expression {
   readonly isPaced: boolean;
 }
 
+const dayMs = 86_400_000;
 const mode = '5-or-6-parts';
 const maxPacedGapMinutes = 20;
 

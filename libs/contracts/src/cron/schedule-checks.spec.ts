@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { scheduleSpecs } from '@spool/contracts';
+import { scheduleSpecs } from '../schedule.js';
 import { issuesOfSpecs, warningsOfSpecs } from './schedule-checks.js';
 
 describe('Specifications', () => {
