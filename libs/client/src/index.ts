@@ -13,6 +13,7 @@ export type {
 export type { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
 export type { Alerts } from './alerts.js';
 export type { DeadTasks, NewOperation, Operations } from './dead-tasks.js';
+export type { Declarations } from './declarations.js';
 export {
   NotSerializableError,
   SpoolConnectionError,

@@ -1,14 +1,17 @@
 import { ApiKeys, Audit, CurrentSession, Operators, Sessions } from './access.js';
 import { Alerts } from './alerts.js';
 import { DeadTasks, Operations } from './dead-tasks.js';
+import { applyDeclarations, type Declarations } from './declarations.js';
+import { fromDigits, positiveDuration } from './durations.js';
 import { Joins } from './joins.js';
+import { silentLogger } from './logger.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
 import { Search, Views } from './search.js';
 import { Tasks } from './tasks.js';
 import { Threads } from './threads.js';
-import { Transport, type SpoolClientOptions } from './transport.js';
+import { defaultTimeoutMs, Transport, type CallOptions, type SpoolClientOptions } from './transport.js';
 
 /**
  * The client of Spool's REST API, for Node 20 or later and for browsers.
@@ -75,6 +78,24 @@ export class SpoolClient {
     this.statistics = new Statistics(transport);
     this.events = new Events(transport);
     this.health = new Health(transport);
+  }
+
+  /**
+   * Creates the queues and schedules that are missing. In the others it changes only the settings that you name, so an
+   * operator's pause or rate limit stays. It deletes nothing. Several processes can call it at once. The API key needs
+   * the scopes `admin` and `read`.
+   *
+   * @throws {SpoolProblem} if Spool refuses a declaration. The declarations before it stay applied.
+   * @throws {SpoolTimeoutError} if Spool is down for the whole `timeoutMs`, which covers all declarations together.
+   * @see `docs/reference/queue-settings.md#declare-settings-in-code`
+   */
+  async declare(declarations: Declarations, options: CallOptions = {}): Promise<void> {
+    const { timeoutMs = defaultTimeoutMs, logger = silentLogger } = this.#options;
+    await applyDeclarations(this.child({ retry: false, json: 'text' }), declarations, {
+      ...options,
+      timeoutMs: positiveDuration('timeoutMs', fromDigits(options.timeoutMs ?? timeoutMs)),
+      logger,
+    });
   }
 
   /**

@@ -226,7 +226,7 @@ const parserOf = (json: SpoolClientOptions['json'] = 'values'): ((text: string) 
   throw new RangeError(`"json" must be "values" or "text", not ${JSON.stringify(json)}.`);
 };
 
-const defaultTimeoutMs = 30_000;
+export const defaultTimeoutMs = 30_000;
 
 /**
  * Makes the calls of the route catalogue. Responses are typed by the contract, and checked only as far as it takes to

@@ -117,7 +117,9 @@ describe('A Spool in memory', () => {
 
   it('names what it does not support, and the task that nobody takes', async () => {
     const { tasks, queues, schedules } = spool.client;
-    await expect(schedules.list()).rejects.toThrow('does not support listSchedules (GET /v1/schedules)');
+    await expect(schedules.preview({ specs: [] })).rejects.toThrow(
+      'does not support previewSchedule (POST /v1/schedule-preview)',
+    );
     await expect(queues.put('orders', { inheritPriority: true })).rejects.toThrow(
       'queue option "inheritPriority"',
     );

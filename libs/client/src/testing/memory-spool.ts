@@ -2,15 +2,19 @@ import { limits, queueConfiguration, queueName, type routes, type TaskDetail } f
 import { duration, fromDigits } from '../durations.js';
 import { sendableBody } from '../json.js';
 import { valueOf } from '../json-text.js';
+import type { Outbox } from '../outbox/outbox.js';
 import { SpoolClient } from '../spool-client.js';
 import type { BodyOf } from '../transport.js';
 import { wholeNumber } from '../worker/options.js';
 import { expireTasks } from './expiry.js';
 import { batchHandlers, closeJoins } from './joins.js';
 import { lapse, leaseHandlers, readyTasks } from './leases.js';
+import { MemoryOutbox } from './outbox.js';
 import { putQueue, queueHandlers, threadHandlers } from './queues.js';
 import { toDetail } from './responses.js';
 import { fetchOf, validate } from './router.js';
+import { nextRuns } from './schedule-runs.js';
+import { scheduleHandlers } from './schedules.js';
 import { Store, type TaskRecord } from './store.js';
 import { taskHandlers } from './tasks.js';
 
@@ -35,6 +39,9 @@ export interface DrainOptions {
 /** A worker that runs takes a ready task at once. */
 const untakenMs = 2_000;
 
+/** A schedule for every second would otherwise make a long advance seem to hang. */
+const maxRunsPerAdvance = 100_000;
+
 /**
  * A Spool in memory, for tests. The service's contracts validate its requests, and the service's engine decides order,
  * retries, holds and limits. Its clock stands still until {@link advance}. A call or an option that it lacks rejects
@@ -45,6 +52,11 @@ export class MemorySpool {
   readonly client: SpoolClient;
   /** Serves the REST API at any address, for code that creates its own client. */
   readonly fetch: typeof fetch;
+  /**
+   * An outbox that needs no database. It validates a task as any outbox does, and enqueues it at once, so no rollback
+   * takes it back. Any object serves as the transaction. If this Spool refuses the task, `enqueue` rejects.
+   */
+  readonly outbox: Outbox<object>;
   readonly #store: Store;
 
   /** Throws an Error for an invalid or unsupported configuration. */
@@ -61,6 +73,7 @@ export class MemorySpool {
       ...batchHandlers(store),
       ...leaseHandlers(store),
       ...threadHandlers(store),
+      ...scheduleHandlers(store),
       live: () => ({ status: 'ok' }),
       ready: () => ({ status: 'ok' }),
     });
@@ -71,6 +84,7 @@ export class MemorySpool {
         store.notify();
       });
     this.client = new SpoolClient({ url: 'http://spool.invalid', fetch: this.fetch, retry: false });
+    this.outbox = new MemoryOutbox(this.client);
   }
 
   /** The time of its clock. */
@@ -92,13 +106,21 @@ export class MemorySpool {
       }));
   }
 
-  /** Moves the clock by up to 400 days. Tasks become due or expire, holds end, and leases lapse, also those of running handlers. */
+  /**
+   * Moves the clock by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds end, and leases
+   * lapse, also those of running handlers. Throws a RangeError after 100,000 times of schedules.
+   */
   advance(durationMs: number): void {
     const store = this.#store;
     const endMs = store.nowMs + wholeNumber('durationMs', durationMs, [0, limits.delayMs]);
-    for (let next = this.#nextExpiry(); next !== undefined && next.atMs <= endMs; next = this.#nextExpiry()) {
+    let runs = 0;
+    for (let next = this.#nextEvent(); next !== undefined && next.atMs <= endMs; next = this.#nextEvent()) {
+      if ('isRun' in next && (runs += 1) > maxRunsPerAdvance)
+        throw new RangeError(
+          `Schedules are due more than ${maxRunsPerAdvance} times in this advance: pause the frequent ones first.`,
+        );
       store.nowMs = next.atMs;
-      next.expire();
+      next.act();
       this.#runJobs();
     }
     store.nowMs = endMs;
@@ -149,23 +171,25 @@ export class MemorySpool {
     return undefined;
   }
 
-  #nextExpiry() {
+  #nextEvent() {
     const store = this.#store;
     const leases = store.list().flatMap((task) => {
       const { lease } = task;
-      return lease === null ? [] : { atMs: lease.expiresAtMs, expire: () => lapse(store, { task, lease }) };
+      return lease === null ? [] : { atMs: lease.expiresAtMs, act: () => lapse(store, { task, lease }) };
     });
     const holds = [...store.threads.values()].flatMap((thread) => {
       const until = thread.hold?.until ?? null;
-      return until === null ? [] : { atMs: Date.parse(until), expire: () => store.setHold(thread, null) };
+      return until === null ? [] : { atMs: Date.parse(until), act: () => store.setHold(thread, null) };
     });
     const tasks = store
       .list()
       .flatMap(({ state, expiresAtMs: atMs }) =>
         state === 'ENQUEUED' && atMs !== null && atMs > store.nowMs
-          ? { atMs, expire: () => expireTasks(store) }
+          ? { atMs, act: () => expireTasks(store) }
           : [],
       );
-    return [...leases, ...holds, ...tasks].sort((left, right) => left.atMs - right.atMs)[0];
+    return [...leases, ...holds, ...tasks, ...nextRuns(store)].sort(
+      (left, right) => left.atMs - right.atMs,
+    )[0];
   }
 }

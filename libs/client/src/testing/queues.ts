@@ -1,5 +1,6 @@
 import {
   isLive,
+  mergeQueuePatch,
   queueConfiguration,
   type HoldRequest,
   type HoldResult,
@@ -9,7 +10,15 @@ import {
 } from '@spool/contracts';
 import { compareMembers } from '@spool/thread-engine';
 import { toQueue, toSummary } from './responses.js';
-import { pageOf, Refusal, requireSupported, type RouteHandlers } from './router.js';
+import {
+  checkPrecondition,
+  pageOf,
+  Refusal,
+  requireSupported,
+  Unsupported,
+  validate,
+  type RouteHandlers,
+} from './router.js';
 import { isoTime, type QueueRecord, type Store, type ThreadRecord } from './store.js';
 import { restart } from './tasks.js';
 
@@ -47,7 +56,27 @@ const checkConfiguration = (store: Store, name: string, configuration: QueueConf
       throw new Refusal(
         'validation_failed',
         `Dead tasks cannot go to "${target}": create it first, and avoid a cycle.`,
+        { errors: [{ path: '/deadLetter/queue', message: 'This queue is missing, or closes a cycle.' }] },
       );
+  }
+  const queue = store.queues.get(name);
+  if (
+    queue !== undefined &&
+    configuration.threadScope !== queue.configuration.threadScope &&
+    store.list(queue).some(({ state }) => isLive(state))
+  )
+    throw new Refusal('conflict', '"threadScope" can change only while the queue has no live tasks.');
+};
+
+const issuesOf = (store: Store, name: string, configuration: QueueConfiguration) => {
+  try {
+    checkConfiguration(store, name, configuration);
+    return [];
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return [
+      { code: error.code, path: error.facts.errors?.[0]?.path ?? '/threadScope', message: error.message },
+    ];
   }
 };
 
@@ -67,11 +96,6 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     buckets: new Map(),
     cancelledDequeues: new Set(),
   };
-  if (
-    configuration.threadScope !== queue.configuration.threadScope &&
-    store.list(queue).some(({ state }) => isLive(state))
-  )
-    throw new Refusal('conflict', '"threadScope" can change only while the queue has no live tasks.');
   store.queues.set(
     name,
     Object.assign(queue, { configuration, version: queue.version + 1, updatedAtMs: nowMs }),
@@ -84,7 +108,19 @@ export const queueHandlers = (store: Store): RouteHandlers => {
   const setPause = (name: string, pause: QueueRecord['pause']) =>
     toQueue(store, Object.assign(store.queue(name), { pause }));
   return {
-    putQueue: ({ params, body }) => toQueue(store, putQueue(store, params.queue, body)),
+    putQueue: ({ params, body, isOnlyCreate }) => {
+      checkPrecondition('queue', isOnlyCreate && store.queues.has(params.queue));
+      return toQueue(store, putQueue(store, params.queue, body));
+    },
+    patchQueue: ({ params, body }) => {
+      const merged = mergeQueuePatch(store.queue(params.queue).configuration, body);
+      return toQueue(store, putQueue(store, params.queue, validate(queueConfiguration, merged)));
+    },
+    checkQueue: ({ params, body: { configuration, assumedQueues } }) => {
+      if (configuration === null || assumedQueues.length > 0)
+        throw new Unsupported('the check of a deletion, or with "assumedQueues"');
+      return { issues: issuesOf(store, params.queue, configuration), warnings: [], unchangedSecrets: [] };
+    },
     getQueue: ({ params }) => ({ ...toQueue(store, store.queue(params.queue)), unhandledTypes: [] }),
     listQueues: ({ query }) =>
       pageOf(

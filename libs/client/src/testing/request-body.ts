@@ -53,7 +53,8 @@ export const findTextIssue = (text: string, headers: Headers): Issue | null => {
   );
 };
 
-const prepareExact = (data: string): PreparedJson =>
+/** A stored or an exact JSON text as the schemas take it. */
+export const prepareExact = (data: string): PreparedJson =>
   new PreparedJson(
     JSON.parse(withoutExactNumbers(data)),
     () => JsonText.from(new JsonText(data).parseExact()).text,

@@ -25,6 +25,7 @@ const basicsOf = ({
   priority: fields.priority,
   limitKey: fields.limitKey ?? undefined,
   tags: fields.tags?.length === 0 ? undefined : fields.tags,
+  schedule: links.schedule,
   followsFrom: links.followsFrom,
   joinId: links.joinId,
   join: links.join,

@@ -43,6 +43,11 @@ export const requireSupported = (kind: string, given: object, supported: readonl
   if (name !== undefined) throw new Unsupported(`the ${kind} "${name}"`);
 };
 
+/** Refuses a request with `If-None-Match: *` whose name is taken. */
+export const checkPrecondition = (noun: string, isViolated: boolean): void => {
+  if (isViolated) throw new Refusal('precondition_failed', `The ${noun} exists already.`);
+};
+
 /** A page of the items whose members equal the filters of the query. `positionOf` ascends along the list. */
 export const pageOf = <Item extends Readonly<Record<string, unknown>>>(
   items: readonly Item[],
@@ -67,6 +72,7 @@ type RequestOf<Called> = { readonly [Name in Part & keyof Called]: z.output<Call
   readonly signal: AbortSignal | null;
   readonly idempotencyKey: string | null;
   readonly dequeueId: string | null;
+  readonly isOnlyCreate: boolean;
   readonly usesQueueTimeout: boolean;
 };
 
@@ -112,7 +118,10 @@ const dispatch = async (
   const { name, route, pattern } = found;
   const handle = handlers[name as keyof Routes] as ((request: object) => unknown) | undefined;
   if (handle === undefined) throw new Unsupported(`${name} (${route.method} ${route.path})`);
-  const header = ['if-match', 'if-none-match'].find((one) => request.headers.has(one));
+  const isOnlyCreate = route.method === 'PUT' && request.headers.get('if-none-match') === '*';
+  const header = ['if-match', ...(isOnlyCreate ? [] : ['if-none-match'])].find((one) =>
+    request.headers.has(one),
+  );
   if (header !== undefined) throw new Unsupported(`the header "${header}"`);
   const text = await request.text();
   const issue = findTextIssue(text, request.headers);
@@ -129,6 +138,7 @@ const dispatch = async (
     query: parse('query', Object.fromEntries(searchParams)),
     body: parse('body', parseBody(text, request.headers)),
     signal,
+    isOnlyCreate,
     idempotencyKey: request.headers.get('idempotency-key'),
     dequeueId: validate(dequeueId.nullable(), request.headers.get(dequeueIdHeader)),
     usesQueueTimeout: request.headers.get(keepaliveTimeoutHeader) === 'queue',

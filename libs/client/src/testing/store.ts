@@ -3,6 +3,8 @@ import {
   type JoinCounts,
   type NewTask,
   type QueueConfiguration,
+  type RunOutcome,
+  type ScheduleConfiguration,
   type TaskAttempt,
   type TaskError,
   type TaskLog,
@@ -79,7 +81,14 @@ export interface TaskRecord {
   readonly outcomeByToken: Map<string, SettledOutcome>;
   readonly links: Pick<
     TaskSummary,
-    'restartedFrom' | 'restartedAs' | 'forwardedAs' | 'deadLetter' | 'followsFrom' | 'joinId' | 'join'
+    | 'restartedFrom'
+    | 'restartedAs'
+    | 'forwardedAs'
+    | 'deadLetter'
+    | 'followsFrom'
+    | 'joinId'
+    | 'join'
+    | 'schedule'
   >;
   fields: NewTask & { readonly maxAttempts: number; readonly priority: number };
   state: TaskState;
@@ -115,6 +124,29 @@ export interface JoinRecord {
   end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
 }
 
+/** What became of one time of a schedule. */
+export interface RunRecord {
+  readonly dueAtMs: number;
+  readonly outcome: RunOutcome;
+  readonly taskId: string | null;
+}
+
+/** A schedule with its latest runs. */
+export interface ScheduleRecord {
+  readonly name: string;
+  readonly configuration: Omit<ScheduleConfiguration, 'paused' | 'note'>;
+  readonly pause: { readonly note: string | null } | null;
+  readonly version: number;
+  readonly createdAtMs: number;
+  readonly updatedAtMs: number;
+  /** Its first undecided time. */
+  nextAtMs: number | null;
+  /** Newest first. */
+  runs: RunRecord[];
+  /** The last two of its tasks, which decide an overlap (R17). */
+  taskIds: string[];
+}
+
 /** Whether a task has died, and its queue has retained it. */
 export const isInDlq = ({ state, end }: TaskRecord): boolean =>
   state === 'DEAD' && end !== null && end.keptUntilMs > end.atMs;
@@ -128,6 +160,7 @@ export class Store {
   readonly threads = new Map<string, ThreadRecord>();
   readonly tasks = new Map<string, TaskRecord>();
   readonly joins = new Map<string, JoinRecord>();
+  readonly schedules = new Map<string, ScheduleRecord>();
   readonly enqueuesByKey = new Map<string, { readonly request: string; readonly response: unknown }>();
   readonly #waiting = new Set<() => void>();
   #lastId = 0;

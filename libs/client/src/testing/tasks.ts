@@ -259,14 +259,14 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     dead.thread?.hold?.deadTaskId === id
       ? scheduleRetryInFront(requestedAtMs, dead, store.nowMs)
       : scheduleRestart(requestedAtMs, store.nowMs);
-  const { followsFrom, join, deadLetter } = dead.links;
+  const { followsFrom, join, deadLetter, schedule } = dead.links;
   dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
   dead.links.restartedAs = insert(
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
-    { restartedFrom: id, followsFrom, join, deadLetter, joinId: store.openJoinOf(dead)?.id },
+    { restartedFrom: id, followsFrom, join, deadLetter, schedule, joinId: store.openJoinOf(dead)?.id },
   ).id;
   return dead.links.restartedAs;
 };
@@ -303,6 +303,11 @@ export const newestFirst = ({ id }: { readonly id: string }): number => -Number(
 const listed = (store: Store, queue: string | undefined) =>
   store.list(queue === undefined ? undefined : store.queue(queue)).reverse();
 
+const hasTag =
+  (tag: string | undefined) =>
+  ({ fields }: TaskRecord): boolean =>
+    tag === undefined || fields.tags?.includes(tag) === true;
+
 /** The routes of tasks for producers and operators. */
 export const taskHandlers = (store: Store): RouteHandlers => ({
   enqueueTask: ({ params, body, idempotencyKey }) =>
@@ -314,8 +319,10 @@ export const taskHandlers = (store: Store): RouteHandlers => ({
   getTask: async ({ params: { id }, query: { waitMs = 0 }, signal }) =>
     toDetail(store, waitMs === 0 ? store.task(id) : await awaitEnd(store, id, waitMs, signal)),
   getTaskLog: ({ params }) => store.task(params.id).log,
-  listTasks: ({ query: { expired, ...query } }) => {
-    const tasks = listed(store, query.queue).map((task) => toSummary(store, task));
+  listTasks: ({ query: { expired, tag, ...query } }) => {
+    const tasks = listed(store, query.queue)
+      .filter(hasTag(tag))
+      .map((task) => toSummary(store, task));
     return pageOf(
       tasks.filter((task) => expired === undefined || expired === (task.expired ?? false)),
       query,

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, type CallMiddleware } from '@spool/client';
 import { mysql2Driver, Outbox, typeOrmDriver } from '@spool/client/outbox';
+import { MemorySpool } from '@spool/client/testing';
 import { placeOrder } from '@spool/examples/place-order.js';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
 import { createPool } from 'mysql2/promise';
@@ -45,6 +46,27 @@ const typesIn = async (threadId: string): Promise<unknown[]> => {
 };
 
 const untilRelayed = () => until('an empty outbox', async () => (await shop().outbox.status()).pending === 0);
+
+describe('The outbox of a MemorySpool', () => {
+  it('refuses, deduplicates and delivers as an outbox with a relay does', async () => {
+    const [queue, memory] = [await makeQueue(), new MemorySpool()];
+    await memory.client.queues.put(queue, { dedupWindowMs: 0 });
+    const play = async ({ outbox, client }, transaction: object) => {
+      const task = { payload: { order: 7 }, dedupKey: 'once', tags: ['reminder'], delayMs: 60_000 };
+      for (const one of [task, task, { payload: 2, type: 'other' }])
+        await outbox.enqueue(transaction, queue, one);
+      await expect(outbox.enqueue(transaction, queue, { ...task, priority: -1 })).rejects.toThrow(TypeError);
+      await outbox.relay({ client }).flush();
+      const { items } = await client.tasks.list({ queue });
+      const stored = await Promise.all(items.map(({ id }) => client.tasks.get(id)));
+      return [
+        await outbox.status(),
+        stored.map(({ payload, type, tags, phase }) => ({ payload, type, tags, phase })),
+      ];
+    };
+    expect(await play(memory, {})).toEqual(await play(shop(), shop().pool));
+  });
+});
 
 describe('An outbox', () => {
   it('relays what was committed, past an open transaction, and nothing that was rolled back', async () => {

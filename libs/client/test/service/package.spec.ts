@@ -172,7 +172,57 @@ const play = async (spoolClient: SpoolClient, queue: string, configuration: Para
   return comparable(responses);
 };
 
+/** Plays the story of a schedule, whose own times lie far ahead. */
+const playSchedule = async ({ queues, schedules, tasks, deadTasks }: SpoolClient, queue: string) => {
+  const responses: unknown[] = [];
+  const note = async (call: Promise<unknown>) =>
+    responses.push(await call.catch((error: SpoolProblem) => error.code));
+  const task = { type: 'report', payload: { format: 'pdf' }, tags: ['nightly'], maxAttempts: 1 };
+  const specs = [{ cron: '30 2 */2 * MON', timeZone: 'Europe/Berlin' }];
+  const settings = { queue, task, specs, startAt: '2100-03-28T00:00:00Z', overlap: 'queue' } as const;
+  const condition = { onlyCreate: true } as const;
+  const die = async () => {
+    const { tasks: taken } = await tasks.dequeue(queue, { workerId: 'w' });
+    await tasks.failBatch(taken.map(({ id, leaseToken }) => ({ id, leaseToken, error: { message: 'No.' } })));
+    responses.push(taken);
+    return taken.map(({ id }) => id);
+  };
+
+  await note(schedules.put(queue, settings));
+  for (const maxAttempts of [2, 3]) await note(queues.put(queue, { maxAttempts }, { condition }));
+  await note(queues.patch(queue, { backoff: { initialMs: 7 }, limits: { maxInProgress: 5 } }));
+  await note(queues.check(queue, { configuration: {} }));
+  await note(schedules.put(queue, { ...settings, specs: [{ cron: '0 0 30 2 *' }] }));
+  for (const jitterMs of [1, 2]) await note(schedules.put(queue, { ...settings, jitterMs }, { condition }));
+  responses.push((await schedules.get(queue)).nextAt);
+  await note(schedules.check(queue, { configuration: settings }));
+  await note(schedules.pause(queue, { note: 'Audit' }));
+  await note(schedules.patch(queue, { task: { priority: 2 }, specs: [{ everyMs: 60_000 }] }));
+  await note(schedules.resume(queue));
+  await note(schedules.trigger(queue));
+  await note(deadTasks.restart({ ids: await die() }));
+  await queues.put(`${queue}-dead`);
+  await queues.patch(queue, { deadLetter: { mode: 'forward', queue: `${queue}-dead` } });
+  await die();
+  await note(tasks.list({ queue: `${queue}-dead` }));
+  await note(schedules.listRuns(queue));
+  await note(schedules.list({ queue }));
+  await tasks.enqueue(queue, { payload: 1, tags: ['other', 'reminder-7'], delayMs: 3_600_000 });
+  for (const tag of ['reminder-7', 'reminder', 'REMINDER-7', 'nightly'])
+    await note(tasks.list({ queue, tag, state: 'ENQUEUED' }));
+  await note(schedules.delete(queue));
+  await note(schedules.get(queue));
+  return comparable(responses);
+};
+
 describe('The Spool in memory', () => {
+  it('responds as the service does to schedules, patches and tags', async () => {
+    const queue = freshName('story');
+    expect(await playSchedule(new MemorySpool().client, queue)).toEqual(
+      await playSchedule(makeClient(), queue),
+    );
+  });
+
   it.each<Parameters<Queues['put']>[1]>([
     {},
     { retryOrder: 'block', onDeath: 'hold' },

@@ -1,0 +1,30 @@
+/** Compares declared settings with those of a stored queue or schedule. */
+import { scheduleSpecs } from '@spool/contracts';
+import { isRecord, sendableBody } from './json.js';
+import { parseKeepingPayloads, serialize } from './json-text.js';
+
+/** A spec without a time zone or an anchor has the default, and not the stored one. */
+const withDefaults = (specs: unknown): unknown => scheduleSpecs.safeParse(specs).data ?? specs;
+
+/** The text by which a value is compared as a whole. */
+const textOf = (pointer: string, value: unknown): string => {
+  if (pointer === '/task/payload') return serialize({ payload: value }).text;
+  if (pointer === '/specs') return JSON.stringify(withDefaults(value));
+  if (/^\/\w+At$/.test(pointer) && typeof value === 'string') return String(Date.parse(value));
+  // Responses leave out an empty list.
+  return JSON.stringify(Array.isArray(value) && value.length === 0 ? null : (value ?? null));
+};
+
+const differencesAt = (pointer: string, wanted: unknown, stored: unknown): string[] => {
+  if (pointer === '/task/payload' || Array.isArray(wanted) || !isRecord(wanted) || !isRecord(stored))
+    return textOf(pointer, wanted) === textOf(pointer, stored) ? [] : [pointer];
+  return Object.entries(wanted).flatMap(([name, member]) =>
+    differencesAt(`${pointer}/${name}`, member, stored[name]),
+  );
+};
+
+/** The JSON Pointers of the wanted values that are not the stored ones. */
+export const differences = (wanted: unknown, stored: object): string[] => {
+  const sent = serialize(sendableBody(wanted, false, '', () => undefined));
+  return differencesAt('', parseKeepingPayloads(sent.text), stored);
+};

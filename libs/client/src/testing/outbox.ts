@@ -1,0 +1,24 @@
+import { parseKeepingPayloads } from '../json-text.js';
+import { Outbox } from '../outbox/outbox.js';
+import type { OutboxStatus } from '../outbox/table.js';
+import type { SpoolClient } from '../spool-client.js';
+import type { NewTask } from '../tasks.js';
+
+/** An outbox without a database. It sends each row instead of storing it, so its table is always empty. */
+export class MemoryOutbox extends Outbox<object> {
+  constructor(client: SpoolClient) {
+    super({
+      dialect: 'mysql',
+      read: () => Promise.resolve([]),
+      // Only the insert of a row has values.
+      write: async (_statement, [queue, _threadId, text]) => {
+        if (typeof queue === 'string' && typeof text === 'string')
+          await client.tasks.enqueue(queue, parseKeepingPayloads(text) as NewTask);
+      },
+    });
+  }
+
+  override status(): Promise<OutboxStatus> {
+    return Promise.resolve({ pending: 0, refused: 0, oldestAgeMs: 0 });
+  }
+}

@@ -1,0 +1,154 @@
+import {
+  scheduleConfiguration,
+  withComparableNumbers,
+  type Schedule,
+  type ScheduleConfiguration,
+  type SchedulePatch,
+  type ScheduleRun,
+} from '@spool/contracts';
+import { issuesOfSpecs, warningsOfSpecs } from '@spool/contracts/cron';
+import { JsonText } from '../json-text.js';
+import { prepareExact } from './request-body.js';
+import { checkPrecondition, pageOf, Refusal, validate, type RouteHandlers } from './router.js';
+import { nextTimeOf, trigger } from './schedule-runs.js';
+import { isoTime, type RunRecord, type ScheduleRecord, type Store } from './store.js';
+import { oncePerKey } from './tasks.js';
+
+const latestRuns = 5;
+
+const configurationOut = ({ specs, startAt, endAt, task, ...rest }: ScheduleRecord['configuration']) => ({
+  ...rest,
+  task: { ...task, payload: new JsonText(task.payload) },
+  specs: specs.map((spec) => ('cron' in spec ? spec : { ...spec, anchor: isoTime(spec.anchor) })),
+  startAt: startAt === null ? null : isoTime(startAt),
+  endAt: endAt === null ? null : isoTime(endAt),
+});
+
+const toSchedule = (schedule: ScheduleRecord): Schedule => ({
+  name: schedule.name,
+  ...configurationOut(schedule.configuration),
+  paused: schedule.pause !== null,
+  note: schedule.pause?.note ?? null,
+  version: schedule.version,
+  createdAt: isoTime(schedule.createdAtMs),
+  updatedAt: isoTime(schedule.updatedAtMs),
+  nextAt: schedule.nextAtMs === null ? null : isoTime(schedule.nextAtMs),
+  lastRuns: schedule.runs
+    .slice(0, latestRuns)
+    .map(({ dueAtMs, outcome }) => ({ dueAt: isoTime(dueAtMs), outcome })),
+  ...warningsOfSpecs(schedule.configuration.specs),
+});
+
+const toRun = (store: Store, { dueAtMs, outcome, taskId }: RunRecord): ScheduleRun => ({
+  dueAt: isoTime(dueAtMs),
+  outcome,
+  taskId,
+  taskState: (taskId === null ? undefined : store.find(taskId)?.state) ?? null,
+});
+
+const find = (store: Store, name: string): ScheduleRecord => {
+  const schedule = store.schedules.get(name);
+  if (schedule === undefined) throw new Refusal('schedule_not_found', `There is no schedule "${name}".`);
+  return schedule;
+};
+
+const checkConfiguration = (store: Store, { specs, queue }: ScheduleConfiguration): void => {
+  const errors = issuesOfSpecs(specs);
+  const detail = errors.map(({ path, message }) => `${path}: ${message}`).join(' ');
+  if (errors.length > 0) throw new Refusal('validation_failed', detail, { errors });
+  store.queue(queue);
+};
+
+/** A configuration that does not mention the pause leaves it as it is. */
+const put = (store: Store, name: string, given: ScheduleConfiguration): ScheduleRecord => {
+  const { nowMs } = store;
+  const current = store.schedules.get(name);
+  const before = current?.pause ?? null;
+  const { paused = before !== null, note = before?.note ?? null, ...configuration } = given;
+  const nextTime = nextTimeOf(configuration);
+  // A time that still waits for its jitter stays, if the new specs have it too.
+  const undecidedAtMs = Math.min(current?.nextAtMs ?? Infinity, nowMs + 1);
+  const isKept = nextTime(undecidedAtMs - 1) === undecidedAtMs;
+  const schedule: ScheduleRecord = {
+    name,
+    createdAtMs: nowMs,
+    runs: [],
+    taskIds: [],
+    ...current,
+    configuration,
+    version: (current?.version ?? 0) + 1,
+    updatedAtMs: nowMs,
+    pause: paused ? { note } : null,
+    nextAtMs: paused ? null : nextTime(isKept ? undecidedAtMs - 1 : nowMs),
+  };
+  store.schedules.set(name, schedule);
+  return schedule;
+};
+
+const merge = ({ configuration }: ScheduleRecord, { task, ...others }: SchedulePatch) => {
+  const current = configurationOut(configuration);
+  const payload = prepareExact(configuration.task.payload);
+  return validate(scheduleConfiguration, {
+    ...current,
+    ...others,
+    task: { ...current.task, payload, ...task },
+  });
+};
+
+/** The routes of schedules. */
+export const scheduleHandlers = (store: Store): RouteHandlers => {
+  const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) =>
+    toSchedule(put(store, name, { ...find(store, name).configuration, ...pause }));
+  return {
+    putSchedule: ({ params: { name }, body, isOnlyCreate }) => {
+      checkConfiguration(store, body);
+      checkPrecondition('schedule', isOnlyCreate && store.schedules.has(name));
+      return toSchedule(put(store, name, body));
+    },
+    patchSchedule: ({ params: { name }, body }) => {
+      const configuration = merge(find(store, name), body);
+      checkConfiguration(store, configuration);
+      return toSchedule(put(store, name, configuration));
+    },
+    checkSchedule: ({ params, body: { configuration, assumedThreadScope } }) => {
+      const { specs, queue, task } = configuration;
+      const issues = [
+        ...issuesOfSpecs(specs).map((issue) => ({ code: 'validation_failed' as const, ...issue })),
+        ...(store.queues.has(queue) || assumedThreadScope !== undefined
+          ? []
+          : [{ code: 'queue_not_found' as const, path: '/queue', message: `There is no queue "${queue}".` }]),
+      ];
+      const stored = store.schedules.get(params.name)?.configuration.task.payload;
+      const isSame =
+        stored !== undefined && withComparableNumbers(stored) === withComparableNumbers(task.payload);
+      const warnings = issues.length === 0 ? (warningsOfSpecs(specs).warnings ?? []) : [];
+      return { issues, warnings, unchangedSecrets: isSame ? ['/task/payload'] : [] };
+    },
+    getSchedule: ({ params }) => toSchedule(find(store, params.name)),
+    listSchedules: ({ query }) => {
+      if (query.queue !== undefined) store.queue(query.queue);
+      const names = [...store.schedules.keys()].sort();
+      return pageOf(
+        names.map((name) => toSchedule(find(store, name))),
+        query,
+        ['queue'],
+      );
+    },
+    listScheduleRuns: ({ params, query }) => {
+      const runs = find(store, params.name).runs;
+      return pageOf(
+        runs.map((run) => toRun(store, run)),
+        query,
+        [],
+        ({ dueAt }) => -Date.parse(dueAt),
+      );
+    },
+    pauseSchedule: ({ params, body }) => setPause(params.name, { paused: true, note: body.note ?? null }),
+    resumeSchedule: ({ params }) => setPause(params.name, { paused: false }),
+    triggerSchedule: ({ params: { name }, idempotencyKey }) =>
+      oncePerKey(store, idempotencyKey, ['trigger', name], () =>
+        toRun(store, trigger(store, find(store, name))),
+      ),
+    deleteSchedule: ({ params }) => void store.schedules.delete(find(store, params.name).name),
+  };
+};

@@ -1,0 +1,121 @@
+import { describe, expect, it } from '@jest/globals';
+import { JsonText, SpoolClient, SpoolTimeoutError, type Declarations } from '@spool/client';
+import { MemorySpool } from '@spool/client/testing';
+import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+
+const spool = setUpSpool();
+const makeClient = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
+const specs = [{ cron: '30 2 1 1 *', timeZone: 'Europe/Berlin' }];
+
+describe.each([
+  ['the service', makeClient],
+  ['MemorySpool', () => new MemorySpool().client],
+])('Declarations on %s', (_name, connect) => {
+  const setUp = () => {
+    const name = freshName('shop');
+    const declared = (queue = {}, schedule = {}): Declarations => ({
+      queues: { [name]: { maxAttempts: 3, ...queue } },
+      schedules: { [name]: { queue: name, task: { payload: { a: 1, b: 2 } }, specs, ...schedule } },
+    });
+    return { client: connect(), name, declared };
+  };
+
+  it('change what they name, and keep what an operator has set', async () => {
+    const { client, name, declared } = setUp();
+    await client.declare(declared());
+    await client.queues.patch(name, { limits: { rate: { tasks: 5, perMs: 1_000 } } });
+    await client.queues.pause(name);
+    await client.schedules.patch(name, { jitterMs: 7 });
+    await client.schedules.pause(name, { note: 'Audit' });
+    await client.declare(declared({ maxAttempts: 4, limits: { rate: { burst: 2 } } }, { overlap: 'queue' }));
+    expect(await client.queues.get(name)).toMatchObject({
+      maxAttempts: 4,
+      paused: true,
+      limits: { rate: { tasks: 5, burst: 2 } },
+    });
+    expect(await client.schedules.get(name)).toMatchObject({ overlap: 'queue', jitterMs: 7, note: 'Audit' });
+  });
+
+  it('write once for three replicas that start at once, and not again at a restart', async () => {
+    const { client, name, declared } = setUp();
+    const all = declared(
+      {
+        deadLetter: { mode: 'forward', queue: `${name}-dead` },
+        retention: { deadMs: Infinity },
+        ttlMs: null,
+      },
+      {
+        specs: [{ cron: '@yearly' }, { everyMs: 86_400_000, anchor: new Date(0) }],
+        startAt: '2100-01-01T01:00:00+01:00',
+        task: { payload: new JsonText('{"total":19.90}'), tags: [] },
+      },
+    );
+    const declare = () => client.declare({ ...all, queues: { ...all.queues, [`${name}-dead`]: {} } });
+    await Promise.all([declare(), declare(), declare()]);
+    await declare();
+    expect([await client.queues.get(name), await client.schedules.get(name)]).toMatchObject([
+      { version: 1 },
+      { version: 1 },
+    ]);
+  });
+
+  it('notice a member that has left the payload, and a time zone that has left a spec', async () => {
+    const { client, name, declared } = setUp();
+    await client.declare(declared());
+    await client.declare(declared({}, { task: { payload: { a: 1 } } }));
+    expect((await client.schedules.get(name)).task.payload).toEqual({ a: 1 });
+    await client.declare(declared({}, { task: { payload: { a: 1 } }, specs: [{ cron: specs[0].cron }] }));
+    expect((await client.schedules.get(name)).specs).toMatchObject([{ timeZone: 'UTC' }]);
+  });
+
+  it('name what is wrong, also for a queue that exists', async () => {
+    const { client, name, declared } = setUp();
+    await expect(client.declare(declared({}, { specs: [{ cron: '61 * * * *' }] }))).rejects.toThrow(
+      `Cannot declare the schedule "${name}".`,
+    );
+    await expect(client.declare(declared({ maxAtempts: 1 }))).rejects.toMatchObject({
+      code: 'validation_failed',
+    });
+    await expect(client.declare({ queue: {} })).rejects.toThrow('but no "queue"');
+    await expect(client.declare({ queues: [name] })).rejects.toThrow('by name');
+  });
+});
+
+describe('Declarations', () => {
+  it('leave a secret header alone until it changes', async () => {
+    const [client, name] = [makeClient(), freshName('pushed')];
+    const versionWith = async (token: string) => {
+      await client.declare({
+        queues: { [name]: { push: { url: spool.url, headers: { 'X-Token': token } } } },
+      });
+      return (await client.queues.get(name)).version;
+    };
+    expect([await versionWith('a'), await versionWith('a'), await versionWith('b')]).toEqual([1, 1, 2]);
+  });
+
+  it('name the scopes that the key lacks', async () => {
+    const { secret } = await makeClient().apiKeys.create({ name: freshName('reader'), scopes: ['read'] });
+    await expect(
+      makeClient()
+        .child({ apiKey: secret })
+        .declare({ queues: { any: {} } }),
+    ).rejects.toThrow('scopes admin and read');
+  });
+
+  it('wait for an outage to end, but only until the timeout', async () => {
+    const memory = new MemorySpool();
+    let failures = Infinity;
+    const client = memory.client.child({
+      fetch: async (...request) => {
+        const response = await memory.fetch(...request);
+        return request[1]?.method === 'PUT' && (failures -= 1) >= 0
+          ? new Response('', { status: 503 })
+          : response;
+      },
+    });
+    await expect(client.declare({ queues: { a: {} } }, { timeoutMs: 50 })).rejects.toThrow(SpoolTimeoutError);
+    failures = 2;
+    await client.declare({ queues: { b: {} } });
+    expect(await client.queues.get('b')).toMatchObject({ version: 1 });
+  });
+});
