@@ -6,18 +6,38 @@ import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-const installed = ['@spool/client', 'spool/client'];
+/** The entries of the client: the path after the name of a package, the built module, and the module that stands for it. */
+const entries = [
+  { subpath: '', built: 'index.js', name: 'client' },
+  { subpath: '/outbox', built: 'outbox/index.js', name: 'client-outbox' },
+  { subpath: '/testing', built: 'testing/memory-spool.js', name: 'client-testing' },
+];
 
-/** @param {(name: string) => string} load @param {string} copy */
-const firstThatLoads = (load, copy) =>
+/** @param {(name: string) => string} load @param {string[]} installed @param {string} copy */
+const firstThatLoads = (load, installed, copy) =>
   [
     ...installed.map((name) => `  try {\n    return ${load(name)};\n  } catch {}`),
     `  return ${load(copy)};`,
   ].join('\n');
 
 /** Of several `export *` with the same names, TypeScript takes the first that it finds, and reports the others. */
-const declarations = (/** @type {string} */ copy) =>
-  [...installed, copy].map((name) => `// @ts-ignore\nexport * from '${name}';\n`).join('');
+const declarations = (/** @type {string[]} */ modules) =>
+  modules.map((name) => `// @ts-ignore\nexport * from '${name}';\n`).join('');
+
+/** @param {(typeof entries)[number]} entry @param {string} client the project of the client, built */
+async function filesOf({ subpath, built, name }, client) {
+  const installed = [`@spool/client${subpath}`, `spool/client${subpath}`];
+  const names = Object.keys(
+    /** @type {object} */ (await import(pathToFileURL(path.join(client, 'dist', built)).href)),
+  );
+  const [esm, cjs] = [`../embedded/${built}`, `../../embedded/cjs/${built}`];
+  return {
+    [`${name}.js`]: `async function load() {\n${firstThatLoads((from) => `await import('${from}')`, installed, esm)}\n}\nexport const { ${names.join(', ')} } = await load();\n`,
+    [`cjs/${name}.js`]: `function load() {\n${firstThatLoads((from) => `require('${from}')`, installed, cjs)}\n}\nconst client = load();\n${names.map((one) => `exports.${one} = client.${one};\n`).join('')}`,
+    [`${name}.d.ts`]: declarations([...installed, esm]),
+    [`cjs/${name}.d.ts`]: declarations([...installed, cjs]),
+  };
+}
 
 /**
  * @param {string} folder the contents of the tarball
@@ -28,23 +48,18 @@ export async function embedClient(folder, client) {
   for (const name of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
     if (!/\.(js|d\.ts)$/.test(name)) continue;
     const file = path.join(dist, name);
-    writeFileSync(
-      file,
-      readFileSync(file, 'utf8').replaceAll(/(?<=['"])@spool\/client(?=['"])/g, './client.js'),
-    );
+    let text = readFileSync(file, 'utf8');
+    for (const entry of entries)
+      text = text.replaceAll(
+        new RegExp(`(?<=['"])@spool/client${entry.subpath}(?=['"])`, 'g'),
+        `./${entry.name}.js`,
+      );
+    writeFileSync(file, text);
   }
   cpSync(path.join(client, 'dist'), path.join(folder, 'embedded'), { recursive: true });
-  const names = Object.keys(
-    /** @type {object} */ (await import(pathToFileURL(path.join(client, 'dist/index.js')).href)),
-  );
-  const [esm, cjs] = ['../embedded/index.js', '../../embedded/cjs/index.js'];
-  const files = {
-    'client.js': `async function load() {\n${firstThatLoads((name) => `await import('${name}')`, esm)}\n}\nexport const { ${names.join(', ')} } = await load();\n`,
-    'cjs/client.js': `function load() {\n${firstThatLoads((name) => `require('${name}')`, cjs)}\n}\nconst client = load();\n${names.map((name) => `exports.${name} = client.${name};\n`).join('')}`,
-    'client.d.ts': declarations(esm),
-    'cjs/client.d.ts': declarations(cjs),
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(dist, name), text);
+  for (const entry of entries)
+    for (const [name, text] of Object.entries(await filesOf(entry, client)))
+      writeFileSync(path.join(dist, name), text);
 }
 
 /**
@@ -57,9 +72,18 @@ export const withEmbeddedClient = (manifest, { dependencies }) => ({
   files: [...manifest.files, 'embedded'],
   exports: {
     ...manifest.exports,
-    './client': { import: './dist/client.js', require: './dist/cjs/client.js' },
+    ...Object.fromEntries(
+      entries.map(({ subpath, name }) => [
+        `./client${subpath}`,
+        { import: `./dist/${name}.js`, require: `./dist/cjs/${name}.js` },
+      ]),
+    ),
   },
-  typesVersions: { '*': { client: ['./dist/cjs/client.d.ts'] } },
+  typesVersions: {
+    '*': Object.fromEntries(
+      entries.map(({ subpath, name }) => [`client${subpath}`, [`./dist/cjs/${name}.d.ts`]]),
+    ),
+  },
   dependencies,
   peerDependenciesMeta: { '@spool/client': { optional: true } },
 });

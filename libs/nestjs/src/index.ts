@@ -7,6 +7,7 @@ export {
   type ProcessorOptions,
 } from './decorators.js';
 export { SpoolHealthIndicator, type SpoolHealth } from './health-indicator.js';
-export type { SpoolModuleOptions } from './module-options.js';
+export type { SpoolModuleOptions, SpoolOutboxOptions } from './module-options.js';
+export { SpoolOutbox } from './outbox.js';
 export { SpoolModule, type QueueRegistration } from './spool-module.js';
 export { SpoolWorkers } from './workers.js';

@@ -1,9 +1,11 @@
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { defineJobs, SpoolClient, type Queues } from '@spool/client';
+import { SpoolDeclarations } from './declarations.js';
 import { getQueueToken } from './decorators.js';
 import { SpoolHealthIndicator } from './health-indicator.js';
 import { ConfigurableModule, optionsToken, type SpoolModuleOptions } from './module-options.js';
+import { outboxProvider, SpoolOutbox, SpoolRelay } from './outbox.js';
 import { SpoolWorkers } from './workers.js';
 
 /** A queue to inject. */
@@ -11,7 +13,10 @@ export interface QueueRegistration {
   readonly name: string;
   /** The result of `defineJobs`. Without it, the queue takes any type and payload. */
   readonly jobs?: { queue(client: SpoolClient, name: string): object };
-  /** Creates the queue at the start, or replaces its configuration. The key needs the scope `admin`. */
+  /**
+   * Creates the queue at each start, or replaces all its settings, also those that an operator has made. The module's
+   * option `declare` keeps those. The key needs the scope `admin`, and Spool must be reachable.
+   */
   readonly configuration?: Parameters<Queues['put']>[1];
 }
 
@@ -39,8 +44,15 @@ class SpoolQueuesModule {}
 /** Connects an application to Spool. Import `forRoot` or `forRootAsync` once, and `registerQueue` where tasks are enqueued. */
 @Module({
   imports: [DiscoveryModule],
-  providers: [clientProvider, SpoolWorkers, SpoolHealthIndicator],
-  exports: [SpoolClient, SpoolWorkers, SpoolHealthIndicator],
+  providers: [
+    clientProvider,
+    outboxProvider,
+    SpoolWorkers,
+    SpoolDeclarations,
+    SpoolRelay,
+    SpoolHealthIndicator,
+  ],
+  exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolHealthIndicator],
 })
 export class SpoolModule extends ConfigurableModule {
   /** Provides queues to `@InjectQueue`. */

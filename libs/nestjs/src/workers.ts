@@ -1,11 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
-import {
-  Inject,
-  Injectable,
-  Logger as NestLogger,
-  type OnApplicationBootstrap,
-  type OnModuleDestroy,
-} from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import {
   ContextIdFactory,
   DiscoveryService,
@@ -14,16 +8,10 @@ import {
   ModulesContainer,
   Reflector,
 } from '@nestjs/core';
-import {
-  SpoolClient,
-  Worker,
-  type HandlersByType,
-  type LogFields,
-  type Logger,
-  type TimedHandler,
-} from '@spool/client';
+import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
 import { afterBootstrap, beforeWaits } from './bootstrap.js';
 import type { Metadata } from './decorators.js';
+import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 
 type Method = (this: unknown, argument: unknown) => unknown;
@@ -63,13 +51,6 @@ const handlersOf = ({ type: processor, options, bind }: FoundProcessor): Handler
   if (handlers.size === 0) throw new Error(`${processor.name} has no handler: mark a method with @OnTask().`);
   const { '*': others, ...typed } = Object.fromEntries(handlers);
   return { ...(options.jobs?.handlers(typed) ?? typed), ...(others === undefined ? {} : { '*': others }) };
-};
-
-const loggerOf = (context: string): Logger => {
-  const logger = new NestLogger(context);
-  const at = (level: 'debug' | 'log' | 'warn' | 'error') => (fields: LogFields, message: string) =>
-    logger[level]({ message, ...fields });
-  return { debug: at('debug'), info: at('log'), warn: at('warn'), error: at('error') };
 };
 
 /** A wrong key or queue fails the application's start. An outage does not: the worker starts when Spool is back. */

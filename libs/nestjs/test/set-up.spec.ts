@@ -1,0 +1,118 @@
+import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { Module, type INestApplicationContext, type Provider } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
+import { MemorySpool } from '@spool/client/testing';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { OnTask, Processor, SpoolModule, SpoolOutbox, type SpoolModuleOptions } from '../src/index.js';
+
+jest.setTimeout(120_000);
+
+let running: INestApplicationContext | undefined;
+afterEach(async () => {
+  await running?.close();
+  running = undefined;
+});
+
+@Module({})
+class ApplicationModule {}
+
+@Processor('reports')
+class Reporter {
+  @OnTask()
+  report() {
+    return 'written';
+  }
+}
+
+const start = async (options: SpoolModuleOptions, providers: Provider[] = []) =>
+  (running = await NestFactory.createApplicationContext(
+    {
+      module: ApplicationModule,
+      imports: [SpoolModule.forRootAsync({ useFactory: () => options })],
+      providers,
+    },
+    { logger: false, abortOnError: false },
+  ));
+
+const declare = {
+  queues: { reports: { maxAttempts: 2 } },
+  schedules: { nightly: { queue: 'reports', task: { payload: null }, specs: [{ cron: '@daily' }] } },
+};
+
+const makeDriver = () => ({
+  dialect: 'mysql' as const,
+  read: jest.fn(async () => []),
+  write: jest.fn(async () => {}),
+});
+
+describe('The option declare', () => {
+  it('creates the queue before its worker starts, and the schedule', async () => {
+    const memory = new MemorySpool();
+    await start({ client: memory.client, declare }, [Reporter]);
+    memory.advance(86_400_000);
+    await memory.drain();
+    expect(memory.tasks()).toMatchObject([{ maxAttempts: 2, result: 'written' }]);
+  });
+
+  it('fails the start if Spool refuses it', async () => {
+    const options = { client: new MemorySpool().client, declare: { schedules: declare.schedules } };
+    await expect(start(options)).rejects.toThrow('Cannot declare the schedule "nightly"');
+  });
+
+  it('lets the application start while Spool is down, and the relay waits for it', async () => {
+    const [memory, driver] = [new MemorySpool(), makeDriver()];
+    let isDown = true;
+    const client = memory.client.child({
+      fetch: async (address, init) =>
+        isDown ? new Response('', { status: 503 }) : memory.fetch(address, init),
+    });
+    await start({ client, declare, outbox: { driver, relay: true } });
+    expect(driver.read).not.toHaveBeenCalled();
+    isDown = false;
+    await until('the relay', () => driver.read.mock.calls.length > 0);
+    await client.schedules.trigger('nightly');
+    expect(memory.tasks()).toHaveLength(1);
+  });
+});
+
+describe('The option outbox', () => {
+  const { client } = new MemorySpool();
+
+  it('writes in the given transaction, and neither creates the table nor relays unless asked', async () => {
+    const [driver, transaction] = [makeDriver(), {}];
+    const app = await start({ client, outbox: { driver, table: 'sent' } });
+    await app.get(SpoolOutbox).enqueue(transaction, 'reports', { payload: 1 });
+    expect(driver.write.mock.calls).toEqual([
+      [expect.stringContaining('INTO sent'), expect.anything(), transaction],
+    ]);
+    expect(driver.read).not.toHaveBeenCalled();
+  });
+
+  it('ends the round of the relay before the database closes', async () => {
+    const steps: string[] = [];
+    let endRead = () => {};
+    const read = () => new Promise((resolve) => (endRead = () => resolve((steps.push('read'), []))));
+    const database = {
+      onModuleDestroy: () => void setTimeout(endRead),
+      onApplicationShutdown: () => steps.push('closed'),
+    };
+    const app = await start({ client, outbox: { driver: { ...makeDriver(), read }, relay: { pollMs: 1 } } }, [
+      { provide: 'database', useValue: database },
+    ]);
+    await app.close();
+    running = undefined;
+    expect(steps).toEqual(['read', 'closed']);
+  });
+
+  it('starts no relay if the start fails', async () => {
+    const driver = makeDriver();
+    await expect(start({ client, outbox: { driver, relay: true } }, [Reporter])).rejects.toThrow('reports');
+    expect(driver.read).not.toHaveBeenCalled();
+  });
+
+  it('is named by the errors of an outbox without it, or without a driver', async () => {
+    const outbox = (await start({ client })).get(SpoolOutbox);
+    await expect(outbox.enqueue({}, 'reports', { payload: 1 })).rejects.toThrow('pass the option "outbox"');
+    await expect(start({ client, outbox: { relay: true } })).rejects.toThrow('needs a "driver"');
+  });
+});
