@@ -3,9 +3,9 @@ import { Deadline } from './deadline.js';
 import { differences } from './differences.js';
 import { SpoolProblem } from './errors.js';
 import type { Logger } from './logger.js';
-import type { PutCondition } from './queues.js';
+import type { PutCondition, Queues } from './queues.js';
 import { boundedRetryAfterMs, isOutage, jitteredDelayMs, wait } from './retry.js';
-import type { SpoolClient } from './spool-client.js';
+import type { Schedules } from './schedules.js';
 import type { AnswerOf, BodyOf, CallOptions } from './transport.js';
 
 /** The queues and schedules that an application needs, by name. */
@@ -16,11 +16,13 @@ export interface Declarations {
   readonly schedules?: Readonly<Record<string, BodyOf<typeof routes.putSchedule>>>;
 }
 
+type QueueSettings = NonNullable<BodyOf<typeof routes.putQueue>>;
+
 /** The calls that queues and schedules have in common. */
 interface Configurable<Settings> {
   get(name: string, options: CallOptions): Promise<object>;
   put(name: string, settings: Settings, options: CallOptions & { condition: PutCondition }): Promise<unknown>;
-  patch(name: string, settings: NoInfer<Settings>, options: CallOptions): Promise<unknown>;
+  patch(name: string, settings: Settings, options: CallOptions): Promise<unknown>;
   check(
     name: string,
     request: { configuration: Settings },
@@ -69,7 +71,7 @@ const apply = async <Settings>(
 /** The queue that receives dead tasks comes before the queues that send them. */
 const inCreationOrder = (queues: NonNullable<Declarations['queues']>) => {
   const left = new Map(Object.entries(queues));
-  const take = (name: string | null | undefined): [string, BodyOf<typeof routes.putQueue>][] => {
+  const take = (name: string | null | undefined): [string, QueueSettings][] => {
     if (typeof name !== 'string' || !left.has(name)) return [];
     const settings = left.get(name) ?? {};
     left.delete(name);
@@ -104,7 +106,7 @@ const throughOutage = async <Result>(deadline: Deadline, act: () => Promise<Resu
 
 /** Applies declarations. It writes only what differs, so a restart leaves no audit entry. */
 export const applyDeclarations = async (
-  client: SpoolClient,
+  client: { readonly queues: Queues; readonly schedules: Schedules },
   { queues = {}, schedules = {}, ...others }: Declarations,
   {
     timeoutMs,
@@ -128,7 +130,7 @@ export const applyDeclarations = async (
   };
   try {
     for (const [name, settings] of inCreationOrder(queues))
-      await declare(`queue "${name}"`, () => apply(client.queues, name, settings, options));
+      await declare(`queue "${name}"`, () => apply<QueueSettings>(client.queues, name, settings, options));
     for (const [name, settings] of Object.entries(schedules))
       await declare(`schedule "${name}"`, () =>
         apply<typeof settings>(client.schedules, name, settings, options),
