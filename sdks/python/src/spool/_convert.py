@@ -14,7 +14,7 @@ from types import NoneType, UnionType
 from typing import Annotated, Literal, TypeVar, get_args, get_origin, get_type_hints
 from uuid import UUID
 
-from . import _durations, _pydantic
+from . import _constraints, _durations, _pydantic
 from ._json import portable_time, with_floats
 
 _COLLECTIONS: dict[object, abc.Callable[[list[object]], object]] = {
@@ -47,13 +47,17 @@ def convert(value: object, annotation: object, path: str, in_field: bool = False
     kind: object = get_origin(annotation) or annotation or NoneType
     arguments: tuple[object, ...] = get_args(annotation)
     if kind in (UnionType, typing.Union):
+        arguments = tuple(o if _constraints.of(o) else _unannotated(o) for o in arguments)
         if type(value) in arguments:
             return convert(value, type(value), path, in_field)
         if all(option is NoneType or _pydantic.is_model(option) for option in arguments):
             return _pydantic.load(value, annotation, path)
         return _union(value, arguments, path, in_field)
     if kind is Annotated:
-        return convert(value, arguments[0], path, in_field)
+        constraints = _constraints.of(annotation)
+        if _constraints.need_input(constraints):
+            return _pydantic.load(value, annotation, path)
+        return _constraints.apply(constraints, convert(value, arguments[0], path, in_field), path)
     if kind is Literal:
         for option in arguments:
             plain = option.value if isinstance(option, Enum) else option
@@ -102,7 +106,10 @@ def check_readable(annotation: object, path: str = "$", seen: tuple[object, ...]
         for option, _ in parts[1:]:
             with suppress(TypeError):
                 return check_readable(option, path, seen)
-    if kind in (UnionType, typing.Union, Annotated):
+    if _constraints.need_input(_constraints.of(annotation)):
+        parts = []
+        _check_schema(annotation, path)
+    elif kind in (UnionType, typing.Union, Annotated):
         parts = parts[:1]
     elif kind is Literal:
         parts = []
@@ -124,12 +131,16 @@ def _check_class(kind: type, annotation: object, path: str) -> None:
         return
     if not _pydantic.is_known(kind):
         raise _unsupported(kind, path)
+    _check_schema(annotation, path)
+
+
+def _check_schema(annotation: object, path: str) -> None:
     try:
         unreadable = _pydantic.unreadable_class(annotation)
     except Exception as error:
-        raise TypeError(f"Cannot read {name_of(kind)} at {path}: {error}") from error
+        raise TypeError(f"Cannot read {name_of(annotation)} at {path}: {error}") from error
     if unreadable:
-        raise _unsupported(unreadable, f"{path}, in {name_of(kind)}")
+        raise _unsupported(unreadable, f"{path}, in {name_of(annotation)}")
 
 
 def _required(kind: type) -> list[tuple[str, object]]:
@@ -150,6 +161,19 @@ def _is_any(annotation: object) -> bool:
 
 def _is_record(kind: type) -> bool:
     return dataclasses.is_dataclass(kind) or hasattr(kind, "__required_keys__")
+
+
+def _unannotated(annotation: object) -> object:
+    return get_args(annotation)[0] if get_origin(annotation) is Annotated else annotation
+
+
+def underlying(annotation: object) -> object:
+    """The type behind any aliases and metadata."""
+    annotation = _unannotated(annotation)
+    kind = get_origin(annotation) or annotation
+    if isinstance(kind, type) or not hasattr(kind, "__value__"):
+        return annotation
+    return underlying(_aliased(annotation, "$"))
 
 
 def _aliased(annotation: object, path: str) -> object:
@@ -209,6 +233,10 @@ def _key(key: str, annotation: object, path: str) -> object:
 
 def _union(value: object, options: tuple[object, ...], path: str, in_field: bool) -> object:
     def ignored(option: object) -> int:
+        option = underlying(option)
+        if option is type(value):
+            return -1
+        option = get_origin(option) or option
         names = (
             getattr(option, "__dataclass_fields__", None)
             or getattr(option, "model_fields", None)
@@ -245,11 +273,11 @@ def _record(value: object, kind: type, annotation: object, path: str) -> object:
 @lru_cache(maxsize=1024)
 def _fields(kind: type) -> list[tuple[str, object, bool]]:
     if dataclasses.is_dataclass(kind):
-        hints = get_type_hints(kind)
+        hints = get_type_hints(kind, include_extras=True)
         return [
             (
                 field.name,
-                hints[field.name],
+                _inherited(kind, field.name, hints[field.name]),
                 field.default is field.default_factory is dataclasses.MISSING,
             )
             for field in dataclasses.fields(kind)
@@ -258,12 +286,24 @@ def _fields(kind: type) -> list[tuple[str, object, bool]]:
     fields = []
     for name, hint in get_type_hints(kind, include_extras=True).items():
         # With postponed annotations, __required_keys__ does not know of these markers.
-        marker = getattr(get_origin(hint), "_name", None)
+        marked = _unannotated(hint)
+        marker = getattr(get_origin(marked), "_name", None)
         if marker in ("Required", "NotRequired"):
-            fields.append((name, get_args(hint)[0], marker == "Required"))
+            parts = (*get_args(marked), *get_args(hint)[1:])
+            fields.append((name, Annotated[parts] if parts[1:] else parts[0], marker == "Required"))
         else:
             fields.append((name, hint, name in getattr(kind, "__required_keys__", ())))
     return fields
+
+
+def _inherited(kind: type, name: str, hint: object) -> object:
+    """Fills in the arguments that a dataclass gives to a base such as `Page[Order]`."""
+    if name not in inspect.get_annotations(kind):
+        for base in vars(kind).get("__orig_bases__", kind.__bases__):
+            parent = get_origin(base) or base
+            if name in getattr(parent, "__dataclass_fields__", ()):
+                return _bind(_inherited(parent, name, hint), base)
+    return hint
 
 
 def _bind(hint: object, owner: object) -> object:

@@ -88,8 +88,14 @@ def load(value: object, annotation: object, path: str) -> object:
     else:
         with suppress(ValidationError):
             return adapter.validate_json(text)
+    return validate(with_floats(prepared), annotation, path)
+
+
+def validate(value: object, annotation: object, path: str) -> object:
+    from pydantic import ValidationError
+
     try:
-        return adapter.validate_python(with_floats(prepared), strict=False)
+        return _adapter(annotation, get_args(annotation)).validate_python(value, strict=False)
     except ValidationError as error:
         reasons = [f"{'.'.join(map(str, (path, *e['loc'])))}: {e['msg']}." for e in error.errors()]
         # The original quotes the payload, which a codec may have decrypted.
@@ -100,8 +106,17 @@ def unreadable_class(annotation: object) -> object:
     return Walk(_adapter(annotation, get_args(annotation)).core_schema).unreadable_class()
 
 
-@lru_cache(maxsize=1024)
 def _adapter(annotation: object, order: object = ()) -> "TypeAdapter[object]":
+    try:
+        hash(annotation)
+    except TypeError:
+        # The metadata in Annotated can be any object.
+        return _cached_adapter.__wrapped__(annotation, order)
+    return _cached_adapter(annotation, order)
+
+
+@lru_cache(maxsize=1024)
+def _cached_adapter(annotation: object, order: object) -> "TypeAdapter[object]":
     """Unions are equal whatever their order is, but pydantic prefers the first member."""
     from pydantic import TypeAdapter
 

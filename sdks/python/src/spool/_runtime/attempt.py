@@ -13,6 +13,7 @@ from .._json import Fields, present
 from .._task import Task
 from .attempt_state import AttemptState
 from .background import logger
+from .deferred_work import outlast, refuse_deferred
 from .ending import Ending
 from .failure_log import log_failure
 from .middleware import with_built_in
@@ -84,13 +85,16 @@ class Attempt(AttemptState):
     def _call_plain(self, task: Task[object], on_loop: _OnLoop) -> object:
         try:
             result = self._call(task)
+            while isinstance(result, Future):
+                result = result.result()
             # As when a plain decorator wraps an async function, the work is not done yet.
             if inspect.isawaitable(result):
                 rest = on_loop(self._finish_on_loop(result))
                 if rest.raised is not None:
                     raise rest.raised
                 return rest.returned
-            return result.result() if isinstance(result, Future) else result
+            refuse_deferred(result)
+            return result
         except BaseException:
             self._keep_context()
             raise
@@ -110,8 +114,9 @@ class Attempt(AttemptState):
 
     async def _resolve(self, result: object) -> object:
         try:
-            while inspect.isawaitable(result):
-                result = await result
+            while inspect.isawaitable(result) or isinstance(result, Future):
+                result = await (outlast(result) if isinstance(result, Future) else result)
+            refuse_deferred(result)
         except BaseException:
             self._keep_context()
             raise

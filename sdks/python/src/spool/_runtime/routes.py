@@ -6,9 +6,9 @@ from functools import cached_property, partial
 from types import SimpleNamespace
 from typing import cast, get_args, get_origin, get_type_hints
 
-from .. import _checks
+from .. import _checks, _constraints
 from .._codec import Codec, JsonCodec
-from .._convert import check_readable
+from .._convert import check_readable, underlying
 from .._task import Task, TaskView
 from .._types import T
 from .background import logger
@@ -38,16 +38,22 @@ class Route:
     def annotation(self) -> object:
         """Resolved late, because the class of a payload can be defined below its handler."""
         if self.payload_type is None:
-            return self._annotated()
+            return self._constrained() or self._annotated()
         try:
-            self._annotated()
+            if self._annotated() == self.payload_type:
+                return self._constrained() or self.payload_type
         except TypeError as error:
             # With a definition, the class in the annotation need not exist at run time.
             if not isinstance(error.__cause__, NameError):
                 raise
         return self.payload_type
 
-    def _annotated(self) -> object:
+    def _constrained(self) -> object:
+        """None without constraints, because a user's codec may not expect `Annotated`."""
+        annotation = self._annotated(include_extras=True)
+        return annotation if _constraints.occur_in(annotation) else None
+
+    def _annotated(self, include_extras: bool = False) -> object:
         first = next(iter(inspect.signature(self.handler).parameters.values()), None)
         if first is None or first.annotation is first.empty:
             return object
@@ -60,14 +66,16 @@ class Route:
         try:
             # Only this annotation, because the others need not exist at run time.
             hint = get_type_hints(
-                SimpleNamespace(__annotations__={"task": first.annotation}), names
+                SimpleNamespace(__annotations__={"task": first.annotation}),
+                names,
+                include_extras=include_extras,
             )["task"]
         except NameError as error:
             raise TypeError(
                 f"Cannot read the annotation of the handler {self._name}: {error}. "
                 "Define or import it at the top level of the module, outside TYPE_CHECKING."
             ) from error
-        hint = getattr(hint, "__value__", hint)
+        hint = underlying(hint)
         if (get_origin(hint) or hint) not in (Task, TaskView, object):
             raise TypeError(
                 f"Annotate the argument of the handler {self._name} as Task[YourPayload], "
