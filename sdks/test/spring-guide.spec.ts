@@ -140,7 +140,15 @@ describe.each(bootVersions)('All code of the guide to Spring Boot, on Boot %s', 
     writeProject(folder(), version);
     built = await run(
       folder(),
-      ['mvn', '-B', '-ntp', 'package', '-Dtest=*Test,*IT', `-DargLine=${quickStart.join(' ')}`],
+      [
+        'mvn',
+        '-B',
+        '-ntp',
+        'package',
+        '-Dtest=*Test,*IT',
+        '-Dspool.queues.troubles.max-attempts=2',
+        `-DargLine=${quickStart.join(' ')}`,
+      ],
       variables(),
     );
   }, buildTimeoutMs);
@@ -176,6 +184,16 @@ describe.each(bootVersions)('All code of the guide to Spring Boot, on Boot %s', 
       await expect(run(folder(), commandOf(0), { ...variables(), SPOOL_API_KEY: key })).rejects.toThrow(
         `lacks the scope ${missing}`,
       );
+    },
+    buildTimeoutMs,
+  );
+
+  it(
+    'does not start with a handler for a queue that does not exist',
+    async () => {
+      await expect(
+        run(folder(), [...commandOf(0), '--shop.lead-queue=trubles'], variables()),
+      ).rejects.toThrow(/The queue trubles of .* does not exist/);
     },
     buildTimeoutMs,
   );

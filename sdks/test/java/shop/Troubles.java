@@ -40,7 +40,7 @@ class Troubles {
     spool.enqueue("troubles", NewTask.of("lead", null));
   }
 
-  @SpoolHandler(queue = "troubles", type = "lead")
+  @SpoolHandler(queue = "${shop.lead-queue:troubles}", type = "lead")
   boolean lead(Task<?> task) {
     task.followUp(NewTask.of("fail", false));
     boolean isVirtual = Thread.currentThread().toString().startsWith("VirtualThread");

@@ -7,9 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +111,8 @@ final class Attempt {
     try {
       return index == middleware.size()
           ? handle(task, handler)
-          : middleware.get(index).around(task, () -> proceed(task, handler, index + 1));
+          : DeferredWork.finish(
+              middleware.get(index).around(task, () -> proceed(task, handler, index + 1)));
     } catch (Throwable e) {
       // The outer middleware is about to remove the tenant or trace id that the log should have.
       if (atFailure == null) {
@@ -134,27 +132,11 @@ final class Attempt {
     Object result = handler.handle(task);
     // An interrupt during the wait below does not reach the work behind a future.
     boolean unfinished = cancellation.isStillInterrupted();
-    // Completing now would start the next task of the thread beside the unfinished work.
-    if (result instanceof CompletionStage<?> stage) {
-      result = stage.toCompletableFuture().join();
-    } else if (result instanceof Future<?> future) {
-      result = outlast(future);
-    }
+    result = DeferredWork.finish(result);
     if (unfinished) {
       throw new CancellationException("The handler has returned with its interrupt flag set.");
     }
     return result;
-  }
-
-  /** Ignores interrupts, because the work behind the future would go on. */
-  private static @Nullable Object outlast(Future<?> future) throws ExecutionException {
-    while (true) {
-      try {
-        return future.get();
-      } catch (InterruptedException expected) {
-        // The cancellation is still visible on the task.
-      }
-    }
   }
 
   private static void tell(List<WorkerListener> listeners, Consumer<WorkerListener> event) {

@@ -93,7 +93,11 @@ final class HandlerMethod implements Handler<Object> {
             .anyMatch(type -> type.isAssignableFrom(result))
         || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
         || KotlinDetector.isSuspendingFunction(method)
-        || AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        || hasAsync(owner, method);
+  }
+
+  static boolean hasAsync(Class<?> owner, Method method) {
+    return AnnotatedElementUtils.hasAnnotation(method, Async.class)
         || AnnotatedElementUtils.hasAnnotation(owner, Async.class);
   }
 

@@ -1,16 +1,20 @@
 package dev.spool.spring;
 
+import dev.spool.client.Task;
 import dev.spool.client.TaskDefinition;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanExpressionException;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -18,6 +22,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.AsyncAnnotationBeanPostProcessor;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -30,6 +35,7 @@ final class HandlerScanner {
           HandlerScanner.class.getClassLoader());
 
   private final Map<String, List<FoundHandler<?>>> queues = new TreeMap<>();
+  private final Set<String> checked = new HashSet<>();
   private final ConfigurableApplicationContext context;
   private final PayloadValidation validation;
 
@@ -53,20 +59,27 @@ final class HandlerScanner {
   }
 
   private void addMethod(String bean, Class<?> owner, Method method, SpoolHandler annotation) {
-    String name = "%s.%s (bean '%s')".formatted(owner.getName(), method.getName(), bean);
+    String name = nameOf(bean, owner, method);
     try {
-      String type = annotation.type().isEmpty() ? null : resolve(annotation.type());
       Supplier<Object> lookup = () -> context.getBean(bean);
       var handler =
           new HandlerMethod(
               owner, method, context.isSingleton(bean) ? SingletonSupplier.of(lookup) : lookup);
-      add(
-          resolve(annotation.queue()),
-          validation.ifAnnotated(
-              method, new FoundHandler<>(name, type, handler.payloadType(), handler)));
-      if (HAS_TRANSACTIONS) {
-        RollbackCheck.warn(context, name, owner, method);
+      if (annotation.definition().isEmpty() && annotation.definedIn() == void.class) {
+        Assert.state(!annotation.queue().isEmpty(), "It needs a queue or a definition.");
+        String type = annotation.type().isEmpty() ? null : resolve(annotation.type());
+        add(
+            resolve(annotation.queue()),
+            validation.ifAnnotated(
+                method, new FoundHandler<>(name, type, handler.payloadType(), handler)));
+      } else {
+        TaskDefinition<?> definition = NamedDefinition.of(annotation, owner, handler.payloadType());
+        add(
+            definition.queue(),
+            validation.always(
+                new FoundHandler<>(name, definition.type(), definition.payloadType(), handler)));
       }
+      checkMethod(bean, owner, method);
     } catch (IllegalArgumentException | IllegalStateException | BeanExpressionException e) {
       throw new IllegalStateException(
           "Invalid @SpoolHandler on " + name + ": " + e.getMessage(), e);
@@ -83,6 +96,44 @@ final class HandlerScanner {
                 definition.type(),
                 definition.payloadType(),
                 bean.handler)));
+    Class<?> handler = AopUtils.getTargetClass(bean.handler);
+    if (AopUtils.isAopProxy(bean.handler)) {
+      checkMethod(name, handler, ClassUtils.getMethod(handler, "handle", Task.class));
+      return;
+    }
+    for (HandlerCalls.Call call : HandlerCalls.of(handler)) {
+      for (String called : context.getBeanNamesForType(call.receiver())) {
+        Class<?> owner = classOf(context.getBeanFactory(), called);
+        if (owner != Object.class) {
+          checkMethod(called, owner, AopUtils.getMostSpecificMethod(call.method(), owner));
+        }
+      }
+    }
+  }
+
+  /** Checks a bean's method that is a handler, or that a {@link TaskHandler} calls. */
+  private void checkMethod(String bean, Class<?> owner, Method method) {
+    if (!checked.add(bean + method)) {
+      return;
+    }
+    String name = nameOf(bean, owner, method);
+    if (method.getReturnType() == void.class
+        && HandlerMethod.hasAsync(owner, method)
+        && context.getBeanNamesForType(AsyncAnnotationBeanPostProcessor.class).length > 0) {
+      String message =
+          "A TaskHandler calls the @Async method %s, so its task is completed before that method has run. Remove @Async, or return the method's CompletableFuture."
+              .formatted(name);
+      // A method that does not get the task can be a side effect that nobody wants to wait for.
+      Assert.state(!List.of(method.getParameterTypes()).contains(Task.class), message);
+      LogFactory.getLog(HandlerScanner.class).warn(message);
+    }
+    if (HAS_TRANSACTIONS) {
+      RollbackCheck.warn(context, name, owner, method);
+    }
+  }
+
+  private static String nameOf(String bean, Class<?> owner, Method method) {
+    return "%s.%s (bean '%s')".formatted(owner.getName(), method.getName(), bean);
   }
 
   private void add(String queue, FoundHandler<?> handler) {

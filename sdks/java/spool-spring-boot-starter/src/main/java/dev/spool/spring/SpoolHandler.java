@@ -18,11 +18,21 @@ public @interface SpoolHandler {
   /**
    * The queue. It may contain <code>${...}</code> placeholders and <code>#{...}</code> expressions.
    */
-  String queue();
+  String queue() default "";
 
   /**
    * The type of task. It may contain placeholders and expressions. By default, the method gets all
    * tasks of the queue that have no other handler.
    */
   String type() default "";
+
+  /**
+   * The name of a static field with a {@link dev.spool.client.TaskDefinition}, in the place of a
+   * queue and a type. The application starts only if the method accepts the definition's payload,
+   * which is always validated as with {@code @Valid}.
+   */
+  String definition() default "";
+
+  /** The class that has the field of the definition. By default, it is the bean's class. */
+  Class<?> definedIn() default void.class;
 }

@@ -7,7 +7,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.spool.client.FakeSpool;
+import dev.spool.client.Handler;
 import dev.spool.client.NewTask;
+import dev.spool.client.Task;
+import dev.spool.client.TaskDefinition;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
@@ -144,6 +149,97 @@ class RollbackCheckTest {
     @SpoolHandler(queue = "q", type = "e")
     @Transactional(propagation = Propagation.NOT_SUPPORTED)
     public void outside() throws Exception {}
+  }
+
+  @Transactional
+  static class Service {
+    public String referenced(Task<Long> task) throws Exception {
+      return "";
+    }
+
+    public void called(long id) throws Exception {}
+
+    public void delegated() throws Exception {}
+
+    public void unrelated(Task<Long> task) throws Exception {}
+
+    @Transactional(rollbackFor = Exception.class)
+    public String safe(Task<Long> task) throws Exception {
+      return "";
+    }
+  }
+
+  @Transactional
+  static class Proxied implements Handler<Long> {
+    @Override
+    public Object handle(Task<Long> task) throws Exception {
+      return "";
+    }
+  }
+
+  @Import({Service.class, Proxied.class})
+  static class Typed {
+    static TaskHandler<Long> of(String type, Handler<Long> handler) {
+      return TaskHandler.of(TaskDefinition.of("q", type, Long.class), handler);
+    }
+
+    @Bean
+    TaskHandler<Long> reference(Service service) {
+      return of("a", service::referenced);
+    }
+
+    @Bean
+    TaskHandler<Long> lambda(Service service) {
+      return of(
+          "b",
+          task -> {
+            service.called(task.payload());
+            return null;
+          });
+    }
+
+    @Bean
+    TaskHandler<Long> anonymous(Service service) {
+      return of(
+          "c",
+          new Handler<>() {
+            @Override
+            public Object handle(Task<Long> task) throws Exception {
+              service.delegated();
+              return "";
+            }
+          });
+    }
+
+    @Bean
+    TaskHandler<Long> bean(Handler<Long> proxied) {
+      return of("d", proxied);
+    }
+
+    @Bean
+    TaskHandler<Long> safe(Service service) {
+      return of("e", service::safe);
+    }
+  }
+
+  static class InOneClass {
+    @Bean
+    static TaskHandler<Long> handler(InOneClass self) {
+      return Typed.of("a", self::work);
+    }
+
+    @Transactional
+    public String work(Task<Long> task) throws Exception {
+      return "";
+    }
+  }
+
+  @Test
+  void warnsOfTheMethodsBehindTypedHandlers() {
+    assertThat(warningsOf(InOneClass.class, beans -> {})).hasSize(1);
+    assertThat(warningsOf(Typed.class, beans -> {}))
+        .map(line -> line.replaceAll(".*\\.(\\w+) \\(bean.*", "$1"))
+        .containsExactlyInAnyOrder("referenced", "called", "delegated", "handle");
   }
 
   @Test
