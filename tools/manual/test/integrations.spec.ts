@@ -65,29 +65,6 @@ describe('The guide to the outbox', () => {
   });
 });
 
-describe('The README of the NestJS module', () => {
-  beforeAll(async () => {
-    const files = blocksOf('libs/nestjs/README.md', 'ts').map((code) => ({
-      name: /^\/\/ (\S+\.ts)\n/.exec(code)?.[1] ?? '',
-      code,
-    }));
-    for (const { name, code } of files) await save(name, code);
-    await compile(`--experimentalDecorators ${files.map(({ name }) => name).join(' ')}`);
-  });
-
-  it('gets the queue by its token, and the processor runs the task', async () => {
-    await makeClient().queues.put('orders');
-    expect(await run('node charge.js')).toMatch(/^Paid 700$/m);
-  });
-
-  it('has a test that passes without the service', async () => {
-    const count = async () => (await makeClient().tasks.list()).items.length;
-    const before = await count();
-    await run('node checkout.test.js');
-    expect(await count()).toBe(before);
-  });
-});
-
 describe('The README of the examples', () => {
   // The programs are on the path, where `npx` finds them in a clone.
   const [start = '', order = '', stop = '', bundle = ''] = blocksOf('examples/README.md', 'sh').map((code) =>

@@ -249,11 +249,7 @@ const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
     backoff: undefined,
   };
   task.state = 'FORWARDED';
-  task.links.forwardedAs = insert(store, target, arrival, {
-    deadLetter,
-    join: task.links.join,
-    schedule: task.links.schedule,
-  }).id;
+  task.links.forwardedAs = insert(store, target, arrival, { deadLetter, join: task.links.join }).id;
 };
 
 /** Routes a dead task (R6), and holds its thread if its queue says so (R23). */

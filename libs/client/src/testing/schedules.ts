@@ -97,8 +97,11 @@ const merge = ({ configuration }: ScheduleRecord, { task, ...others }: ScheduleP
 
 /** The routes of schedules. */
 export const scheduleHandlers = (store: Store): RouteHandlers => {
-  const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) =>
-    toSchedule(put(store, name, { ...find(store, name).configuration, ...pause }));
+  const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) => {
+    const { configuration, version } = find(store, name);
+    // A pause is no change of the configuration, so the version stays.
+    return toSchedule(Object.assign(put(store, name, { ...configuration, ...pause }), { version }));
+  };
   return {
     putSchedule: ({ params: { name }, body, isOnlyCreate }) => {
       checkConfiguration(store, body);

@@ -3,7 +3,7 @@ import { JsonText, SpoolClient, SpoolTimeoutError, type Declarations } from '@sp
 import { MemorySpool } from '@spool/client/testing';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 
-const spool = setUpSpool();
+const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
 const makeClient = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
 const specs = [{ cron: '30 2 1 1 *', timeZone: 'Europe/Berlin' }];
 
@@ -94,10 +94,10 @@ describe('Declarations', () => {
   });
 
   it('name the scopes that the key lacks', async () => {
-    const { secret } = await makeClient().apiKeys.create({ name: freshName('reader'), scopes: ['read'] });
+    const { key } = await makeClient().apiKeys.create({ name: freshName('reader'), scopes: ['read'] });
     await expect(
       makeClient()
-        .child({ apiKey: secret })
+        .child({ apiKey: key })
         .declare({ queues: { any: {} } }),
     ).rejects.toThrow('scopes admin and read');
   });
