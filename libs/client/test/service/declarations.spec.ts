@@ -1,9 +1,19 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { describe, expect, it } from '@jest/globals';
 import { JsonText, SpoolClient, SpoolTimeoutError, type Declarations } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
-import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
+import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
+const endpoint = forAllTests(
+  async () => {
+    const server = createServer((_request, response) => response.end()).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    return { server, url: `http://127.0.0.1:${server.address().port}/tasks` };
+  },
+  async ({ server }) => void server.close(),
+);
 const makeClient = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey });
 const specs = [{ cron: '30 2 1 1 *', timeZone: 'Europe/Berlin' }];
 
@@ -86,7 +96,7 @@ describe('Declarations', () => {
     const [client, name] = [makeClient(), freshName('pushed')];
     const versionWith = async (token: string) => {
       await client.declare({
-        queues: { [name]: { push: { url: spool.url, headers: { 'X-Token': token } } } },
+        queues: { [name]: { push: { url: endpoint().url, headers: { 'X-Token': token } } } },
       });
       return (await client.queues.get(name)).version;
     };
