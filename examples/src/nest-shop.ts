@@ -6,6 +6,7 @@ import {
   Get,
   Module,
   Post,
+  ServiceUnavailableException,
   type DynamicModule,
   type INestApplication,
 } from '@nestjs/common';
@@ -18,9 +19,16 @@ import {
   Processor,
   SpoolHealthIndicator,
   SpoolModule,
+  type SpoolHealth,
   type SpoolModuleOptions,
 } from '@spool/nestjs';
 import { chargeOptions, jobs, order } from './orders.js';
+
+/** A probe reads only the status of the response. */
+const upOrThrow = (health: SpoolHealth): SpoolHealth => {
+  if (health['spool']?.status !== 'up') throw new ServiceUnavailableException(health);
+  return health;
+};
 
 @Controller()
 class ShopController {
@@ -37,8 +45,13 @@ class ShopController {
   }
 
   @Get('health')
-  health() {
-    return this.spool.isHealthy();
+  async health() {
+    return upOrThrow(await this.spool.isHealthy());
+  }
+
+  @Get('alive')
+  alive() {
+    return upOrThrow(this.spool.isAlive());
   }
 }
 

@@ -5,6 +5,7 @@ import { Worker } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
 import { createExpressShop } from '../src/express-shop.js';
 import { handlers } from '../src/handlers.js';
+import { SpoolWorkers } from '@spool/nestjs';
 import { createNestShop } from '../src/nest-shop.js';
 
 jest.setTimeout(120_000);
@@ -61,5 +62,25 @@ describe('The NestJS shop', () => {
     expect(await (await order(url, 'a', 500)).json()).toEqual({ receipt: 'receipt-a' });
     expect((await order(url, 'b', -1)).status).toBe(400);
     expect(await (await fetch(`${url}/health`)).json()).toEqual({ spool: { status: 'up' } });
+  });
+
+  it('fails its probes with the status 503', async () => {
+    let isAway = false;
+    const client = spool.client.child({
+      fetch: (url: string, init) => (isAway ? Promise.reject(new Error('Away.')) : spool.fetch(url, init)),
+    });
+    const app = await createNestShop({ client });
+    stops.push(() => app.close());
+    await app.listen(0, '127.0.0.1');
+    const url = await app.getUrl();
+    const statuses = () =>
+      Promise.all(['health', 'alive'].map(async (path) => (await fetch(`${url}/${path}`)).status));
+
+    expect(await statuses()).toEqual([200, 200]);
+    isAway = true;
+    expect(await statuses()).toEqual([503, 200]);
+    isAway = false;
+    await app.get(SpoolWorkers).stop();
+    expect(await statuses()).toEqual([503, 503]);
   });
 });

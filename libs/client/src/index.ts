@@ -86,4 +86,4 @@ export type {
   WorkerOptions,
   WorkerTask,
 } from './worker/options.js';
-export { Worker, type StopOptions, type WorkerCounts } from './worker/worker.js';
+export { Worker, type StartOptions, type StopOptions, type WorkerCounts } from './worker/worker.js';

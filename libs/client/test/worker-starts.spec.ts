@@ -126,10 +126,13 @@ describe('A worker whose handlers hang', () => {
 describe('The default id of a worker', () => {
   it('is that of its process, unless a worker of its queue has that', async () => {
     const { work } = behind();
-    const [first, second, ofMail] = ['orders', 'orders', 'mail'].map((queue) => work(() => null, { queue }));
+    // Other test files of this process can hold ids for the usual queues.
+    const [first, second, ofMail] = ['named', 'named', 'named-mail'].map((queue) =>
+      work(() => null, { queue }),
+    );
     expect([second.workerId, ofMail.workerId]).toEqual([`${first.workerId}-2`, first.workerId]);
     await Promise.all([first.stop(), pass(100)]);
-    expect(work(() => null).workerId).toBe(ofMail.workerId);
+    expect(work(() => null, { queue: 'named' }).workerId).toBe(ofMail.workerId);
   });
 });
 

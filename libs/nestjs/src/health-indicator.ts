@@ -1,5 +1,5 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
-import { SpoolClient } from '@spool/client';
+import { SpoolClient, type Worker } from '@spool/client';
 import { SpoolWorkers } from './workers.js';
 
 /** The result of a health check, in the form of `@nestjs/terminus`. */
@@ -19,21 +19,25 @@ export class SpoolHealthIndicator {
     this.#client = client.child({ retry: false });
   }
 
-  /** Down while all handlers of a worker hang. It makes no request, so it suits a liveness probe. */
+  /** Down if a worker has stopped, or while all its handlers hang. It ignores outages, so it suits a liveness probe. */
   isAlive(key = 'spool'): SpoolHealth {
-    const messages = (this.#workers?.all ?? []).flatMap(({ problem }) => problem?.message ?? []);
-    return {
-      [key]: messages.length === 0 ? { status: 'up' } : { status: 'down', message: messages.join(' ') },
-    };
+    return this.#healthOf(key, ({ problem }) => problem);
   }
 
-  /** Makes one request, and includes {@link isAlive}. Never rejects. */
+  /** Makes one request, and includes {@link isAlive} and the last dequeue of each worker. Never rejects. */
   async isHealthy(key = 'spool', { timeoutMs = 1_000 } = {}): Promise<SpoolHealth> {
     try {
       await this.#client.health.ready({ timeoutMs });
-      return this.isAlive(key);
+      return this.#healthOf(key, ({ problem, dequeueProblem }) => problem ?? dequeueProblem);
     } catch (error) {
       return { [key]: { status: 'down', message: String(error) } };
     }
+  }
+
+  #healthOf(key: string, problemOf: (worker: Worker) => Error | null): SpoolHealth {
+    const messages = (this.#workers?.all ?? []).flatMap((worker) => problemOf(worker)?.message ?? []);
+    return {
+      [key]: messages.length === 0 ? { status: 'up' } : { status: 'down', message: messages.join(' ') },
+    };
   }
 }

@@ -11,6 +11,7 @@ import {
 import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
 import { afterBootstrap, beforeWaits } from './bootstrap.js';
 import type { Metadata } from './decorators.js';
+import { enhancerWarningsOf } from './enhancers.js';
 import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 
@@ -53,14 +54,11 @@ const handlersOf = ({ type: processor, options, bind }: FoundProcessor): Handler
   return { ...(options.jobs?.handlers(typed) ?? typed), ...(others === undefined ? {} : { '*': others }) };
 };
 
-/** A wrong key or queue fails the application's start. An outage does not: the worker starts when Spool is back. */
-const start = (worker: Worker, logger: Logger): Promise<unknown> =>
-  new Promise((resolve, reject) => {
-    worker.on('error', resolve);
-    worker.start().then(resolve, (error: Error) => {
-      logger.error({ err: error }, 'Spool refuses this worker: it has stopped.');
-      reject(error);
-    });
+/** A wrong key or queue fails the application's start. An outage does not, and no later error stops the worker. */
+const start = (worker: Worker, logger: Logger): Promise<void> =>
+  worker.start({ waitForSpool: false }).catch((error: unknown) => {
+    logger.error({ err: error }, 'Spool refuses this worker: it has stopped.');
+    throw error;
   });
 
 /** Runs a worker for each `@Processor`, from the end of the application's start to its shutdown. */
@@ -133,6 +131,12 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     const options = { logger: loggerOf(type.name), ...this.options.workers, ...processor.options };
     const worker = new Worker({ ...options, client: this.client, handlers: handlersOf(processor) });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
+    const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];
+    for (const warning of enhancerWarningsOf(
+      type,
+      methods.map(({ method }) => method),
+    ))
+      options.logger.warn({ queue: options.queue }, warning);
     this.#workers.set(worker, options.logger);
   }
 
@@ -141,7 +145,9 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     if (typeof type !== 'function' || provider.isAlias) return [];
     const bind = (method: string) => async (argument: unknown) => {
       const instance = await this.#instanceFor(provider, argument);
-      return instance[method]?.(argument);
+      const call = instance[method];
+      if (call === undefined) throw new TypeError(`The instance of ${type.name} has no method ${method}.`);
+      return call.call(instance, argument);
     };
     return metadataOf('spool:processor', type).map((options) => ({ type, options, bind }));
   }

@@ -7,6 +7,7 @@ const longestRetryAfterMs = 15_000;
 export class Backoff {
   #failures = 0;
   #endsAtMs = 0;
+  #lastError: unknown = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
   /** `onEnd` is called at the end of a delay. */
@@ -17,8 +18,14 @@ export class Backoff {
     return this.#timer !== null;
   }
 
+  /** The error of the last request; null if Spool has accepted it. */
+  get lastError(): unknown {
+    return this.#lastError;
+  }
+
   /** Starts a delay after a failed request, or prolongs the active one if `Retry-After` asks for more. */
   recordFailure(error: unknown): void {
+    this.#lastError = error;
     const retryAfterMs = Math.min(boundedRetryAfterMs(error), longestRetryAfterMs);
     const nowMs = performance.now();
     if (this.#timer === null) this.#failures += 1;
@@ -36,6 +43,12 @@ export class Backoff {
   /** Resets the growth of the delays. */
   recordSuccess(): void {
     this.#failures = 0;
+    this.#lastError = null;
+  }
+
+  /** Forgets the error, but lets the delays grow on: a gateway may pass short requests and fail every long poll. */
+  recordRecovery(): void {
+    this.#lastError = null;
   }
 
   /** Cancels the delay. */

@@ -21,6 +21,11 @@ export interface WorkerEvents {
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
+  /**
+   * Spool has confirmed that a failure was the task's last. Listeners run with the `AsyncLocalStorage` values of the
+   * handler that threw, so an error tracker finds the scope of that task.
+   */
+  readonly died: { readonly task: LeasedTask; readonly error: Error };
   /** Spool has the task's outcome. */
   readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };
   /** The worker has lost the task; this run does not count. */
@@ -70,13 +75,17 @@ export class WorkerEmitter {
   }
 
   /** Calls every listener; returns false if there is none. */
-  emit<Name extends keyof WorkerEvents>(name: Name, event: WorkerEvents[Name]): boolean {
+  emit<Name extends keyof WorkerEvents>(
+    name: Name,
+    event: WorkerEvents[Name],
+    inContext = this.inContext,
+  ): boolean {
     const byName: Listeners<Name> = this.#listeners;
     const listeners = byName[name];
     if (listeners === undefined || listeners.size === 0) return false;
     for (const listener of listeners) {
       try {
-        const returned = this.inContext(() => listener(event));
+        const returned = inContext(() => listener(event));
         if (returned instanceof Promise) returned.catch((error) => this.reportError(error, 'listening'));
       } catch (error) {
         this.reportError(error, 'listening');

@@ -1,4 +1,5 @@
 import type { LeasedTask } from '@spool/contracts';
+import type { InContext } from '../async-context.js';
 import type { LeaseLostError } from './errors.js';
 import type { FailedSendings } from './failed-sendings.js';
 import type { RunLimit } from './run-limit.js';
@@ -69,6 +70,8 @@ export interface SharedLease {
  * `leaveReservation` leads from `unreported` to `unsent`.
  */
 export class HeldTask {
+  /** The context in which its handler threw. Only a run that fails has this member. */
+  declare inFailureContext?: InContext;
   readonly takenAtMs = performance.now();
   readonly timeoutMs: number;
   readonly isTakenAtStop: boolean;

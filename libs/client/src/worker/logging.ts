@@ -1,5 +1,6 @@
 import type { LeasedTask } from '@spool/contracts';
 import { childLogger, type Logger } from '../logger.js';
+import { typeOf } from './error-text.js';
 import type { WorkerEmitter } from './events.js';
 
 /** A logger whose lines name a task. */
@@ -10,6 +11,12 @@ export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt 
 export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
   events.on('failed', ({ task, error }) =>
     taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
+  );
+  events.on('died', ({ task, error }) =>
+    taskLogger(logger, task).error(
+      { err: error },
+      `Task ${task.id} of queue ${task.queue} died of ${typeOf(error)}.`,
+    ),
   );
   events.on('resultDropped', ({ task, error }) =>
     taskLogger(logger, task).warn({ err: error }, 'The task completes without its result.'),

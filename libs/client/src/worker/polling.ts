@@ -44,7 +44,9 @@ export class Poller {
   async poll(free: number, keepaliveTimeoutMs: number): Promise<void> {
     const { settings, events, backoff, startup, sizer, isStopping, schedule } = this.parts;
     const size = this.dequeues.begin(free);
-    const waitMs = startup.isPending ? 0 : settings.waitMs;
+    // After a failure, a call that does not wait shows at once that Spool is back.
+    const isRecovering = !startup.isPending && backoff.lastError !== null;
+    const waitMs = startup.isPending || isRecovering ? 0 : settings.waitMs;
     const poll = { dequeueId: globalThis.crypto.randomUUID(), size, waitMs, keepaliveTimeoutMs };
     this.#inFlight = poll;
     const sentAtMs = performance.now();
@@ -55,9 +57,10 @@ export class Poller {
       const durationMs = respondedAtMs - sentAtMs;
       // A service that does not let calls wait, such as a stopping one, is not polled again at once.
       if (tasks.length === 0 && durationMs < waitMs / 2 && !isStopping()) backoff.recordFailure(null);
+      else if (isRecovering && tasks.length === 0) backoff.recordRecovery();
       else backoff.recordSuccess();
       sizer.notePoll(size, tasks, respondedAtMs);
-      // The dequeue of the start does not wait, so it does not show that the worker is idle.
+      // A dequeue that does not wait does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
         this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs, terms);
       events.measure({ name: 'poll', asked: size.max, taken: tasks.length, durationMs });

@@ -1,5 +1,5 @@
 import type { LeasedTask } from '@spool/contracts';
-import type { InContext } from '../async-context.js';
+import { captureContext, type InContext } from '../async-context.js';
 import { startTimer } from '../durations.js';
 import { errorOf, HandlerTimeoutError, NoHandlerError, WorkerStoppedError } from './errors.js';
 import type { WorkerEmitter } from './events.js';
@@ -7,6 +7,7 @@ import type { Exclusion } from './exclusion.js';
 import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
+import { unlessLazy } from './lazy-results.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
 import type { WorkerSettings } from './options.js';
@@ -180,8 +181,10 @@ export class Runs {
       const { count } = followUps;
       openHandlers += 1;
       try {
-        return await handler.handle(task);
+        // Middleware may replace the result, so the check at the end of the run is not enough.
+        return unlessLazy(await handler.handle(task));
       } catch (error) {
+        held.inFailureContext = captureContext();
         // Middleware may catch the exception, and complete the task.
         followUps.truncate(count);
         throw error;
@@ -189,7 +192,7 @@ export class Runs {
         openHandlers -= 1;
       }
     };
-    const run = async () => await settings.onRun(task, handle);
+    const run = async () => unlessLazy(await settings.onRun(task, handle));
     const leave = this.parts.exclusion.enter(held);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);

@@ -149,6 +149,15 @@ export class SettlementBatch {
     held.confirm();
     if (held.failedSendings !== null) this.#announceSubstitute(held, outcome === 'completed');
     this.parts.events.emit('settled', { task: held.task, outcome });
+    if (outcome === 'dead') this.#announceDeath(held);
+  }
+
+  #announceDeath({ task, settlement, failedSendings, inFailureContext }: HeldTask): void {
+    const failure = [failedSendings?.original, settlement].find((sent) => sent?.kind === 'fail');
+    // Spool can have taken a substitute whose response was lost, after which the worker sent the completion again.
+    const thrown =
+      failure === undefined ? new Error('The completion of the task was refused.') : failure.thrown;
+    this.parts.events.emit('died', { task, error: errorOf(thrown) }, inFailureContext);
   }
 
   /** A completion without its follow-ups would lose them silently. */

@@ -28,11 +28,13 @@ class ObservedPromise extends Promise<void> {
 /** The start of a worker. It lasts until Spool accepts the first dequeue, which does not wait for tasks. */
 export class Startup {
   #settle: { resolve(): void; reject(error: Error): void } | null = null;
+  /** Whether the start lasts through an outage. */
+  waitsForSpool = true;
   readonly #ended = new ObservedPromise((resolve, reject) => (this.#settle = { resolve, reject }));
 
   constructor(
     private readonly waitForQueue: boolean,
-    private readonly onFailure: () => void,
+    private readonly onFailure: (refusal: SpoolProblem) => void,
   ) {}
 
   get ended(): Promise<void> {
@@ -55,11 +57,18 @@ export class Startup {
    */
   failsWith(error: unknown): boolean {
     if (this.#settle === null || !this.#ended.isObserved) return false;
-    if (!(error instanceof SpoolProblem) || !permanentStatuses.has(error.status)) return false;
-    if (this.waitForQueue && error.code === 'queue_not_found') return false;
+    if (!this.#isPermanent(error)) {
+      if (!this.waitsForSpool) this.end();
+      return false;
+    }
     this.#settle.reject(error);
     this.#settle = null;
-    this.onFailure();
+    this.onFailure(error);
     return true;
+  }
+
+  #isPermanent(error: unknown): error is SpoolProblem {
+    if (!(error instanceof SpoolProblem) || !permanentStatuses.has(error.status)) return false;
+    return !this.waitForQueue || error.code !== 'queue_not_found';
   }
 }

@@ -5,6 +5,7 @@ import { Backoff } from './backoff.js';
 import { BlockedTasks } from './blocked-tasks.js';
 import { Cancels } from './cancels.js';
 import { Dispatcher } from './dispatcher.js';
+import { errorOf } from './errors.js';
 import { WorkerEmitter, type Listener, type WorkerEvents } from './events.js';
 import { Exclusion } from './exclusion.js';
 import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
@@ -20,6 +21,15 @@ import { followUpCountOf } from './settlement.js';
 import { Shutdown } from './shutdown.js';
 import { Startup } from './startup.js';
 import { freeWorkerId } from './worker-ids.js';
+
+/** How to start a worker. */
+export interface StartOptions {
+  /**
+   * Whether `start` keeps waiting while Spool is unreachable. The default is true. With false, `start` resolves after
+   * the first request that fails for an outage, and the worker then keeps trying after every error.
+   */
+  readonly waitForSpool?: boolean;
+}
 
 /** How to stop a worker. */
 export interface StopOptions {
@@ -73,6 +83,8 @@ export class Worker {
   #isIdle = false;
   #isStarted = false;
   #stopping: Promise<void> | null = null;
+  /** Set by a refused start, or at the end of a stop. */
+  #stopped: Error | null = null;
 
   /**
    * Creates a worker, which takes no tasks until you call {@link start}.
@@ -100,7 +112,11 @@ export class Worker {
     this.#leases = leases;
     this.#blocked = blocked;
     this.#sizer = new DequeueSizer(settings.lookahead);
-    this.#startup = new Startup(settings.waitForQueue, () => void this.stop());
+    this.#startup = new Startup(settings.waitForQueue, (cause) => {
+      const message = `The worker of queue ${settings.queue} has stopped, because its start was refused: ${cause.message}`;
+      this.#stopped = new Error(message, { cause });
+      void this.stop();
+    });
     this.#runs = new Runs({
       ...shared,
       exclusion,
@@ -137,13 +153,29 @@ export class Worker {
   }
 
   /**
-   * An error while the worker can start no task, because all its handlers, or all of a type with its own
+   * An error for a liveness probe: the worker has stopped, or all its handlers, or all of a type with its own
    * `concurrency`, keep running after their signals have fired. Otherwise null, also during an outage of Spool.
    *
    * @see `docs/guides/workers.md#health`
    */
   get problem(): Error | null {
-    return this.#runs.problem;
+    return this.#stopped ?? this.#runs.problem;
+  }
+
+  /**
+   * An error for a health check: the last request to dequeue or settle tasks has failed, for example because of an
+   * outage, a revoked key or a missing queue, or the worker is stopping. Null again as soon as such a request succeeds.
+   *
+   * @see `docs/guides/workers.md#health`
+   */
+  get dequeueProblem(): Error | null {
+    const { queue } = this.#settings;
+    if (this.#stopping !== null)
+      return this.#stopped ?? new Error(`The worker of queue ${queue} is stopping.`);
+    const cause = this.#backoff.lastError;
+    if (cause === null) return null;
+    const message = `The worker of queue ${queue} cannot get tasks, and keeps trying. ${errorOf(cause).message}`;
+    return new Error(message, { cause });
   }
 
   /** Adds a listener; returns a function that removes it. */
@@ -160,11 +192,12 @@ export class Worker {
    * @throws {Error} If the worker has been stopped.
    * @see `docs/guides/workers.md#start-and-stop`
    */
-  start(): Promise<void> {
+  start(options?: StartOptions): Promise<void> {
     if (this.#stopping !== null)
       throw new Error('This worker was stopped and cannot start again: create a new one.');
     if (this.#isStarted) return this.#startup.ended;
     this.#isStarted = true;
+    this.#startup.waitsForSpool = options?.waitForSpool ?? true;
     this.#inContext = captureContext();
     this.#loopWatch.start();
     const { keepaliveTimeoutMs } = this.#settings;
@@ -185,9 +218,10 @@ export class Worker {
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
     const { queue, workerId } = this.#settings;
-    this.#stopping ??= this.#shutdown
-      .run(duration('graceMs', graceMs))
-      .then(() => freeWorkerId(queue, workerId));
+    this.#stopping ??= this.#shutdown.run(duration('graceMs', graceMs)).finally(() => {
+      this.#stopped ??= new Error(`The worker of queue ${queue} has stopped.`);
+      freeWorkerId(queue, workerId);
+    });
     this.#startup.end();
     await this.#stopping;
   }
