@@ -1,5 +1,6 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { SpoolClient, type Worker } from '@spool/client';
+import { SpoolDeclarations } from './declarations.js';
 import { SpoolWorkers } from './workers.js';
 
 /** The result of a health check, in the form of `@nestjs/terminus`. */
@@ -10,11 +11,14 @@ export type SpoolHealth = Record<string, { status: 'up' } | { status: 'down'; me
 export class SpoolHealthIndicator {
   readonly #client: SpoolClient;
   readonly #workers: SpoolWorkers | undefined;
+  readonly #declarations: SpoolDeclarations | undefined;
 
   constructor(
     @Inject(SpoolClient) client: SpoolClient,
     @Optional() @Inject(SpoolWorkers) workers?: SpoolWorkers,
+    @Optional() @Inject(SpoolDeclarations) declarations?: SpoolDeclarations,
   ) {
+    this.#declarations = declarations;
     this.#workers = workers;
     this.#client = client.child({ retry: false });
   }
@@ -24,10 +28,12 @@ export class SpoolHealthIndicator {
     return this.#healthOf(key, ({ problem }) => problem);
   }
 
-  /** Makes one request, and includes {@link isAlive} and the last dequeue of each worker. Never rejects. */
+  /** Makes one request, and includes {@link isAlive}, the declarations and the last dequeue of each worker. Never rejects. */
   async isHealthy(key = 'spool', { timeoutMs = 1_000 } = {}): Promise<SpoolHealth> {
     try {
       await this.#client.health.ready({ timeoutMs });
+      const message = this.#declarations?.problem ?? null;
+      if (message !== null) return { [key]: { status: 'down', message } };
       return this.#healthOf(key, ({ problem, dequeueProblem }) => problem ?? dequeueProblem);
     } catch (error) {
       return { [key]: { status: 'down', message: String(error) } };

@@ -10,6 +10,7 @@ import {
 } from '@nestjs/core';
 import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
 import { afterBootstrap, beforeWaits } from './bootstrap.js';
+import { SpoolDeclarations } from './declarations.js';
 import type { Metadata } from './decorators.js';
 import { enhancerWarningsOf } from './enhancers.js';
 import { loggerOf } from './logger.js';
@@ -129,7 +130,14 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   #add(processor: FoundProcessor): void {
     const { type, bind } = processor;
     const options = { logger: loggerOf(type.name), ...this.options.workers, ...processor.options };
-    const worker = new Worker({ ...options, client: this.client, handlers: handlersOf(processor) });
+    // Spool may be back before the declarations have created the queue.
+    const waiting = this.moduleRef.get(SpoolDeclarations).problem === null ? {} : { waitForQueue: true };
+    const worker = new Worker({
+      ...options,
+      ...waiting,
+      client: this.client,
+      handlers: handlersOf(processor),
+    });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
     const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];
     for (const warning of enhancerWarningsOf(

@@ -3,7 +3,14 @@ import { Module, type INestApplicationContext, type Provider } from '@nestjs/com
 import { NestFactory } from '@nestjs/core';
 import { MemorySpool } from '@spool/client/testing';
 import { until } from '@spool/test-bed/support/eventually.js';
-import { OnTask, Processor, SpoolModule, SpoolOutbox, type SpoolModuleOptions } from '../src/index.js';
+import {
+  OnTask,
+  Processor,
+  SpoolHealthIndicator,
+  SpoolModule,
+  SpoolOutbox,
+  type SpoolModuleOptions,
+} from '../src/index.js';
 
 jest.setTimeout(120_000);
 
@@ -62,16 +69,21 @@ describe('The option declare', () => {
   it('lets the application start while Spool is down, and the relay waits for it', async () => {
     const [memory, driver] = [new MemorySpool(), makeDriver()];
     let isDown = true;
+    // The worker already reaches Spool, and finds no queue.
     const client = memory.client.child({
       fetch: async (address, init) =>
-        isDown ? new Response('', { status: 503 }) : memory.fetch(address, init),
+        isDown && init?.method === 'PUT' ? new Response('', { status: 503 }) : memory.fetch(address, init),
     });
-    await start({ client, declare, outbox: { driver, relay: true } });
+    const app = await start({ client, declare, outbox: { driver, relay: true } }, [Reporter]);
+    expect(await app.get(SpoolHealthIndicator).isHealthy()).toMatchObject({
+      spool: { status: 'down', message: expect.stringContaining('not applied yet') },
+    });
     expect(driver.read).not.toHaveBeenCalled();
     isDown = false;
     await until('the relay', () => driver.read.mock.calls.length > 0);
     await client.schedules.trigger('nightly');
-    expect(memory.tasks()).toHaveLength(1);
+    await memory.drain({ timeoutMs: 60_000 });
+    expect(memory.tasks()).toMatchObject([{ result: 'written' }]);
   });
 });
 
