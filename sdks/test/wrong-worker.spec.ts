@@ -52,6 +52,7 @@ const findings = {
   'refused-result': /ran again/,
   'passing-refusal': /has lost its result/,
   'refused-error': /not ERROR_REFUSED/,
+  'refused-dequeues': /in vain for another dequeue/,
   pauses: /less than 20 ms apart/,
   result: /lacks its line/,
   failures: /should die at its first attempt/,

@@ -14,6 +14,19 @@ const json = (text: string): Reply => ({
   text,
 });
 
+const problem = (status: number, code: string): Reply => ({
+  status,
+  headers: { 'content-type': 'application/problem+json' },
+  text: JSON.stringify({
+    type: 'about:blank',
+    title: code,
+    status,
+    code,
+    detail: code,
+    requestId: 'conformance',
+  }),
+});
+
 const addFirewall = ({ proxy }: Stage): void => {
   proxy.before = ({ text }) => (text.includes(forbidden) ? htmlPage(406) : undefined);
 };
@@ -143,6 +156,38 @@ export const gatewayCases: readonly Case[] = [
         error?.type === 'ERROR_REFUSED',
         `Task ${id} has the error type ${error?.type}, not ERROR_REFUSED.`,
       );
+    },
+  },
+  {
+    name: 'refused-dequeues',
+    rule: 'After a refused dequeue, keep trying or end the process. Never give up inside a process that goes on.',
+    source: failedCall,
+    slots: 1,
+    async run(stage) {
+      stage.mayExit = true;
+      const supervised = (look: () => boolean) => () => {
+        if (stage.program.ending !== null) stage.startProgram();
+        return look();
+      };
+      const refusals = [htmlPage(404), problem(401, 'unauthenticated'), problem(404, 'queue_not_found')];
+      const faults: Fault[] = [htmlPage(503), 'drop'];
+      for (const fault of refusals) faults.splice(stage.draw(0, faults.length), 0, fault);
+      stage.proxy.before = inTurn(faults, (request) => isCall(request, 'dequeue'));
+      // This task ends a dequeue that is still open.
+      await stage.enqueue({}, { maxAttempts: 10 });
+      while (faults.length > 0) {
+        const left = faults.length;
+        await stage.until(
+          'another dequeue',
+          supervised(() => faults.length < left),
+        );
+      }
+      const id = await stage.enqueue({});
+      await stage.until(
+        'another dequeue',
+        supervised(() => stage.runsOf(id).length > 0),
+      );
+      await stage.completed(id);
     },
   },
   {

@@ -115,6 +115,7 @@ const work = async (): Promise<never> => {
     const workerId = isIn('poison-task') ? randomUUID() : 'wrong';
     const response =
       max > 0 ? await post(`queues/${queue}/dequeue`, { workerId, max, waitMs: 20_000 }) : null;
+    while (isIn('refused-dequeues') && response?.status === 404) await sleep(1_000);
     const { tasks = [], keepaliveTimeoutMs = 60_000 } = response ?? {};
     for (const task of tasks) void run(task, keepaliveTimeoutMs / 3);
     // The pause would otherwise come from waiting for each response on a busy machine.
