@@ -76,8 +76,8 @@ const sideChip = (task: StripTask, name: string, nowMs: number): Chip => {
   if (task.state !== 'ENQUEUED') return { ...chip, status: statuses[task.state] ?? 'done' };
   if (isExpired(task, nowMs)) return { ...chip, status: 'waiting', note: expiredNote, isExpired: true };
   if (Date.parse(task.scheduledAt) <= nowMs) return { ...chip, status: 'waiting' };
-  const note = formatRelativeTime(task.scheduledAt, nowMs);
-  return { ...chip, status: task.attempt > 0 ? 'backoff' : 'scheduled', note };
+  // Only the front has a phase of its own. A later task that is not due just shows its time, also before a retry.
+  return { ...chip, status: 'scheduled', note: formatRelativeTime(task.scheduledAt, nowMs) };
 };
 
 const frontChip = (strip: DrawnStrip, nameOf: (task: StripTask) => string, nowMs: number): Chip | null => {
