@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { expect, it } from '@jest/globals';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -7,9 +7,6 @@ import { groupBy } from '../../src/shared/collections.js';
 
 const spool = setUpSpool();
 const file = new URL('../../schema.sql', import.meta.url);
-
-const head = `-- The schema after all migrations, for reading. ARCHITECTURE.md says what each table is for.
--- Generated: SPOOL_TEST_WRITE_SCHEMA=1 npx jest schema-file`;
 
 const selectColumns = `
   SELECT table_name AS tableName, column_name AS name, column_type AS type, is_nullable AS nullable,
@@ -53,16 +50,33 @@ const indexOf = ([name, parts]: [unknown, Row[]]): string => {
 const byName = ([left]: [unknown, unknown], [right]: [unknown, unknown]): number =>
   String(left) < String(right) ? -1 : 1;
 
+const withoutComments = (text: string): string => text.replace(/^ *--.*\n/gm, '');
+
 it('schema.sql shows the schema that the migrations leave', async () => {
   const columns = groupBy(await readRows<Row>(spool, selectColumns), ({ tableName }) => tableName);
   const indexes = groupBy(await readRows<Row>(spool, selectIndexes), ({ tableName }) => tableName);
-  const tables = [...columns].sort(byName).map(([table, ofTable]) => {
+  const wanted = [...columns].map(([table, ofTable]) => {
     const keys = [...groupBy(indexes.get(table) ?? [], ({ name }) => name)].sort(byName).map(indexOf);
     return `CREATE TABLE ${table} (\n  ${[...ofTable.map(columnOf), ...keys].join(',\n  ')}\n);`;
   });
-  const text = `${[head, ...tables].join('\n\n')}\n`;
-  if (process.env['SPOOL_TEST_WRITE_SCHEMA'] === '1') await writeFile(file, text);
   const { kind } = serverTypeOf(spool.database.dataSource);
-  const shown = await readFile(file, 'utf8');
-  expect(kind === 'oceanbase' ? shown.replaceAll(' CHARACTER SET ascii', '') : shown).toBe(text);
+  const text = withoutComments(await readFile(file, 'utf8'));
+  const shown = (kind === 'oceanbase' ? text.replaceAll(' CHARACTER SET ascii', '') : text)
+    .split(/(?<=;)$/m)
+    .map((statement) => statement.trim())
+    .filter((statement) => statement !== '');
+
+  // The failure prints each wanted statement whole, which a diff of the two texts would cut short.
+  const differences = [
+    ...wanted.filter((table) => !shown.includes(table)).map((table) => `schema.sql needs:\n${table}`),
+    ...shown.filter((table) => !wanted.includes(table)).map((table) => `No migration leaves:\n${table}`),
+  ];
+  expect(differences.join('\n\n')).toBe('');
+  expect(shown).toHaveLength(wanted.length);
+});
+
+it('schema.sql has a comment directly above each table', async () => {
+  const text = await readFile(file, 'utf8');
+  // A heading starts with `-- ==`, and explains no table.
+  expect(text.match(/(?<!^-- [^=\n].*\n)^CREATE TABLE \w+/gm) ?? []).toEqual([]);
 });
