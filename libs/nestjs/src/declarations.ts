@@ -7,7 +7,7 @@ import {
   type OnModuleInit,
 } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { SpoolClient, SpoolTimeoutError } from '@spool/client';
+import { SpoolClient, SpoolProblem, SpoolTimeoutError } from '@spool/client';
 import { afterBootstrap } from './bootstrap.js';
 import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
@@ -46,7 +46,9 @@ export class SpoolDeclarations implements OnModuleInit, OnApplicationBootstrap, 
     try {
       await this.#apply({ timeoutMs: startWaitMs });
     } catch (error) {
-      if (!(error instanceof SpoolTimeoutError)) throw error;
+      // Only Spool's own refusal fails the start. A gateway may answer anything while Spool is away.
+      const isFromGateway = error instanceof SpoolProblem && error.code === 'unexpected_answer';
+      if (!(error instanceof SpoolTimeoutError) && !isFromGateway) throw error;
       this.#note(error);
     }
   }

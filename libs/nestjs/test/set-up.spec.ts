@@ -1,8 +1,8 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { Module, type INestApplicationContext, type Provider } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { MemorySpool } from '@spool/client/testing';
-import { until } from '@spool/test-bed/support/eventually.js';
 import {
   OnTask,
   Processor,
@@ -80,7 +80,23 @@ describe('The option declare', () => {
     });
     expect(driver.read).not.toHaveBeenCalled();
     isDown = false;
-    await until('the relay', () => driver.read.mock.calls.length > 0);
+    while (driver.read.mock.calls.length === 0) await pause(20);
+    await client.schedules.trigger('nightly');
+    await memory.drain({ timeoutMs: 60_000 });
+    expect(memory.tasks()).toMatchObject([{ result: 'written' }]);
+  });
+
+  it.each([404, 403, 200])('survives a gateway that answers 503, and then a plain %d', async (status) => {
+    const memory = new MemorySpool();
+    const answers = [503, status];
+    const client = memory.client.child({
+      fetch: async (address, init) =>
+        answers.length > 0
+          ? new Response('<html>', { status: answers.shift() })
+          : memory.fetch(address, init),
+    });
+    const health = (await start({ client, declare }, [Reporter])).get(SpoolHealthIndicator);
+    while ((await health.isHealthy())['spool']?.status !== 'up') await pause(20);
     await client.schedules.trigger('nightly');
     await memory.drain({ timeoutMs: 60_000 });
     expect(memory.tasks()).toMatchObject([{ result: 'written' }]);
