@@ -72,7 +72,13 @@ export {
   WorkerStoppedError,
   type LeaseLoss,
 } from './worker/errors.js';
-export type { WorkerActivity, WorkerEvents, WorkerMetric } from './worker/events.js';
+export type {
+  AllWorkerEvents,
+  TaskDeath,
+  WorkerActivity,
+  WorkerEvents,
+  WorkerMetric,
+} from './worker/events.js';
 export type {
   AroundRun,
   Handler,

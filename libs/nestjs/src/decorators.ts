@@ -1,5 +1,5 @@
 import { applyDecorators, Inject, Injectable, type ScopeOptions } from '@nestjs/common';
-import type { HandlerLimits, HandlersByType, WorkerEvents } from '@spool/client';
+import type { HandlerLimits, HandlersByType, AllWorkerEvents } from '@spool/client';
 import type { WorkerDefaults } from './module-options.js';
 
 /** The options of a processor's worker. With `scope: Scope.REQUEST` each task gets an instance, and is its `REQUEST`. */
@@ -12,7 +12,7 @@ export interface ProcessorOptions extends WorkerDefaults, Pick<ScopeOptions, 'sc
 export interface Metadata {
   readonly 'spool:processor': ProcessorOptions & { readonly queue: string };
   readonly 'spool:task': HandlerLimits & { readonly type: string };
-  readonly 'spool:event': keyof WorkerEvents;
+  readonly 'spool:event': keyof AllWorkerEvents;
 }
 
 /** Adds to a list, so that a class or a method can have a decorator several times. */
@@ -36,7 +36,7 @@ export const OnTask = (type = '*', limits: HandlerLimits = {}): MethodDecorator 
   mark('spool:task', { ...limits, type });
 
 /** Marks a listener of the processor's worker. */
-export const OnWorkerEvent = (name: keyof WorkerEvents): MethodDecorator => mark('spool:event', name);
+export const OnWorkerEvent = (name: keyof AllWorkerEvents): MethodDecorator => mark('spool:event', name);
 
 /** The injection token of a registered queue. */
 export const getQueueToken = (name: string): string => `SpoolQueue:${name}`;

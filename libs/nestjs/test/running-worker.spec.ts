@@ -11,7 +11,7 @@ import {
   type Provider,
 } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
-import { Worker, type SpoolClient, type WorkerEvents } from '@spool/client';
+import { Worker, type SpoolClient, type TaskDeath } from '@spool/client';
 import { MemorySpool } from '@spool/client/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
@@ -143,7 +143,7 @@ describe('A processor', () => {
       }
 
       @OnWorkerEvent('died')
-      report({ error }: WorkerEvents['died']) {
+      report({ error }: TaskDeath) {
         deaths.push(error.name);
       }
     }

@@ -34,6 +34,7 @@ const entriesOf = (checkout: string): [name: string, file: string][] =>
 /** Reads the declarations that the entry points of a built checkout reach. */
 export const readDeclarations = (checkout: string): Declarations => {
   const files: Record<string, string> = {};
+  const entries = Object.fromEntries(entriesOf(checkout));
   const add = (script: string): void => {
     const file = script.replace(/\.js$/, '.d.ts');
     if (file in files) return;
@@ -45,14 +46,13 @@ export const readDeclarations = (checkout: string): Declarations => {
         const folder = path.posix.dirname(file);
         const target = specifier.startsWith('.')
           ? path.posix.join(folder, specifier)
-          : `${specifier.slice('@spool/'.length)}/dist/index.js`;
+          : (entries[specifier] ?? `${specifier.slice('@spool/'.length)}/dist/index.js`);
         add(target);
         return `./${path.posix.relative(folder, target)}`;
       });
   };
-  const entries = entriesOf(checkout);
-  for (const [, file] of entries) add(file);
-  return { entries: Object.fromEntries(entries), files };
+  for (const file of Object.values(entries)) add(file);
+  return { entries, files };
 };
 
 /** A program that imports each released name, and whose errors name the breaks of an entry point. */

@@ -99,6 +99,13 @@ const exceptions: readonly Exception[] = [
       'Programs of 0.3.0 read these members without a check, so they cannot become optional. The recording of 0.3.0 refuses any further one.',
   },
   {
+    releases: ['0.5.0'],
+    guard: 'declarations',
+    matches: /^@spool\/nestjs\.SpoolHealthIndicator\(1\)\.all\[\] requires dequeueProblem$/,
+    reason:
+      'A Worker has private fields, so only its constructor makes one. A stand-in that a test casts works without the member.',
+  },
+  {
     releases: ['465b791'],
     guard: 'commands',
     matches: /^spool -V is removed$/,

@@ -1,4 +1,5 @@
 // @slow each outage lasts six seconds
+// @builds @spool/api
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { healthProblems } from '@spool/contracts';

@@ -11,7 +11,7 @@ export type WorkerActivity =
   | 'logging'
   | 'listening';
 
-/** The events of a worker by name. */
+/** The events of a worker by name. {@link AllWorkerEvents} also has `died`. */
 export interface WorkerEvents {
   /** Tasks were dequeued. A reserved member is taken when it starts. */
   readonly taken: { readonly tasks: readonly LeasedTask[] };
@@ -21,11 +21,6 @@ export interface WorkerEvents {
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
-  /**
-   * Spool has confirmed that a failure was the task's last. Listeners run with the `AsyncLocalStorage` values of the
-   * handler that threw, so an error tracker finds the scope of that task.
-   */
-  readonly died: { readonly task: LeasedTask; readonly error: Error };
   /** Spool has the task's outcome. */
   readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };
   /** The worker has lost the task; this run does not count. */
@@ -43,6 +38,21 @@ export interface WorkerEvents {
   readonly idle: { readonly queue: string };
 }
 
+/** A task that has died, with the error of its last attempt. */
+export interface TaskDeath {
+  readonly task: LeasedTask;
+  readonly error: Error;
+}
+
+/** Every event of a worker by name. New events are added here, because programs may list all keys of `WorkerEvents`. */
+export interface AllWorkerEvents extends WorkerEvents {
+  /**
+   * Spool has confirmed that a failure was the task's last. Listeners run with the `AsyncLocalStorage` values of the
+   * handler that threw, so an error tracker finds the scope of that task.
+   */
+  readonly died: TaskDeath;
+}
+
 /** A measurement of a worker. */
 export type WorkerMetric = { readonly durationMs: number } & (
   | { readonly name: 'run'; readonly type: string | null; readonly ending: RunEndingName }
@@ -55,11 +65,13 @@ type RunEndingName = 'completed' | 'failed' | 'released' | 'lost';
 /** A listener of an event. The worker does not wait for its promise, and reports a rejection. */
 export type Listener<Event> = (event: Event) => unknown;
 
-type Listeners<Names extends keyof WorkerEvents> = { [Name in Names]?: Set<Listener<WorkerEvents[Name]>> };
+type Listeners<Names extends keyof AllWorkerEvents> = {
+  [Name in Names]?: Set<Listener<AllWorkerEvents[Name]>>;
+};
 
 /** Emits the events and measurements of a worker. An exception of a listener is reported and stops nothing. */
 export class WorkerEmitter {
-  readonly #listeners: Listeners<keyof WorkerEvents> = {};
+  readonly #listeners: Listeners<keyof AllWorkerEvents> = {};
 
   constructor(
     private readonly onMetric: ((metric: WorkerMetric) => void) | null,
@@ -67,7 +79,7 @@ export class WorkerEmitter {
   ) {}
 
   /** Adds a listener; returns a function that removes it. */
-  on<Name extends keyof WorkerEvents>(name: Name, listener: Listener<WorkerEvents[Name]>): () => void {
+  on<Name extends keyof AllWorkerEvents>(name: Name, listener: Listener<AllWorkerEvents[Name]>): () => void {
     const byName: Listeners<Name> = this.#listeners;
     const listeners = (byName[name] ??= new Set());
     listeners.add(listener);
@@ -75,9 +87,9 @@ export class WorkerEmitter {
   }
 
   /** Calls every listener; returns false if there is none. */
-  emit<Name extends keyof WorkerEvents>(
+  emit<Name extends keyof AllWorkerEvents>(
     name: Name,
-    event: WorkerEvents[Name],
+    event: AllWorkerEvents[Name],
     inContext = this.inContext,
   ): boolean {
     const byName: Listeners<Name> = this.#listeners;

@@ -6,7 +6,7 @@ import { BlockedTasks } from './blocked-tasks.js';
 import { Cancels } from './cancels.js';
 import { Dispatcher } from './dispatcher.js';
 import { errorOf } from './errors.js';
-import { WorkerEmitter, type Listener, type WorkerEvents } from './events.js';
+import { WorkerEmitter, type Listener, type AllWorkerEvents } from './events.js';
 import { Exclusion } from './exclusion.js';
 import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
 import { Leases } from './leases.js';
@@ -179,7 +179,7 @@ export class Worker {
   }
 
   /** Adds a listener; returns a function that removes it. */
-  on<Name extends keyof WorkerEvents>(name: Name, listener: Listener<WorkerEvents[Name]>): () => void {
+  on<Name extends keyof AllWorkerEvents>(name: Name, listener: Listener<AllWorkerEvents[Name]>): () => void {
     return this.#events.on(name, listener);
   }
 
