@@ -79,7 +79,7 @@ const threadLock: Layer = {
   name: "the thread's lock",
   edits: [
     api(
-      'store/threads.js',
+      'store/threads/threads.js',
       'const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;',
       'const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;',
     ),
@@ -106,7 +106,7 @@ const runKeys: Layer = {
       '  KEY schedule_runs_by_time (schedule_id, due_at),\n  KEY schedule_runs_by_number (schedule_id, number)',
     ),
     api(
-      'store/schedules.js',
+      'store/schedules/schedules.js',
       'STRAIGHT_JOIN schedule_runs r FORCE INDEX (PRIMARY) ON r.schedule_id = j.id AND r.due_at = j.due`;\nconst selectRunsByNumber',
       'STRAIGHT_JOIN schedule_runs r ON r.schedule_id = j.id AND r.due_at = j.due`;\nconst selectRunsByNumber',
     ),
@@ -117,7 +117,7 @@ const scheduleLock: Layer = {
   name: "the schedule's lock",
   edits: [
     api(
-      'store/schedules.js',
+      'store/schedules/schedules.js',
       'WHERE s.id IN (?) AND s.run_at <= NOW(3) FOR UPDATE SKIP LOCKED`;',
       'WHERE s.id IN (?) AND s.run_at <= NOW(3)`;',
     ),
@@ -133,7 +133,7 @@ const wrongApi = (file: string, find: string, replace: string): Layer[] => [
 
 const withoutRaiseOf = (table: string): Layer[] =>
   wrongApi(
-    'store/raise-ids.js',
+    'store/failover/raise-ids.js',
     'await insertAndDelete(sql, table, raised);',
     `if (table !== '${table}') await insertAndDelete(sql, table, raised);`,
   );
@@ -240,7 +240,7 @@ export const controls: readonly Control[] = [
   {
     name: "a caller gets another queue's task",
     layers: wrongApi(
-      'store/ready-steps.js',
+      'store/claim/ready-steps.js',
       'byPart.get(part) ?? []',
       'byPart.get(batch.length - 1 - part) ?? []',
     ),
@@ -341,7 +341,7 @@ export const controls: readonly Control[] = [
       name: 'the search for lapsed leases',
       edits: [
         api(
-          'store/leases.js',
+          'store/leases/leases.js',
           'WHERE l.expires_at <= NOW(3) AND',
           'WHERE l.expires_at <= NOW(3) + INTERVAL 900000 MICROSECOND AND',
         ),
@@ -394,8 +394,8 @@ export const controls: readonly Control[] = [
       {
         name: 'the guard',
         edits: [
-          api('store/operation-subjects.js', "'since',", "'since', 'scheduled_at',"),
-          api('store/operation-subjects.js', "byFirstRun('c')", "'c.scheduled_at, c.id'"),
+          api('store/operations/operation-subjects.js', "'since',", "'since', 'scheduled_at',"),
+          api('store/operations/operation-subjects.js', "byFirstRun('c')", "'c.scheduled_at, c.id'"),
         ],
       },
     ],
@@ -456,7 +456,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a claim does not count the attempt',
-    layers: wrongApi('store/ready-index.js', 't.attempt = t.attempt + 1', 't.attempt = t.attempt'),
+    layers: wrongApi('store/claim/ready-index.js', 't.attempt = t.attempt + 1', 't.attempt = t.attempt'),
     reason: /^(order|audit|R5): /,
     trouble: 'none',
     needsMinutes: true,
@@ -552,7 +552,7 @@ export const controls: readonly Control[] = [
   {
     name: 'a completed task keeps its slot',
     layers: wrongApi(
-      'store/limit-usage.js',
+      'store/claim/limit-usage.js',
       'FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?)',
       'FROM (SELECT queue_id, limit_key FROM leases UNION ALL SELECT queue_id, limit_key FROM finished_tasks) l WHERE queue_id IN (?)',
     ),
@@ -658,7 +658,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a bookmark never goes back for the tasks of other replicas',
-    layers: wrongApi('store/bookmarks.js', 'this.notice(firstMs);', ''),
+    layers: wrongApi('store/claim/bookmarks.js', 'this.notice(firstMs);', ''),
     reason: /^stuck: another replica overlooks task/,
     trouble: 'none',
     workload: 'early-tasks',
@@ -730,7 +730,7 @@ export const controls: readonly Control[] = [
       {
         name: 'the checks of the claim',
         edits: [
-          api('store/expiry-checks.js', 't.expiry > NOW(3)', 'TRUE'),
+          api('store/tasks/expiry-checks.js', 't.expiry > NOW(3)', 'TRUE'),
           api('core/claim/claim.js', '!isExpiredAt(task, nowMs)', 'true'),
         ],
       },
@@ -758,7 +758,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a claim does not look for the suspect that a worker holds',
-    layers: wrongApi('store/suspects.js', "? 'none' : 'shared'", "? 'any' : 'any'"),
+    layers: wrongApi('store/claim/suspects.js', "? 'none' : 'shared'", "? 'any' : 'any'"),
     reason: /^R33: .* got the suspect/,
     trouble: 'none',
     workload: 'suspects',
@@ -790,7 +790,7 @@ export const controls: readonly Control[] = [
   },
   {
     name: 'a priority is ignored',
-    layers: wrongApi('store/task-inserts.js', 'task.attributes.priority,', '5,'),
+    layers: wrongApi('store/tasks/task-inserts.js', 'task.attributes.priority,', '5,'),
     reason: /^model: [^]*was handed out, the model says/,
     trouble: 'none',
     workload: 'commands',

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
-import { checkConsistency } from '@spool/api/store/consistency-check.js';
+import { checkConsistency } from '@spool/api/store/consistency/consistency-check.js';
 import { StatementProxy } from '@spool/test-bed/database-proxies.js';
 import { type Replica, startReplica } from '@spool/test-bed/replica.js';
 import { createConnection } from 'mysql2/promise';

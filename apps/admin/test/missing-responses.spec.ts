@@ -2,8 +2,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { z } from 'zod';
-import { addStatistics, emptyHistogram, everyQueueId } from '@spool/api/store/queue-stats.js';
-import { findQueue } from '@spool/api/store/queues.js';
+import { addStatistics, emptyHistogram, everyQueueId } from '@spool/api/store/monitoring/queue-stats.js';
+import { findQueue } from '@spool/api/store/queues/queues.js';
 import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { enqueue, makeBusyThread, makeDeadTask, takeOne } from '@spool/test-bed/support/picture.js';

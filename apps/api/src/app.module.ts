@@ -138,7 +138,7 @@ import { UnknownRoutes } from './http/unknown-routes.js';
 import { Cursors } from './shared/cursor.js';
 import { Keyring } from './shared/keyring.js';
 import { Shutdown } from './shared/shutdown.js';
-import { WorkersSeen } from './store/workers.js';
+import { WorkersSeen } from './store/leases/workers.js';
 import { LOGGER } from './telemetry/logger.js';
 import { Metrics } from './telemetry/metrics.js';
 import type { Tracing } from './telemetry/tracing.js';

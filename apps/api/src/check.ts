@@ -5,7 +5,7 @@ import { readSchema } from './database/server/schema.js';
 import { describeSurvey, type SecretSurvey, surveySecrets } from './features/encryption/secret-survey.js';
 import { messageOf } from './shared/error-message.js';
 import { Keyring } from './shared/keyring.js';
-import { checkConsistency } from './store/consistency-check.js';
+import { checkConsistency } from './store/consistency/consistency-check.js';
 
 /**
  * `node dist/check.js [--json]`: checks every row of the database of DATABASE_URL and lists inconsistencies. The exit code

@@ -39,7 +39,7 @@ const rules = [
   {
     rule: 'the key of a lease',
     pattern: /LPAD\(HEX\(|BigInt\([\w.]+\)\s*\.toString\(16\)/,
-    files: ['apps/api/src/store/leases.ts'],
+    files: ['apps/api/src/store/leases/leases.ts'],
   },
   {
     rule: 'batches by size',

@@ -10,7 +10,7 @@ import { TaskTransactions } from '@spool/api/core/transaction/task-transactions.
 import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
 import { prepareDatabase } from '@spool/api/database/prepare-database.js';
-import { createQueue, findQueue, type QueueRecord } from '@spool/api/store/queues.js';
+import { createQueue, findQueue, type QueueRecord } from '@spool/api/store/queues/queues.js';
 import { queueConfiguration } from '@spool/contracts';
 import { type BenchTask, readTask } from '../task.js';
 import { type Consumer, type Load, sendBatches, type Side } from './side.js';

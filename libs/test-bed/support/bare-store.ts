@@ -13,7 +13,7 @@ import { connectDataSource } from '@spool/api/database/data-source.js';
 import { Database } from '@spool/api/database/database.js';
 import { prepareDatabase } from '@spool/api/database/prepare-database.js';
 import { systemCaller } from '@spool/api/shared/caller.js';
-import { createQueue, lockQueueShared } from '@spool/api/store/queues.js';
+import { createQueue, lockQueueShared } from '@spool/api/store/queues/queues.js';
 import { createTestDatabase, type TestDatabase } from './spool.js';
 
 /** A task that a test enqueues. */

@@ -2,7 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from '@jest/globals';
 import type { WorkerTask } from '@spool/client';
 import type { Database } from '@spool/api/database/database.js';
-import { checkConsistency, type ConsistencyCheckOptions } from '@spool/api/store/consistency-check.js';
+import {
+  checkConsistency,
+  type ConsistencyCheckOptions,
+} from '@spool/api/store/consistency/consistency-check.js';
 import type { TestSibling, TestSpool } from './spool.js';
 
 /** Expects that the consistency check finds nothing. */

@@ -7,9 +7,9 @@ import {
   type Histogram,
   histogramBuckets,
   type StatisticsRow,
-} from '@spool/api/store/queue-stats.js';
-import { carriedFrom, carriedInto } from '@spool/api/store/tasks.js';
-import { threadKeyOf } from '@spool/api/store/threads.js';
+} from '@spool/api/store/monitoring/queue-stats.js';
+import { carriedFrom, carriedInto } from '@spool/api/store/tasks/tasks.js';
+import { threadKeyOf } from '@spool/api/store/threads/threads.js';
 import type { BareStore, PlainTask } from './bare-store.js';
 import type { TestSpool } from './spool.js';
 

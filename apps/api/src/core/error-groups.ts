@@ -5,7 +5,7 @@ import type { Sql } from '../database/pipelined-session.js';
 import { listedMessage } from '../shared/attempt-summary.js';
 import { groupBy } from '../shared/collections.js';
 import { hourMs } from '../shared/time.js';
-import { markChanged } from '../store/changes.js';
+import { markChanged } from '../store/events/changes.js';
 import {
   addedDeadOf,
   deathsOf,
@@ -15,7 +15,7 @@ import {
   isUnquote,
   messageCharacters,
   takeGroupChanges,
-} from '../store/error-group-changes.js';
+} from '../store/dead-tasks/error-group-changes.js';
 import {
   addGroupHours,
   addToGroups,
@@ -30,7 +30,7 @@ import {
   readNewestDead,
   readQuotableErrors,
   writeGroupThreads,
-} from '../store/error-groups.js';
+} from '../store/dead-tasks/error-groups.js';
 
 interface KnownChange extends GroupChange {
   readonly group: string;

@@ -13,9 +13,9 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../database/pipelined-session.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
-import { findSlotHolders } from '../store/limit-usage.js';
-import type { QueueRecord } from '../store/queues.js';
-import { ReadyReader } from '../store/ready-reader.js';
+import { findSlotHolders } from '../store/claim/limit-usage.js';
+import type { QueueRecord } from '../store/queues/queues.js';
+import { ReadyReader } from '../store/claim/ready-reader.js';
 import { admit, readRoom } from './claim/rooms.js';
 
 /** The limits that hold a ready task back, those of its key first. `sql` must read one snapshot. */

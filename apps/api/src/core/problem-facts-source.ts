@@ -1,4 +1,4 @@
-import type { ProblemFacts } from '../store/problem-facts.js';
+import type { ProblemFacts } from '../store/monitoring/problem-facts.js';
 
 export type ThreadFacts = Pick<ProblemFacts, 'queues' | 'leases' | 'retries' | 'stalls' | 'isComplete'>;
 

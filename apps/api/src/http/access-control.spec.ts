@@ -11,7 +11,7 @@ import {
   writeApiKey,
 } from '../shared/credentials.js';
 import { SpoolError, unavailable } from '../shared/spool-error.js';
-import type { ApiKeyRecord } from '../store/api-keys.js';
+import type { ApiKeyRecord } from '../store/access/api-keys.js';
 import { ApiKeyAccess, LastKnownCallers, type StoredApiKeys, StreamCallers } from './access-control.js';
 
 const key = generateApiKey();

@@ -15,8 +15,8 @@ import {
 } from '../shared/credentials.js';
 import { SpoolError, unavailable } from '../shared/spool-error.js';
 import { withDeadline } from '../shared/time.js';
-import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/api-keys.js';
-import { findSession, findSessions, type SessionRecord } from '../store/sessions.js';
+import { type ApiKeyRecord, findApiKeys, touchApiKey } from '../store/access/api-keys.js';
+import { findSession, findSessions, type SessionRecord } from '../store/access/sessions.js';
 import { LOGGER } from '../telemetry/logger.js';
 import { SessionTouches } from './session-touches.js';
 

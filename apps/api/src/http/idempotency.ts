@@ -8,7 +8,7 @@ import { readSessionToken } from '../shared/credentials.js';
 import { decrypt, encryptRandomly } from '../shared/encryption.js';
 import { comparableText } from '../shared/exact-json.js';
 import { SpoolError, validationFailed } from '../shared/spool-error.js';
-import { lockIdempotencyKeys, storeIdempotentResults } from '../store/idempotency-keys.js';
+import { lockIdempotencyKeys, storeIdempotentResults } from '../store/tasks/idempotency-keys.js';
 import { jsonMembers } from './json-scan.js';
 import { asksForExactNumbers } from './numbers-header.js';
 

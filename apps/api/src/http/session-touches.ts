@@ -3,7 +3,7 @@ import type { Logger } from 'pino';
 import { isDatabaseDown } from '../database/database-error.js';
 import { Database } from '../database/database.js';
 import { withDeadline } from '../shared/time.js';
-import { touchSession } from '../store/sessions.js';
+import { touchSession } from '../store/access/sessions.js';
 import { LOGGER } from '../telemetry/logger.js';
 
 /** A request waits this long for the touch, so that its response usually shows the session's new end. */

@@ -20,12 +20,12 @@ import type { ClaimedTask } from '../core/claim/lease-tasks.js';
 import { type Caller, coversQueue } from '../shared/caller.js';
 import { SpoolError } from '../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
-import type { FailedAttempt } from '../store/failed-attempts.js';
-import type { TaskAttributes } from '../store/task-attributes.js';
-import { parseTags } from '../store/task-tags.js';
-import type { TaskRecord, TaskTexts } from '../store/task-views.js';
-import type { HoldRecord } from '../store/thread-holds.js';
-import type { ThreadView } from '../store/thread-views.js';
+import type { FailedAttempt } from '../store/tasks/failed-attempts.js';
+import type { TaskAttributes } from '../store/tasks/task-attributes.js';
+import { parseTags } from '../store/tasks/task-tags.js';
+import type { TaskRecord, TaskTexts } from '../store/tasks/task-views.js';
+import type { HoldRecord } from '../store/threads/thread-holds.js';
+import type { ThreadView } from '../store/threads/thread-views.js';
 import { readTraceparent } from '../telemetry/tracing.js';
 import { RawJson, RedactedJson } from './json.js';
 

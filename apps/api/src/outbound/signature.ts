@@ -1,7 +1,7 @@
 /** Signs requests by Standard Webhooks. */
 import { createHmac, randomBytes } from 'node:crypto';
 import { limits } from '@spool/contracts';
-import type { SigningSecrets } from '../store/secret-columns.js';
+import type { SigningSecrets } from '../store/encryption/secret-columns.js';
 
 const prefix = 'whsec_';
 const secretBytes = 32;

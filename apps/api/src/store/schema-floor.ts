@@ -1,6 +1,6 @@
 import type { Sql } from '../database/pipelined-session.js';
 import { systemAuditContext } from '../shared/caller.js';
-import { recordAudit } from './audit-log.js';
+import { recordAudit } from './access/audit-log.js';
 
 /** The migration from which replicas know each feature. Older ones would break its rules. */
 const floors = {

@@ -12,7 +12,7 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { makeListFixtures, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Cursors } from '../../src/shared/cursor.js';
 import { Keyring } from '../../src/shared/keyring.js';
-import { storeChannel } from '../../src/store/alert-channels.js';
+import { storeChannel } from '../../src/store/alerts/alert-channels.js';
 import {
   faultOf,
   forgedPositions,

@@ -5,7 +5,7 @@ import { makeOperator, operatorPassword } from '@spool/test-bed/support/callers.
 import { adminPassword, setUpSpool, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { Database, UrgentDatabase } from '../../src/database/database.js';
 import { generateApiKey, hashPassword, writeApiKey } from '../../src/shared/credentials.js';
-import { findOperator, noteSignedIn, storePassword } from '../../src/store/operators.js';
+import { findOperator, noteSignedIn, storePassword } from '../../src/store/access/operators.js';
 
 const spool = setUpSpool({ environment: { SPOOL_TRUSTED_PROXIES: '127.0.0.0/8' } });
 

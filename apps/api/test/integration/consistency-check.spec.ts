@@ -2,8 +2,13 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
-import { checkConsistency, findPage, runCheck, walks } from '../../src/store/consistency-check.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import {
+  checkConsistency,
+  findPage,
+  runCheck,
+  walks,
+} from '../../src/store/consistency/consistency-check.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { countRowsLookedAt, statementsOf } from '../support/query-plan.js';
 
 type Name = 'first' | 'second' | 'head' | 'behind' | 'free' | 'done';

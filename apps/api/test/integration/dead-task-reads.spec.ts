@@ -3,7 +3,7 @@ import { deadTaskHistogram, heldThreadPage, operationPreview } from '@spool/cont
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { readDeathWindow } from '../../src/store/death-counts.js';
+import { readDeathWindow } from '../../src/store/dead-tasks/death-counts.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

@@ -12,7 +12,7 @@ import {
   setUpReplicas,
   TaskCalls,
 } from '@spool/test-bed/support/task-calls.js';
-import { deletionOfExpired } from '../../src/store/sql.js';
+import { deletionOfExpired } from '../../src/store/sql/deletions.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

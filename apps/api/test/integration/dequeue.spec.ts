@@ -15,7 +15,7 @@ import {
 import { LongPollQueue } from '../../src/core/claim/long-poll-queue.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { Database } from '../../src/database/database.js';
-import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
+import { readInstallationNumbers } from '../../src/store/monitoring/installation-numbers.js';
 import { openRequest } from '../support/fuzz-requests.js';
 import { generousMs } from '../support/timing.js';
 

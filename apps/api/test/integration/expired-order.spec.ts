@@ -5,12 +5,12 @@ import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-call
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
-import { readThreadTasks } from '../../src/store/dead-task-export.js';
-import { findEarlierDead } from '../../src/store/earlier-dead.js';
-import { readFirstTokens } from '../../src/store/first-runs.js';
-import { coverSelected } from '../../src/store/operation-subjects.js';
-import { selectFirstOfThreads } from '../../src/store/restart-previews.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { readThreadTasks } from '../../src/store/dead-tasks/dead-task-export.js';
+import { findEarlierDead } from '../../src/store/operations/earlier-dead.js';
+import { readFirstTokens } from '../../src/store/dead-tasks/first-runs.js';
+import { coverSelected } from '../../src/store/operations/operation-subjects.js';
+import { selectFirstOfThreads } from '../../src/store/operations/restart-previews.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

@@ -4,9 +4,9 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { hourMs, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
 import { IdleQueues } from '../../src/core/claim/idle-queues.js';
-import { Bookmarks, QueueBookmark } from '../../src/store/bookmarks.js';
+import { Bookmarks, QueueBookmark } from '../../src/store/claim/bookmarks.js';
 import { PruneFinished } from '../../src/features/retention/prune.job.js';
-import { WorkersSeen } from '../../src/store/workers.js';
+import { WorkersSeen } from '../../src/store/leases/workers.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 const delayed = { delayMs: hourMs };

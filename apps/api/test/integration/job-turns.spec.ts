@@ -16,7 +16,7 @@ import { PruneFinished, PruneHousekeeping } from '../../src/features/retention/p
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
 import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
-import { pruneDedupKeys } from '../../src/store/dedup-keys.js';
+import { pruneDedupKeys } from '../../src/store/tasks/dedup-keys.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 
 const { spool, here } = setUpReplica();

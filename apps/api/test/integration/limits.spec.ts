@@ -18,11 +18,11 @@ import {
 import { findInconsistencies } from '../../src/core/change/find-inconsistencies.js';
 import { repair } from '../../src/core/change/repair.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { checkConsistency } from '../../src/store/consistency-check.js';
-import { countQueues } from '../../src/store/counters.js';
-import { walkEligible } from '../../src/store/installation-numbers.js';
-import { findQueue } from '../../src/store/queues.js';
-import { searchTasks } from '../../src/store/task-search.js';
+import { checkConsistency } from '../../src/store/consistency/consistency-check.js';
+import { countQueues } from '../../src/store/queues/counters.js';
+import { walkEligible } from '../../src/store/monitoring/installation-numbers.js';
+import { findQueue } from '../../src/store/queues/queues.js';
+import { searchTasks } from '../../src/store/search/task-search.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

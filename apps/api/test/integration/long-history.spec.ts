@@ -10,10 +10,10 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, idsOf, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { SpanIds } from '../../src/features/search/span-ids.job.js';
 import { Cursors, idValue } from '../../src/shared/cursor.js';
-import type { TaskSelection } from '../../src/store/task-conditions.js';
-import { searchTasks } from '../../src/store/task-search.js';
-import { taskTables } from '../../src/store/task-views.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import type { TaskSelection } from '../../src/store/search/task-conditions.js';
+import { searchTasks } from '../../src/store/search/task-search.js';
+import { taskTables } from '../../src/store/tasks/task-views.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { countReads } from '../support/query-plan.js';
 
 const spool = setUpSpool();

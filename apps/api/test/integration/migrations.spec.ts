@@ -13,8 +13,8 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { migrateDown, migrateUp } from '../../src/database/run-migrations.js';
-import { leaseKeyOf } from '../../src/store/leases.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { leaseKeyOf } from '../../src/store/leases/leases.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { SteadyLoad } from '../support/traffic.js';
 
 let database: TestDatabase;

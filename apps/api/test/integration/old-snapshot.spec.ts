@@ -7,14 +7,14 @@ import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { freshName, type TestSibling } from '@spool/test-bed/support/spool.js';
 import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js';
 import { hourMs, idsOf, noBackoff, repeat, setUpReplicas } from '@spool/test-bed/support/task-calls.js';
-import { QueueBookmark } from '../../src/store/bookmarks.js';
+import { QueueBookmark } from '../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { type Database, withDatabase } from '../../src/database/database.js';
 import { findOldestTransaction } from '../../src/database/server/open-transactions.js';
 import { MoveBookmarks } from '../../src/features/leases/move-bookmarks.job.js';
 import { PruneHousekeeping } from '../../src/features/retention/prune.job.js';
-import { findQueue } from '../../src/store/queues.js';
-import { indexStart } from '../../src/store/ready-index.js';
+import { findQueue } from '../../src/store/queues/queues.js';
+import { indexStart } from '../../src/store/claim/ready-index.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 
 const none = indexStart.map(() => Infinity);

@@ -15,7 +15,7 @@ import {
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { type FailureOptions, hourMs, idsOf, okOf, repeat } from '@spool/test-bed/support/task-calls.js';
 import { StepOperations } from '../../src/features/operations/step-operations.job.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { EventListener } from '../support/event-stream.js';
 
 const { spool, sibling, here, operations, elsewhere } = setUpOperations();

@@ -9,7 +9,7 @@ import { idsOf, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.
 import { deleteLocked, lockDeletable } from '../../src/core/change/delete.js';
 import { applyReports } from '../../src/core/change/report.js';
 import { claimTasks } from '../../src/core/claim/claim.js';
-import { QueueBookmark } from '../../src/store/bookmarks.js';
+import { QueueBookmark } from '../../src/store/claim/bookmarks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransaction, TaskTransactions } from '../../src/core/transaction/task-transactions.js';
@@ -21,10 +21,10 @@ import { TasksService } from '../../src/features/tasks/tasks.service.js';
 import { ThreadsService } from '../../src/features/threads/threads.service.js';
 import { Redaction } from '../../src/http/redaction.js';
 import { Cursors } from '../../src/shared/cursor.js';
-import { selectDeadById } from '../../src/store/dead-tasks.js';
-import { findQueue } from '../../src/store/queues.js';
-import { readWholeTask } from '../../src/store/task-views.js';
-import { WorkersSeen } from '../../src/store/workers.js';
+import { selectDeadById } from '../../src/store/dead-tasks/dead-tasks.js';
+import { findQueue } from '../../src/store/queues/queues.js';
+import { readWholeTask } from '../../src/store/tasks/task-views.js';
+import { WorkersSeen } from '../../src/store/leases/workers.js';
 import { testAuditContext, testCaller } from '../support/test-caller.js';
 
 const spool = setUpSpool();

@@ -15,7 +15,12 @@ import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js
 import { Database } from '../../src/database/database.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
-import { addStatistics, bucketOf, emptyHistogram, type StatisticsRow } from '../../src/store/queue-stats.js';
+import {
+  addStatistics,
+  bucketOf,
+  emptyHistogram,
+  type StatisticsRow,
+} from '../../src/store/monitoring/queue-stats.js';
 import { testCaller } from '../support/test-caller.js';
 
 const { spool, here } = setUpReplica();

@@ -5,7 +5,7 @@ import { noBackoff, okOf, setUpReplicas } from '@spool/test-bed/support/task-cal
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { PipelinedSession } from '../../src/database/pipelined-session.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
-import { findQueue } from '../../src/store/queues.js';
+import { findQueue } from '../../src/store/queues/queues.js';
 import { testAuditContext } from '../support/test-caller.js';
 
 const { spool, here, elsewhere } = setUpReplicas();

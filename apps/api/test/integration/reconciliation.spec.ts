@@ -9,7 +9,7 @@ import { idsOf } from '@spool/test-bed/support/task-calls.js';
 import { repair, repairReady } from '../../src/core/change/repair.js';
 import { errorKindOf } from '../../src/database/database-error.js';
 import { ReconcileThreads } from '../../src/features/threads/reconcile-threads.job.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { Metrics } from '../../src/telemetry/metrics.js';
 
 const store = setUpStore();

@@ -21,9 +21,9 @@ import { TaskTransactions } from '../../src/core/transaction/task-transactions.j
 import { Database } from '../../src/database/database.js';
 import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
 import { RunSchedules } from '../../src/features/schedules/run-schedules.job.js';
-import { findQueue } from '../../src/store/queues.js';
+import { findQueue } from '../../src/store/queues/queues.js';
 import type { TransactionPurpose } from '../../src/telemetry/transaction-kinds.js';
-import { readClock } from '../../src/store/sql.js';
+import { readClock } from '../../src/store/sql/clock.js';
 import { eachMinute, makeDue, minuteMs, ScheduleCalls } from '../support/schedule-calls.js';
 
 const spool = setUpSpool({ atEnd: expectConsistent });

@@ -5,7 +5,7 @@ import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { pino } from 'pino';
 import { Database } from '../../src/database/database.js';
 import { TransactionConflict } from '../../src/database/database-error.js';
-import { readChangeSnapshot } from '../../src/store/changes.js';
+import { readChangeSnapshot } from '../../src/store/events/changes.js';
 import { requireReplicasWith } from '../../src/store/schema-floor.js';
 
 const spool = setUpSpool();

@@ -15,7 +15,7 @@ import {
   untilWaiting,
 } from '@spool/test-bed/support/task-calls.js';
 import { maxSharedPayloadBytes } from '../../src/core/claim/main-lane.js';
-import { QueueBookmark } from '../../src/store/bookmarks.js';
+import { QueueBookmark } from '../../src/store/claim/bookmarks.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
 import { exactTasks } from '../../src/core/transaction/type-scans.js';
 import { UrgentDatabase } from '../../src/database/database.js';
@@ -26,7 +26,7 @@ import { ExpireHolds } from '../../src/features/threads/expire-holds.job.js';
 import { ExchangeService } from '../../src/features/leases/exchange.service.js';
 import { SettleService } from '../../src/features/leases/settle.service.js';
 import { EnqueueService } from '../../src/features/tasks/enqueue.service.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { testAuditContext, testCaller } from '../support/test-caller.js';
 
 const { spool, here, elsewhere } = setUpReplicas();

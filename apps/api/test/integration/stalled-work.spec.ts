@@ -8,8 +8,8 @@ import { hourMs, repeat, setUpReplica } from '@spool/test-bed/support/task-calls
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { Database } from '../../src/database/database.js';
 import { leaseBoundsOf } from '../../src/features/monitoring/lease-problems.js';
-import { WaitingWalk } from '../../src/store/overdue-members.js';
-import { readProblemFacts } from '../../src/store/problem-facts.js';
+import { WaitingWalk } from '../../src/store/monitoring/overdue-members.js';
+import { readProblemFacts } from '../../src/store/monitoring/problem-facts.js';
 import { testCaller } from '../support/test-caller.js';
 import { problemReadsOf } from '../support/problem-reads.js';
 

@@ -8,8 +8,8 @@ import { withoutRecording } from '@spool/test-bed/support/statement-recorder.js'
 import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import { KeepaliveService } from '../../src/features/leases/keepalive.service.js';
-import { leaseKeyOf } from '../../src/store/leases.js';
-import { insertGeneratingAtEnd } from '../../src/store/sql.js';
+import { leaseKeyOf } from '../../src/store/leases/leases.js';
+import { insertGeneratingAtEnd } from '../../src/store/sql/generated-ids.js';
 
 const spool = setUpSpool();
 const here = new TaskCalls(spool.call);

@@ -17,10 +17,10 @@ import { hourMs, parseResponse, repeat, setUpReplicas } from '@spool/test-bed/su
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { migrations } from '../../src/database/migrations/index.js';
-import { readInstallationNumbers } from '../../src/store/installation-numbers.js';
-import { addStatistics, emptyHistogram, QueueStats } from '../../src/store/queue-stats.js';
-import { findQueue } from '../../src/store/queues.js';
-import { readClock } from '../../src/store/sql.js';
+import { readInstallationNumbers } from '../../src/store/monitoring/installation-numbers.js';
+import { addStatistics, emptyHistogram, QueueStats } from '../../src/store/monitoring/queue-stats.js';
+import { findQueue } from '../../src/store/queues/queues.js';
+import { readClock } from '../../src/store/sql/clock.js';
 
 const { spool, sibling, here, elsewhere } = setUpReplicas();
 

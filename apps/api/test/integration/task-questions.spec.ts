@@ -12,7 +12,7 @@ import {
   repeat,
   setUpReplica,
 } from '@spool/test-bed/support/task-calls.js';
-import { countJoinCauses } from '../../src/store/join-causes.js';
+import { countJoinCauses } from '../../src/store/joins/join-causes.js';
 
 const { spool, here } = setUpReplica();
 const operations = new OperationCalls(spool.call);

@@ -22,10 +22,10 @@ import {
   type DeadTaskPosition,
   type FoundDeadTasks,
   selectDeadTasks,
-} from '../../src/store/dead-task-search.js';
-import type { TaskSelection } from '../../src/store/task-conditions.js';
-import { searchTasks } from '../../src/store/task-search.js';
-import { findTagged } from '../../src/store/task-tags.js';
+} from '../../src/store/dead-tasks/dead-task-search.js';
+import type { TaskSelection } from '../../src/store/search/task-conditions.js';
+import { searchTasks } from '../../src/store/search/task-search.js';
+import { findTagged } from '../../src/store/tasks/task-tags.js';
 import { ScheduleCalls } from '../support/schedule-calls.js';
 
 const spool = setUpSpool();

@@ -23,7 +23,7 @@ import {
 } from '@spool/test-bed/support/task-calls.js';
 import { repair } from '../../src/core/change/repair.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads.js';
+import { lockThreads, promoteMembers, threadKeyOf } from '../../src/store/threads/threads.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
 

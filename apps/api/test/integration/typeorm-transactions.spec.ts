@@ -7,8 +7,8 @@ import { forAllTests, isOceanBase } from '@spool/test-bed/support/spool.js';
 import { setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
 import type { Sql } from '../../src/database/pipelined-session.js';
-import { SilenceRecord } from '../../src/store/alert-silences.js';
-import { insertDeploy } from '../../src/store/deploys.js';
+import { SilenceRecord } from '../../src/store/alerts/alert-silences.js';
+import { insertDeploy } from '../../src/store/monitoring/deploys.js';
 import { connectDataSource } from '../../src/database/data-source.js';
 
 const { spool } = setUpReplica();

@@ -9,8 +9,8 @@ import { createTestDatabase, freshName, type TestDatabase } from '@spool/test-be
 import { TaskCalls, withConflictRetries } from '@spool/test-bed/support/task-calls.js';
 import { errorKindOf } from '../../src/database/database-error.js';
 import type { Database } from '../../src/database/database.js';
-import { leaseKeyOf } from '../../src/store/leases.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { leaseKeyOf } from '../../src/store/leases/leases.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import { EventListener } from '../support/event-stream.js';
 import { openRaw, rawPost } from '../support/fuzz-requests.js';
 import { HotTraffic, LeaseLog, SteadyLoad } from '../support/traffic.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { BareStore } from '@spool/test-bed/support/bare-store.js';
 import { fillTables } from '@spool/test-bed/support/filled-tables.js';
 import { traitsOf } from '../../src/database/server/kinds.js';
-import { threadKeyOf } from '../../src/store/threads.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
 import '@spool/test-bed/support/spool.js';
 import { countRowsLookedAt, explain, readPlan } from '../support/query-plan.js';
 import {

@@ -6,8 +6,8 @@ import { OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { CallTimes, drainTiming, enqueueMany, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { GroupDeadTasks } from '../../src/features/dead-tasks/group-dead-tasks.job.js';
-import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/queue-stats.js';
-import { listQueues } from '../../src/store/queues.js';
+import { addStatistics, emptyHistogram, everyQueueId } from '../../src/store/monitoring/queue-stats.js';
+import { listQueues } from '../../src/store/queues/queues.js';
 
 jest.setTimeout(1_800_000);
 

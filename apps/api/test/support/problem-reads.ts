@@ -4,7 +4,7 @@ import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js
 import { Database } from '../../src/database/database.js';
 import { alertsOf } from '../../src/features/alerts/alerts.js';
 import { ProblemFactsCache, ProblemsService } from '../../src/features/monitoring/problems.service.js';
-import type { ProblemFacts } from '../../src/store/problem-facts.js';
+import type { ProblemFacts } from '../../src/store/monitoring/problem-facts.js';
 
 /** Reads problems past the cache of a replica, and as if `laterMs` had passed in which nothing happened. */
 export const problemReadsOf = (spool: TestSpool) => {

@@ -51,10 +51,10 @@ import { ThreadHoldsService } from '../../src/features/threads/thread-holds.serv
 import { Redaction } from '../../src/http/redaction.js';
 import { Cursors } from '../../src/shared/cursor.js';
 import { Shutdown } from '../../src/shared/shutdown.js';
-import { lockDead } from '../../src/store/dead-tasks.js';
-import { storeLapses } from '../../src/store/suspects.js';
-import { threadKeyOf } from '../../src/store/threads.js';
-import { WorkersSeen } from '../../src/store/workers.js';
+import { lockDead } from '../../src/store/dead-tasks/dead-tasks.js';
+import { storeLapses } from '../../src/store/claim/suspects.js';
+import { threadKeyOf } from '../../src/store/threads/threads.js';
+import { WorkersSeen } from '../../src/store/leases/workers.js';
 import { Metrics } from '../../src/telemetry/metrics.js';
 import { transactionKinds, type TransactionPurpose } from '../../src/telemetry/transaction-kinds.js';
 import { testAuditContext } from '../support/test-caller.js';

@@ -13,7 +13,7 @@ import { type AuditContext, systemAuditContext } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   type BreakerNow,
   hasBreaker,
@@ -21,8 +21,8 @@ import {
   readBreakers,
   refundAttempts,
   storeBreakers,
-} from '../../store/breakers.js';
-import type { QueueRecord } from '../../store/queues.js';
+} from '../../store/claim/breakers.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 

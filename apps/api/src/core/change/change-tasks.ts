@@ -7,11 +7,11 @@ import {
 } from '@spool/thread-engine';
 import { type Caller, coversQueue, systemCaller } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { insertCancelled } from '../../store/finished-tasks.js';
-import { deleteLeases } from '../../store/leases.js';
-import { deleteTasks } from '../../store/tasks.js';
-import { type HoldRecord, storeHolds } from '../../store/thread-holds.js';
-import { deleteThreads } from '../../store/threads.js';
+import { insertCancelled } from '../../store/tasks/finished-tasks.js';
+import { deleteLeases } from '../../store/leases/leases.js';
+import { deleteTasks } from '../../store/tasks/tasks.js';
+import { type HoldRecord, storeHolds } from '../../store/threads/thread-holds.js';
+import { deleteThreads } from '../../store/threads/threads.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { planThreads, type ThreadBatch, type ThreadPlans } from '../transaction/thread-plans.js';

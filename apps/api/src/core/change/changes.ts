@@ -1,7 +1,7 @@
 /** What the steps of `changeTasks` share: outcomes with their tasks, and where each leaves its task. */
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
-import type { QueueRecord } from '../../store/queues.js';
-import type { HoldRecord } from '../../store/thread-holds.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { PlannedMember, ThreadBatch, ThreadPlans } from '../transaction/thread-plans.js';

@@ -1,7 +1,7 @@
 /** What changes add to counters, limits, statistics and traces. */
 import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
-import type { JoinTotals } from '../../store/join-counts.js';
+import type { JoinTotals } from '../../store/joins/join-counts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';

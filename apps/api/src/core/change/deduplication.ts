@@ -15,13 +15,13 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { comparableText } from '../../shared/exact-json.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { openDedupWindows, type QueueKey } from '../../store/dedup-keys.js';
-import { updateExpiries } from '../../store/expiry-checks.js';
-import { hasReserved } from '../../store/leases.js';
-import type { QueueRecord } from '../../store/queues.js';
-import type { TaskInsert } from '../../store/task-inserts.js';
-import { updatePayloads } from '../../store/tasks.js';
-import { lockOrCreateThreads } from '../../store/threads.js';
+import { openDedupWindows, type QueueKey } from '../../store/tasks/dedup-keys.js';
+import { updateExpiries } from '../../store/tasks/expiry-checks.js';
+import { hasReserved } from '../../store/leases/leases.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import type { TaskInsert } from '../../store/tasks/task-inserts.js';
+import { updatePayloads } from '../../store/tasks/tasks.js';
+import { lockOrCreateThreads } from '../../store/threads/threads.js';
 
 /** A task of a request with the row that it has become or replaced. */
 export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {

@@ -1,16 +1,16 @@
 import { TransactionConflict } from '../../database/database-error.js';
 import { idsOf } from '../../shared/collections.js';
-import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../../store/dead-tasks.js';
-import { noteUnquotes } from '../../store/error-group-changes.js';
-import { deleteFailedAttempts } from '../../store/failed-attempts.js';
+import { type DeadTaskRecord, deleteDead, lockDead, readDead } from '../../store/dead-tasks/dead-tasks.js';
+import { noteUnquotes } from '../../store/dead-tasks/error-group-changes.js';
+import { deleteFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   deleteFinished,
   type FinishedRecord,
   lockFinished,
   readFinished,
-} from '../../store/finished-tasks.js';
-import { deleteTags } from '../../store/task-tags.js';
-import { locateTasks } from '../../store/tasks.js';
+} from '../../store/tasks/finished-tasks.js';
+import { deleteTags } from '../../store/tasks/task-tags.js';
+import { locateTasks } from '../../store/tasks/tasks.js';
 import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';

@@ -1,7 +1,7 @@
 import { decideFailure, deliverySignOf, lapsesAfter, type ProcessSign } from '@spool/thread-engine';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { pushWorkerPrefix } from '../../store/suspects.js';
-import { parseBackoff } from '../../store/tasks.js';
+import { pushWorkerPrefix } from '../../store/claim/suspects.js';
+import { parseBackoff } from '../../store/tasks/tasks.js';
 import type { Failure, LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import { queueOf } from './changes.js';
 

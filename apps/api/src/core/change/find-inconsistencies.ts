@@ -1,14 +1,14 @@
 /** Walks over every thread, lease, task and counter, and finds the rows that contradict each other. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
-import { findQueuesToCount, hasDrifted, readDrifts } from '../../store/counters.js';
+import { findQueuesToCount, hasDrifted, readDrifts } from '../../store/queues/counters.js';
 import {
   findInconsistentLeases,
   findInconsistentTasks,
   findInconsistentThreads,
   type InconsistencyPage,
   type InconsistentRow,
-} from '../../store/inconsistencies.js';
+} from '../../store/consistency/inconsistencies.js';
 
 /** A thread, or a task without one, whose rows contradict each other. */
 export interface InconsistentThread {

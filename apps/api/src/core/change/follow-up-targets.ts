@@ -6,10 +6,15 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
-import { lockDedupKeys } from '../../store/dedup-keys.js';
-import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
-import type { TaskLocation } from '../../store/tasks.js';
-import { deleteThreads, lockOrCreateThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
+import { lockDedupKeys } from '../../store/tasks/dedup-keys.js';
+import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
+import type { TaskLocation } from '../../store/tasks/tasks.js';
+import {
+  deleteThreads,
+  lockOrCreateThreads,
+  readThreads,
+  type ThreadIdentity,
+} from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { requireNoConflict, toDedupRequest, windowMsOf } from './deduplication.js';
 import { hasOwnExpiry, threadIn } from './insert.js';

@@ -13,18 +13,18 @@ import {
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, indexBy } from '../../shared/collections.js';
-import { type QueueRecord, threadScopeOf } from '../../store/queues.js';
-import { readClock } from '../../store/sql.js';
-import { attributesOfRequest } from '../../store/task-attributes.js';
+import { type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
+import { readClock } from '../../store/sql/clock.js';
+import { attributesOfRequest } from '../../store/tasks/task-attributes.js';
 import {
   type InsertedIds,
   insertTaskRows,
   insertTaskRowsAtEnd,
   knownIds,
   type TaskInsert,
-} from '../../store/task-inserts.js';
-import { updateTasks } from '../../store/tasks.js';
-import { deleteHolds } from '../../store/thread-holds.js';
+} from '../../store/tasks/task-inserts.js';
+import { updateTasks } from '../../store/tasks/tasks.js';
+import { deleteHolds } from '../../store/threads/thread-holds.js';
 import {
   lockOrCreateThreads,
   readThreadsWithCurrent,
@@ -34,7 +34,7 @@ import {
   type ThreadsWithCurrent,
   type ThreadUpdate,
   updateThreads,
-} from '../../store/threads.js';
+} from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import {
   demotedMembers,

@@ -1,7 +1,7 @@
 import { idsOf } from '../../shared/collections.js';
-import { deleteAwaitedOutcomes } from '../../store/awaited-outcomes.js';
-import { type DeletedTask, insertDeleted } from '../../store/deleted-tasks.js';
-import { readQueuesOfFailures } from '../../store/failed-attempts.js';
+import { deleteAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
+import { type DeletedTask, insertDeleted } from '../../store/retention/deleted-tasks.js';
+import { readQueuesOfFailures } from '../../store/tasks/failed-attempts.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** Has the text of locked tasks removed from the places that quote them (R8). Call it before their history is deleted. */

@@ -1,8 +1,8 @@
 import { inheritedPriority, rankOf } from '@spool/thread-engine';
 import { groupBy } from '../../shared/collections.js';
-import type { QueueRecord } from '../../store/queues.js';
-import { type LiveTask, lockTasks, updatePriorities } from '../../store/tasks.js';
-import { readMemberPriorities, readThreads } from '../../store/threads.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import { type LiveTask, lockTasks, updatePriorities } from '../../store/tasks/tasks.js';
+import { readMemberPriorities, readThreads } from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /** A task that joined, left or changed in its thread. */

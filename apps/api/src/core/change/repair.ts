@@ -14,14 +14,14 @@ import {
   lockCounterCorrections,
   readCounters,
   readDrifts,
-} from '../../store/counters.js';
+} from '../../store/queues/counters.js';
 import {
   findInconsistentReady,
   type InconsistencyPage,
   readEligibleMembers,
   readFirstMember,
   readSize,
-} from '../../store/inconsistencies.js';
+} from '../../store/consistency/inconsistencies.js';
 import {
   deleteLeases,
   isThreadKey,
@@ -30,11 +30,11 @@ import {
   lockLeases,
   readLeases,
   taskIdOfLeaseKey,
-} from '../../store/leases.js';
-import { findQueue, readQueues } from '../../store/queues.js';
-import { firstPosition } from '../../store/ready-index.js';
-import { readClock } from '../../store/sql.js';
-import { type LiveTask, lockTasks, type TaskUpdate, updateTasks } from '../../store/tasks.js';
+} from '../../store/leases/leases.js';
+import { findQueue, readQueues } from '../../store/queues/queues.js';
+import { firstPosition } from '../../store/claim/ready-index.js';
+import { readClock } from '../../store/sql/clock.js';
+import { type LiveTask, lockTasks, type TaskUpdate, updateTasks } from '../../store/tasks/tasks.js';
 import {
   deleteThreads,
   lockOrCreateThreads,
@@ -44,7 +44,7 @@ import {
   threadKeyOf,
   type ThreadRecord,
   updateThreads,
-} from '../../store/threads.js';
+} from '../../store/threads/threads.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type Inconsistency, type InconsistentThread, inconsistentThreads } from './find-inconsistencies.js';
 

@@ -4,8 +4,8 @@ import { decideReport, type LeaseLine, type ReportDecision } from '@spool/thread
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf, indexBy } from '../../shared/collections.js';
-import { type Lease, leaseKeyOf } from '../../store/leases.js';
-import { locateTasks, type TaskLocation } from '../../store/tasks.js';
+import { type Lease, leaseKeyOf } from '../../store/leases/leases.js';
+import { locateTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
 import type { SettleItem } from './settle.js';
 

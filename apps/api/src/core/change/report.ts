@@ -3,9 +3,9 @@ import { checkToken, leaseExpiryMs, type TokenState, tokenStateAfter } from '@sp
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
-import { type Lease, passLeases } from '../../store/leases.js';
-import { markClaimed } from '../../store/ready-index.js';
-import { readStandingIds } from '../../store/reservations.js';
+import { type Lease, passLeases } from '../../store/leases/leases.js';
+import { markClaimed } from '../../store/claim/ready-index.js';
+import { readStandingIds } from '../../store/claim/reservations.js';
 import {
   loadLockedTasks,
   locateLeased,

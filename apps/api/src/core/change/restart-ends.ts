@@ -1,11 +1,11 @@
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { readDeathErrors } from '../../store/death-errors.js';
+import { readDeathErrors } from '../../store/dead-tasks/death-errors.js';
 import {
   type CountKind,
   readRestartedFrom,
   storeOutcomes,
   type SubjectOutcome,
-} from '../../store/operation-tasks.js';
+} from '../../store/operations/operation-tasks.js';
 import { type FinalChange, isCancellation, isFinal, type Work } from './changes.js';
 
 interface RestartEnd {

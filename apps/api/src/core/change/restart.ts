@@ -8,7 +8,7 @@ import {
   lockDead,
   readDead,
   readDeadPayloads,
-} from '../../store/dead-tasks.js';
+} from '../../store/dead-tasks/dead-tasks.js';
 import {
   deleteFinished,
   type FinishedRecord,
@@ -16,13 +16,13 @@ import {
   lockFinished,
   readFinished,
   returnToDead,
-} from '../../store/finished-tasks.js';
-import { readFirstTokens } from '../../store/first-runs.js';
-import { keepJoinsOpen } from '../../store/joins.js';
-import { type CoveredTask, storeUndone } from '../../store/operation-tasks.js';
-import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues.js';
-import { knownIds } from '../../store/task-inserts.js';
-import type { HoldRecord } from '../../store/thread-holds.js';
+} from '../../store/tasks/finished-tasks.js';
+import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
+import { keepJoinsOpen } from '../../store/joins/joins.js';
+import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
+import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { knownIds } from '../../store/tasks/task-inserts.js';
+import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, holdOfDeath } from './change-tasks.js';

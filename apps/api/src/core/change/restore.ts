@@ -1,16 +1,16 @@
 import { TransactionConflict } from '../../database/database-error.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { deleteAwaitedOutcomes } from '../../store/awaited-outcomes.js';
+import { deleteAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
 import {
   type CancelledTask,
   deleteFinished,
   insertRestored,
   lockFinished,
   readCancelled,
-} from '../../store/finished-tasks.js';
-import { keepJoinsOpen } from '../../store/joins.js';
-import { lockQueuesShared } from '../../store/queues.js';
-import { lockOrCreateThreads } from '../../store/threads.js';
+} from '../../store/tasks/finished-tasks.js';
+import { keepJoinsOpen } from '../../store/joins/joins.js';
+import { lockQueuesShared } from '../../store/queues/queues.js';
+import { lockOrCreateThreads } from '../../store/threads/threads.js';
 import { loadLockedTasks, type LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks } from './change-tasks.js';

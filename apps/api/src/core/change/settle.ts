@@ -9,8 +9,8 @@ import {
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import type { QueueRecord } from '../../store/queues.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import type { LockedTask, LockedTasks, Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type AttemptEnd, countInBreakers } from './breakers.js';

@@ -3,10 +3,10 @@ import { limits, type OperationAction, type SideEffects } from '@spool/contracts
 import { isJoinOver } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
-import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/changed-tasks.js';
-import { countErasedByJoin, findRemainingFollowUps } from '../../store/erased-tasks.js';
-import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
-import { readJoins } from '../../store/joins.js';
+import { type ChangedTasks, countByJoin, findExpiringBy } from '../../store/tasks/changed-tasks.js';
+import { countErasedByJoin, findRemainingFollowUps } from '../../store/operations/erased-tasks.js';
+import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';
+import { readJoins } from '../../store/joins/joins.js';
 
 const sampleSize = 10;
 const joinsAtOnce = 1_000;

@@ -3,7 +3,7 @@ import { decideRelease, decideTakeBack } from '@spool/thread-engine';
 import { type AuditContext, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import {
   type Failure,
   loadLockedTasks,

@@ -1,6 +1,6 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin } from '../../shared/collections.js';
-import { insertTaskRows, type TaskInsert } from '../../store/task-inserts.js';
+import { insertTaskRows, type TaskInsert } from '../../store/tasks/task-inserts.js';
 
 /** A task to be inserted whose payload is that of another task. */
 export interface TaskCopy extends Omit<TaskInsert, 'payload'> {

@@ -4,11 +4,11 @@ import { type TokenCheck, type TokenState, tokenStateOf } from '@spool/thread-en
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { readDead } from '../../store/dead-tasks.js';
-import { readFailureTokens } from '../../store/failed-attempts.js';
-import { readFinished } from '../../store/finished-tasks.js';
-import type { Lease } from '../../store/leases.js';
-import { type QueueRecord, readQueues } from '../../store/queues.js';
+import { readDead } from '../../store/dead-tasks/dead-tasks.js';
+import { readFailureTokens } from '../../store/tasks/failed-attempts.js';
+import { readFinished } from '../../store/tasks/finished-tasks.js';
+import type { Lease } from '../../store/leases/leases.js';
+import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
 
 /** A token that a caller presents for a task. */
 export interface PresentedToken {

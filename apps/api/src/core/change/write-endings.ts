@@ -3,18 +3,22 @@ import type { DeadLetterRecord } from '@spool/contracts';
 import { decideForward, rankOf } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { type AwaitedOutcome, insertAwaitedOutcomes, mayLoseOutcomes } from '../../store/awaited-outcomes.js';
-import { insertDead } from '../../store/dead-tasks.js';
-import { deleteChecks } from '../../store/expiry-checks.js';
-import { deleteFailedAttempts, insertFailedAttempts } from '../../store/failed-attempts.js';
+import {
+  type AwaitedOutcome,
+  insertAwaitedOutcomes,
+  mayLoseOutcomes,
+} from '../../store/tasks/awaited-outcomes.js';
+import { insertDead } from '../../store/dead-tasks/dead-tasks.js';
+import { deleteChecks } from '../../store/tasks/expiry-checks.js';
+import { deleteFailedAttempts, insertFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   type FinishedInsert,
   insertCompletedWithoutResult,
   insertFinished,
-} from '../../store/finished-tasks.js';
-import { storeLapses } from '../../store/suspects.js';
-import { deleteTags } from '../../store/task-tags.js';
-import { readPayloads } from '../../store/tasks.js';
+} from '../../store/tasks/finished-tasks.js';
+import { storeLapses } from '../../store/claim/suspects.js';
+import { deleteTags } from '../../store/tasks/task-tags.js';
+import { readPayloads } from '../../store/tasks/tasks.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import {
   type ChangeTo,

@@ -1,8 +1,13 @@
 import { decideEligibleAtMs, eligibleAtMsAfter, isExpiredAt, rankOf } from '@spool/thread-engine';
-import { checkAtExpiry } from '../../store/expiry-checks.js';
-import { type QueueRecord, readQueues } from '../../store/queues.js';
-import { type TaskUpdate, updateTasks } from '../../store/tasks.js';
-import { type LineStart, promoteMembers, type ThreadUpdate, updateThreads } from '../../store/threads.js';
+import { checkAtExpiry } from '../../store/tasks/expiry-checks.js';
+import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { type TaskUpdate, updateTasks } from '../../store/tasks/tasks.js';
+import {
+  type LineStart,
+  promoteMembers,
+  type ThreadUpdate,
+  updateThreads,
+} from '../../store/threads/threads.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
 import { demotedMembers, lineAfter, memberOf, writePins } from '../transaction/thread-plans.js';
 import { type Promotion, type Promotions, staysLive, type Work } from './changes.js';

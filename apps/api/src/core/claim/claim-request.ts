@@ -1,6 +1,6 @@
 import type { QueueConfiguration } from '@spool/contracts';
 import type { AuditContext } from '../../shared/caller.js';
-import type { QueueRecord } from '../../store/queues.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
 
 /** A caller's request for tasks of a queue. */

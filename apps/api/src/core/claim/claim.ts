@@ -11,11 +11,11 @@
  */
 import { isExpiredAt, Room, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
-import { lockBreakers } from '../../store/breakers.js';
-import { lockLimits } from '../../store/limit-usage.js';
-import { hasLimits, type QueueRecord } from '../../store/queues.js';
-import { markClaimed } from '../../store/ready-index.js';
-import { ReadyReader } from '../../store/ready-reader.js';
+import { lockBreakers } from '../../store/claim/breakers.js';
+import { lockLimits } from '../../store/claim/limit-usage.js';
+import { hasLimits, type QueueRecord } from '../../store/queues/queues.js';
+import { markClaimed } from '../../store/claim/ready-index.js';
+import { ReadyReader } from '../../store/claim/ready-reader.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { findClaimedQueues, requireSameLimits } from './claimed-queues.js';

@@ -1,6 +1,6 @@
 /** A claim works with its queues as this replica read them last, which saves a round trip, and checks them afterwards. */
 import { TransactionConflict } from '../../database/database-error.js';
-import { findQueue, type QueueRecord, readQueues } from '../../store/queues.js';
+import { findQueue, type QueueRecord, readQueues } from '../../store/queues/queues.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimGroup } from './claim-request.js';
 

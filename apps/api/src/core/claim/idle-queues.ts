@@ -1,8 +1,8 @@
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { pollQueues } from '../../store/bookmarked-reads.js';
-import type { Bookmarks } from '../../store/bookmarks.js';
-import { readCounters } from '../../store/counters.js';
+import { pollQueues } from '../../store/claim/bookmarked-reads.js';
+import type { Bookmarks } from '../../store/claim/bookmarks.js';
+import { readCounters } from '../../store/queues/counters.js';
 import {
   findQueuesWithLanes,
   type QueueStates,
@@ -10,8 +10,8 @@ import {
   readQueueStates,
   scanForDue,
   type Scanned,
-} from '../../store/idle-queues.js';
-import type { QueueWait } from '../../store/ready-index.js';
+} from '../../store/claim/idle-queues.js';
+import type { QueueWait } from '../../store/claim/ready-index.js';
 
 /** The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
 const trustedForMs = 1_000;

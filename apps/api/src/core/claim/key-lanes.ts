@@ -1,8 +1,8 @@
 /** Locks the first ready tasks whose keys have room, from the main lane and from the lanes of parked tasks (L3, ADR 37). */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { findParked, type Lane, type ParkedEntry, parkTasks } from '../../store/lanes.js';
-import { firstPosition, type ReadyTask } from '../../store/ready-index.js';
+import { findParked, type Lane, type ParkedEntry, parkTasks } from '../../store/claim/lanes.js';
+import { firstPosition, type ReadyTask } from '../../store/claim/ready-index.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import {
   filterOf,

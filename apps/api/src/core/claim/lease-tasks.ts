@@ -2,12 +2,12 @@
 import { leaseExpiryMs, reservationMs } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { waitStartMsOf } from '../../shared/wait-start.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases.js';
-import type { QueueNow, QueueRecord } from '../../store/queues.js';
-import type { ReadyTask } from '../../store/ready-index.js';
-import type { ReservedMember } from '../../store/reservations.js';
-import type { TaskAttributes } from '../../store/task-attributes.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
+import { insertLeases, type Lease, leaseKeyOf, type NewLease } from '../../store/leases/leases.js';
+import type { QueueNow, QueueRecord } from '../../store/queues/queues.js';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
+import type { ReservedMember } from '../../store/claim/reservations.js';
+import type { TaskAttributes } from '../../store/tasks/task-attributes.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimRequest } from './claim-request.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { queueConfiguration } from '@spool/contracts';
-import { noAttributes } from '../../store/task-attributes.js';
+import { noAttributes } from '../../store/tasks/task-attributes.js';
 import type { ClaimedTask } from './lease-tasks.js';
 import type { ClaimRequest } from './claim-request.js';
 import { LongPollQueue } from './long-poll-queue.js';

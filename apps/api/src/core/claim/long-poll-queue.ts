@@ -1,6 +1,6 @@
 import { limits } from '@spool/contracts';
 import { batchesWithin } from '../../shared/collections.js';
-import type { QueueRecord } from '../../store/queues.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import { inTraces } from '../../telemetry/tracing.js';
 import type { TypeFilter } from '../transaction/type-scans.js';
 import { type ClaimRequest, isExchanging } from './claim-request.js';

@@ -2,7 +2,12 @@
 import { limits } from '@spool/contracts';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin, idsOf } from '../../shared/collections.js';
-import { envelopeBytes, firstPosition, type ReadyEntry, type ReadyTask } from '../../store/ready-index.js';
+import {
+  envelopeBytes,
+  firstPosition,
+  type ReadyEntry,
+  type ReadyTask,
+} from '../../store/claim/ready-index.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import {

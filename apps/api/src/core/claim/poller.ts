@@ -1,11 +1,11 @@
 import { Room } from '@spool/thread-engine';
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { pollQueues, pollTypes } from '../../store/bookmarked-reads.js';
-import type { Bookmarks } from '../../store/bookmarks.js';
-import { hasLimits, type QueueRecord } from '../../store/queues.js';
-import type { QueueWait } from '../../store/ready-index.js';
-import { ReadyReader } from '../../store/ready-reader.js';
+import { pollQueues, pollTypes } from '../../store/claim/bookmarked-reads.js';
+import type { Bookmarks } from '../../store/claim/bookmarks.js';
+import { hasLimits, type QueueRecord } from '../../store/queues/queues.js';
+import type { QueueWait } from '../../store/claim/ready-index.js';
+import { ReadyReader } from '../../store/claim/ready-reader.js';
 import type { Notifier } from '../transaction/notifier.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
 import { findFirstLanes, openLanes } from './key-lanes.js';

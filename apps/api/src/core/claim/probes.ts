@@ -9,7 +9,7 @@ import {
   rankOf,
   wasProbed,
 } from '@spool/thread-engine';
-import { findReady, firstPosition, type ReadyTask } from '../../store/ready-index.js';
+import { findReady, firstPosition, type ReadyTask } from '../../store/claim/ready-index.js';
 import { lockInAllLanes } from './key-lanes.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';

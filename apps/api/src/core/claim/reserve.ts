@@ -2,16 +2,16 @@ import { limits } from '@spool/contracts';
 import { decideReservation, reservationSize, type ReservationTerms, type Room } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { type QueueNow, readQueues } from '../../store/queues.js';
-import { envelopeBytes, type ReadyTask } from '../../store/ready-index.js';
+import { type QueueNow, readQueues } from '../../store/queues/queues.js';
+import { envelopeBytes, type ReadyTask } from '../../store/claim/ready-index.js';
 import {
   findOthers,
   findOthersWithThreads,
   lockToReserve,
   type OtherMember,
   type ReservedMember,
-} from '../../store/reservations.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/claim/reservations.js';
+import { readClock } from '../../store/sql/clock.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimRequest } from './claim-request.js';
 

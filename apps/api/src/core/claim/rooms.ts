@@ -1,9 +1,9 @@
 import { type Keyed, Room, wholeQueue } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { readBreakers, storeBreakers } from '../../store/breakers.js';
-import { countLeases, readBuckets, storeBuckets } from '../../store/limit-usage.js';
-import { type QueueRecord, readQueuesNow } from '../../store/queues.js';
-import type { ReadyReader } from '../../store/ready-reader.js';
+import { readBreakers, storeBreakers } from '../../store/claim/breakers.js';
+import { countLeases, readBuckets, storeBuckets } from '../../store/claim/limit-usage.js';
+import { type QueueRecord, readQueuesNow } from '../../store/queues/queues.js';
+import type { ReadyReader } from '../../store/claim/ready-reader.js';
 
 /** Reads the rooms of queues and the queues themselves, by id. A room stays valid only under the locks of a claim. */
 export const readRooms = async (

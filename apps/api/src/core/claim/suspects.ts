@@ -1,7 +1,7 @@
 import { isIsolated, isSuspect, shareOut, type SuspectRoom } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ReadyTask } from '../../store/ready-index.js';
-import { lockHolders, pushHolderOf, storeHolders } from '../../store/suspects.js';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
+import { lockHolders, pushHolderOf, storeHolders } from '../../store/claim/suspects.js';
 import type { ClaimRequest } from './claim-request.js';
 
 /** Keeps the isolated suspects of one claim apart (R33). It sends no statement until the claim has locked a suspect. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ReadyPosition } from '@spool/thread-engine';
-import { firstPosition, type ReadyStep } from '../../store/ready-index.js';
-import { ReadyNotices } from '../../store/ready-notices.js';
+import { firstPosition, type ReadyStep } from '../../store/claim/ready-index.js';
+import { ReadyNotices } from '../../store/claim/ready-notices.js';
 import { exactTasks, includesFor, TypeFilter, TypeScans } from '../transaction/type-scans.js';
 import { TypePoll } from './type-poll.js';
 

@@ -1,6 +1,6 @@
 import type { ReadyPosition } from '@spool/thread-engine';
-import { firstPosition, type ReadyStep, type SeenTypes } from '../../store/ready-index.js';
-import type { ReadyTypes } from '../../store/ready-notices.js';
+import { firstPosition, type ReadyStep, type SeenTypes } from '../../store/claim/ready-index.js';
+import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 import { pauseFactor } from '../transaction/type-scans.js';
 
 const stepEntries = 4_000;

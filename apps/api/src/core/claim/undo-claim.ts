@@ -1,7 +1,7 @@
 import { decideRelease } from '@spool/thread-engine';
 import type { AuditContext } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import { changeTasks } from '../change/change-tasks.js';
 import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';

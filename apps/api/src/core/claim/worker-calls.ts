@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { WorkersSeen } from '../../store/workers.js';
+import { WorkersSeen } from '../../store/leases/workers.js';
 import {
   applyReports,
   bytesOfItems,

@@ -1,4 +1,4 @@
-import { blockCount, shardsPerBlock } from '../../store/shard-blocks.js';
+import { blockCount, shardsPerBlock } from '../../store/queues/shard-blocks.js';
 
 /**
  * Gives each running transaction of this replica its own shard of the counters, so that transactions wait for each

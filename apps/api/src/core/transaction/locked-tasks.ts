@@ -5,11 +5,11 @@ import {
   lockEarliestOthers,
   type MemberExclusion,
   searchFromLineStarts,
-} from '../../store/earliest-members.js';
-import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases.js';
-import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues.js';
-import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks.js';
-import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads.js';
+} from '../../store/threads/earliest-members.js';
+import { type Lease, leaseKeyOf, lockLeases } from '../../store/leases/leases.js';
+import { lockQueueShared, type QueueRecord, readQueues, readQueuesNow } from '../../store/queues/queues.js';
+import { type LiveTask, locateTasks, lockTasks, type TaskLocation } from '../../store/tasks/tasks.js';
+import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/threads/threads.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /**

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReadyTypes } from '../../store/ready-notices.js';
+import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 
 type Listener<Arguments extends unknown[]> = (...given: Arguments) => void;
 

@@ -1,7 +1,7 @@
-import { Bookmarks } from '../../store/bookmarks.js';
-import type { QueueRecord } from '../../store/queues.js';
+import { Bookmarks } from '../../store/claim/bookmarks.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
-import type { TaskLocation } from '../../store/tasks.js';
+import type { TaskLocation } from '../../store/tasks/tasks.js';
 import { TypeScans } from './type-scans.js';
 
 const maxQueues = 10_000;

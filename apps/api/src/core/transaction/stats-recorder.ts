@@ -8,10 +8,10 @@ import {
   QueueStats,
   readDepths,
   type StatisticsRow,
-} from '../../store/queue-stats.js';
-import { addRecentAttempts } from '../../store/recent-attempts.js';
-import { readClock } from '../../store/sql.js';
-import { addWorkerAttempts, type WorkerCounts } from '../../store/worker-attempts.js';
+} from '../../store/monitoring/queue-stats.js';
+import { addRecentAttempts } from '../../store/monitoring/recent-attempts.js';
+import { readClock } from '../../store/sql/clock.js';
+import { addWorkerAttempts, type WorkerCounts } from '../../store/leases/worker-attempts.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 import { WorkerTally } from './worker-tally.js';
 

@@ -14,16 +14,16 @@ import {
   lockEarliestOthers,
   type MemberExclusion,
   searchFromLineStarts,
-} from '../../store/earliest-members.js';
-import { type Lease, lockLeases } from '../../store/leases.js';
-import { lockTasks } from '../../store/tasks.js';
+} from '../../store/threads/earliest-members.js';
+import { type Lease, lockLeases } from '../../store/leases/leases.js';
+import { lockTasks } from '../../store/tasks/tasks.js';
 import {
   type LineStart,
   readMembers,
   storePinned,
   type ThreadMember,
   type ThreadRecord,
-} from '../../store/threads.js';
+} from '../../store/threads/threads.js';
 import type { TaskTransaction } from './task-transactions.js';
 
 /** A locked thread and the changes to it. */

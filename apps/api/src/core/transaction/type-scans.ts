@@ -1,7 +1,7 @@
 /** The types that callers take, and how far this replica has passed the ready tasks of other types. */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
-import { firstPosition, type ReadyFilter } from '../../store/ready-index.js';
-import type { ReadyTypes } from '../../store/ready-notices.js';
+import { firstPosition, type ReadyFilter } from '../../store/claim/ready-index.js';
+import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 
 /** The tasks that a scan takes. */
 export interface ScanFilter extends ReadyFilter {

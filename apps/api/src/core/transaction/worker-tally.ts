@@ -1,5 +1,5 @@
 import { minuteMs } from '../../shared/time.js';
-import { type AttemptCounts, otherWorkers, type WorkerCounts } from '../../store/worker-attempts.js';
+import { type AttemptCounts, otherWorkers, type WorkerCounts } from '../../store/leases/worker-attempts.js';
 
 /** Of each queue and minute. It bounds the memory and the table where every call has a new worker id. */
 const mostWorkers = 1_000;

@@ -12,9 +12,14 @@ import { idsOf } from '../../shared/collections.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditHead, type AuditRecord, readAudit, selectAuditHeads } from '../../store/audit-log.js';
-import { readCoveredQueues } from '../../store/operations.js';
-import { findVisibleQueue } from '../../store/queues.js';
+import {
+  type AuditHead,
+  type AuditRecord,
+  readAudit,
+  selectAuditHeads,
+} from '../../store/access/audit-log.js';
+import { readCoveredQueues } from '../../store/operations/operations.js';
+import { findVisibleQueue } from '../../store/queues/queues.js';
 
 /** An action that is not listed here stays with the administrators, so a new one reveals nothing by default. */
 const shownActions: ReadonlySet<AuditAction> = new Set([

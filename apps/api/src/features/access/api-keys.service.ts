@@ -17,8 +17,8 @@ import {
   listApiKeys,
   lockApiKey,
   storeNewSecret,
-} from '../../store/api-keys.js';
-import { recordAudit } from '../../store/audit-log.js';
+} from '../../store/access/api-keys.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 
 const keyIdValue = textValue(/^[a-z0-9]{1,32}$/);
 

@@ -1,8 +1,8 @@
 /** What a filter of the audit log can mean. It takes actors and targets as the console and the command line show them. */
 import { auditTargetLabels, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { findKeysNamed } from '../../store/audit-log.js';
-import { selectOperationsOfTask } from '../../store/operation-tasks.js';
+import { findKeysNamed } from '../../store/access/audit-log.js';
+import { selectOperationsOfTask } from '../../store/operations/operation-tasks.js';
 
 /** The most operations whose entries are listed with a task. Each costs a statement. */
 const mostOperations = 20;

@@ -18,16 +18,16 @@ import {
   writeApiKey,
 } from '../../shared/credentials.js';
 import { messageOf } from '../../shared/error-message.js';
-import { findApiKey, insertApiKey } from '../../store/api-keys.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { findApiKey, insertApiKey } from '../../store/access/api-keys.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   findOperator,
   hasOperators,
   insertOperator,
   storePassword,
   storeRights,
-} from '../../store/operators.js';
-import { deleteSessionsOf } from '../../store/sessions.js';
+} from '../../store/access/operators.js';
+import { deleteSessionsOf } from '../../store/access/sessions.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import path from 'node:path';
 

@@ -1,6 +1,6 @@
 import { role } from '@spool/contracts';
 import type { GroupGrant } from '../../config/group-roles.js';
-import type { OperatorRecord } from '../../store/operators.js';
+import type { OperatorRecord } from '../../store/access/operators.js';
 
 type Queues = Pick<OperatorRecord, 'queuePatterns' | 'ownQueuePatterns'>;
 

@@ -9,7 +9,7 @@ import { generatePassword, hashPassword, weaknessOf } from '../../shared/credent
 import { Cursors, textValue } from '../../shared/cursor.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   deleteOperator,
   findOperatorById,
@@ -19,9 +19,9 @@ import {
   type OperatorRecord,
   storePassword,
   storeRights,
-} from '../../store/operators.js';
-import { deleteViews, readOwnViews } from '../../store/saved-views.js';
-import { deleteSessionsOf } from '../../store/sessions.js';
+} from '../../store/access/operators.js';
+import { deleteViews, readOwnViews } from '../../store/search/saved-views.js';
+import { deleteSessionsOf } from '../../store/access/sessions.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 import { losesRights } from './operator-rights.js';
 

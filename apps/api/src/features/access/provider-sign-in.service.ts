@@ -7,16 +7,20 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, operatorCaller, unverifiedCaller } from '../../shared/caller.js';
 import { hashSecret } from '../../shared/credentials.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   findOperatorByIdentity,
   insertOperator,
   lockOperators,
   type OperatorRecord,
   storeRights,
-} from '../../store/operators.js';
-import { deleteSessionsOf } from '../../store/sessions.js';
-import { insertProviderSignIn, type ProviderSignIn, takeProviderSignIn } from '../../store/sign-ins.js';
+} from '../../store/access/operators.js';
+import { deleteSessionsOf } from '../../store/access/sessions.js';
+import {
+  insertProviderSignIn,
+  type ProviderSignIn,
+  takeProviderSignIn,
+} from '../../store/access/sign-ins.js';
 import { IdentityProvider, type ProviderIdentity, truncateName } from './identity-provider.js';
 import { losesQueues, type Rights, rightsOf } from './operator-rights.js';
 import {

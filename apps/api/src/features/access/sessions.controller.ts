@@ -15,7 +15,7 @@ import {
   signInCookie,
 } from '../../shared/credentials.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { providerSignInSeconds } from '../../store/sign-ins.js';
+import { providerSignInSeconds } from '../../store/access/sign-ins.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 import { IdentityProvider } from './identity-provider.js';
 import { ProviderSignInService } from './provider-sign-in.service.js';

@@ -13,14 +13,14 @@ import { hashPassword, hashSecret, passwordMatches, weaknessOf } from '../../sha
 import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   findOperator,
   lockUnchanged,
   noteSignedIn,
   type OperatorRecord,
   storePassword,
-} from '../../store/operators.js';
+} from '../../store/access/operators.js';
 import {
   deleteExpiredSessions,
   deleteSession,
@@ -34,7 +34,7 @@ import {
   replaceToken,
   sessionIdOf,
   type SessionRecord,
-} from '../../store/sessions.js';
+} from '../../store/access/sessions.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 import { openIdToken, sealIdToken } from './id-token-seal.js';
 import { SignInThrottle } from './sign-in-throttle.js';

@@ -10,7 +10,7 @@ import {
   isKnownAddress,
   noteKnownAddress,
   takeBackAttempt,
-} from '../../store/sign-ins.js';
+} from '../../store/access/sign-ins.js';
 
 /**
  * Limits concurrent work and the calls that wait for it. The waiting calls of each address are a queue of their own, and

@@ -30,9 +30,9 @@ import {
   storeSigningSecrets,
   storeWorking,
   urlOf,
-} from '../../store/alert-channels.js';
-import { recordAudit } from '../../store/audit-log.js';
-import type { SigningSecrets } from '../../store/secret-columns.js';
+} from '../../store/alerts/alert-channels.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 import { ifReadable, openChannel } from './channel-secrets.js';
 import { testMessageOf } from './message.js';
 import { AlertSender } from './sender.js';

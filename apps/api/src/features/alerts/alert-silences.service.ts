@@ -4,15 +4,15 @@ import { Database } from '../../database/database.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { lockAlertLimits } from '../../store/alert-channels.js';
+import { lockAlertLimits } from '../../store/alerts/alert-channels.js';
 import {
   deleteSilence,
   insertSilence,
   listSilences,
   type SilenceRecord,
-} from '../../store/alert-silences.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/alerts/alert-silences.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { readClock } from '../../store/sql/clock.js';
 
 const toSilenceResponse = ({ untilMs, ...silence }: SilenceRecord): AlertSilence => ({
   ...silence,

@@ -8,7 +8,7 @@ import {
   signingSecretsOf,
   storeFailure,
   urlOf,
-} from '../../store/alert-channels.js';
+} from '../../store/alerts/alert-channels.js';
 
 const lostSecretRemedy = 'Start Spool with the right key, or rotate the secret of the channel.';
 

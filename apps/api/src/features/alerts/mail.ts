@@ -5,7 +5,7 @@ import { unescape } from 'node:querystring';
 import { limits } from '@spool/contracts';
 import { type AddressGuard, hostOf } from '../../outbound/address-guard.js';
 import { dial } from '../../outbound/dial.js';
-import type { ChannelTarget } from '../../store/alert-channels.js';
+import type { ChannelTarget } from '../../store/alerts/alert-channels.js';
 import { type AlertMessage, paragraphsOf } from './message.js';
 import type { SendResult } from './shorter-forms.js';
 

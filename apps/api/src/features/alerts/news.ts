@@ -7,8 +7,8 @@ import {
 } from '@spool/contracts';
 import { patternMatches } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
-import type { ChannelSettings } from '../../store/alert-channels.js';
-import type { SilenceRecord } from '../../store/alert-silences.js';
+import type { ChannelSettings } from '../../store/alerts/alert-channels.js';
+import type { SilenceRecord } from '../../store/alerts/alert-silences.js';
 import { type Alert, type AlertIdentity, alertKindOf, keyOf } from './alerts.js';
 
 export interface Pace {

@@ -18,8 +18,8 @@ import {
   storeCheck,
   storeMessage,
   storeTold,
-} from '../../store/alert-channels.js';
-import { listSilences } from '../../store/alert-silences.js';
+} from '../../store/alerts/alert-channels.js';
+import { listSilences } from '../../store/alerts/alert-silences.js';
 import { alertsOf, type Findings } from './alerts.js';
 import { ifReadable, noteUnreadable, openChannel } from './channel-secrets.js';
 import type { AlertMessage } from './message.js';

@@ -6,7 +6,7 @@ import type { PostResult } from '../../outbound/answer.js';
 import { Endpoint } from '../../outbound/endpoint.js';
 import { signatureHeaders } from '../../outbound/signature.js';
 import { withDeadline } from '../../shared/time.js';
-import type { ChannelTarget } from '../../store/alert-channels.js';
+import type { ChannelTarget } from '../../store/alerts/alert-channels.js';
 import { sendMail, smtpServerOf } from './mail.js';
 import { type AlertMessage, oneLine } from './message.js';
 import type { SendResult } from './shorter-forms.js';

@@ -1,6 +1,6 @@
 /** The stored form of what a channel was told. */
 import type { HealthProblemKind } from '@spool/contracts';
-import type { StoredTold } from '../../store/alert-channels.js';
+import type { StoredTold } from '../../store/alerts/alert-channels.js';
 import { nothingTold, type Told } from './news.js';
 
 /** A replica of 0.3.0 never finds these problems. If it read their alerts, it would announce that they are over. */

@@ -1,8 +1,8 @@
 import type { Sql } from '../../database/pipelined-session.js';
-import { type ChannelRecord, readMessage, rewriteMessage } from '../../store/alert-channels.js';
-import { hasDeletedSince } from '../../store/deleted-tasks.js';
-import { findQueue } from '../../store/queues.js';
-import { hasErasedSince } from '../../store/recent-attempts.js';
+import { type ChannelRecord, readMessage, rewriteMessage } from '../../store/alerts/alert-channels.js';
+import { hasDeletedSince } from '../../store/retention/deleted-tasks.js';
+import { findQueue } from '../../store/queues/queues.js';
+import { hasErasedSince } from '../../store/monitoring/recent-attempts.js';
 import { type AlertMessage, type MessageItem, withoutErrors } from './message.js';
 
 /** The facts of a message may still quote a task that was deleted so much earlier. */

@@ -21,14 +21,14 @@ import { toDeadTaskResponse } from '../../http/task-presenter.js';
 import { type AuditContext, type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { Cursors, idValue, timeValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { deadSelectionOf } from '../../store/dead-task-filter.js';
-import { lookedBackTo, selectDeadTasks } from '../../store/dead-task-search.js';
-import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../../store/dead-tasks.js';
-import { readDeathHolds } from '../../store/death-holds.js';
-import { readVisibleQueues } from '../../store/queues.js';
-import { readHolds } from '../../store/thread-holds.js';
-import { threadKeyOf } from '../../store/threads.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
+import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
+import { lookedBackTo, selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
+import { type DeadTaskRecord, lockDead, readDeadPayloads } from '../../store/dead-tasks/dead-tasks.js';
+import { readDeathHolds } from '../../store/threads/death-holds.js';
+import { readVisibleQueues } from '../../store/queues/queues.js';
+import { readHolds } from '../../store/threads/thread-holds.js';
+import { threadKeyOf } from '../../store/threads/threads.js';
 import { tasksWithRootCauses } from './root-causes.js';
 
 /** Lists, restarts and deletes dead tasks. */

@@ -4,9 +4,9 @@ import type { Reads } from '../../database/long-reads.js';
 import { Redaction } from '../../http/redaction.js';
 import type { Caller } from '../../shared/caller.js';
 import { dayMs, isoTime, secondMs } from '../../shared/time.js';
-import { deadSelectionOf } from '../../store/dead-task-filter.js';
-import { readDeathWindow } from '../../store/death-counts.js';
-import { readClock } from '../../store/sql.js';
+import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
+import { readDeathWindow } from '../../store/dead-tasks/death-counts.js';
+import { readClock } from '../../store/sql/clock.js';
 
 const roundStepsMs = [
   1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200,

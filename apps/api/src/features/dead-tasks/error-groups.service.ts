@@ -16,19 +16,19 @@ import { type AuditContext, type Caller, coversQueue, mayRead } from '../../shar
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { hourMs, isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { markChanged } from '../../store/changes.js';
-import { deadSelectionOf } from '../../store/dead-task-filter.js';
-import { findSomeOperations, readSomeMessages } from '../../store/dead-task-samples.js';
-import { positionOfGroup, selectErrorGroups } from '../../store/error-group-search.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { markChanged } from '../../store/events/changes.js';
+import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
+import { findSomeOperations, readSomeMessages } from '../../store/dead-tasks/dead-task-samples.js';
+import { positionOfGroup, selectErrorGroups } from '../../store/dead-tasks/error-group-search.js';
 import {
   type ErrorGroupRecord,
   readErrorGroup,
   readGroupHours,
   storeGroupStatus,
-} from '../../store/error-groups.js';
-import { hidePending } from '../../store/pending-operations.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/dead-tasks/error-groups.js';
+import { hidePending } from '../../store/operations/pending-operations.js';
+import { readClock } from '../../store/sql/clock.js';
 import { groupsWithRootCauses } from './root-causes.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */

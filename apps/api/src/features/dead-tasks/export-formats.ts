@@ -11,7 +11,7 @@ import {
 import { RawJson, writeJson } from '../../http/json.js';
 import type { Redaction } from '../../http/redaction.js';
 import { toAttemptResponses, toDeadTaskResponse } from '../../http/task-presenter.js';
-import type { WholeDeadTask } from '../../store/dead-task-export.js';
+import type { WholeDeadTask } from '../../store/dead-tasks/dead-task-export.js';
 
 type Exported = ExportedTask & { readonly payload: RawJson };
 

@@ -7,7 +7,7 @@ import {
   type ExportWindow,
   readThreadTasks,
   type SizedTask,
-} from '../../store/dead-task-export.js';
+} from '../../store/dead-tasks/dead-task-export.js';
 
 const tasksPerRead = 20_000;
 

@@ -11,16 +11,16 @@ import { batchesWithin, idsOf } from '../../shared/collections.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   type ExportedRange,
   type ExportWindow,
   readExportWindow,
   readWholeDeadTasks,
-} from '../../store/dead-task-export.js';
-import { deadSelectionOf } from '../../store/dead-task-filter.js';
-import { type DeadTaskSelection, narrowByTag } from '../../store/dead-task-search.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/dead-tasks/dead-task-export.js';
+import { deadSelectionOf } from '../../store/dead-tasks/dead-task-filter.js';
+import { type DeadTaskSelection, narrowByTag } from '../../store/dead-tasks/dead-task-search.js';
+import { readClock } from '../../store/sql/clock.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
 import { ExportOrder } from './export-order.js';
 

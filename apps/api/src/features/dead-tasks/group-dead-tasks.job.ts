@@ -4,7 +4,7 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { findUngrouped, groupDead, lockUngrouped } from '../../store/error-groups.js';
+import { findUngrouped, groupDead, lockUngrouped } from '../../store/dead-tasks/error-groups.js';
 
 /** Few, since each task may have 40 KiB of text. */
 const tasksPerTransaction = 100;

@@ -4,7 +4,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idsOf } from '../../shared/collections.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { readDeathErrors } from '../../store/death-errors.js';
+import { readDeathErrors } from '../../store/dead-tasks/death-errors.js';
 
 export const tasksWithRootCauses = async (sql: Sql, tasks: readonly DeadTask[]): Promise<DeadTask[]> => {
   const causes = new Map<string, RootCause | undefined>();

@@ -4,9 +4,9 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { Keyring } from '../../shared/keyring.js';
-import { convertChannelSecrets } from '../../store/alert-channels.js';
-import { convertPushSecrets } from '../../store/push-targets.js';
-import { lockQueue } from '../../store/queues.js';
+import { convertChannelSecrets } from '../../store/alerts/alert-channels.js';
+import { convertPushSecrets } from '../../store/push/push-targets.js';
+import { lockQueue } from '../../store/queues/queues.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { describeSurvey, type SecretOwner, surveySecrets } from './secret-survey.js';
 

@@ -1,8 +1,8 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { keyIdOf, type Keyring, noKey } from '../../shared/keyring.js';
-import { listChannelSecrets } from '../../store/alert-channels.js';
-import { listPushSecrets } from '../../store/push-targets.js';
-import { storedSecretsOf } from '../../store/secret-columns.js';
+import { listChannelSecrets } from '../../store/alerts/alert-channels.js';
+import { listPushSecrets } from '../../store/push/push-targets.js';
+import { storedSecretsOf } from '../../store/encryption/secret-columns.js';
 
 /** A queue that pushes, or an alert channel. */
 export interface SecretOwner {

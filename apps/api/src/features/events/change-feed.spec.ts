@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { testCaller } from '../../../test/support/test-caller.js';
-import type { ChangeSnapshot, PartVersion } from '../../store/changes.js';
+import type { ChangeSnapshot, PartVersion } from '../../store/events/changes.js';
 import {
   ChangeFeed,
   type Changes,

@@ -4,7 +4,7 @@ import { type ChangeEvent, type ChangeKind, limits } from '@spool/contracts';
 import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
-import { type PartVersion, readChangeSnapshot } from '../../store/changes.js';
+import { type PartVersion, readChangeSnapshot } from '../../store/events/changes.js';
 
 /** The name under which changes outside any queue are listed; only callers that cover every queue get them. */
 export const noQueue = '';

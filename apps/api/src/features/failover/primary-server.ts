@@ -6,7 +6,11 @@ import { withDatabase } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { ServerGate } from '../../database/server-gate.js';
 import type { ServerType } from '../../database/server/settings.js';
-import { type ConfirmedCommit, readServerFacts, type ServerFacts } from '../../store/primary-server.js';
+import {
+  type ConfirmedCommit,
+  readServerFacts,
+  type ServerFacts,
+} from '../../store/failover/primary-server.js';
 import { type OwnPrimary, recordChange, type RecordedChange } from './record-change.js';
 
 export interface PrimarySettings {

@@ -3,7 +3,7 @@ import { DatabaseUnavailable } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { systemAuditContext } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   type ConfirmedCommit,
   lockPrimary,
@@ -12,8 +12,8 @@ import {
   type ServerFacts,
   storeLoss,
   storePrimary,
-} from '../../store/primary-server.js';
-import { raiseIds } from '../../store/raise-ids.js';
+} from '../../store/failover/primary-server.js';
+import { raiseIds } from '../../store/failover/raise-ids.js';
 
 /** The server that this replica writes to. */
 export interface OwnPrimary extends Primary {

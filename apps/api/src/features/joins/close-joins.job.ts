@@ -14,10 +14,16 @@ import {
   findCountedJoins,
   type JoinTotals,
   readJoinTotals,
-} from '../../store/join-counts.js';
-import { type JoinRecord, lockJoin, readFinalPayload, readJoins, storeClosed } from '../../store/joins.js';
-import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
-import { findUntakenJoins } from '../../store/untaken-work.js';
+} from '../../store/joins/join-counts.js';
+import {
+  type JoinRecord,
+  lockJoin,
+  readFinalPayload,
+  readJoins,
+  storeClosed,
+} from '../../store/joins/joins.js';
+import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
+import { findUntakenJoins } from '../../store/sql/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 

@@ -15,11 +15,11 @@ import { idsOf } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { countJoinCauses } from '../../store/join-causes.js';
-import { noJoinTotals, readJoinTotals } from '../../store/join-counts.js';
-import { type JoinRecord, listJoins, lockJoin, readJoins, storeDeleted } from '../../store/joins.js';
-import { readVisibleQueues, visibleQueueIds } from '../../store/queues.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { countJoinCauses } from '../../store/joins/join-causes.js';
+import { noJoinTotals, readJoinTotals } from '../../store/joins/join-counts.js';
+import { type JoinRecord, listJoins, lockJoin, readJoins, storeDeleted } from '../../store/joins/joins.js';
+import { readVisibleQueues, visibleQueueIds } from '../../store/queues/queues.js';
 
 const joinNotFound = (id: string): SpoolError =>
   new SpoolError(

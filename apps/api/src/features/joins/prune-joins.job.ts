@@ -3,9 +3,9 @@ import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { takeTurns, type Turn } from '../../scheduler/turns.js';
-import { deleteJoinTasks } from '../../store/join-tasks.js';
-import { findQueuesWithJoins, lockClosedJoins, removeJoin } from '../../store/joins.js';
-import { readQueuesNow } from '../../store/queues.js';
+import { deleteJoinTasks } from '../../store/joins/join-tasks.js';
+import { findQueuesWithJoins, lockClosedJoins, removeJoin } from '../../store/joins/joins.js';
+import { readQueuesNow } from '../../store/queues/queues.js';
 
 const joinsPerTransaction = 100;
 const rowsPerTransaction = 1_000;

@@ -3,9 +3,9 @@ import type { Logger } from 'pino';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { findCountedJoins, readJoinTotals } from '../../store/join-counts.js';
-import { readMiscount } from '../../store/join-tasks.js';
-import { lockJoin } from '../../store/joins.js';
+import { findCountedJoins, readJoinTotals } from '../../store/joins/join-counts.js';
+import { readMiscount } from '../../store/joins/join-tasks.js';
+import { lockJoin } from '../../store/joins/joins.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const joinsPerRun = 100;

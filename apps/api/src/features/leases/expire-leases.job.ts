@@ -18,10 +18,10 @@ import { JobBatches } from '../../core/transaction/job-batches.js';
 import type { LockWatch } from '../../core/transaction/queue-batcher.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
-import { markPossiblyRun } from '../../store/reservations.js';
-import { pruneHolders } from '../../store/suspects.js';
-import type { LapsedLease } from '../../store/leases.js';
-import { findUntakenLapses } from '../../store/untaken-work.js';
+import { markPossiblyRun } from '../../store/claim/reservations.js';
+import { pruneHolders } from '../../store/claim/suspects.js';
+import type { LapsedLease } from '../../store/leases/leases.js';
+import { findUntakenLapses } from '../../store/sql/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { LapseSearch } from './lapse-search.js';
 

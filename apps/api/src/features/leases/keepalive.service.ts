@@ -11,7 +11,7 @@ import { idsOf } from '../../shared/collections.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
 import { unavailable } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
 import {
   extendLeases,
   hasReserved,
@@ -19,11 +19,11 @@ import {
   leaseKeyOf,
   lockFreeLeases,
   readLeases,
-} from '../../store/leases.js';
-import { type QueueRecord, readQueues } from '../../store/queues.js';
+} from '../../store/leases/leases.js';
+import { type QueueRecord, readQueues } from '../../store/queues/queues.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
-import { readClock } from '../../store/sql.js';
-import { locateTasks } from '../../store/tasks.js';
+import { readClock } from '../../store/sql/clock.js';
+import { locateTasks } from '../../store/tasks/tasks.js';
 
 type Result = KeepaliveResult | ItemRefusal;
 

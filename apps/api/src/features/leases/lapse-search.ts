@@ -1,10 +1,10 @@
-import { maxDelayMs } from '../../store/bookmarks.js';
+import { maxDelayMs } from '../../store/claim/bookmarks.js';
 import { pauseFactor } from '../../core/transaction/type-scans.js';
 import type { Database } from '../../database/database.js';
 import { inTurns } from '../../scheduler/turns.js';
-import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases.js';
-import { withLapseStopper } from '../../store/stoppers.js';
-import { type Timed, timed } from '../../store/timed-reads.js';
+import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/leases/leases.js';
+import { withLapseStopper } from '../../store/leases/stoppers.js';
+import { type Timed, timed } from '../../store/claim/timed-reads.js';
 
 /** A busy server makes any one search slow, so it takes this many in a row. */
 const slow = { searches: 3, ms: 5 } as const;

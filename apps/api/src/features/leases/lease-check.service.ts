@@ -4,7 +4,7 @@ import { CallBatcher } from '../../core/transaction/call-batcher.js';
 import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { readLeasedTasks } from '../../store/leases.js';
+import { readLeasedTasks } from '../../store/leases/leases.js';
 
 interface CheckCall extends LeaseCheck {
   readonly caller: Caller;

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { maxDelayMs, type QueueBookmark } from '../../store/bookmarks.js';
+import { maxDelayMs, type QueueBookmark } from '../../store/claim/bookmarks.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { pauseFactor } from '../../core/transaction/type-scans.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { findFirstDue } from '../../store/bookmarked-reads.js';
-import { type Bookmark, indexStart } from '../../store/ready-index.js';
+import { findFirstDue } from '../../store/claim/bookmarked-reads.js';
+import { type Bookmark, indexStart } from '../../store/claim/ready-index.js';
 
 const intervalMs = 100;
 /** A bookmark moves up when a read from there takes this long. */

@@ -6,8 +6,8 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { findLeasesOfDequeues } from '../../store/leases.js';
-import { findQueue } from '../../store/queues.js';
+import { findLeasesOfDequeues } from '../../store/leases/leases.js';
+import { findQueue } from '../../store/queues/queues.js';
 
 /** A dequeue's id as its leases keep it: 8 bytes in hex. A queue's name has no space. */
 export const dequeueDigestOf = (queueName: string, dequeueId: string): string =>

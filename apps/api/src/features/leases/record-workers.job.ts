@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { WorkersSeen } from '../../store/workers.js';
+import { WorkersSeen } from '../../store/leases/workers.js';
 
 /** Writes which workers this replica has heard from. */
 @Injectable()

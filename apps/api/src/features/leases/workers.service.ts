@@ -5,9 +5,9 @@ import { Database } from '../../database/database.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, textValue } from '../../shared/cursor.js';
 import { isoTime } from '../../shared/time.js';
-import { findVisibleQueue, listQueues } from '../../store/queues.js';
-import { readWorkerAttempts } from '../../store/worker-attempts.js';
-import { readWorkersSeen, WorkersSeen } from '../../store/workers.js';
+import { findVisibleQueue, listQueues } from '../../store/queues/queues.js';
+import { readWorkerAttempts } from '../../store/leases/worker-attempts.js';
+import { readWorkersSeen, WorkersSeen } from '../../store/leases/workers.js';
 
 const workerIdValue = textValue(/^[^]{0,400}$/);
 

@@ -1,7 +1,7 @@
 /** What the checks of several kinds share. */
 import type { HealthProblem } from '@spool/contracts';
 import { hourMs, isoTime } from '../../shared/time.js';
-import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 
 /** A long wait is critical after this time. */
 export const criticalWaitMs = hourMs;

@@ -2,7 +2,7 @@
 import type { HealthProblem } from '@spool/contracts';
 import { dyingMs, type ListedError } from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
-import type { ErrorFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, errorText, formatCount, inWords, lastErrorText } from './problem-words.js';
 

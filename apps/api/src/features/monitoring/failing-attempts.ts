@@ -2,8 +2,8 @@
 import type { HealthProblem } from '@spool/contracts';
 import { type Streak, streakOf } from '../../shared/attempt-summary.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
-import type { FailingTask, FailingWork } from '../../store/failing-tasks.js';
-import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { FailingTask, FailingWork } from '../../store/monitoring/failing-tasks.js';
+import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 

@@ -1,7 +1,7 @@
 /** The problem of a worker that fails far more than the others of its queue. */
 import type { HealthProblem } from '@spool/contracts';
 import { minuteMs } from '../../shared/time.js';
-import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/worker-attempts.js';
+import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/leases/worker-attempts.js';
 import { type Check, sinceOf, sumOf } from './check-parts.js';
 import { formatCount } from './problem-words.js';
 

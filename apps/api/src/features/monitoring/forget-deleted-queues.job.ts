@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { readQueues } from '../../store/queues.js';
+import { readQueues } from '../../store/queues/queues.js';
 
 /** Drops this replica's counters of deleted queues, which no metric shows. Any replica may have deleted a queue. */
 @Injectable()

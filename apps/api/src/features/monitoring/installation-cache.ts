@@ -3,8 +3,11 @@ import type { HealthProblem } from '@spool/contracts';
 import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Caller } from '../../shared/caller.js';
 import { withDeadline } from '../../shared/time.js';
-import { type InstallationNumbers, readInstallationNumbers } from '../../store/installation-numbers.js';
-import { readClock } from '../../store/sql.js';
+import {
+  type InstallationNumbers,
+  readInstallationNumbers,
+} from '../../store/monitoring/installation-numbers.js';
+import { readClock } from '../../store/sql/clock.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import { ProblemsService } from './problems.service.js';
 

@@ -1,7 +1,7 @@
 import { refusalsOfStored } from '@spool/contracts/cron';
 import type { Database } from '../../database/database.js';
-import type { InvalidSchedule } from '../../store/problem-facts.js';
-import { readSpecsAfter } from '../../store/schedules.js';
+import type { InvalidSchedule } from '../../store/monitoring/problem-facts.js';
+import { readSpecsAfter } from '../../store/schedules/schedules.js';
 
 const pageSize = 200;
 /** The search reads every schedule, so its result is kept for this many times its duration. */

@@ -3,8 +3,8 @@ import { type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
-import type { LeaseBounds, LeaseFacts } from '../../store/long-leases.js';
-import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { LeaseBounds, LeaseFacts } from '../../store/monitoring/long-leases.js';
+import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, inWords } from './problem-words.js';
 

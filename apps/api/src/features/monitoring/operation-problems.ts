@@ -1,7 +1,7 @@
 import { type HealthProblem, unitOf } from '@spool/contracts';
 import { isoTime } from '../../shared/time.js';
-import type { PausedOperation } from '../../store/paused-operations.js';
-import type { ProblemFacts } from '../../store/problem-facts.js';
+import type { PausedOperation } from '../../store/operations/paused-operations.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { counted, formatCount } from './problem-words.js';
 
 const causeOf = (operation: PausedOperation): string => {

@@ -1,7 +1,7 @@
 /** Finds the problems that follow from another one, so that a list can show one outage as one problem. */
 import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
 import { groupBy, indexBy } from '../../shared/collections.js';
-import type { ProblemFacts } from '../../store/problem-facts.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { hasOutage } from './failing-attempts.js';
 
 type Cause = HealthProblem | undefined;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { noAttempts } from '../../shared/attempt-summary.js';
-import type { ErrorFacts, ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
+import type { ErrorFacts, ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { leaseBoundsOf } from './lease-problems.js';
 import { findProblems } from './problem-checks.js';
 

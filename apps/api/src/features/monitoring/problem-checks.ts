@@ -6,7 +6,7 @@ import {
   type HealthProblemSeverity,
 } from '@spool/contracts';
 import { isoTime } from '../../shared/time.js';
-import type { ProblemFacts } from '../../store/problem-facts.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import type { Check } from './check-parts.js';
 import { findDeadTasks, findRegressedErrors, findRisingErrors, findUnkeptDeaths } from './death-problems.js';
 import { findFailingAttempts } from './failing-attempts.js';

@@ -11,14 +11,14 @@ import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.
 import { SharedRead } from '../../shared/shared-read.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { WaitingWalk } from '../../store/overdue-members.js';
+import { WaitingWalk } from '../../store/monitoring/overdue-members.js';
 import {
   type ProblemFacts,
   type QueueFacts,
   readProblemFacts,
   readRunP95,
-} from '../../store/problem-facts.js';
-import { findQueue, listQueues } from '../../store/queues.js';
+} from '../../store/monitoring/problem-facts.js';
+import { findQueue, listQueues } from '../../store/queues/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
 import { leaseBoundsOf } from './lease-problems.js';
 import { mostTelling, withCauses } from './problem-causes.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { QueueNumbers } from '../../store/installation-numbers.js';
-import { QueueStats } from '../../store/queue-stats.js';
+import type { QueueNumbers } from '../../store/monitoring/installation-numbers.js';
+import { QueueStats } from '../../store/monitoring/queue-stats.js';
 import { groupQueues, installationMetrics, replicaMetrics } from './queue-metrics.js';
 
 const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers => ({

@@ -1,7 +1,7 @@
 import { type HealthProblem, healthProblemKind, healthProblemSeverity } from '@spool/contracts';
-import type { Measured } from '../../store/duration-sketches.js';
-import type { InstallationNumbers, QueueNumbers } from '../../store/installation-numbers.js';
-import { type QueueStats, type StatsOfQueue, upperBoundsMs } from '../../store/queue-stats.js';
+import type { Measured } from '../../store/monitoring/duration-sketches.js';
+import type { InstallationNumbers, QueueNumbers } from '../../store/monitoring/installation-numbers.js';
+import { type QueueStats, type StatsOfQueue, upperBoundsMs } from '../../store/monitoring/queue-stats.js';
 import { metricText, type Sample } from './metric-text.js';
 
 /** Queues that share a series: one queue, or all beyond the limit. */

@@ -2,8 +2,8 @@
 import type { HealthProblemSeverity } from '@spool/contracts';
 import { longPauseMs, longWaitMs, noWorkersAfterMs } from '@spool/thread-engine';
 import { isoTime, minuteMs } from '../../shared/time.js';
-import type { QueueFacts } from '../../store/problem-facts.js';
-import { lowerBoundOf } from '../../store/queue-stats.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { lowerBoundOf } from '../../store/monitoring/queue-stats.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 

@@ -6,9 +6,9 @@ import { recentMs } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { findQueue, listQueues } from '../../store/queues.js';
-import { readRecentAttempts } from '../../store/recent-attempts.js';
-import { readClock } from '../../store/sql.js';
+import { findQueue, listQueues } from '../../store/queues/queues.js';
+import { readRecentAttempts } from '../../store/monitoring/recent-attempts.js';
+import { readClock } from '../../store/sql/clock.js';
 
 /** Shows how the latest attempts of queues ended. */
 @Injectable()

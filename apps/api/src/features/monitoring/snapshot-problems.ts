@@ -1,6 +1,6 @@
 import type { HealthProblem } from '@spool/contracts';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
-import type { ProblemFacts } from '../../store/problem-facts.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
 import { inWords } from './problem-words.js';
 

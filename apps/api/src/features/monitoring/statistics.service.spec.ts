@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { emptyHistogram, type StatisticsBucket } from '../../store/queue-stats.js';
+import { emptyHistogram, type StatisticsBucket } from '../../store/monitoring/queue-stats.js';
 import { stepsOf, toPointResponses } from './statistics.service.js';
 
 const minuteMs = 60_000;

@@ -21,9 +21,9 @@ import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { DurationSketch } from '../../shared/duration-sketch.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAudit, selectAudit } from '../../store/audit-log.js';
-import { type DeployRecord, insertDeploy, readDeploys } from '../../store/deploys.js';
-import type { Measured } from '../../store/duration-sketches.js';
+import { recordAudit, selectAudit } from '../../store/access/audit-log.js';
+import { type DeployRecord, insertDeploy, readDeploys } from '../../store/monitoring/deploys.js';
+import type { Measured } from '../../store/monitoring/duration-sketches.js';
 import {
   type Activity,
   emptyHistogram,
@@ -35,9 +35,9 @@ import {
   type StatisticsBucket,
   type StatisticsWidth,
   statisticsWidths,
-} from '../../store/queue-stats.js';
-import { listQueues, visibleQueueIds } from '../../store/queues.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/monitoring/queue-stats.js';
+import { listQueues, visibleQueueIds } from '../../store/queues/queues.js';
+import { readClock } from '../../store/sql/clock.js';
 
 /** Reads rates, durations and depths of queues over time, and notes the deploys among them. */
 @Injectable()

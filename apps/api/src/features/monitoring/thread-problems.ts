@@ -3,8 +3,8 @@ import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { groupBy, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import type { ProblemFacts, QueueFacts } from '../../store/problem-facts.js';
-import type { Blocker, StalledThread } from '../../store/stalled-threads.js';
+import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
+import type { Blocker, StalledThread } from '../../store/monitoring/stalled-threads.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords } from './problem-words.js';
 

@@ -7,19 +7,24 @@ import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { patternMatches } from '../../shared/caller.js';
 import { idsOf } from '../../shared/collections.js';
-import { deleteAwaitedOutcomes } from '../../store/awaited-outcomes.js';
-import { lockDead } from '../../store/dead-tasks.js';
+import { deleteAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
+import { lockDead } from '../../store/dead-tasks/dead-tasks.js';
 import {
   type ErasureSelection,
   findTasksWithLinks,
   type LinkedTask,
   readLinkedTasks,
-} from '../../store/erased-tasks.js';
-import { leaseKeyOf, lockLeases } from '../../store/leases.js';
-import { clearTextsOfTasks, findPendingTasks } from '../../store/operation-tasks.js';
-import { lockTasks } from '../../store/tasks.js';
-import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
-import { lockOrCreateThreads, lockThreads, readThreads, type ThreadIdentity } from '../../store/threads.js';
+} from '../../store/operations/erased-tasks.js';
+import { leaseKeyOf, lockLeases } from '../../store/leases/leases.js';
+import { clearTextsOfTasks, findPendingTasks } from '../../store/operations/operation-tasks.js';
+import { lockTasks } from '../../store/tasks/tasks.js';
+import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
+import {
+  lockOrCreateThreads,
+  lockThreads,
+  readThreads,
+  type ThreadIdentity,
+} from '../../store/threads/threads.js';
 import { type Action, failureOf, outcomeOf } from './operation-actions.js';
 
 /** Some tasks with their restarts, forwarded copies and originals. */

@@ -8,10 +8,10 @@ import {
 import { predictSideEffects, sampled } from '../../core/change/side-effects.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Caller } from '../../shared/caller.js';
-import { findWaitingFinalTasks, type WaitingFinalTask } from '../../store/final-tasks.js';
-import type { OperationSelection } from '../../store/operation-subjects.js';
-import { visibleQueueIds } from '../../store/queues.js';
-import { listSchedules } from '../../store/schedules.js';
+import { findWaitingFinalTasks, type WaitingFinalTask } from '../../store/operations/final-tasks.js';
+import type { OperationSelection } from '../../store/operations/operation-subjects.js';
+import { visibleQueueIds } from '../../store/queues/queues.js';
+import { listSchedules } from '../../store/schedules/schedules.js';
 
 interface Template {
   readonly type?: string | null | undefined;

@@ -17,7 +17,7 @@ import { listedMessage } from '../../shared/attempt-summary.js';
 import { groupBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
-import { readDeathErrors } from '../../store/death-errors.js';
+import { readDeathErrors } from '../../store/dead-tasks/death-errors.js';
 import {
   countGroupOutcomes,
   insertOperationGroups,
@@ -26,9 +26,9 @@ import {
   readPendingPlaces,
   type StoredGroup,
   storeOperationGroup,
-} from '../../store/operation-groups.js';
-import type { OperationRecord } from '../../store/operations.js';
-import { readHolds } from '../../store/thread-holds.js';
+} from '../../store/operations/operation-groups.js';
+import type { OperationRecord } from '../../store/operations/operations.js';
+import { readHolds } from '../../store/threads/thread-holds.js';
 
 /** Throws `validation_failed` for too many groups. */
 export const createGroups = async (sql: Sql, operationId: string): Promise<void> => {

@@ -11,26 +11,26 @@ import { loadLockedTasks, type LockedTask, type LockedTasks } from '../../core/t
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { countWithin } from '../../shared/collections.js';
-import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks.js';
-import { readFinished } from '../../store/finished-tasks.js';
+import { type DeadTaskRecord, lockDead } from '../../store/dead-tasks/dead-tasks.js';
+import { readFinished } from '../../store/tasks/finished-tasks.js';
 import {
   type CoveredTask,
   noTaskId,
   readProcessedBelow,
   storeUndone,
   type SubjectOutcome,
-} from '../../store/operation-tasks.js';
-import type { OperationRecord } from '../../store/operations.js';
+} from '../../store/operations/operation-tasks.js';
+import type { OperationRecord } from '../../store/operations/operations.js';
 import {
   findQueue,
   lockQueueShared,
   lockQueuesShared,
   type QueueRecord,
   threadScopeOf,
-} from '../../store/queues.js';
-import { updateQueuesOfTasks } from '../../store/tasks.js';
-import type { HoldRecord } from '../../store/thread-holds.js';
-import { type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
+} from '../../store/queues/queues.js';
+import { updateQueuesOfTasks } from '../../store/tasks/tasks.js';
+import type { HoldRecord } from '../../store/threads/thread-holds.js';
+import { type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 
 /** A step of a locked operation. */
 export interface Step {

@@ -14,11 +14,11 @@ import { type Caller, mayRead } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, hexValue } from '../../shared/cursor.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { readSomeMessages } from '../../store/dead-task-samples.js';
-import { countHeldBySelected } from '../../store/death-holds.js';
-import { findEarlierDead } from '../../store/earlier-dead.js';
-import type { WaitingFinalTask } from '../../store/final-tasks.js';
-import { readLeases } from '../../store/leases.js';
+import { readSomeMessages } from '../../store/dead-tasks/dead-task-samples.js';
+import { countHeldBySelected } from '../../store/threads/death-holds.js';
+import { findEarlierDead } from '../../store/operations/earlier-dead.js';
+import type { WaitingFinalTask } from '../../store/operations/final-tasks.js';
+import { readLeases } from '../../store/leases/leases.js';
 import {
   countByQueue,
   countThreadsTouched,
@@ -27,19 +27,19 @@ import {
   type OperationSelection,
   type SelectedOfQueue,
   selectSample,
-} from '../../store/operation-subjects.js';
-import { hidePending } from '../../store/pending-operations.js';
-import { selectGroupsTouched } from '../../store/previewed-groups.js';
-import { listQueues } from '../../store/queues.js';
+} from '../../store/operations/operation-subjects.js';
+import { hidePending } from '../../store/operations/pending-operations.js';
+import { selectGroupsTouched } from '../../store/operations/previewed-groups.js';
+import { listQueues } from '../../store/queues/queues.js';
 import {
   countRanPast,
   readSurroundings,
   type SelectedThread,
   selectFirstOfThreads,
   selectThreadsTouched,
-} from '../../store/restart-previews.js';
-import { readClock } from '../../store/sql.js';
-import { readThreads, threadKeyOf } from '../../store/threads.js';
+} from '../../store/operations/restart-previews.js';
+import { readClock } from '../../store/sql/clock.js';
+import { readThreads, threadKeyOf } from '../../store/threads/threads.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { resolveFilter, selectionOf, withSearchedIds } from './operation-selection.js';
 

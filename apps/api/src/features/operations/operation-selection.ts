@@ -4,24 +4,24 @@ import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue, mayRead, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
-import { deadSelectionOf, flattenSearch, selectedQueueIds } from '../../store/dead-task-filter.js';
-import { findDeadIds, narrowByTag } from '../../store/dead-task-search.js';
+import { deadSelectionOf, flattenSearch, selectedQueueIds } from '../../store/dead-tasks/dead-task-filter.js';
+import { findDeadIds, narrowByTag } from '../../store/dead-tasks/dead-task-search.js';
 import {
   countByQueue,
   countSelected,
   findFirstIds,
   narrowSelection,
   type OperationSelection,
-} from '../../store/operation-subjects.js';
+} from '../../store/operations/operation-subjects.js';
 import {
   findQueue,
   listQueues,
   type QueueRecord,
   threadScopeOf,
   visibleQueueIds,
-} from '../../store/queues.js';
-import { threadKeysOf } from '../../store/thread-scopes.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/queues/queues.js';
+import { threadKeysOf } from '../../store/threads/thread-scopes.js';
+import { readClock } from '../../store/sql/clock.js';
 import { findLinkedIds } from './erasure.js';
 
 export interface SearchedRequest extends OperationRequest {

@@ -12,7 +12,11 @@ import {
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
-import { readOperationGroups, storeCanaries, storeEndsSeen } from '../../store/operation-groups.js';
+import {
+  readOperationGroups,
+  storeCanaries,
+  storeEndsSeen,
+} from '../../store/operations/operation-groups.js';
 import {
   type CoveredTask,
   noTaskId,
@@ -23,14 +27,14 @@ import {
   storeOutcomes,
   type SubjectOutcome,
   type SummedCounts,
-} from '../../store/operation-tasks.js';
+} from '../../store/operations/operation-tasks.js';
 import {
   lockOperationUnlessBusy,
   markOperationChanged,
   type OperationRecord,
   storeOperation,
-} from '../../store/operations.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/operations/operations.js';
+import { readClock } from '../../store/sql/clock.js';
 import { erase } from './erasure.js';
 import { findNextRestarts } from './group-canaries.js';
 import {

@@ -32,21 +32,21 @@ import {
 import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { eraseFinalTasks, listAsErased } from '../../store/final-tasks.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { eraseFinalTasks, listAsErased } from '../../store/operations/final-tasks.js';
 import {
   addCoveredQueues,
   coverSelected,
   findOtherOperations,
   storeCoveredQueues,
-} from '../../store/operation-subjects.js';
+} from '../../store/operations/operation-subjects.js';
 import {
   failureCodes,
   noQueueName,
   readOperationCounts,
   readRepeatedFailures,
   selectOperationTasks,
-} from '../../store/operation-tasks.js';
+} from '../../store/operations/operation-tasks.js';
 import {
   insertOperation,
   lockOperation,
@@ -57,13 +57,13 @@ import {
   selectOperations,
   type StoredParameters,
   storeOperation,
-} from '../../store/operations.js';
-import { hidePending } from '../../store/pending-operations.js';
-import { visibleQueueIds } from '../../store/queues.js';
-import { noteErasure } from '../../store/recent-attempts.js';
-import { RivalOperations } from '../../store/rival-operations.js';
+} from '../../store/operations/operations.js';
+import { hidePending } from '../../store/operations/pending-operations.js';
+import { visibleQueueIds } from '../../store/queues/queues.js';
+import { noteErasure } from '../../store/monitoring/recent-attempts.js';
+import { RivalOperations } from '../../store/operations/rival-operations.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';
-import { readClock } from '../../store/sql.js';
+import { readClock } from '../../store/sql/clock.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { createGroups, describeGroups, resumeGroupIn } from './group-canaries.js';
 import {

@@ -10,7 +10,7 @@ import { isDatabaseDown } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { attention, findOperations } from '../../store/operations.js';
+import { attention, findOperations } from '../../store/operations/operations.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 import {

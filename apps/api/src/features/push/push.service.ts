@@ -11,10 +11,10 @@ import { type AuditContext, coversEveryQueue } from '../../shared/caller.js';
 import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { type PushTarget, readPushTarget, storePushTarget } from '../../store/push-targets.js';
-import { findQueue, lockQueue, type QueueRecord, storeConfiguration } from '../../store/queues.js';
-import type { SigningSecrets } from '../../store/secret-columns.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { type PushTarget, readPushTarget, storePushTarget } from '../../store/push/push-targets.js';
+import { findQueue, lockQueue, type QueueRecord, storeConfiguration } from '../../store/queues/queues.js';
+import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 import { outcomeOf, startOfBody } from './delivery-outcome.js';
 import { Receiver } from './receiver.js';
 

@@ -6,8 +6,8 @@ import { signatureHeaders } from '../../outbound/signature.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { writeJson } from '../../http/json.js';
 import type { Keyring } from '../../shared/keyring.js';
-import { type PushTarget, readPushTarget } from '../../store/push-targets.js';
-import { findQueue, type QueueRecord } from '../../store/queues.js';
+import { type PushTarget, readPushTarget } from '../../store/push/push-targets.js';
+import { findQueue, type QueueRecord } from '../../store/queues/queues.js';
 
 /** The receiver of a queue's tasks, as one version of the queue describes it. */
 export class Receiver {

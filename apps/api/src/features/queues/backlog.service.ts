@@ -2,8 +2,8 @@ import { Injectable } from '@nestjs/common';
 import type { QueueBacklog } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { readBacklog } from '../../store/key-backlogs.js';
-import { findQueue } from '../../store/queues.js';
+import { readBacklog } from '../../store/queues/key-backlogs.js';
+import { findQueue } from '../../store/queues/queues.js';
 
 const estimateCacheMs = 10_000;
 

@@ -19,9 +19,9 @@ import {
   readPushTarget,
   removePushTarget,
   storePushTarget,
-} from '../../store/push-targets.js';
-import type { QueueRecord } from '../../store/queues.js';
-import type { SigningSecrets } from '../../store/secret-columns.js';
+} from '../../store/push/push-targets.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 
 /** A request to change a queue, which is locked, new, or only checked. */
 export interface QueueChange {

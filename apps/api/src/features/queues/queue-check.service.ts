@@ -6,7 +6,7 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Keyring } from '../../shared/keyring.js';
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { listQueues, type QueueRecord } from '../../store/queues.js';
+import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { checkPush, checkPushUrl } from './push-settings.js';
 import {
   checkEmpty,

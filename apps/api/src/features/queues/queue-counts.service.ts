@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { limits } from '@spool/contracts';
 import { CallBatcher } from '../../core/transaction/call-batcher.js';
 import { Database } from '../../database/database.js';
-import { type CountedQueue, countQueues } from '../../store/counters.js';
+import { type CountedQueue, countQueues } from '../../store/queues/counters.js';
 
 /** A count that is faster than this, or reads few tasks, is never cached, even on a busy machine. */
 const cheapCountMs = 50;

@@ -3,9 +3,9 @@ import type { QueueConfiguration } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { SpoolError, validationFailed } from '../../shared/spool-error.js';
-import { hasLiveTasks, hasTasks, type QueueRecord } from '../../store/queues.js';
-import { findScheduleOfQueue } from '../../store/schedules.js';
-import { findOpenJoinOfQueue } from '../../store/joins.js';
+import { hasLiveTasks, hasTasks, type QueueRecord } from '../../store/queues/queues.js';
+import { findScheduleOfQueue } from '../../store/schedules/schedules.js';
+import { findOpenJoinOfQueue } from '../../store/joins/joins.js';
 
 /** A queue, as far as forwarding depends on it. */
 export interface Forwarding {

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { queueConfiguration, type QueueConfiguration, type QueuePatch } from '@spool/contracts';
 import { testCaller } from '../../../test/support/test-caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import type { QueueRecord } from '../../store/queues.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 import { checkForwarding, checkNoForwardingTo } from './queue-rules.js';
 import { mergeConfiguration } from './queues.service.js';
 

@@ -14,7 +14,7 @@ import { readLimitUsage } from '../../core/limit-causes.js';
 import { type BreakerCommand, breakerStatusOf, commandBreaker } from '../../core/change/breakers.js';
 import { AddressGuard } from '../../outbound/address-guard.js';
 import { Notifier } from '../../core/transaction/notifier.js';
-import { everyType } from '../../store/ready-notices.js';
+import { everyType } from '../../store/claim/ready-notices.js';
 import { errorKindOf, TransactionConflict } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -25,13 +25,13 @@ import { Cursors, queueNameValue } from '../../shared/cursor.js';
 import { Keyring } from '../../shared/keyring.js';
 import { queueNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/breakers.js';
-import { markChanged } from '../../store/changes.js';
-import { type CountedQueue, removeCounters } from '../../store/counters.js';
-import { removeLanes } from '../../store/lanes.js';
-import { removeBucket } from '../../store/limit-usage.js';
-import { removePushTarget } from '../../store/push-targets.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { type BreakerNow, hasBreaker, readBreakers, removeBreaker } from '../../store/claim/breakers.js';
+import { markChanged } from '../../store/events/changes.js';
+import { type CountedQueue, removeCounters } from '../../store/queues/counters.js';
+import { removeLanes } from '../../store/claim/lanes.js';
+import { removeBucket } from '../../store/claim/limit-usage.js';
+import { removePushTarget } from '../../store/push/push-targets.js';
 import {
   createQueue,
   findQueue,
@@ -45,11 +45,11 @@ import {
   removeQueue,
   storeConfiguration,
   storePaused,
-} from '../../store/queues.js';
-import { removeRecentAttempts } from '../../store/recent-attempts.js';
+} from '../../store/queues/queues.js';
+import { removeRecentAttempts } from '../../store/monitoring/recent-attempts.js';
 import { type Feature, requireReplicasWith } from '../../store/schema-floor.js';
-import { deleteHoldsOfScope } from '../../store/thread-holds.js';
-import { readUnhandledTypes } from '../../store/workers.js';
+import { deleteHoldsOfScope } from '../../store/threads/thread-holds.js';
+import { readUnhandledTypes } from '../../store/leases/workers.js';
 import { checkPushUrl, separateSecrets } from './push-settings.js';
 import { QueueCountsService } from './queue-counts.service.js';
 import {
@@ -61,7 +61,7 @@ import {
   checkThreadScope,
   targetOf,
 } from './queue-rules.js';
-import { removeSlowQueue } from '../../store/slow-queues.js';
+import { removeSlowQueue } from '../../store/claim/slow-queues.js';
 
 /** Configures, pauses, lists and deletes queues. */
 @Injectable()

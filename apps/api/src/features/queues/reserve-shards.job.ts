@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { CounterShards } from '../../core/transaction/counter-shards.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { renewBlock, takeFreeBlock } from '../../store/shard-blocks.js';
+import { renewBlock, takeFreeBlock } from '../../store/queues/shard-blocks.js';
 
 /** A third of the time for which a block stays taken. */
 const renewAfterMs = 20_000;

@@ -2,8 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { ErrorGroupFolding } from '../../core/error-groups.js';
 import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { dropQuoteOfHold, findQuotingHolds } from '../../store/hold-quotes.js';
-import { dropQuotes, findQuotingQueues } from '../../store/recent-attempts.js';
+import { dropQuoteOfHold, findQuotingHolds } from '../../store/retention/hold-quotes.js';
+import { dropQuotes, findQuotingQueues } from '../../store/monitoring/recent-attempts.js';
 
 const queuesPerRun = 500;
 const holdsPerRun = 1_000;

@@ -8,35 +8,35 @@ import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { pruneCommitMarkers, pruneJustOldMarkers } from '../../database/server/commit-markers.js';
 import { idsOf } from '../../shared/collections.js';
-import { pruneAudit } from '../../store/audit-log.js';
-import { pruneAwaitedOutcomes } from '../../store/awaited-outcomes.js';
-import { pruneChangeMarks } from '../../store/changes.js';
-import { deletedQueuesOfCounters, removeCounters } from '../../store/counters.js';
-import { deleteDead, lockExpiredDead } from '../../store/dead-tasks.js';
-import { noteUnquotes } from '../../store/error-group-changes.js';
-import { pruneDedupKeys } from '../../store/dedup-keys.js';
-import { pruneDeleted } from '../../store/deleted-tasks.js';
-import { pruneGroupHours, pruneGroups } from '../../store/error-groups.js';
-import { deleteFailedAttempts } from '../../store/failed-attempts.js';
+import { pruneAudit } from '../../store/access/audit-log.js';
+import { pruneAwaitedOutcomes } from '../../store/tasks/awaited-outcomes.js';
+import { pruneChangeMarks } from '../../store/events/changes.js';
+import { deletedQueuesOfCounters, removeCounters } from '../../store/queues/counters.js';
+import { deleteDead, lockExpiredDead } from '../../store/dead-tasks/dead-tasks.js';
+import { noteUnquotes } from '../../store/dead-tasks/error-group-changes.js';
+import { pruneDedupKeys } from '../../store/tasks/dedup-keys.js';
+import { pruneDeleted } from '../../store/retention/deleted-tasks.js';
+import { pruneGroupHours, pruneGroups } from '../../store/dead-tasks/error-groups.js';
+import { deleteFailedAttempts } from '../../store/tasks/failed-attempts.js';
 import {
   deletedQueuesOfFinished,
   deleteFinished,
   finishedState,
   type FinishedState,
   lockExpiredFinished,
-} from '../../store/finished-tasks.js';
-import { pruneIdempotencyKeys } from '../../store/idempotency-keys.js';
-import { pruneBuckets } from '../../store/limit-usage.js';
-import { pruneOperations } from '../../store/operations.js';
-import { pruneStatistics } from '../../store/queue-stats.js';
-import { pruneRecentAttempts } from '../../store/recent-attempts.js';
-import { listQueuesAfter, type QueueRecord } from '../../store/queues.js';
-import { type EndedBefore, hasAnyEnded } from '../../store/retention.js';
-import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/sign-ins.js';
-import { readClock } from '../../store/sql.js';
-import { deleteTags, type TaggedTask } from '../../store/task-tags.js';
-import { pruneWorkerAttempts } from '../../store/worker-attempts.js';
-import { pruneWorkers } from '../../store/workers.js';
+} from '../../store/tasks/finished-tasks.js';
+import { pruneIdempotencyKeys } from '../../store/tasks/idempotency-keys.js';
+import { pruneBuckets } from '../../store/claim/limit-usage.js';
+import { pruneOperations } from '../../store/operations/operations.js';
+import { pruneStatistics } from '../../store/monitoring/queue-stats.js';
+import { pruneRecentAttempts } from '../../store/monitoring/recent-attempts.js';
+import { listQueuesAfter, type QueueRecord } from '../../store/queues/queues.js';
+import { type EndedBefore, hasAnyEnded } from '../../store/retention/retention.js';
+import { pruneKnownAddresses, pruneSignInAttempts } from '../../store/access/sign-ins.js';
+import { readClock } from '../../store/sql/clock.js';
+import { deleteTags, type TaggedTask } from '../../store/tasks/task-tags.js';
+import { pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
+import { pruneWorkers } from '../../store/leases/workers.js';
 
 const tasksPerTransaction = 500;
 /** The queues that one run looks at: an installation with many queues costs no more at rest than one with few. */

@@ -6,7 +6,7 @@ import { JobBatches } from '../../core/transaction/job-batches.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { Database } from '../../database/database.js';
 import { batchesWithin } from '../../shared/collections.js';
-import { type DueSchedule, findDueSchedules, firstDue } from '../../store/schedules.js';
+import { type DueSchedule, findDueSchedules, firstDue } from '../../store/schedules/schedules.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { payloadBytesAtOnce, runDueSchedules } from './schedule-runs.js';
 

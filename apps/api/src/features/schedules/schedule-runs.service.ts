@@ -8,16 +8,16 @@ import type { AuditContext, Caller } from '../../shared/caller.js';
 import { Cursors, timeValue } from '../../shared/cursor.js';
 import { queueNotFound, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   latestMs,
   listRuns,
   readRunsAt,
   type ScheduleRecord,
   type ScheduleRunRecord,
-} from '../../store/schedules.js';
-import { readClock } from '../../store/sql.js';
-import { readTaskStates } from '../../store/task-views.js';
+} from '../../store/schedules/schedules.js';
+import { readClock } from '../../store/sql/clock.js';
+import { readTaskStates } from '../../store/tasks/task-views.js';
 import { payloadBytesAtOnce, writeBackfill, writeTriggeredRun } from './schedule-runs.js';
 import { nextTimeOf, timesBetween } from './schedule-times.js';
 import { findVisible, lockVisible } from './schedules.service.js';

@@ -13,7 +13,7 @@ import type { TaskTransaction } from '../../core/transaction/task-transactions.j
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { lockQueuesShared, type QueueRecord } from '../../store/queues.js';
+import { lockQueuesShared, type QueueRecord } from '../../store/queues/queues.js';
 import {
   deleteRunsAt,
   deleteRunsNumbered,
@@ -28,9 +28,9 @@ import {
   type ScheduleTick,
   type ScheduleTime,
   storeTurns,
-} from '../../store/schedules.js';
-import { readClock } from '../../store/sql.js';
-import { locateTasks } from '../../store/tasks.js';
+} from '../../store/schedules/schedules.js';
+import { readClock } from '../../store/sql/clock.js';
+import { locateTasks } from '../../store/tasks/tasks.js';
 import { nextTimeOf } from './schedule-times.js';
 
 /** The most times that one transaction decides. */

@@ -36,14 +36,14 @@ import { hasExactNumber, parseExact, prepareExact } from '../../shared/exact-jso
 import { Refusals } from '../../shared/refusals.js';
 import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { recordAudit } from '../../store/audit-log.js';
+import { recordAudit } from '../../store/access/audit-log.js';
 import {
   findQueue,
   lockQueueShared,
   type QueueRecord,
   readQueues,
   visibleQueueIds,
-} from '../../store/queues.js';
+} from '../../store/queues/queues.js';
 import {
   createSchedule,
   findSchedule,
@@ -60,8 +60,8 @@ import {
   type StoredScheduleConfiguration,
   storeSchedulePaused,
   storeSettings,
-} from '../../store/schedules.js';
-import { readClock } from '../../store/sql.js';
+} from '../../store/schedules/schedules.js';
+import { readClock } from '../../store/sql/clock.js';
 import { recurrenceOf, tickOf } from './schedule-runs.js';
 import { nextTimeOf } from './schedule-times.js';
 import { requireReplicasWith } from '../../store/schema-floor.js';

@@ -4,8 +4,8 @@ import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type AuditContext, type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { recordAudit } from '../../store/audit-log.js';
-import { lockOperators } from '../../store/operators.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { lockOperators } from '../../store/access/operators.js';
 import {
   deleteViews,
   insertView,
@@ -13,7 +13,7 @@ import {
   readSharedViews,
   updateView,
   type ViewRecord,
-} from '../../store/saved-views.js';
+} from '../../store/search/saved-views.js';
 
 /**
  * Keeps the saved searches of operators. A change locks the operators, so that concurrent changes keep the limits and

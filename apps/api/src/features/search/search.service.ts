@@ -21,15 +21,15 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
-import { hasEndedTask } from '../../store/finished-by-thread.js';
-import { readPayloadMatches } from '../../store/payload-matches.js';
-import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues.js';
-import { readThreadParts, threadKeysOf } from '../../store/thread-scopes.js';
-import { readClock } from '../../store/sql.js';
-import { searchTasks } from '../../store/task-search.js';
-import { findTagsWithValue } from '../../store/task-tags.js';
-import { readTask, type TaskRecord } from '../../store/task-views.js';
-import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/thread-views.js';
+import { hasEndedTask } from '../../store/search/finished-by-thread.js';
+import { readPayloadMatches } from '../../store/search/payload-matches.js';
+import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
+import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
+import { readClock } from '../../store/sql/clock.js';
+import { searchTasks } from '../../store/search/task-search.js';
+import { findTagsWithValue } from '../../store/tasks/task-tags.js';
+import { readTask, type TaskRecord } from '../../store/tasks/task-views.js';
+import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/threads/thread-views.js';
 
 /** Finds tasks, threads and queues by the texts that operators type. */
 @Injectable()

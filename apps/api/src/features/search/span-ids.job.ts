@@ -3,7 +3,7 @@ import { ScanPacer } from '../../core/scan-pacer.js';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
-import { addSpan, findNextSpan, lockSpans, pruneSpans } from '../../store/id-spans.js';
+import { addSpan, findNextSpan, lockSpans, pruneSpans } from '../../store/search/id-spans.js';
 
 const addedPerRun = 20;
 /** More than a run adds, so that the spans do not outgrow the tasks. */

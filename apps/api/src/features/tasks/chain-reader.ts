@@ -5,8 +5,8 @@ import { toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { taskNotFound } from '../../shared/spool-error.js';
-import { findWithFollowUps, readFollowUpIdsOfAll } from '../../store/follow-up-ids.js';
-import { readTasksInAnyState } from '../../store/task-views.js';
+import { findWithFollowUps, readFollowUpIdsOfAll } from '../../store/tasks/follow-up-ids.js';
+import { readTasksInAnyState } from '../../store/tasks/task-views.js';
 
 type Link = NonNullable<ChainStep['origin']>;
 

@@ -13,9 +13,14 @@ import { TransactionConflict } from '../../database/database-error.js';
 import { requireSharedThreads } from '../../shared/caller.js';
 import { groupBy, indexBy } from '../../shared/collections.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
-import { readLiveCounts } from '../../store/counters.js';
-import { lockDedupKeys } from '../../store/dedup-keys.js';
-import { lockQueueShared, lockQueuesShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import { readLiveCounts } from '../../store/queues/counters.js';
+import { lockDedupKeys } from '../../store/tasks/dedup-keys.js';
+import {
+  lockQueueShared,
+  lockQueuesShared,
+  type QueueRecord,
+  threadScopeOf,
+} from '../../store/queues/queues.js';
 import type { EnqueueCall } from './enqueue-call.js';
 import { refusalsOfFull } from './queue-full.js';
 

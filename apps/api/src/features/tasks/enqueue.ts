@@ -18,12 +18,12 @@ import { RawJson } from '../../http/json.js';
 import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
 import { idsOf } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { markAwaited } from '../../store/awaited-outcomes.js';
-import { markChanged } from '../../store/changes.js';
-import type { QueueRecord } from '../../store/queues.js';
-import type { InsertedIds } from '../../store/task-inserts.js';
-import { readWholeTasks } from '../../store/whole-tasks.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
+import { markAwaited } from '../../store/tasks/awaited-outcomes.js';
+import { markChanged } from '../../store/events/changes.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import type { InsertedIds } from '../../store/tasks/task-inserts.js';
+import { readWholeTasks } from '../../store/tasks/whole-tasks.js';
 import { type AcceptedTask, hasDedupKey, isReplacing, openWindows } from '../../core/change/deduplication.js';
 import {
   allNewByQueue,

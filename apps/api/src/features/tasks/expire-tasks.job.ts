@@ -16,10 +16,10 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { workOffInTurns } from '../../scheduler/turns.js';
 import { idsOf } from '../../shared/collections.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
-import { deleteChecks, findDueChecks, storeChecks } from '../../store/expiry-checks.js';
-import { hasReserved } from '../../store/leases.js';
-import { readClock } from '../../store/sql.js';
-import { findUntakenChecks } from '../../store/untaken-work.js';
+import { deleteChecks, findDueChecks, storeChecks } from '../../store/tasks/expiry-checks.js';
+import { hasReserved } from '../../store/leases/leases.js';
+import { readClock } from '../../store/sql/clock.js';
+import { findUntakenChecks } from '../../store/sql/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;

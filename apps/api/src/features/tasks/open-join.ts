@@ -4,8 +4,8 @@ import { hasOwnExpiry } from '../../core/change/insert.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
 import { type Caller, coversQueue, requireSharedThreads } from '../../shared/caller.js';
 import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
-import { insertJoin } from '../../store/joins.js';
-import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues.js';
+import { insertJoin } from '../../store/joins/joins.js';
+import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
 
 /** Creates the join of a batch whose queue is locked; returns its id. Throws `queue_not_found`, `forbidden`. */
 export const openJoin = async (

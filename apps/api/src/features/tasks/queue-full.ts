@@ -2,7 +2,7 @@ import { admitRequests } from '@spool/thread-engine';
 import type { Deduplicated } from '../../core/change/deduplication.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import type { QueueRecord } from '../../store/queues.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
 
 export class QueueFull extends SpoolError {
   readonly queueId: number;

@@ -1,6 +1,6 @@
 import type { Cause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import { findSuspectsInTheWay } from '../../store/waiting-suspects.js';
+import { findSuspectsInTheWay } from '../../store/monitoring/waiting-suspects.js';
 
 const shownHolders = 10;
 

@@ -11,10 +11,10 @@ import { errorOfRefusal } from '../../http/task-presenter.js';
 import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
 import { taskNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { recordAuditOfTasks } from '../../store/audit-log.js';
-import { hasReserved } from '../../store/leases.js';
-import { readTaskLog, storeTaskLog } from '../../store/task-logs.js';
-import { readTask } from '../../store/task-views.js';
+import { recordAuditOfTasks } from '../../store/access/audit-log.js';
+import { hasReserved } from '../../store/leases/leases.js';
+import { readTaskLog, storeTaskLog } from '../../store/tasks/task-logs.js';
+import { readTask } from '../../store/tasks/task-views.js';
 
 /** A log with further lines, without the oldest ones that exceed its limits. */
 const withLines = (log: TaskLog, added: readonly LogLine[]): TaskLog => {

@@ -9,9 +9,9 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError } from '../../shared/spool-error.js';
-import { markAwaited, readAwaitedMark, readAwaitedOutcome } from '../../store/awaited-outcomes.js';
-import { readVisibleQueues } from '../../store/queues.js';
-import { locateTasks } from '../../store/tasks.js';
+import { markAwaited, readAwaitedMark, readAwaitedOutcome } from '../../store/tasks/awaited-outcomes.js';
+import { readVisibleQueues } from '../../store/queues/queues.js';
+import { locateTasks } from '../../store/tasks/tasks.js';
 import { TasksService } from './tasks.service.js';
 
 const pollEveryMs = 50;

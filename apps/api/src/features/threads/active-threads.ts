@@ -4,17 +4,17 @@ import { ProblemFactsSource, type ThreadFacts } from '../../core/problem-facts-s
 import { Database } from '../../database/database.js';
 import { groupBy } from '../../shared/collections.js';
 import { SharedRead } from '../../shared/shared-read.js';
-import { retriesRead } from '../../store/blocking-retries.js';
-import type { QueueFacts } from '../../store/problem-facts.js';
-import { listQueues } from '../../store/queues.js';
-import { readClock } from '../../store/sql.js';
+import { retriesRead } from '../../store/monitoring/blocking-retries.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { listQueues } from '../../store/queues/queues.js';
+import { readClock } from '../../store/sql/clock.js';
 import {
   readThreadFronts,
   sampleLeasedThreads,
   sampleReadyThreads,
   type ThreadFront,
-} from '../../store/thread-fronts.js';
-import { threadKeyOf } from '../../store/threads.js';
+} from '../../store/threads/thread-fronts.js';
+import { threadKeyOf } from '../../store/threads/threads.js';
 
 export interface ActiveSample {
   /** The time for which it says whether threads are stuck. */

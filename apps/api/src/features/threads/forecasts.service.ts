@@ -29,9 +29,9 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import { SpoolError, threadNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { selectDeadTasks } from '../../store/dead-task-search.js';
-import { findParked } from '../../store/lanes.js';
-import { ReadyReader } from '../../store/ready-reader.js';
+import { selectDeadTasks } from '../../store/dead-tasks/dead-task-search.js';
+import { findParked } from '../../store/claim/lanes.js';
+import { ReadyReader } from '../../store/claim/ready-reader.js';
 import {
   findVisibleQueue,
   type QueueRecord,
@@ -39,17 +39,22 @@ import {
   threadScopeNamed,
   threadScopeOf,
   visibleQueueIds,
-} from '../../store/queues.js';
-import { threadKeysOf } from '../../store/thread-scopes.js';
-import { findNotReady, findReady, firstPosition } from '../../store/ready-index.js';
-import { readClock } from '../../store/sql.js';
-import { searchTasks } from '../../store/task-search.js';
-import { readTask, selectLiveTasks, selectThreadMembers, type TaskRecord } from '../../store/task-views.js';
-import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
-import { readFirstTokens } from '../../store/first-runs.js';
-import { hasMemberIn } from '../../store/thread-views.js';
-import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads.js';
-import { findFirstUnsuspected, findSkippedSuspects } from '../../store/waiting-suspects.js';
+} from '../../store/queues/queues.js';
+import { threadKeysOf } from '../../store/threads/thread-scopes.js';
+import { findNotReady, findReady, firstPosition } from '../../store/claim/ready-index.js';
+import { readClock } from '../../store/sql/clock.js';
+import { searchTasks } from '../../store/search/task-search.js';
+import {
+  readTask,
+  selectLiveTasks,
+  selectThreadMembers,
+  type TaskRecord,
+} from '../../store/tasks/task-views.js';
+import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
+import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
+import { hasMemberIn } from '../../store/threads/thread-views.js';
+import { readThreads, threadKeyOf, type ThreadRecord } from '../../store/threads/threads.js';
+import { findFirstUnsuspected, findSkippedSuspects } from '../../store/monitoring/waiting-suspects.js';
 
 const most = limits.lookAheadTasks;
 

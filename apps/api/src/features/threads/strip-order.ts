@@ -1,8 +1,8 @@
 /** Which threads of the sample a list of strips has, and in which order. */
 import type { ThreadStripQuery } from '@spool/contracts';
 import { stuckOf } from '@spool/thread-engine';
-import type { ThreadFront } from '../../store/thread-fronts.js';
-import type { ThreadIdentity } from '../../store/threads.js';
+import type { ThreadFront } from '../../store/threads/thread-fronts.js';
+import type { ThreadIdentity } from '../../store/threads/threads.js';
 import type { ActiveSample } from './active-threads.js';
 
 /** The parts of the list, in their order. The holds come from their table, and the rest from the sample. */

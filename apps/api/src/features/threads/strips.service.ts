@@ -15,20 +15,20 @@ import { indexBy } from '../../shared/collections.js';
 import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { threadNotFound } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { readFinishedHours } from '../../store/finished-by-thread.js';
-import { threadScopeNamed, visibleQueueIds } from '../../store/queues.js';
-import { readClock } from '../../store/sql.js';
-import { countMembersAhead } from '../../store/strip-tasks.js';
-import { readTask } from '../../store/task-views.js';
+import { readFinishedHours } from '../../store/search/finished-by-thread.js';
+import { threadScopeNamed, visibleQueueIds } from '../../store/queues/queues.js';
+import { readClock } from '../../store/sql/clock.js';
+import { countMembersAhead } from '../../store/threads/strip-tasks.js';
+import { readTask } from '../../store/tasks/task-views.js';
 import {
   hoursSince,
   mostSampled,
   readThreadFronts,
   sampleThreadsOfPrefix,
-} from '../../store/thread-fronts.js';
-import { readHolds, selectHolds } from '../../store/thread-holds.js';
-import { hasMemberIn, searchThreads } from '../../store/thread-views.js';
-import { threadKeyOf } from '../../store/threads.js';
+} from '../../store/threads/thread-fronts.js';
+import { readHolds, selectHolds } from '../../store/threads/thread-holds.js';
+import { hasMemberIn, searchThreads } from '../../store/threads/thread-views.js';
+import { threadKeyOf } from '../../store/threads/threads.js';
 import { type ActiveSample, ActiveThreads } from './active-threads.js';
 import {
   comparePositions,

@@ -8,14 +8,19 @@ import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.
 import { indexBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { isoTime } from '../../shared/time.js';
-import { readLatestTraces } from '../../store/failed-attempts.js';
-import { listQueues, type QueueRecord } from '../../store/queues.js';
-import { type Period, readFirstMembers, readLastEnded, type StripRecord } from '../../store/strip-tasks.js';
-import { readTasksInAnyState, type TaskRecord } from '../../store/task-views.js';
-import { readThreadFronts, type ThreadFront } from '../../store/thread-fronts.js';
-import { type HoldRecord, readHolds } from '../../store/thread-holds.js';
-import type { ThreadIdentity } from '../../store/threads.js';
-import { readRequestedTypes } from '../../store/workers.js';
+import { readLatestTraces } from '../../store/tasks/failed-attempts.js';
+import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
+import {
+  type Period,
+  readFirstMembers,
+  readLastEnded,
+  type StripRecord,
+} from '../../store/threads/strip-tasks.js';
+import { readTasksInAnyState, type TaskRecord } from '../../store/tasks/task-views.js';
+import { readThreadFronts, type ThreadFront } from '../../store/threads/thread-fronts.js';
+import { type HoldRecord, readHolds } from '../../store/threads/thread-holds.js';
+import type { ThreadIdentity } from '../../store/threads/threads.js';
+import { readRequestedTypes } from '../../store/leases/workers.js';
 import { longTaskIdsOf } from './active-threads.js';
 
 export interface StripRead {

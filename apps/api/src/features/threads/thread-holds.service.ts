@@ -28,15 +28,20 @@ import {
 import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
-import { type AuditedAction, recordAudit } from '../../store/audit-log.js';
-import { markChanged } from '../../store/changes.js';
-import { readGoneDeadTasks } from '../../store/death-holds.js';
-import { readQueues, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../../store/queues.js';
-import { threadKeysOf } from '../../store/thread-scopes.js';
-import { findExpiredHolds, type HoldRecord, readHolds, selectHolds } from '../../store/thread-holds.js';
-import { findQueueOfMember } from '../../store/thread-views.js';
-import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads.js';
-import { findUntakenHolds } from '../../store/untaken-work.js';
+import { type AuditedAction, recordAudit } from '../../store/access/audit-log.js';
+import { markChanged } from '../../store/events/changes.js';
+import { readGoneDeadTasks } from '../../store/threads/death-holds.js';
+import { readQueues, threadScopeNamed, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
+import { threadKeysOf } from '../../store/threads/thread-scopes.js';
+import {
+  findExpiredHolds,
+  type HoldRecord,
+  readHolds,
+  selectHolds,
+} from '../../store/threads/thread-holds.js';
+import { findQueueOfMember } from '../../store/threads/thread-views.js';
+import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
+import { findUntakenHolds } from '../../store/sql/untaken-work.js';
 
 /** A thread as a request names it; `queue` is for a queue with its own threads. */
 interface ThreadName {

@@ -20,17 +20,17 @@ import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { threadNotFound } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
-import { readGoneDeadTasks } from '../../store/death-holds.js';
+import { readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import {
   listQueues,
   type QueueRecord,
   readQueues,
   threadScopeNamed,
   visibleQueueIds,
-} from '../../store/queues.js';
-import { readClock } from '../../store/sql.js';
-import { selectThreadMembers, type TaskRecord } from '../../store/task-views.js';
-import { readOwnBackoff } from '../../store/tasks.js';
+} from '../../store/queues/queues.js';
+import { readClock } from '../../store/sql/clock.js';
+import { selectThreadMembers, type TaskRecord } from '../../store/tasks/task-views.js';
+import { readOwnBackoff } from '../../store/tasks/tasks.js';
 import {
   latestRun,
   readOrigins,
@@ -38,16 +38,16 @@ import {
   type RunPosition,
   selectThreadRuns,
   type ThreadRunRecord,
-} from '../../store/thread-runs.js';
-import { readThreadParts } from '../../store/thread-scopes.js';
+} from '../../store/threads/thread-runs.js';
+import { readThreadParts } from '../../store/threads/thread-scopes.js';
 import {
   countDeadOfThread,
   hasMemberIn,
   readThread,
   searchThreads,
   type ThreadView,
-} from '../../store/thread-views.js';
-import { threadKeyOf } from '../../store/threads.js';
+} from '../../store/threads/thread-views.js';
+import { threadKeyOf } from '../../store/threads/threads.js';
 
 /** Reads threads, their members and their history. */
 @Injectable()

@@ -1,7 +1,7 @@
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import type { TestSpool } from '@spool/test-bed/support/spool.js';
 import { toTaskSummaryResponse } from '../../../src/http/task-presenter.js';
-import { readWholeTasks } from '../../../src/store/whole-tasks.js';
+import { readWholeTasks } from '../../../src/store/tasks/whole-tasks.js';
 import type { State, StoredTask } from './model.js';
 
 /** What the calls on a stage have left in the tables. */

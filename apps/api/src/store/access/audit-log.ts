@@ -1,0 +1,245 @@
+import { type AuditAction, type AuditActor, type AuditTarget, limits } from '@spool/contracts';
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { AuditContext } from '../../shared/caller.js';
+import { sqlTime } from '../../shared/time.js';
+import { BytesTextColumn, EntityRows, JsonColumn, TimeColumn } from '../tasks/columns.js';
+import { bytesOrNull } from '../sql/column-values.js';
+import { idValues } from '../sql/key-lists.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+
+type State = Readonly<Record<string, unknown>>;
+
+/** A target without an id is its type alone. */
+const targetText = ({ type, id }: AuditTarget): string => (id === null ? type : `${type}:${id}`);
+
+// Both were written by this service, from the contract's own types.
+const parseTarget = (text: string): AuditTarget => {
+  const colon = text.indexOf(':');
+  const type = (colon === -1 ? text : text.slice(0, colon)) as AuditTarget['type'];
+  return { type, id: colon === -1 ? null : text.slice(colon + 1) };
+};
+
+/** An entry of the log as stored. */
+@Entity('audit_log')
+export class AuditRow {
+  @PrimaryColumn('bigint') declare readonly id: string;
+  @TimeColumn('at') declare readonly atMs: number;
+  @Column('varchar', { name: 'actor_type' }) declare readonly actorType: AuditActor['type'];
+  @Column('varchar', { name: 'actor_id' }) declare readonly actorId: string | null;
+  @BytesTextColumn('actor_name') declare readonly actorName: string;
+  @Column('varchar') declare readonly action: AuditAction;
+  @BytesTextColumn('target') declare readonly target: string;
+  @Column('varchar') declare readonly queue: string | null;
+  @Column('varchar') declare readonly reason: string | null;
+  @JsonColumn('before_state') declare readonly before: State | null;
+  @JsonColumn('after_state') declare readonly after: State | null;
+  @Column('varchar', { name: 'request_id' }) declare readonly requestId: string | null;
+  @BytesTextColumn('address') declare readonly address: string | null;
+}
+
+/** An entry of the log. */
+export interface AuditRecord extends Omit<AuditRow, 'actorType' | 'actorId' | 'actorName' | 'target'> {
+  readonly actor: AuditActor;
+  readonly target: AuditTarget;
+}
+
+/** A change to record: plain data in the words of the API, without payloads and secrets. */
+export interface AuditedAction extends Partial<
+  Pick<AuditRow, 'action' | 'queue' | 'reason' | 'before' | 'after'>
+> {
+  readonly target: AuditTarget;
+}
+
+/** Which entries to read; `before` is the last entry of the page before. */
+export interface AuditSelection {
+  /** A caller's name, for example `operator:ann`. */
+  readonly actor?: string | undefined;
+  readonly action?: AuditAction | undefined;
+  readonly target?: string | undefined;
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  readonly before: { readonly atMs: number; readonly id: string } | null;
+  readonly rows: number;
+}
+
+const auditRows = new EntityRows(AuditRow);
+const insert = `
+  INSERT INTO audit_log (at, actor, actor_type, actor_id, actor_name, action, target, queue, reason, before_state,
+    after_state, request_id, address)
+  VALUES (NOW(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`;
+const deleteOld = 'DELETE FROM audit_log WHERE at < NOW(3) - INTERVAL ? DAY ORDER BY at LIMIT ?';
+
+const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
+  const { actorType, actorId, actorName, target, ...rest } = auditRows.entityOf(row);
+  return { ...rest, actor: { type: actorType, id: actorId, name: actorName }, target: parseTarget(target) };
+};
+
+const jsonOrNull = (state: State | null | undefined): string | null =>
+  state === null || state === undefined ? null : JSON.stringify(state);
+
+/**
+ * Records a change, in its own transaction: without the entry the change does not happen. Writes nothing for a call
+ * that is not audited.
+ */
+export const recordAudit = (
+  sql: Sql,
+  { isAudited, caller, requestId, address, ...context }: AuditContext,
+  { target, action = context.action, queue = null, reason = null, before, after }: AuditedAction,
+): void => {
+  if (!isAudited) return;
+  sql.defer(insert, [
+    Buffer.from(caller.name, 'utf8'),
+    caller.actor.type,
+    caller.actor.id,
+    Buffer.from(caller.actor.name, 'utf8'),
+    action,
+    Buffer.from(targetText(target), 'utf8'),
+    queue,
+    reason,
+    jsonOrNull(before),
+    jsonOrNull(after),
+    requestId,
+    bytesOrNull(address),
+  ]);
+};
+
+/** A change of tasks to record. */
+export interface AuditedTaskAction extends Pick<AuditedAction, 'reason' | 'before' | 'after'> {
+  readonly ids: readonly string[];
+  /** The queues of the tasks; the entry names a queue where it is the only one. */
+  readonly queues: Iterable<string>;
+}
+
+/** Records a change of tasks in one entry with their number and the first hundred ids; none for no task. */
+export const recordAuditOfTasks = (
+  sql: Sql,
+  context: AuditContext,
+  { ids, queues, reason = null, before, after }: AuditedTaskAction,
+): void => {
+  const [id = null] = ids;
+  if (id === null) return;
+  const [queue = null, ...others] = new Set(queues);
+  recordAudit(sql, context, {
+    target: { type: 'task', id: ids.length === 1 ? id : null },
+    queue: others.length === 0 ? queue : null,
+    reason,
+    before: before ?? null,
+    after: { ...after, tasks: ids.length, ids: ids.slice(0, limits.auditIds) },
+  });
+};
+
+const indexFor = ({ actor, action, target }: AuditSelection): string => {
+  if (target !== undefined) return 'audit_log_by_target';
+  if (actor !== undefined) return 'audit_log_by_actor';
+  return action === undefined ? 'audit_log_by_time' : 'audit_log_by_action';
+};
+
+const conditionsOf = ({ actor, action, target, from, to, before }: AuditSelection): Condition[] => {
+  const conditions: Condition[] = [];
+  if (target !== undefined) conditions.push(['a.target = ?', Buffer.from(target, 'utf8')]);
+  if (actor !== undefined) conditions.push(['a.actor = ?', Buffer.from(actor, 'utf8')]);
+  if (action !== undefined) conditions.push(['a.action = ?', action]);
+  if (from !== undefined) conditions.push(['a.at >= ?', sqlTime(from)]);
+  if (to !== undefined) conditions.push(['a.at < ?', sqlTime(to)]);
+  if (before !== null) {
+    const at = sqlTime(before.atMs);
+    conditions.push(['a.at <= ? AND (a.at < ? OR a.id < ?)', at, at, before.id]);
+  }
+  return conditions;
+};
+
+/** Reads entries, newest first, along the index of the narrowest filter; the other filters are checked on the way. */
+export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<AuditRecord[]> => {
+  const conditions = conditionsOf(selection);
+  const rows = await sql.rows<Record<string, unknown>>(
+    `SELECT ${auditRows.select('a')} FROM audit_log a FORCE INDEX (${indexFor(selection)})
+     WHERE ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+    [...valuesOf(conditions), selection.rows],
+  );
+  return rows.map(recordOf);
+};
+
+const latestWith = (column: 'target' | 'action', value: string): string => `(
+  SELECT id FROM audit_log FORCE INDEX (audit_log_by_${column}) WHERE ${column} = '${value}'
+  ORDER BY at DESC, id DESC LIMIT ${limits.auditEntriesSearched})`;
+const mayMentionTasks = [
+  latestWith('target', 'task'),
+  latestWith('action', 'thread.resolve'),
+  latestWith('action', 'thread.release'),
+].join(' UNION ALL ');
+
+/**
+ * Reads the entries that name a task without having it as their target: calls on several tasks, and the end of the hold
+ * that its death caused. No index has these ids, so only the latest entries of each kind are searched.
+ */
+export const selectAuditMentions = async (
+  sql: Sql,
+  taskId: string,
+  selection: AuditSelection,
+): Promise<AuditRecord[]> => {
+  const conditions = conditionsOf({ ...selection, target: undefined });
+  const rows = await sql.rows<Record<string, unknown>>(
+    `SELECT /* scan: the latest entries that may name a task */ ${auditRows.select('a')}
+     FROM (${mayMentionTasks}) b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
+     WHERE (JSON_CONTAINS(a.after_state, ?, '$.ids') OR JSON_CONTAINS(a.before_state, ?, '$.deadTaskId'))
+       AND ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+    [JSON.stringify(taskId), JSON.stringify(taskId), ...valuesOf(conditions), selection.rows],
+  );
+  return rows.map(recordOf);
+};
+
+const selectKeysByName = `
+  SELECT /* scan: the few keys */ id FROM api_keys WHERE name IN (?) ORDER BY created_at DESC LIMIT ?`;
+const selectRevokedByName = `
+  SELECT /* scan: the latest revocations */ a.target
+  FROM ${latestWith('action', 'api-key.delete')} b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
+  WHERE JSON_UNQUOTE(JSON_EXTRACT(a.before_state, '$.name')) IN (?) ORDER BY a.id DESC LIMIT ?`;
+
+/** The ids of the newest keys with one of these names. The entry of a key's revocation outlives its other entries. */
+export const findKeysNamed = async (sql: Sql, names: readonly string[], most: number): Promise<string[]> => {
+  const [present, revoked] = await Promise.all([
+    sql.rows<{ id: string }>(selectKeysByName, [names, most]),
+    sql.rows<{ target: Buffer }>(selectRevokedByName, [names, most]),
+  ]);
+  const targets = revoked.map(({ target }) => parseTarget(target.toString('utf8')));
+  return [...present, ...targets].flatMap(({ id }) => id ?? []).slice(0, most);
+};
+
+/** The part of an entry that tells whom it concerns. */
+export type AuditHead = Pick<AuditRecord, 'id' | 'atMs' | 'action' | 'target' | 'queue'>;
+
+/** Reads the heads of entries, newest first. */
+export const selectAuditHeads = async (
+  sql: Sql,
+  selection: Pick<AuditSelection, 'before' | 'rows'>,
+): Promise<AuditHead[]> => {
+  const conditions = conditionsOf(selection);
+  const rows = await sql.rows<Pick<AuditRow, 'id' | 'action' | 'queue'> & { at: Date; target: Buffer }>(
+    `SELECT a.id, a.at, a.action, a.target, a.queue FROM audit_log a FORCE INDEX (audit_log_by_time)
+     WHERE ${whereOf(conditions)} ORDER BY a.at DESC, a.id DESC LIMIT ?`,
+    [...valuesOf(conditions), selection.rows],
+  );
+  return rows.map(({ id, at, action, target, queue }) => ({
+    id,
+    atMs: at.getTime(),
+    action,
+    target: parseTarget(target.toString('utf8')),
+    queue,
+  }));
+};
+
+/** Reads the entries that exist, in the order of the ids here. */
+export const readAudit = async (sql: Sql, ids: readonly string[]): Promise<AuditRecord[]> => {
+  if (ids.length === 0) return [];
+  const rows = await sql.rows<Record<string, unknown>>(
+    `SELECT ${auditRows.select('a')} FROM audit_log a FORCE INDEX (PRIMARY) WHERE a.id IN (?)`,
+    [idValues(ids)],
+  );
+  const byId = new Map(rows.map(recordOf).map((record) => [record.id, record]));
+  return ids.flatMap((id) => byId.get(id) ?? []);
+};
+
+/** Deletes entries older than so many days; returns how many. */
+export const pruneAudit = async (sql: Sql, days: number, limit: number): Promise<number> =>
+  (await sql.change(deleteOld, [days, limit])).affectedRows;

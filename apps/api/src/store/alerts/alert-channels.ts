@@ -1,0 +1,255 @@
+import type { AlertChannel, AlertDelivery } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { Keyring } from '../../shared/keyring.js';
+import {
+  convertedValuesOf,
+  raiseFloorIfEncrypting,
+  RowSecrets,
+  type SecretColumns,
+  type SigningRow,
+  type SigningSecrets,
+} from '../encryption/secret-columns.js';
+import { msOrNull } from '../sql/column-values.js';
+
+/** The part of a channel that may be shown and audited. */
+export type ChannelSettings = Pick<AlertChannel, 'type' | 'minSeverity' | 'queues' | 'from' | 'to'>;
+
+/** What it takes to send to a channel. */
+export interface ChannelTarget extends SigningSecrets {
+  readonly name: string;
+  readonly settings: ChannelSettings;
+  readonly url: string;
+}
+
+export interface ChannelRecord extends Pick<ChannelTarget, 'name' | 'settings'> {
+  /** Its secrets, which may be encrypted. */
+  readonly stored: SigningRow & { readonly url: string };
+  /** The time of the facts that it was last compared with. */
+  readonly checkedAtMs: number | null;
+  /** The message that is on its way. */
+  readonly messageId: string | null;
+  readonly attempts: number;
+  /** Whether that message waits neither for its backoff nor for another replica. */
+  readonly isDue: boolean;
+  readonly lastSentAtMs: number | null;
+  readonly error: string | null;
+  readonly failingSinceMs: number | null;
+  /** The database's time of the read. */
+  readonly nowMs: number;
+}
+
+interface ChannelRow extends SigningRow {
+  name: string;
+  settings: string;
+  url: string;
+  checked_at: Date | null;
+  message_id: string | null;
+  attempts: number;
+  retry_at: Date | null;
+  leased_until: Date | null;
+  last_sent_at: Date | null;
+  error: string | null;
+  failing_since: Date | null;
+}
+
+const columns = `name, settings, url, secret, previous_secret, previous_until, checked_at, message_id, attempts,
+  retry_at, leased_until, last_sent_at, error, failing_since, NOW(3) AS now`;
+const selectAll = `SELECT /* scan: the few channels */ ${columns} FROM alert_channels ORDER BY name`;
+const selectOne = `SELECT ${columns} FROM alert_channels WHERE name = ?`;
+const selectFailing = `
+  SELECT /* scan: the few channels */ name, error, failing_since FROM alert_channels
+  WHERE error IS NOT NULL ORDER BY name`;
+const selectTold = 'SELECT told, told_newer_kinds FROM alert_channels WHERE name = ?';
+const selectMessage = 'SELECT message FROM alert_channels WHERE name = ?';
+const lockSingleRow = 'SELECT floor FROM schema_floor WHERE id = 1 FOR UPDATE';
+const upsert = `
+  INSERT INTO alert_channels (name, settings, url, secret) VALUES (?, ?, ?, ?)
+  ON DUPLICATE KEY UPDATE settings = VALUES(settings), url = VALUES(url), attempts = 0, retry_at = NULL,
+    error = NULL, failing_since = NULL`;
+const updateSigning =
+  'UPDATE alert_channels SET secret = ?, previous_secret = ?, previous_until = ? WHERE name = ?';
+const updateSecrets = 'UPDATE alert_channels SET url = ?, secret = ?, previous_secret = ? WHERE name = ?';
+const deleteOne = 'DELETE FROM alert_channels WHERE name = ?';
+const updateChecked = 'UPDATE alert_channels SET checked_at = ? WHERE name = ?';
+const updateTold = 'UPDATE alert_channels SET told = ?, told_newer_kinds = ? WHERE name = ?';
+const updateMessage = `
+  UPDATE alert_channels SET message_id = ?, message = ?, attempts = 0, retry_at = NULL, leased_until = NULL
+  WHERE name = ?`;
+const updateText = 'UPDATE alert_channels SET message = ? WHERE name = ? AND message_id = ?';
+const updateLease = `
+  UPDATE alert_channels SET attempts = attempts + 1, leased_until = NOW(3) + INTERVAL ? MICROSECOND WHERE name = ?`;
+const updateRenewed = `
+  UPDATE alert_channels SET leased_until = NOW(3) + INTERVAL ? MICROSECOND
+  WHERE name = ? AND message_id = ? AND leased_until IS NOT NULL`;
+const setError = 'error = ?, failing_since = IF(?, COALESCE(failing_since, NOW(3)), NULL)';
+const updateDelivered = `
+  UPDATE alert_channels SET ${setError}, message_id = NULL, message = NULL, last_sent_at = NOW(3)
+  WHERE name = ? AND message_id = ?`;
+const updateFailed = `
+  UPDATE alert_channels SET ${setError}, leased_until = NULL, retry_at = NOW(3) + INTERVAL ? MICROSECOND
+  WHERE name = ? AND message_id = ?`;
+const updateError = `UPDATE alert_channels SET ${setError} WHERE name = ?`;
+const updateWorking = `
+  UPDATE alert_channels SET retry_at = NULL, error = IF(message_id IS NULL, NULL, error),
+    failing_since = IF(message_id IS NULL, NULL, failing_since) WHERE name = ?`;
+
+const recordOf = (row: ChannelRow): ChannelRecord => ({
+  name: row.name,
+  // The contract checked them when they were stored.
+  settings: JSON.parse(row.settings) as ChannelSettings,
+  stored: row,
+  checkedAtMs: msOrNull(row.checked_at),
+  messageId: row.message_id,
+  attempts: row.attempts,
+  isDue:
+    row.message_id !== null && [row.retry_at, row.leased_until].every((at) => at === null || at <= row.now),
+  lastSentAtMs: msOrNull(row.last_sent_at),
+  error: row.error,
+  failingSinceMs: msOrNull(row.failing_since),
+  nowMs: row.now.getTime(),
+});
+
+export const listChannels = async (sql: Sql): Promise<ChannelRecord[]> =>
+  (await sql.rows<ChannelRow>(selectAll)).map(recordOf);
+
+export const findChannel = async (sql: Sql, name: string): Promise<ChannelRecord | null> =>
+  (await sql.rows<ChannelRow>(selectOne, [name])).map(recordOf)[0] ?? null;
+
+export const lockChannel = async (sql: Sql, name: string): Promise<ChannelRecord | null> =>
+  (await sql.rows<ChannelRow>(`${selectOne} FOR UPDATE`, [name])).map(recordOf)[0] ?? null;
+
+/** Makes those who add channels or silences take turns, so that the limits hold. An empty table has no row to lock. */
+export const lockAlertLimits = (sql: Sql): Promise<unknown> => sql.rows(lockSingleRow);
+
+const rowName = (name: string): string => `alert_channels/${name}`;
+
+/** Throws `UnreadableSecret`. */
+export const urlOf = (keyring: Keyring, { name, stored }: ChannelRecord): string =>
+  new RowSecrets(keyring, rowName(name)).open('url', stored.url);
+
+/** Throws `UnreadableSecret`. */
+export const signingSecretsOf = (keyring: Keyring, { name, stored }: ChannelRecord): SigningSecrets =>
+  new RowSecrets(keyring, rowName(name)).openSigning(stored);
+
+/**
+ * A channel that exists keeps its secret and what it was told. Its message is tried again at once. The caller has
+ * {@link lockAlertLimits}.
+ */
+export const storeChannel = (
+  sql: Sql,
+  keyring: Keyring,
+  { name, settings, url, secret }: Omit<ChannelTarget, 'previous'>,
+): void => {
+  const secrets = new RowSecrets(keyring, rowName(name));
+  raiseFloorIfEncrypting(sql, keyring);
+  sql.defer(upsert, [
+    name,
+    JSON.stringify(settings),
+    secrets.seal('url', url),
+    secrets.seal('secret', secret),
+  ]);
+};
+
+/** Changes the settings of a channel whose address stays, whether or not this replica can decrypt it. */
+export const storeSettings = (sql: Sql, { name, stored }: ChannelRecord, settings: ChannelSettings): void =>
+  sql.defer(upsert, [name, JSON.stringify(settings), stored.url, stored.secret]);
+
+/** The caller has {@link lockAlertLimits}. */
+export const storeSigningSecrets = (
+  sql: Sql,
+  keyring: Keyring,
+  name: string,
+  secrets: SigningSecrets,
+): void => {
+  raiseFloorIfEncrypting(sql, keyring);
+  sql.defer(updateSigning, [...new RowSecrets(keyring, rowName(name)).sealSigning(secrets), name]);
+};
+
+const columnsOf = ({ name, stored: { url, secret, previous_secret } }: ChannelRecord): SecretColumns => ({
+  row: rowName(name),
+  values: { url, secret, previous_secret },
+});
+
+export const listChannelSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
+  (await listChannels(sql)).map((channel) => ({ name: channel.name, columns: columnsOf(channel) }));
+
+/** Stores the secrets of a channel with the first key. */
+export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: string): Promise<void> => {
+  raiseFloorIfEncrypting(sql, keyring);
+  const channel = await lockChannel(sql, name);
+  if (channel !== null) sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(channel)), name]);
+};
+
+export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteOne, [name]);
+
+/** What a channel was told, as JSON; null before its first check. */
+export interface StoredTold {
+  readonly told: string | null;
+  readonly newerKinds: string | null;
+}
+
+export const readTold = async (sql: Sql, name: string): Promise<StoredTold> => {
+  const [row] = await sql.rows<{ told: string | null; told_newer_kinds: string | null }>(selectTold, [name]);
+  return { told: row?.told ?? null, newerKinds: row?.told_newer_kinds ?? null };
+};
+
+export const storeTold = (sql: Sql, name: string, { told, newerKinds }: StoredTold): void =>
+  sql.defer(updateTold, [told, newerKinds, name]);
+
+export const storeCheck = (sql: Sql, name: string, atMs: number): void =>
+  sql.defer(updateChecked, [new Date(atMs), name]);
+
+export const storeMessage = (sql: Sql, name: string, id: string, message: string): void =>
+  sql.defer(updateMessage, [id, message, name]);
+
+/** The message that is on its way, as JSON. */
+export const readMessage = async (sql: Sql, name: string): Promise<string | null> =>
+  (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
+
+/** Changes the text of a message, unless the channel has gone on to another one. */
+export const rewriteMessage = (sql: Sql, { name, messageId }: ChannelRecord, message: string): void =>
+  sql.defer(updateText, [message, name, messageId]);
+
+/** Keeps other replicas from the message of a locked channel, and returns it as JSON. */
+export const leaseMessage = async (sql: Sql, name: string, leaseMs: number): Promise<string | null> => {
+  sql.defer(updateLease, [leaseMs * 1_000, name]);
+  return await readMessage(sql, name);
+};
+
+export const renewLease = (
+  sql: Sql,
+  { name, messageId }: Pick<ChannelRecord, 'name' | 'messageId'>,
+  leaseMs: number,
+): void => sql.defer(updateRenewed, [leaseMs * 1_000, name, messageId]);
+
+/** Ends the lease of a message. It changes nothing where the channel has gone on to another one. */
+export const settleMessage = (
+  sql: Sql,
+  { name, messageId }: ChannelRecord,
+  { delivered, error }: AlertDelivery,
+  backoffMs: number,
+): void => {
+  const failure = [error, Number(error !== null)];
+  if (delivered) sql.defer(updateDelivered, [...failure, name, messageId]);
+  else sql.defer(updateFailed, [...failure, backoffMs * 1_000, name, messageId]);
+};
+
+/** Begins or ends a failure that is no attempt of a message. */
+export const storeFailure = (sql: Sql, name: string, error: string | null): void =>
+  sql.defer(updateError, [error, Number(error !== null), name]);
+
+/** Ends the backoff of a channel. Its failure ends too, unless a message is still waiting to arrive. */
+export const storeWorking = (sql: Sql, name: string): void => sql.defer(updateWorking, [name]);
+
+export interface ChannelFailure {
+  readonly name: string;
+  readonly error: string;
+  readonly sinceMs: number;
+}
+
+export const readChannelFailures = async (sql: Sql): Promise<ChannelFailure[]> =>
+  (await sql.rows<{ name: string; error: string; failing_since: Date }>(selectFailing)).map((row) => ({
+    name: row.name,
+    error: row.error,
+    sinceMs: row.failing_since.getTime(),
+  }));

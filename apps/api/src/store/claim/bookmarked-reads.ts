@@ -1,0 +1,86 @@
+/** The reads that set and move the bookmark of a queue, and the polls that begin there. Those with stoppers need a transaction. */
+import type { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { Bookmarks } from './bookmarks.js';
+import {
+  type Bookmark,
+  findReady,
+  firstPosition,
+  indexStart,
+  inMainLane,
+  isAtBookmark,
+  isDueSoon,
+  ofPriority,
+  positionColumns,
+  type PositionRow,
+  priorities,
+  type QueueWait,
+  readReadyTypes,
+  readWaits,
+  type ReadyStep,
+  type SeenTypes,
+  stoppedAtEnds,
+  waitOf,
+  type WaitRow,
+} from './ready-index.js';
+import { selectEach } from '../sql/statements.js';
+import { type Timed, timed } from './timed-reads.js';
+
+const selectFirstDue = `
+  (SELECT ready_priority, ready_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
+    AND t.ready_at >= ? AND t.ready_at <= NOW(3) ORDER BY t.ready_at, t.id LIMIT 1)`;
+const timedEntries = 10;
+const selectWaitAtBookmark = `
+  SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
+    SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND ${inMainLane} AND ${isDueSoon} AND ${isAtBookmark}
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
+  FROM queues q WHERE q.id = ?`;
+
+/** How long the server takes for the read of a claim that has no bookmark. */
+export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>
+  (await timed(sql, () => findReady(sql, { queueId, after: firstPosition, entries: timedEntries }))).tookMs;
+
+/** For each priority, the time of the first due task at or behind a bookmark; Infinity for none. */
+export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): Promise<Timed<number[]>> => {
+  const parameters = from.map((atMs, priority) => [queueId, priority, new Date(atMs)]);
+  const { result: rows, ...times } = await stoppedAtEnds(sql, queueId, () =>
+    timed(sql, () => selectEach<Omit<PositionRow, 'id'>>(sql, selectFirstDue, parameters)),
+  );
+  const firstMs = new Map(rows.map((row) => [row.ready_priority, row.ready_at.getTime()]));
+  return { result: priorities.map((priority) => firstMs.get(priority) ?? Infinity), ...times };
+};
+
+/** Reads `aheadMs` into the main lane of each queue, from its bookmark if it has one. A deleted queue is missing. */
+export const pollQueues = async (
+  database: Database,
+  bookmarks: Bookmarks,
+  queueIds: readonly number[],
+  aheadMs: number,
+): Promise<Map<number, QueueWait>> => {
+  if (queueIds.length === 0) return new Map();
+  const others = queueIds.filter((id) => !bookmarks.byQueue.has(id));
+  const marked = queueIds.filter((id) => bookmarks.byQueue.has(id));
+  const startedAtMs = performance.now();
+  const waits = await database.read((sql) => readWaits(sql, others, aheadMs));
+  for (const id of others) bookmarks.noteUse(id, (performance.now() - startedAtMs) / others.length);
+  if (marked.length === 0) return waits;
+  const rows = await database.readInTransaction((sql) =>
+    Promise.all(
+      marked.map((id) => {
+        const times = (bookmarks.of(id) ?? indexStart).map((atMs) => new Date(atMs));
+        const values = [id, aheadMs * 1_000, ...times, id];
+        return stoppedAtEnds(sql, id, () => sql.rows<WaitRow>(selectWaitAtBookmark, values));
+      }),
+    ),
+  );
+  return new Map([...waits, ...rows.flat().map((row) => [row.queue_id, waitOf(row)] as const)]);
+};
+
+/** Reads the types in a step of the main lane, from the queue's bookmark if it has one. */
+export const pollTypes = (database: Database, bookmarks: Bookmarks, step: ReadyStep): Promise<SeenTypes> => {
+  const bookmark = bookmarks.of(step.queueId);
+  return bookmark === undefined
+    ? database.read((sql) => readReadyTypes(sql, step))
+    : database.readInTransaction((sql) => readReadyTypes(sql, { bookmark, ...step }));
+};

@@ -1,0 +1,115 @@
+/** Reads that cover many queues at once, to find those in which a waiting caller has nothing to get. */
+import type { Sql } from '../../database/pipelined-session.js';
+import type { QueueWait } from './ready-index.js';
+import { selectEach } from '../sql/statements.js';
+import { withStoppersBefore } from '../leases/stoppers.js';
+
+/** A marker gets its time before its commit, so the last commit need not have the latest marker. */
+const latestMarkers = 50;
+const selectCommitsDigest = `
+  SELECT SUM(CRC32(m.mark)) AS digest FROM (
+    SELECT mark FROM transaction_marks FORCE INDEX (transaction_marks_by_age)
+    WHERE made_at <= NOW(3) ORDER BY made_at DESC LIMIT ${latestMarkers}) m`;
+const queuesDigest = "CONCAT_WS(' ', COUNT(*), SUM(id), SUM(version), SUM(IF(paused = 1, CRC32(id), 0)))";
+const selectQueuesDigest = `SELECT /* scan: one row per queue */ ${queuesDigest} AS digest FROM queues`;
+const selectStates = 'SELECT /* scan: one row per queue */ id, version, paused, had_limits FROM queues';
+const countDueEntries = (ranges: number): string => `
+  SELECT IF(e.ready_at <= NOW(3) + INTERVAL ? MICROSECOND, e.queue_id, 0) AS due_in, COUNT(*) AS entries,
+    TIMESTAMPDIFF(MICROSECOND, NOW(3), MIN(IF(e.lane = '', e.ready_at, NULL))) / 1000 AS wait_ms, NULL AS digest FROM (
+    SELECT queue_id, lane, ready_at FROM tasks FORCE INDEX (tasks_ready)
+    WHERE ${Array<string>(ranges).fill('queue_id BETWEEN ? AND ?').join(' OR ')} LIMIT ?) e
+  GROUP BY due_in
+  UNION ALL SELECT /* scan: one row per queue */ 0, 0, NULL, ${queuesDigest} FROM queues`;
+const selectAnyLane = '(SELECT queue_id FROM lanes FORCE INDEX (PRIMARY) WHERE queue_id = ? LIMIT 1)';
+
+const readDigest = async (sql: Sql, statement: string): Promise<string> =>
+  String((await sql.rows<{ digest: string | number | null }>(statement))[0]?.digest);
+
+/** A text that changes when any replica commits a transaction. */
+export const readCommitsDigest = (sql: Sql): Promise<string> => readDigest(sql, selectCommitsDigest);
+
+/** A text that changes when a queue is created, configured, paused, resumed or deleted. */
+const readQueuesDigest = (sql: Sql): Promise<string> => readDigest(sql, selectQueuesDigest);
+
+export interface QueueStates {
+  readonly digest: string;
+  readonly byId: ReadonlyMap<number, Omit<QueueWait, 'waitMs'>>;
+}
+
+/** Needs a snapshot, so that the digest is that of the states. */
+export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
+  const [digest, rows] = await Promise.all([
+    readQueuesDigest(sql),
+    sql.rows<{ id: number; version: number; paused: number; had_limits: number }>(selectStates),
+  ]);
+  return {
+    digest,
+    byId: new Map(
+      rows.map((row) => [
+        row.id,
+        { version: row.version, isPaused: row.paused === 1, hasHadLimits: row.had_limits === 1 },
+      ]),
+    ),
+  };
+};
+
+/** Consecutive ids share a range, in which an empty queue costs nothing. */
+const rangesOf = (ids: readonly number[]): [first: number, last: number][] => {
+  const ranges: [number, number][] = [];
+  for (const id of ids.toSorted((left, right) => left - right)) {
+    const range = ranges.at(-1);
+    if (range?.[1] === id - 1) range[1] = id;
+    else ranges.push([id, id]);
+  }
+  return ranges;
+};
+
+interface Scan {
+  readonly queueIds: readonly number[];
+  readonly aheadMs: number;
+  readonly maxEntries: number;
+  /** Stoppers need a transaction. */
+  readonly hasStoppers: boolean;
+}
+
+export interface Scanned {
+  /**
+   * The queues that have a task due within `aheadMs` in any lane, each with the time until that holds for its main lane.
+   * Null if they have too many entries to read them all.
+   */
+  readonly waitsMs: Map<number, number> | null;
+  /** As in {@link QueueStates}. */
+  readonly digest: string;
+}
+
+export const scanForDue = async (sql: Sql, scan: Scan): Promise<Scanned> => {
+  if (scan.queueIds.length === 0) return { waitsMs: new Map(), digest: await readQueuesDigest(sql) };
+  const ranges = rangesOf(scan.queueIds);
+  const read = () =>
+    sql.rows<{
+      due_in: number | string;
+      entries: number | string;
+      wait_ms: number | string | null;
+      digest: string | null;
+    }>(countDueEntries(ranges.length), [scan.aheadMs * 1_000, ...ranges.flat(), scan.maxEntries]);
+  const nextIds = ranges.map(([, last]) => last + 1);
+  const rows = await (scan.hasStoppers ? withStoppersBefore(sql, nextIds, read) : read());
+  const digest = String(rows.find((row) => row.digest !== null)?.digest);
+  if (rows.reduce((sum, row) => sum + Number(row.entries), 0) === scan.maxEntries)
+    return { waitsMs: null, digest };
+  const due = rows.filter((row) => Number(row.due_in) !== 0);
+  return {
+    waitsMs: new Map(due.map((row) => [Number(row.due_in), Math.max(0, Number(row.wait_ms ?? Infinity))])),
+    digest,
+  };
+};
+
+/** Those of these queues that may have parked tasks. */
+export const findQueuesWithLanes = async (sql: Sql, queueIds: readonly number[]): Promise<number[]> => {
+  const rows = await selectEach<{ queue_id: number }>(
+    sql,
+    selectAnyLane,
+    queueIds.map((id) => [id]),
+  );
+  return rows.map((row) => row.queue_id);
+};

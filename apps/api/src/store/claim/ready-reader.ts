@@ -1,0 +1,160 @@
+import type { Bucket } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { traitsOf } from '../../database/server/kinds.js';
+import { idsOf } from '../../shared/collections.js';
+import { Bookmarks } from './bookmarks.js';
+import { findKeyed, findLanes, type KeyedEntry, type Lane } from './lanes.js';
+import { type BucketKeys, readBuckets } from './limit-usage.js';
+import { type QueueRecord, readQueuesNow } from '../queues/queues.js';
+import { envelopeBytes, findReady, type ReadyStep, type ReadyTask } from './ready-index.js';
+import type { ReadyNotices } from './ready-notices.js';
+import {
+  type LockedStep,
+  lockReadyOfQueues,
+  type LockStep,
+  lockSteps,
+  type ReadyIds,
+  type Searched,
+  type SearchStep,
+  searchSteps,
+} from './ready-steps.js';
+
+interface Pending<Request, Result> {
+  readonly request: Request;
+  readonly resolve: (result: Result) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** The requests that one statement will answer. */
+class Batch<Request extends { readonly queueId: number }, Result> {
+  private pending: Pending<Request, Result>[] = [];
+
+  constructor(private readonly read: (sql: Sql, requests: readonly Request[]) => Promise<Result[]>) {}
+
+  get queueIds(): number[] {
+    return this.pending.map(({ request }) => request.queueId);
+  }
+
+  add(request: Request): Promise<Result> {
+    return new Promise((resolve, reject) => this.pending.push({ request, resolve, reject }));
+  }
+
+  async send(sql: Sql): Promise<void> {
+    const { pending } = this;
+    if (pending.length === 0) return;
+    this.pending = [];
+    const requests = pending.map(({ request }) => request);
+    try {
+      for (const [index, result] of (await this.read(sql, requests)).entries())
+        pending[index]?.resolve(result);
+    } catch (error) {
+      for (const { reject } of pending) reject(error);
+    }
+  }
+}
+
+/**
+ * Reads the ready tasks of many queues. Each method takes a request for one queue, and the requests of one tick share a
+ * statement for each method, and one packet. Code that is written for one queue thus costs no more for fifty.
+ */
+export class ReadyReader {
+  private readonly locking = new Batch<LockStep, LockedStep>(lockSteps);
+  private readonly lockingIds = new Batch<ReadyIds, ReadyTask[]>(lockReadyOfQueues);
+  private readonly searching = new Batch<SearchStep, Searched>(searchSteps);
+  private readonly lanes = new Batch<ReadyStep, Lane[]>(findLanes);
+  private readonly buckets = new Batch<BucketKeys, Map<string, Bucket | null>>(readBuckets);
+  private readonly queuesAfterLocks = new Map<number, ReturnType<typeof readQueuesNow>>();
+  private isScheduled = false;
+
+  /** `uncommitted` has the tasks that the transaction itself has made eligible, which may lie before a bookmark. */
+  constructor(
+    private readonly sql: Sql,
+    private readonly bookmarks = new Bookmarks(),
+    private readonly uncommitted?: ReadyNotices,
+  ) {}
+
+  /** Reads a step of the main lane, and locks its tasks with SKIP LOCKED. */
+  async lockStep(step: LockStep): Promise<LockedStep> {
+    const startedAtMs = performance.now();
+    const locked = await (this.locksAsItReads(step.queueId)
+      ? this.add(this.locking, step)
+      : this.readThenLock(step));
+    // A queue that is slow to read although it is empty may need a bookmark.
+    if (locked.tasks.length === 0)
+      this.bookmarks.noteUse(
+        step.queueId,
+        (performance.now() - startedAtMs) / (this.queuesAfterLocks.size || 1),
+      );
+    return locked;
+  }
+
+  /** Whether {@link lockStep} needs only one statement. Otherwise it ignores the filter of its step. */
+  locksAsItReads(queueId: number): boolean {
+    return !this.bookmarks.byQueue.has(queueId) && traitsOf[this.sql.serverKind].skipsToNulls;
+  }
+
+  /** Locks those of the tasks that are still ready, with SKIP LOCKED. */
+  lockIds(queueId: number, ids: readonly string[]): Promise<ReadyTask[]> {
+    return ids.length === 0 ? Promise.resolve([]) : this.add(this.lockingIds, { queueId, ids });
+  }
+
+  searchStep(step: SearchStep): Promise<Searched> {
+    return this.add(this.searching, this.fromBookmark(step));
+  }
+
+  findKeyed(step: ReadyStep): Promise<KeyedEntry[]> {
+    return findKeyed(this.sql, this.fromBookmark(step));
+  }
+
+  findLanes(step: ReadyStep): Promise<Lane[]> {
+    return this.add(this.lanes, step);
+  }
+
+  readBuckets(keys: BucketKeys): Promise<Map<string, Bucket | null>> {
+    return this.add(this.buckets, keys);
+  }
+
+  /** A queue and the clock, as they were after the last lock of the queue's tasks; undefined if the queue was gone. */
+  async queueAfterLocks(queueId: number): Promise<{ queue: QueueRecord | undefined; nowMs: number }> {
+    const { queues, nowMs } = await (this.queuesAfterLocks.get(queueId) ??
+      readQueuesNow(this.sql, [queueId]));
+    return { queue: queues.get(queueId), nowMs };
+  }
+
+  private async readThenLock(step: LockStep): Promise<LockedStep> {
+    const entries = await findReady(this.sql, this.fromBookmark(step));
+    let bytes = 0;
+    const fitting = entries.filter(({ payloadBytes }) => {
+      bytes += payloadBytes + envelopeBytes;
+      return bytes <= step.maxBytes && payloadBytes <= step.maxPayloadBytes;
+    });
+    return { entries, tasks: await this.lockIds(step.queueId, idsOf(fitting)) };
+  }
+
+  private fromBookmark<Step extends ReadyStep>(step: Step): Step {
+    const bookmark = this.bookmarks.of(step.queueId, this.uncommitted);
+    return bookmark === undefined ? step : { ...step, bookmark };
+  }
+
+  private add<Request extends { readonly queueId: number }, Result>(
+    batch: Batch<Request, Result>,
+    request: Request,
+  ): Promise<Result> {
+    // A tick that a microtask schedules runs after all other microtasks, so every queue has made its request by then.
+    if (!this.isScheduled) queueMicrotask(() => process.nextTick(() => this.send()));
+    this.isScheduled = true;
+    return batch.add(request);
+  }
+
+  private send(): void {
+    this.isScheduled = false;
+    const ofTasks = [this.locking, this.lockingIds, this.searching];
+    const queueIds = ofTasks.flatMap((batch) => batch.queueIds);
+    for (const batch of [...ofTasks, this.lanes, this.buckets]) void batch.send(this.sql);
+    if (queueIds.length === 0) return;
+    // Any lock may be the last of its claim, so the queues follow in the same packet.
+    const reading = readQueuesNow(this.sql, queueIds);
+    reading.catch(() => undefined);
+    for (const id of queueIds) this.queuesAfterLocks.set(id, reading);
+  }
+}

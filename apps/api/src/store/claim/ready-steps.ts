@@ -1,0 +1,202 @@
+/**
+ * The statements by which claims scan and lock the ready index. One statement takes the steps of many queues, each as a
+ * numbered part of a union.
+ */
+import { limits } from '@spool/contracts';
+import { comparePositions, rankOf, type ReadyPosition } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, groupBy } from '../../shared/collections.js';
+import { isUnexpired } from '../tasks/expiry-checks.js';
+import {
+  entriesOf,
+  envelopeBytes,
+  filterCondition,
+  positionColumns,
+  positionOf,
+  type PositionRow,
+  type ReadyEntry,
+  type ReadyFilter,
+  type ReadyStep,
+  type ReadyTask,
+  readStep,
+  stepEnd,
+  stepEntries,
+  stepValues,
+} from './ready-index.js';
+import { idValues } from '../sql/key-lists.js';
+import type { Prepared } from '../sql/statements.js';
+import { liveColumns, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
+
+const partsPerStatement = 100;
+
+const selectReadyOfTypes = (step: ReadyStep, isOfTypes: string): string => `
+  (SELECT ${positionColumns}, payload_bytes, ? AS part FROM (${stepEntries(step)}) r
+    WHERE ${isOfTypes} ORDER BY ${positionColumns} LIMIT ?)
+  UNION ALL ${stepEnd(step, `${positionColumns}, NULL, ?`)}`;
+const lockReadyById = `
+  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  WHERE t.id IN (?) AND t.queue_id IN (?) AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
+/** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
+const lockEntries = (selectEntries: string, isLocked: string): string => `
+  SELECT r.part, r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at,
+    r.payload_bytes AS entry_bytes, ${liveColumns}, t.payload FROM (${selectEntries}) r
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = IF(${isLocked}, r.id, NULL) AND t.queue_id = r.queue_id
+    AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
+const withTotals = (selectEntries: string): string => `
+  SELECT e.*, SUM(e.payload_bytes + ${envelopeBytes})
+    OVER (PARTITION BY e.part ORDER BY ${positionColumns} ROWS UNBOUNDED PRECEDING) AS total
+  FROM (${selectEntries}) e`;
+
+interface ReadyRow extends LiveTaskRow {
+  ready_at: Date;
+  payload: string;
+}
+
+interface PartRow {
+  part: number | string;
+}
+
+const readyTaskOf = (row: ReadyRow): ReadyTask =>
+  Object.assign(liveTaskOf(row), {
+    rank: rankOf(row.ready_priority, row.ready_at.getTime()),
+    payload: row.payload,
+  });
+
+/** Runs a statement for each hundred steps, and returns the rows of each step. A bookmark needs a statement of its own. */
+const rowsOfSteps = async <Step extends ReadyStep, Row extends PartRow>(
+  sql: Sql,
+  steps: readonly Step[],
+  statementOf: (batch: readonly Step[]) => Prepared,
+): Promise<Row[][]> => {
+  const sizeOf = ({ bookmark }: Step): number => (bookmark === undefined ? 1 : partsPerStatement);
+  const found = Array.from(batchesWithin(steps, partsPerStatement, sizeOf), async (batch) => {
+    const [first] = batch;
+    const rows = first === undefined ? [] : await readStep<Row>(sql, first, ...statementOf(batch));
+    const byPart = groupBy(rows, ({ part }) => Number(part));
+    return batch.map((_, part) => byPart.get(part) ?? []);
+  });
+  return (await Promise.all(found)).flat();
+};
+
+/** A step that looks for the first `limit` entries that a filter takes. */
+export interface SearchStep extends ReadyStep {
+  readonly filter: ReadyFilter;
+  readonly limit: number;
+}
+
+export interface Searched {
+  readonly found: ReadyEntry[];
+  /** The last entry of the step, or null when the lane ends in it. */
+  readonly end: ReadyPosition | null;
+}
+
+/** On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text. */
+type SearchRow = PositionRow & PartRow & { payload_bytes: number | string | null };
+
+const searchOf = (step: SearchStep, part: number): Prepared => {
+  const [isOfTypes, ...typeValues] = filterCondition(step.filter);
+  const values = [
+    part,
+    ...stepValues(step),
+    ...typeValues,
+    step.limit,
+    part,
+    ...stepValues(step, step.entries - 1),
+  ];
+  return [selectReadyOfTypes(step, isOfTypes), values];
+};
+
+const unionOf = (selects: readonly Prepared[]): Prepared => [
+  selects.map(([select]) => select).join(' UNION ALL '),
+  selects.flatMap(([, values]) => values),
+];
+
+/** Reads steps without a lock. */
+export const searchSteps = async (sql: Sql, steps: readonly SearchStep[]): Promise<Searched[]> => {
+  const searched = await rowsOfSteps<SearchStep, SearchRow>(sql, steps, (batch) =>
+    unionOf(batch.map(searchOf)),
+  );
+  return searched.map((rows) => {
+    const found: ReadyEntry[] = [];
+    let end: ReadyPosition | null = null;
+    for (const row of rows) {
+      if (row.payload_bytes === null) end = positionOf(row);
+      else found.push({ payloadBytes: Number(row.payload_bytes), ...positionOf(row) });
+    }
+    return { found: found.sort(comparePositions), end };
+  });
+};
+
+/** Some tasks that were read in the ready index of a queue. */
+export interface ReadyIds {
+  readonly queueId: number;
+  readonly ids: readonly string[];
+}
+
+/** Locks those of the tasks that are still ready and that no other transaction is claiming; a list for each part. */
+export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): Promise<ReadyTask[][]> => {
+  const allIds = parts.flatMap(({ ids }) => ids);
+  const queueIds = parts.map(({ queueId }) => queueId);
+  const rows =
+    allIds.length === 0 ? [] : await sql.rows<ReadyRow>(lockReadyById, [idValues(allIds), queueIds]);
+  const tasks = new Map(rows.map((row) => [row.id, readyTaskOf(row)]));
+  return parts.map(({ queueId, ids }) =>
+    ids.flatMap((id) => tasks.get(id) ?? []).filter((task) => task.queueId === queueId),
+  );
+};
+
+/** A step whose tasks are locked as it is read. */
+export interface LockStep extends ReadyStep {
+  /** The tasks behind so many bytes of a response are not locked. */
+  readonly maxBytes: number;
+  /** Neither are larger tasks. */
+  readonly maxPayloadBytes: number;
+  /** Nor those that it does not take. */
+  readonly filter: ReadyFilter | undefined;
+}
+
+export interface LockedStep {
+  /** In order. */
+  readonly entries: ReadyEntry[];
+  readonly tasks: ReadyTask[];
+}
+
+const alwaysFits = ({ entries, maxBytes, maxPayloadBytes }: LockStep): boolean =>
+  entries * (Math.min(maxPayloadBytes, limits.payloadBytes) + envelopeBytes) <= maxBytes;
+
+/** The column `room` has the bytes of the response, or 0 for an entry that is not to be locked. */
+const partOf = (step: LockStep, part: number): Prepared => {
+  const [isTaken, ...values] = filterCondition(step.filter ?? { list: undefined });
+  const columns = `, queue_id, ? AS part, IF(payload_bytes <= ? AND ${isTaken}, ?, 0) AS room`;
+  return entriesOf(step, [columns, [part, step.maxPayloadBytes, ...values, step.maxBytes]]);
+};
+
+const lockOf = (steps: readonly LockStep[]): Prepared => {
+  const parts = steps.map(partOf);
+  const [selectEntries, values] = unionOf(
+    parts.length === 1 ? parts : parts.map(([select, ofPart]) => [`(${select})`, ofPart]),
+  );
+  return steps.every(alwaysFits)
+    ? [lockEntries(selectEntries, 'r.room > 0'), values]
+    : [lockEntries(withTotals(selectEntries), 'r.total <= r.room'), values];
+};
+
+type StepRow = PartRow & { entry_id: string; entry_priority: number; entry_at: Date; entry_bytes: number } & (
+    | ReadyRow
+    | { id: null }
+  );
+
+/** Reads the entries of steps without bookmarks, and locks their tasks, except those that another transaction has locked. */
+export const lockSteps = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
+  const found = await rowsOfSteps<LockStep, StepRow>(sql, steps, lockOf);
+  return found.map((rows) => ({
+    entries: rows
+      .map((row) => ({
+        rank: rankOf(row.entry_priority, row.entry_at.getTime()),
+        id: row.entry_id,
+        payloadBytes: row.entry_bytes,
+      }))
+      .sort(comparePositions),
+    tasks: rows.filter((row) => row.id !== null).map(readyTaskOf),
+  }));
+};

@@ -1,0 +1,174 @@
+import { compareMembers, isolatedLapses, type ReservableMember, standingIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { HexBytes } from '../../database/statement-text.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
+import { sqlTime } from '../../shared/time.js';
+import { readBreakers } from './breakers.js';
+import type { Lease } from '../leases/leases.js';
+import { readQueuesNow } from '../queues/queues.js';
+import { msOrNull, textOrNull } from '../sql/column-values.js';
+import { idValues } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
+import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
+import { readThreads, type ThreadRecord } from '../threads/threads.js';
+
+/** The first `limit` members of a thread besides the one in progress. */
+export interface OthersSearch {
+  readonly threadKey: string;
+  readonly runningId: string;
+  /** The running member's time, where it is known to be the first: the read then passes no deleted entries. */
+  readonly fromMs: number | null;
+  readonly limit: number;
+}
+
+/** A member behind the task of a lease, without its payload. */
+export interface OtherMember extends ReservableMember {
+  readonly payloadBytes: number;
+}
+
+interface OtherRow {
+  place: number | string;
+  id: string;
+  scheduled_at: Date;
+  queue_id: number;
+  limit_key: Buffer | null;
+  type: Buffer | null;
+  attempt: number;
+  possibly_run: number;
+  payload_bytes: number;
+  expiry: Date | null;
+}
+
+const selectOthers = `
+  (SELECT ? AS place, id, scheduled_at, queue_id, limit_key, type, attempt, possibly_run, payload_bytes, expiry
+    FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? AND (scheduled_at > ? OR scheduled_at = ? AND id > ?) AND id <> ?
+    ORDER BY thread_key, scheduled_at, id LIMIT ?)`;
+const earliestTime = '1000-01-01';
+
+const otherOf = (row: OtherRow): OtherMember => ({
+  id: row.id,
+  scheduledAtMs: row.scheduled_at.getTime(),
+  queueId: row.queue_id,
+  limitKey: textOrNull(row.limit_key),
+  type: textOrNull(row.type),
+  attempt: row.attempt,
+  isPossiblyRun: row.possibly_run === 1,
+  payloadBytes: row.payload_bytes,
+  expiresAtMs: msOrNull(row.expiry),
+});
+
+/** The members of each search in their order, by position; without a lock. */
+export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): Promise<OtherMember[][]> => {
+  const rows = await selectEach<OtherRow>(
+    sql,
+    selectOthers,
+    searches.map(({ threadKey, runningId, fromMs, limit }, place) => {
+      const from = fromMs === null ? earliestTime : sqlTime(fromMs);
+      const id = BigInt(runningId);
+      return [place, new HexBytes(threadKey), from, from, id, id, limit];
+    }),
+  );
+  const byPlace = groupBy(rows, ({ place }) => Number(place));
+  // A union promises no order.
+  return searches.map((_, place) => (byPlace.get(place) ?? []).map(otherOf).sort(compareMembers));
+};
+
+/**
+ * Narrows searches by the rows of their threads, so that they pass none of the deleted entries that an old snapshot
+ * keeps. A search begins at the start of the line, and ends at the last member.
+ */
+const withinLines = (
+  searches: readonly OthersSearch[],
+  threads: ReadonlyMap<string, ThreadRecord>,
+): OthersSearch[] =>
+  searches.map((search) => {
+    const { size = 1, lineStartMs = null } = threads.get(search.threadKey) ?? {};
+    const fromStartMs = lineStartMs === null || lineStartMs === Infinity ? null : lineStartMs - 1;
+    return {
+      ...search,
+      fromMs: search.fromMs ?? fromStartMs,
+      limit: Math.min(search.limit, Math.max(0, size - 1)),
+    };
+  });
+
+/** Finds the members of each search, and reads the threads. With `isPurgeBehind` it reads the threads first. */
+export const findOthersWithThreads = async (
+  sql: Sql,
+  searches: readonly OthersSearch[],
+  isPurgeBehind: boolean,
+): Promise<[OtherMember[][], Map<string, ThreadRecord>]> => {
+  const keys = searches.map(({ threadKey }) => threadKey);
+  if (!isPurgeBehind) return await Promise.all([findOthers(sql, searches), readThreads(sql, keys)]);
+  const threads = await readThreads(sql, keys);
+  return [await findOthers(sql, withinLines(searches, threads)), threads];
+};
+
+/** A member that a claim has locked in order to reserve it. */
+export interface ReservedMember extends LiveTask {
+  readonly payload: string;
+}
+
+const lockById = `
+  SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
+  WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
+
+/** Locks those of these members that no other transaction is changing, and reads them whole. */
+export const lockToReserve = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, ReservedMember>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<LiveTaskRow & { payload: string }>(lockById, [idValues(ids)]);
+  const members = rows.map((row) => Object.assign(liveTaskOf(row), { payload: row.payload }));
+  return indexBy(members, ({ id }) => id);
+};
+
+const markById = `
+  UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = LEAST(t.lapses + 1, ${isolatedLapses})
+  WHERE t.id IN (?)`;
+
+/** Marks members of locked threads (A6), and counts the lapse as `lapsesAfter` does (R33). */
+export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
+};
+
+/**
+ * The members that each lease still reserves, by its key. No command writes to a lease: what a command leaves of a
+ * reservation is found here, from the thread and its queue as they are (A5).
+ */
+export const readStandingIds = async (
+  sql: Sql,
+  leases: readonly Lease[],
+  isPurgeBehind = false,
+): Promise<Map<string, string[]>> => {
+  const reserving = leases.flatMap(({ reservation, ...lease }) =>
+    reservation === null ? [] : [{ reservation, ...lease }],
+  );
+  if (reserving.length === 0) return new Map();
+  const searches = reserving.map(({ key, taskId, reservation }) => ({
+    threadKey: key,
+    runningId: taskId,
+    fromMs: null,
+    limit: reservation.ids.length,
+  }));
+  const [[others, threads], { queues, nowMs }] = await Promise.all([
+    findOthersWithThreads(sql, searches, isPurgeBehind),
+    readQueuesNow(
+      sql,
+      reserving.map(({ queueId }) => queueId),
+    ),
+  ]);
+  const breakers = await readBreakers(sql, [...queues.values()]);
+  return new Map(
+    reserving.map(({ key, queueId, reservation }, place) => {
+      const queue = queues.get(queueId);
+      const isStopped =
+        threads.get(key)?.isHeld !== false ||
+        queue?.isPaused !== false ||
+        queue.configuration.lookahead === 0 ||
+        breakers.get(queueId)?.breaker.state === 'open';
+      return [key, standingIds(reservation, { nowMs, queueId, isStopped, others: others[place] ?? [] })];
+    }),
+  );
+};

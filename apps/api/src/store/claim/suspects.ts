@@ -1,0 +1,113 @@
+/*
+ * The holder of a suspect is its worker, or its queue if Spool pushes it (R33). A row of `suspect_holders` is the lock of a
+ * holder, and names the last suspect that it got. A holder gets no suspect after an isolated one, so the row names that one
+ * while it runs. Nothing removes the name when the lease ends, so the end of a lease costs nothing: a reader checks the
+ * name against the task and its lease.
+ */
+import { isolatedLapses, suspectLapses, type SuspectRoom } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { leaseKeyOfTask } from '../leases/leases.js';
+import { rowTable, sortedBytes } from '../sql/key-lists.js';
+
+/** The start of the worker id under which a replica pushes. */
+export const pushWorkerPrefix = 'push:';
+
+/** All replicas push the tasks of a queue to one endpoint, so together they are one holder. */
+export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${queueId}`;
+
+const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
+export const isSuspect = `t.lapses >= ${suspectLapses}`;
+/** As `isIsolated` of the engine, for a task whose running attempt is counted already. */
+export const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
+const selectLastHeld = `
+  SELECT h.worker_id, ${runsIsolated} AS is_isolated FROM suspect_holders h FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = h.task_id AND ${isSuspect}
+  STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY)
+    ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id AND h.worker_id IN (l.worker_id, ${pushHolderOfLease})
+  WHERE h.worker_id IN (?)`;
+const withSuspect = `STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id AND ${isSuspect}`;
+const selectHolding = `
+  SELECT /* scan: the leases, before an isolated suspect is given out */ DISTINCT l.worker_id, l.queue_id
+  FROM leases l ${withSuspect} WHERE l.worker_id IN (?) OR ${pushHolderOfLease} IN (?)`;
+const upsert = (count: number, change: string): string => `
+  INSERT INTO suspect_holders (worker_id, task_id, locked_at)
+  VALUES ${Array.from({ length: count }, () => '(?, ?, NOW(3))').join(', ')} ON DUPLICATE KEY UPDATE ${change}`;
+const updateLapses = `
+  UPDATE ${rowTable({ id: 'BIGINT', lapses: 'INT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.lapses = j.lapses`;
+const isStale = 'h.locked_at < NOW(3) - INTERVAL 1 HOUR';
+const selectStale = `
+  SELECT /* scan: one row for each worker that has lately met a suspect */ h.worker_id FROM suspect_holders h
+  WHERE ${isStale} AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.id = h.task_id) ORDER BY h.worker_id LIMIT ?`;
+const deleteStale = `
+  DELETE h FROM ${rowTable({ hex: 'VARCHAR(800) CHARACTER SET ascii' })} j
+  STRAIGHT_JOIN suspect_holders h FORCE INDEX (PRIMARY) ON h.worker_id = UNHEX(j.hex) WHERE ${isStale}`;
+
+interface HolderRow {
+  worker_id: Buffer;
+  queue_id: number;
+}
+
+/** Stores the lapses in a row of locked tasks. */
+export const storeLapses = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly lapses: number }[],
+): void => {
+  if (tasks.length > 0)
+    sql.defer(updateLapses, [JSON.stringify(tasks.map(({ id, lapses }) => ({ id, lapses })))]);
+};
+
+/** The rooms as far as the last suspects show them. A holder with the room `any` may still hold earlier ones. */
+const readHolders = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
+  const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
+  if (holders.length === 0) return rooms;
+  const rows = await sql.rows<HolderRow & { is_isolated: number | string }>(selectLastHeld, [
+    sortedBytes(holders),
+  ]);
+  for (const row of rows)
+    rooms.set(row.worker_id.toString('utf8'), Number(row.is_isolated) === 1 ? 'none' : 'shared');
+  return rooms;
+};
+
+const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<string>> => {
+  if (holders.length === 0) return new Set();
+  const rows = await sql.rows<HolderRow>(selectHolding, [sortedBytes(holders), sortedBytes(holders)]);
+  return new Set(rows.flatMap((row) => [row.worker_id.toString('utf8'), pushHolderOf(row.queue_id)]));
+};
+
+/**
+ * The rooms of these holders, up to the room that the claim can use. No other claim gives a suspect to those that have
+ * room until this transaction ends. Holders of an isolated suspect call again and again, so the first read takes no lock.
+ */
+export const lockHolders = async (
+  sql: Sql,
+  holders: readonly string[],
+  needed: Exclude<SuspectRoom, 'none'>,
+): Promise<Map<string, SuspectRoom>> => {
+  const open = [...(await readHolders(sql, holders))].flatMap(([holder, room]) =>
+    room === 'none' ? [] : holder,
+  );
+  const rows = sortedBytes(open).flatMap((holder) => [holder, 0]);
+  if (open.length > 0) sql.defer(upsert(open.length, 'locked_at = NOW(3)'), rows);
+  const rooms = await readHolders(sql, open);
+  const unsure = open.filter((holder) => rooms.get(holder) === 'any');
+  const holding = needed === 'any' ? await findHolding(sql, unsure) : new Set(unsure);
+  for (const holder of unsure) if (holding.has(holder)) rooms.set(holder, 'shared');
+  return rooms;
+};
+
+/** Notes the last suspects of holders that {@link lockHolders} has locked. */
+export const storeHolders = (
+  sql: Sql,
+  holders: readonly { readonly holder: string; readonly taskId: string }[],
+): void => {
+  const rows = holders.flatMap(({ holder, taskId }) => [Buffer.from(holder, 'utf8'), BigInt(taskId)]);
+  if (holders.length > 0) sql.defer(upsert(holders.length, 'task_id = VALUES(task_id)'), rows);
+};
+
+/** Deletes up to `limit` rows that have not been used for an hour, and whose suspects have ended. */
+export const pruneHolders = async (sql: Sql, limit: number): Promise<void> => {
+  const rows = await sql.rows<HolderRow>(selectStale, [limit]);
+  const keys = rows.map((row) => ({ hex: row.worker_id.toString('hex') }));
+  if (keys.length > 0) await sql.change(deleteStale, [JSON.stringify(keys)]);
+};

@@ -1,0 +1,30 @@
+import type { Sql } from '../../database/pipelined-session.js';
+
+/** The result of a read, with the time that the server took. Waits for the network or the event loop do not count. */
+export interface Timed<Result> {
+  readonly result: Result;
+  readonly tookMs: number;
+  /** The database's time before the read. */
+  readonly nowMs: number;
+}
+
+const selectMicroseconds = "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', NOW(6)) AS now_us";
+
+const readPreciseClock = async (sql: Sql): Promise<number> => {
+  const [row] = await sql.rows<{ now_us: string | number }>(selectMicroseconds);
+  return Number(row?.now_us) / 1_000;
+};
+
+/**
+ * `read` must send its statements at once, so that they share a packet with the two readings of the clock. Where
+ * statements share no packet, nothing is timed and both times are 0.
+ */
+export const timed = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Timed<Result>> => {
+  if (!sql.isPipelined) return { result: await read(), tookMs: 0, nowMs: 0 };
+  const [beforeMs, result, afterMs] = await Promise.all([
+    readPreciseClock(sql),
+    read(),
+    readPreciseClock(sql),
+  ]);
+  return { result, tookMs: afterMs - beforeMs, nowMs: Math.floor(beforeMs) };
+};

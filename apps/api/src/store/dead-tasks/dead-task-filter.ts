@@ -1,0 +1,65 @@
+/** Turns a caller's filter of dead tasks into a selection. A task must match both the fields and the search `q`. */
+import { compileDeadFilter, type DeadTaskFilter, enqueueTimesOf } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { queueNotFound, validationFailed } from '../../shared/spool-error.js';
+import type { DeadTaskSelection } from './dead-task-search.js';
+import { listQueues, visibleQueueIds } from '../queues/queues.js';
+import { readClock } from '../sql/clock.js';
+import { threadKeysOf } from '../threads/thread-scopes.js';
+
+type Filter = DeadTaskFilter & Pick<DeadTaskSelection, 'ids' | 'joinId'>;
+type FlatFilter = Filter & Pick<DeadTaskSelection, 'texts'>;
+
+const bound = (choose: typeof Math.min, left?: number, right?: number): number | undefined =>
+  left === undefined || right === undefined ? (left ?? right) : choose(left, right);
+
+/** The filter with the parts of its search as fields. Throws `validation_failed` where the two contradict each other. */
+export const flattenSearch = async (sql: Sql, { q, ...fields }: Filter): Promise<FlatFilter> => {
+  if (q === undefined) return fields;
+  const { values, texts } = compileDeadFilter(q);
+  for (const name of ['queue', 'threadId', 'type', 'tag', 'joinId', 'errorType'] as const)
+    if (fields[name] !== undefined && values[name] !== undefined && fields[name] !== values[name])
+      throw validationFailed([
+        { path: '/q', message: `The search contradicts the filter "${name}". Remove one of the two.` },
+      ]);
+  const { from, to } = enqueueTimesOf(values, await readClock(sql));
+  return {
+    ...fields,
+    ...values,
+    texts: texts.length === 0 ? undefined : texts,
+    from: bound(Math.max, fields.from, from),
+    to: bound(Math.min, fields.to, to),
+  };
+};
+
+/** The queues that match both `queue` and `queues`; null for every queue. Throws `queue_not_found`. */
+export const selectedQueueIds = async (
+  sql: Sql,
+  caller: Caller,
+  { queue, queues }: Pick<DeadTaskFilter, 'queue' | 'queues'>,
+): Promise<readonly number[] | null> => {
+  const visible = await visibleQueueIds(sql, caller, queue);
+  if (queues === undefined) return visible;
+  const ids = new Map((await listQueues(sql)).map(({ name, id }) => [name, id]));
+  return [...new Set(queues)].flatMap((name) => {
+    const id = ids.get(name);
+    if (id === undefined || !coversQueue(caller, name)) throw queueNotFound(name);
+    return visible === null || visible.includes(id) ? id : [];
+  });
+};
+
+/** The selection from the newest death on. Throws `queue_not_found` and `validation_failed`. */
+export const deadSelectionOf = async (
+  sql: Sql,
+  filter: Filter,
+  caller: Caller,
+): Promise<Omit<DeadTaskSelection, 'rows'>> => {
+  const { queue, queues, threadId, ...filters } = await flattenSearch(sql, filter);
+  return {
+    ...filters,
+    queueIds: await selectedQueueIds(sql, caller, { queue, queues }),
+    threadKeys: threadId === undefined ? null : await threadKeysOf(sql, threadId),
+    before: null,
+  };
+};

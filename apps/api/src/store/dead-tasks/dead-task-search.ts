@@ -1,0 +1,225 @@
+import type { DeadTaskQuery, SearchedText } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import { hasExpired } from '../tasks/expired-tasks.js';
+import { findTasksOfSmallJoin } from '../joins/join-tasks.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+import { type SearchOnly, sharedConditions, type TaskSelection } from '../search/task-conditions.js';
+import { findRarelyTagged } from '../tasks/task-tags.js';
+import { selectView, type TaskRecord, type TaskViewRow, toRecords } from '../tasks/task-views.js';
+import { deadTextCondition } from '../search/text-conditions.js';
+
+/** The time budget of a search that no index narrows, in milliseconds; a search that exceeds it returns a position. */
+export const searchBudgetMs = 120;
+
+const minuteMs = 60_000;
+
+/** The progress of a search that has reached a task. It has whole minutes, since the caller may not cover that task. */
+export const lookedBackTo = (
+  reachedMs: number,
+  { from = 0, to = Infinity }: Pick<DeadTaskQuery, 'from' | 'to'>,
+): string => isoTime(Math.max(from, Math.min(to, Math.floor(reachedMs / minuteMs) * minuteMs)));
+
+/** A page of dead tasks: the filters, the position that the page starts after, the number of rows. */
+export interface DeadTaskSelection
+  extends
+    Omit<DeadTaskQuery, 'queue' | 'queues' | 'threadId' | 'q' | 'limit' | 'cursor'>,
+    Pick<TaskSelection, 'priority' | 'limitKey' | 'expired'>,
+    SearchOnly {
+  /** Undefined for none. */
+  readonly texts?: readonly SearchedText[] | undefined;
+  readonly queueIds: readonly number[] | null;
+  readonly threadKeys: readonly string[] | null;
+  /** Only these tasks. */
+  readonly ids?: readonly string[] | undefined;
+  readonly joinId?: string | undefined;
+  readonly before: DeadTaskPosition | null;
+  readonly rows: number;
+}
+
+/** A position in the list: the tasks after it died earlier, or at the same time with a smaller id. */
+export interface DeadTaskPosition {
+  readonly diedAtMs: number;
+  readonly id: string;
+}
+
+/** Dead tasks found, newest death first. */
+export interface FoundDeadTasks {
+  readonly rows: readonly TaskRecord[];
+  /** The last position searched, when the time budget ended before the search did; else null. */
+  readonly searchedUpTo: DeadTaskPosition | null;
+}
+
+/** The part of a statement over `dead_tasks t` that selects: the index to force, the condition, its parameters. */
+export interface DeadTaskSearch {
+  readonly index: string;
+  readonly condition: string;
+  readonly parameters: readonly unknown[];
+}
+
+/** The search for dead tasks: the same for a list and for an operation with the same filter. */
+export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
+  const conditions = conditionsOf(selection);
+  return {
+    index: indexOf(selection),
+    condition: whereOf(conditions),
+    parameters: valuesOf(conditions),
+  };
+};
+
+/** The search for a statement that reads every match. It needs no order, so it can read one range for each group. */
+export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
+  const { ids, threadKeys, groups } = selection;
+  const search = deadTaskSearch(selection);
+  const isByGroups = groups !== undefined && ids === undefined && threadKeys === null;
+  return isByGroups ? { ...search, index: 'dead_tasks_by_group' } : search;
+};
+
+/** The same selection, with the ids of its tag or its join where they are few: the primary key then finds its tasks. */
+export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
+  sql: Sql,
+  selection: Selection,
+): Promise<Selection> => ({
+  ...selection,
+  ids:
+    selection.ids ??
+    (await findRarelyTagged(sql, selection.tag)) ??
+    (await findTasksOfSmallJoin(sql, selection.joinId)) ??
+    undefined,
+});
+
+/** The tasks from the newest death down to a position, which is included. */
+export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
+  const at = new Date(diedAtMs);
+  return ['t.died_at >= ? AND (t.died_at > ? OR t.id >= ?)', at, at, id];
+};
+
+const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
+  const { ids, errorType, expired, group, groups, from, to, before, texts = [] } = selection;
+  const conditions = sharedConditions({ ...selection, texts, from: undefined, to: undefined });
+  if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids.map(BigInt)]);
+  if (expired === true) conditions.push([hasExpired.dead_tasks]);
+  if (errorType !== undefined) conditions.push(['t.error_type = ?', errorType]);
+  if (group !== undefined) conditions.push(['t.error_group = ?', Buffer.from(group, 'hex')]);
+  if (groups !== undefined)
+    conditions.push(['t.error_group IN (?)', groups.map((one) => Buffer.from(one, 'hex'))]);
+  if (from !== undefined) conditions.push(['t.died_at >= ?', new Date(from)]);
+  if (to !== undefined) conditions.push(['t.died_at < ?', new Date(to)]);
+  if (before !== null) {
+    const at = new Date(before.diedAtMs);
+    conditions.push(['t.died_at <= ? AND (t.died_at < ? OR t.id < ?)', at, at, before.id]);
+  }
+  return [...conditions, ...texts.map(deadTextCondition)];
+};
+
+/**
+ * The index that holds the selected tasks in the order of the list. It is forced, because MariaDB would otherwise read a
+ * queue's DLQ from its newest death on for every page.
+ */
+const indexOf = ({ ids, threadKeys, group, queueIds }: Omit<DeadTaskSelection, 'rows'>): string => {
+  if (ids !== undefined) return 'PRIMARY';
+  if (threadKeys !== null) return 'dead_tasks_by_thread';
+  if (group !== undefined) return 'dead_tasks_by_group';
+  return queueIds?.length === 1 ? 'dead_tasks_by_queue' : 'dead_tasks_by_death';
+};
+
+/**
+ * Reads dead tasks, newest death first, without payloads. A search by conditions outside the index ends after a bounded
+ * time and returns the position it reached.
+ */
+export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): Promise<FoundDeadTasks> => {
+  if (selection.queueIds?.length === 0) return { rows: [], searchedUpTo: null };
+  const narrowed = await narrowByTag(sql, selection);
+  const { found, searchedUpTo } =
+    narrowed.ids === undefined && needsRows(narrowed)
+      ? await walk(sql, narrowed)
+      : { found: await read(sql, narrowed, null), searchedUpTo: null };
+  return { rows: await toRecords(sql, found), searchedUpTo };
+};
+
+/** Whether some conditions are outside the index, so that many rows may be read to find few. */
+const needsRows = (selection: DeadTaskSelection): boolean =>
+  deadTaskSearch(selection).condition !== indexSearch(selection).condition;
+
+const read = (
+  sql: Sql,
+  selection: DeadTaskSelection,
+  end: DeadTaskPosition | null,
+): Promise<TaskViewRow[]> => {
+  const conditions = conditionsOf(selection);
+  if (end !== null) conditions.push(downTo(end));
+  const isRest = end === null && needsRows(selection);
+  const statement = `${selectView('dead_tasks', indexOf(selection))}
+    ${isRest ? '/* scan: the rest is less than a window */' : ''} WHERE ${whereOf(conditions)} ORDER BY t.died_at DESC, t.id DESC LIMIT ?`;
+  return sql.rows<TaskViewRow>(statement, [...valuesOf(conditions), selection.rows]);
+};
+
+/** The part of a selection's search that its index decides alone, without a look at the rows. */
+export const indexSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
+  const { threadKeys, group, queueIds, from, to, before } = selection;
+  return deadTaskSearch({
+    queueIds: indexOf(selection) === 'dead_tasks_by_queue' ? queueIds : null,
+    threadKeys,
+    group: threadKeys === null ? group : undefined,
+    from,
+    to,
+    before,
+  });
+};
+
+/** The last position of the next window, by the index alone; null when less than a window is left. */
+export const endOfWindow = async (
+  sql: Sql,
+  selection: Omit<DeadTaskSelection, 'rows'>,
+  entries: number,
+): Promise<DeadTaskPosition | null> => {
+  const { index, condition, parameters } = indexSearch(selection);
+  const [row] = await sql.rows<{ id: string; died_at: Date }>(
+    `SELECT t.id, t.died_at FROM dead_tasks t FORCE INDEX (${index}) WHERE ${condition}
+     ORDER BY t.died_at DESC, t.id DESC LIMIT 1 OFFSET ?`,
+    [...parameters, entries - 1],
+  );
+  return row === undefined ? null : { diedAtMs: row.died_at.getTime(), id: row.id };
+};
+
+/** The first window is small, because most pages fill from it. */
+const firstWindowEntries = 200;
+const windowEntries = 5_000;
+
+/** Walks the index, a window at a time, until enough rows are found or the time budget ends. */
+const walk = async (
+  sql: Sql,
+  selection: DeadTaskSelection,
+): Promise<{ found: TaskViewRow[]; searchedUpTo: DeadTaskPosition | null }> => {
+  const found: TaskViewRow[] = [];
+  const deadlineMs = performance.now() + searchBudgetMs;
+  let { before } = selection;
+  for (let entries = firstWindowEntries; ; entries = windowEntries) {
+    const end = await endOfWindow(sql, { ...selection, before }, entries);
+    found.push(...(await read(sql, { ...selection, before, rows: selection.rows - found.length }, end)));
+    if (end === null || found.length >= selection.rows) return { found, searchedUpTo: null };
+    if (performance.now() > deadlineMs) return { found, searchedUpTo: end };
+    before = end;
+  }
+};
+
+/** The ids of a selection, until more than `max` are found. It reads in windows, so that no snapshot grows old. */
+export const findDeadIds = async (
+  sql: Sql,
+  given: Omit<DeadTaskSelection, 'rows'>,
+  max: number,
+): Promise<string[]> => {
+  if (given.queueIds?.length === 0) return [];
+  const ids: string[] = [];
+  for (let rest = await narrowByTag(sql, given); ;) {
+    const end: DeadTaskPosition | null =
+      rest.ids === undefined ? await endOfWindow(sql, rest, windowEntries) : null;
+    const conditions = [...conditionsOf(rest), ...(end === null ? [] : [downTo(end)])];
+    const statement = `SELECT /* scan: a window of the index */ t.id FROM dead_tasks t FORCE INDEX (${indexOf(rest)})
+      WHERE ${whereOf(conditions)}`;
+    ids.push(...idsOf(await sql.rows<{ id: string }>(statement, valuesOf(conditions))));
+    if (end === null || ids.length > max) return ids;
+    rest = { ...rest, before: end };
+  }
+};

@@ -1,0 +1,155 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import type { ListedError } from '../../shared/attempt-summary.js';
+import { idsOf } from '../../shared/collections.js';
+import { sqlTime } from '../../shared/time.js';
+import { noteDeaths, noteRemovals } from './error-group-changes.js';
+import { isAwaitedByJoin } from '../joins/joins.js';
+import { textOrNull } from '../sql/column-values.js';
+import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
+import { byIds, lockOldest } from '../sql/pruning.js';
+import { attributesFrom, attributesOfRow, type TaskAttributes } from '../tasks/task-attributes.js';
+import type { TaggedTask } from '../tasks/task-tags.js';
+import { carriedFrom, carriedInto } from '../tasks/tasks.js';
+
+/** The death of a live task that goes to the DLQ (R6). */
+export interface TaskDeath {
+  readonly id: string;
+  readonly diedAtMs: number;
+  readonly errorType: string | null;
+  readonly errorMessage: string;
+  /** The error group, as 16 hexadecimal digits. */
+  readonly group: string;
+  /** The token with which a worker failed the last attempt; null after a lapse. */
+  readonly token: string | null;
+}
+
+/** A dead task as a restart needs it, without its payload. */
+export interface DeadTaskRecord extends TaskAttributes {
+  readonly id: string;
+  readonly queueId: number;
+  readonly threadId: string | null;
+  readonly type: string | null;
+  /** As it was enqueued, without refunds (B5). */
+  readonly maxAttempts: number;
+  readonly scheduledAtMs: number;
+  readonly payloadBytes: number;
+  readonly settledToken: string | null;
+}
+
+interface DeadTaskRow {
+  id: string;
+  queue_id: number;
+  thread_key: Buffer | null;
+  thread_id: Buffer | null;
+  type: Buffer | null;
+  max_attempts: number;
+  refunded_attempts: number;
+  scheduled_at: Date;
+  payload_bytes: number;
+  settled_token: string | null;
+}
+
+const deathColumns = {
+  id: 'BIGINT',
+  died: 'DATETIME(3)',
+  error_type: 'VARCHAR(200) CHARACTER SET utf8mb4',
+  error_message: 'TEXT CHARACTER SET utf8mb4',
+  grouped: 'CHAR(16) CHARACTER SET ascii',
+  token: 'BIGINT',
+} as const;
+const copyLiveToDead = `
+  INSERT INTO dead_tasks (id, ${carriedInto}, died_at, error_type, error_message, error_group, settled_token)
+  SELECT t.id, ${carriedFrom('t')}, j.died, j.error_type, j.error_message, UNHEX(j.grouped), j.token
+  FROM ${rowTable(deathColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
+const columns =
+  'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.scheduled_at, d.payload_bytes, ' +
+  `d.refunded_attempts, d.settled_token, ${attributesFrom('d')}`;
+export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
+const lockDeadById = `${selectDeadById} FOR UPDATE`;
+const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
+const selectDeadErrors = `SELECT d.id, d.error_type, d.error_message FROM ${joinById}`;
+const deleteDeadById = `DELETE d FROM ${joinById}`;
+const selectExpiredDead = `
+  SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
+  WHERE d.queue_id = ? AND d.died_at < ? AND NOT (${isAwaitedByJoin}) ORDER BY d.died_at LIMIT ?`;
+const selectTagsById = 'SELECT id, tags FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
+
+const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
+  id: row.id,
+  queueId: row.queue_id,
+  threadId: textOrNull(row.thread_id),
+  type: textOrNull(row.type),
+  maxAttempts: row.max_attempts - row.refunded_attempts,
+  scheduledAtMs: row.scheduled_at.getTime(),
+  payloadBytes: row.payload_bytes,
+  settledToken: row.settled_token,
+  ...attributesOfRow(row),
+});
+
+const byId = (rows: readonly DeadTaskRow[]): Map<string, DeadTaskRecord> =>
+  new Map(rows.map((row) => [row.id, recordOf(row)]));
+
+/** Inserts tasks into the DLQ and counts them in their error groups; the payload never leaves the database. */
+export const insertDead = async (sql: Sql, deaths: readonly TaskDeath[]): Promise<void> => {
+  if (deaths.length === 0) return;
+  const rows = deaths.map((death) => ({
+    id: death.id,
+    died: sqlTime(death.diedAtMs),
+    error_type: death.errorType,
+    error_message: death.errorMessage,
+    grouped: death.group,
+    token: death.token,
+  }));
+  for (const list of rowLists(rows)) await sql.change(copyLiveToDead, [list]);
+  noteDeaths(sql, idsOf(deaths));
+};
+
+/** Reads dead tasks without a lock. */
+export const readDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>
+  ids.length === 0 ? new Map() : byId(await sql.rows<DeadTaskRow>(selectDeadById, [idList(ids)]));
+
+/** Locks dead tasks in the order of their ids. */
+export const lockDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>
+  ids.length === 0 ? new Map() : byId(await sql.rows<DeadTaskRow>(lockDeadById, [idList(ids)]));
+
+/** Payloads of dead tasks, as JSON texts by id. */
+export const readDeadPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
+  const rows = await sql.rows<{ id: string; payload: string }>(selectDeadPayloads, [idList(ids)]);
+  return new Map(rows.map((row) => [row.id, row.payload]));
+};
+
+/** The errors of which tasks died, by id. A task that expired did not die of its last attempt. */
+export const readDeadErrors = async (sql: Sql, ids: readonly string[]): Promise<Map<string, ListedError>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<{ id: string; error_type: string | null; error_message: string }>(
+    selectDeadErrors,
+    [idList(ids)],
+  );
+  return new Map(rows.map((row) => [row.id, { type: row.error_type, message: row.error_message }]));
+};
+
+/** Deletes tasks from the DLQ and from the counts of their groups; returns how many. */
+export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<number> => {
+  if (ids.length === 0) return 0;
+  noteRemovals(sql, ids);
+  return (await sql.change(deleteDeadById, [idList(ids)])).affectedRows;
+};
+
+/** Locks dead tasks whose retention has ended, and skips locked ones. The search is apart, so that it locks no join. */
+export const lockExpiredDead = async (
+  sql: Sql,
+  {
+    queueId,
+    beforeMs,
+    limit,
+  }: { readonly queueId: number; readonly beforeMs: number; readonly limit: number },
+): Promise<TaggedTask[]> => {
+  const values = [queueId, new Date(beforeMs)];
+  return await lockOldest<{ readonly id: string }, TaggedTask>(
+    sql,
+    [selectExpiredDead, values],
+    byIds(selectTagsById),
+    limit,
+  );
+};

@@ -1,0 +1,58 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import {
+  deadTaskSearch,
+  type DeadTaskSelection,
+  downTo,
+  endOfWindow,
+  narrowByTag,
+} from './dead-task-search.js';
+import { msOrNull } from '../sql/column-values.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+
+/** The newest dead tasks of a selection, as far as a bounded count reaches. */
+export interface DeathWindow {
+  readonly oldestMs: number | null;
+  readonly newestMs: number | null;
+  /** The time of death at which the window ends; null if it has the whole selection. */
+  readonly stoppedAtMs: number | null;
+  /** Counts its tasks by the number of whole steps between `fromMs` and their death. */
+  countBySteps(fromMs: number, stepMs: number): Promise<Map<number, number>>;
+}
+
+const emptyWindow: DeathWindow = {
+  oldestMs: null,
+  newestMs: null,
+  stoppedAtMs: null,
+  countBySteps: () => Promise.resolve(new Map()),
+};
+
+/** Finds the tasks of a selection within the newest `entries` of its index. */
+export const readDeathWindow = async (
+  sql: Sql,
+  given: Omit<DeadTaskSelection, 'rows'>,
+  entries: number,
+): Promise<DeathWindow> => {
+  if (given.queueIds?.length === 0) return emptyWindow;
+  const selection = await narrowByTag(sql, given);
+  const isCut = selection.ids === undefined && (await endOfWindow(sql, selection, entries + 1)) !== null;
+  const end = isCut ? await endOfWindow(sql, selection, entries) : null;
+  const { index, condition, parameters } = deadTaskSearch(selection);
+  const conditions: Condition[] = [[condition, ...parameters], ...(end === null ? [] : [downTo(end)])];
+  const matching = `/* scan: a window of the index */ FROM dead_tasks t FORCE INDEX (${index}) WHERE ${whereOf(conditions)}`;
+  const [span] = await sql.rows<Record<'oldest' | 'newest', Date | null>>(
+    `SELECT MIN(t.died_at) AS oldest, MAX(t.died_at) AS newest ${matching}`,
+    valuesOf(conditions),
+  );
+  return {
+    oldestMs: msOrNull(span?.oldest ?? null),
+    newestMs: msOrNull(span?.newest ?? null),
+    stoppedAtMs: end?.diedAtMs ?? null,
+    countBySteps: async (fromMs, stepMs) => {
+      const rows = await sql.rows<Record<'step' | 'count', number | string>>(
+        `SELECT TIMESTAMPDIFF(MICROSECOND, ?, t.died_at) DIV ? AS step, COUNT(*) AS count ${matching} GROUP BY step`,
+        [new Date(fromMs), stepMs * 1_000, ...valuesOf(conditions)],
+      );
+      return new Map(rows.map(({ step, count }) => [Number(step), Number(count)]));
+    },
+  };
+};

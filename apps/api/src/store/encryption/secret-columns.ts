@@ -1,0 +1,77 @@
+/** What pushes and channels share in how they store their secrets. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Keyring, noKey, type StoredSecret } from '../../shared/keyring.js';
+import { requireReplicasWith } from '../schema-floor.js';
+
+export interface SigningSecrets {
+  readonly secret: string;
+  /** The secret from before a rotation, while it signs too. */
+  readonly previous: { readonly secret: string; readonly untilMs: number } | null;
+}
+
+export interface SigningRow {
+  secret: string;
+  previous_secret: string | null;
+  previous_until: Date | null;
+  now: Date;
+}
+
+/** The secret columns of one row, as they are stored. */
+export interface SecretColumns {
+  /** Such as `push_targets/7`. */
+  readonly row: string;
+  readonly values: Readonly<Record<string, string | null>>;
+}
+
+export const storedSecretsOf = ({ row, values }: SecretColumns): StoredSecret[] =>
+  Object.entries(values).flatMap(([column, stored]) =>
+    stored === null ? [] : { scope: `${row}/${column}`, stored },
+  );
+
+/** Reads and writes the secret columns of one row. */
+export class RowSecrets {
+  constructor(
+    private readonly keyring: Keyring,
+    private readonly row: string,
+  ) {}
+
+  /** Throws `UnreadableSecret`. */
+  open(column: string, stored: string): string {
+    return this.keyring.open({ scope: `${this.row}/${column}`, stored });
+  }
+
+  /** Throws `UnreadableSecret`. */
+  openSigning({ secret, previous_secret: previous, previous_until: until, now }: SigningRow): SigningSecrets {
+    return {
+      secret: this.open('secret', secret),
+      previous:
+        previous === null || until === null || until <= now
+          ? null
+          : { secret: this.open('previous_secret', previous), untilMs: until.getTime() },
+    };
+  }
+
+  seal(column: string, plain: string): string {
+    return this.keyring.seal(`${this.row}/${column}`, plain);
+  }
+
+  /** The values of `secret`, `previous_secret` and `previous_until`. */
+  sealSigning({ secret, previous }: SigningSecrets): [string, string | null, Date | null] {
+    return [
+      this.seal('secret', secret),
+      previous && this.seal('previous_secret', previous.secret),
+      previous && new Date(previous.untilMs),
+    ];
+  }
+}
+
+/** The values of the columns as the first key stores them, in their order. */
+export const convertedValuesOf = (keyring: Keyring, { row, values }: SecretColumns): (string | null)[] =>
+  Object.entries(values).map(([column, stored]) =>
+    stored === null ? null : keyring.convert({ scope: `${row}/${column}`, stored }),
+  );
+
+/** Goes with every write of a secret: older replicas cannot read an encrypted one. */
+export const raiseFloorIfEncrypting = (sql: Sql, keyring: Keyring): void => {
+  if (keyring.firstId !== noKey) requireReplicasWith(sql, 'encryption');
+};

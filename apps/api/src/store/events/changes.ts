@@ -1,0 +1,74 @@
+import type { ChangeKind } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+
+/** The version of a part of the installation: it changes with the part. */
+export interface PartVersion {
+  readonly kind: ChangeKind;
+  /** 0 for a part that belongs to no queue. */
+  readonly queueId: number;
+  readonly version: string;
+}
+
+/** The versions of all parts at a time, and the names of the queues. */
+export interface ChangeSnapshot {
+  readonly versions: readonly PartVersion[];
+  readonly queueNames: ReadonlyMap<number, string>;
+}
+
+const selectQueues = 'SELECT id, name, version, paused, updated_at FROM queues';
+/**
+ * A sum over the shards: the latest time alone would hide a transaction that began earlier and was committed later.
+ * It is a difference, because the Unix time of MariaDB 10.11 ends in January 2038.
+ */
+const sumTouched = `
+  SELECT queue_id, SUM(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', touched_at)) AS touched FROM counters GROUP BY queue_id`;
+const selectMarks = 'SELECT kind, queue_id, version FROM change_marks';
+const upsertMarks =
+  'INSERT INTO change_marks (kind, queue_id, version) VALUES ? ON DUPLICATE KEY UPDATE version = version + 1';
+
+interface QueueRow {
+  id: number;
+  name: string;
+  version: number;
+  paused: number;
+  updated_at: Date;
+}
+
+/** Reads the versions of all parts: three small tables, however many tasks there are. */
+export const readChangeSnapshot = async (sql: Sql): Promise<ChangeSnapshot> => {
+  const queues = await sql.rows<QueueRow>(selectQueues);
+  const touched = await sql.rows<{ queue_id: number; touched: string | number }>(sumTouched);
+  const marks = await sql.rows<{ kind: ChangeKind; queue_id: number; version: string | number }>(selectMarks);
+  return {
+    queueNames: new Map(queues.map(({ id, name }) => [id, name])),
+    versions: [
+      ...queues.map(({ id, version, paused, updated_at: updatedAt }): PartVersion => {
+        return { kind: 'queues', queueId: id, version: `${version}:${paused}:${updatedAt.getTime()}` };
+      }),
+      ...touched.map((row): PartVersion => {
+        return { kind: 'tasks', queueId: row.queue_id, version: String(row.touched) };
+      }),
+      ...marks.map((row): PartVersion => {
+        return { kind: row.kind, queueId: row.queue_id, version: `mark ${row.version}` };
+      }),
+    ],
+  };
+};
+
+/** Increments the versions of parts that no counter covers; at the end of a transaction, because others wait for the rows. */
+export const markChanged = async (sql: Sql, kind: ChangeKind, queueIds: Iterable<number>): Promise<void> => {
+  const sorted = [...new Set(queueIds)].sort((left, right) => left - right);
+  if (sorted.length > 0) await sql.change(upsertMarks, [sorted.map((id) => [kind, id, 1])]);
+};
+
+const selectStrayMarks = `
+  SELECT /* scan: a few rows per queue */ m.kind, m.queue_id FROM change_marks m
+  LEFT JOIN queues q ON q.id = m.queue_id WHERE q.id IS NULL AND m.queue_id > 0 ORDER BY m.kind, m.queue_id LIMIT ?`;
+const deleteMark = 'DELETE FROM change_marks WHERE kind = ? AND queue_id = ?';
+
+/** Deletes the marks of deleted queues, and returns their number. A job can still mark a queue after its deletion. */
+export const pruneChangeMarks = async (sql: Sql, limit: number): Promise<number> => {
+  const rows = await sql.rows<{ kind: ChangeKind; queue_id: number }>(selectStrayMarks, [limit]);
+  for (const row of rows) sql.defer(deleteMark, [row.kind, row.queue_id]);
+  return rows.length;
+};

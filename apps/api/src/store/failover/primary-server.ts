@@ -1,0 +1,122 @@
+/** The one row that names the server which Spool writes to, and the commits that a server has lost (ADR 54). */
+import type { Primary, SeenServer } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { markersKeptMs } from '../../database/server/commit-markers.js';
+import { traitsOf } from '../../database/server/kinds.js';
+
+/** A commit that this replica has confirmed, with its time by the database's clock. */
+export interface ConfirmedCommit {
+  readonly marker: Buffer;
+  readonly atMs: number;
+}
+
+export interface ServerFacts extends SeenServer {
+  /** Its host and port, for people. */
+  readonly name: string;
+  readonly storedName: string | null;
+  /** The first id of the last raise that it knows of. */
+  readonly firstId: bigint;
+  readonly nowMs: number;
+}
+
+type Reader = Pick<Sql, 'rows' | 'serverKind'>;
+
+/** The session may be unprepared, so no time depends on its zone. */
+const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
+
+const selectFacts = (identity: string): string => `
+  SELECT ${identity} AS server, CONCAT(@@hostname, ':', @@port) AS name,
+    CONCAT(@@read_only, ' ', @@innodb_read_only) AS read_only, ${msOf('UTC_TIMESTAMP(3)')} AS now_ms,
+    (SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) AS markers,
+    (SELECT ${msOf('MAX(made_at)')} FROM transaction_marks) AS newest_marker_ms`;
+const selectStored =
+  'SELECT server, name, term, CONCAT(first_id) AS first_id FROM primary_server WHERE id = 1';
+/** The variable exists only where the plugin is loaded. */
+const showGroup = "SHOW GLOBAL VARIABLES LIKE 'group\\_replication\\_group\\_name'";
+
+type Amount = number | string;
+
+interface FactsRow {
+  readonly server: string;
+  readonly name: string;
+  readonly read_only: string;
+  readonly now_ms: Amount;
+  readonly markers: Amount;
+  readonly newest_marker_ms: Amount | null;
+}
+
+interface StoredRow {
+  readonly server: string | null;
+  readonly name: string | null;
+  readonly term: number;
+  readonly first_id: string;
+}
+
+/** The time of a confirmed commit is an estimate. */
+const clockMarginMs = 60_000;
+
+/** A job deletes old markers. Its transaction leaves a marker too, so without a much newer marker no job has done that. */
+const isLost = (commit: ConfirmedCommit, row: FactsRow): boolean =>
+  Number(row.markers) === 0 && Number(row.newest_marker_ms) < commit.atMs + markersKeptMs - clockMarginMs;
+
+/** All statements are sent in one turn, so that they can share the packet that prepares a session. */
+export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
+  const [[row], [stored], [group]] = await Promise.all([
+    sql.rows<FactsRow>(selectFacts(traitsOf[sql.serverKind].identity), [commit?.marker ?? null]),
+    sql.rows<StoredRow>(selectStored),
+    sql.serverKind === 'mysql' ? sql.rows<{ Value: string }>(showGroup) : [],
+  ]);
+  if (row === undefined) throw new Error('The database server did not describe itself.');
+  return {
+    // The members of a replication group agree on every commit, so they count as one server.
+    server: group === undefined || group.Value === '' ? row.server : group.Value,
+    name: row.name,
+    isWritable: row.read_only.split(' ').every((value) => value === '0' || value === 'OFF'),
+    stored:
+      stored === undefined || stored.server === null ? null : { server: stored.server, term: stored.term },
+    storedName: stored?.name ?? null,
+    lacksCommit: commit !== null && isLost(commit, row),
+    firstId: BigInt(stored?.first_id ?? 0),
+    nowMs: Number(row.now_ms),
+  };
+};
+
+const lockRow = 'INSERT INTO primary_server (id) VALUES (1) ON DUPLICATE KEY UPDATE id = 1';
+const updatePrimary = `
+  UPDATE primary_server SET server = ?, name = ?, term = ?, first_id = ?,
+    kept_until = (SELECT MAX(made_at) FROM transaction_marks)
+  WHERE id = 1`;
+
+export const lockPrimary = (sql: Sql): void => sql.defer(lockRow);
+
+/** Also keeps the time of the last commit that reached this server before the change. */
+export const storePrimary = (sql: Sql, { server, term }: Primary, name: string, firstId: bigint): void =>
+  sql.defer(updatePrimary, [server, name, term, firstId]);
+
+export interface LostCommits {
+  /** The last commit that the database still has from before the loss. */
+  readonly sinceMs: number;
+  readonly noticedAtMs: number;
+}
+
+/** Several replicas report one loss, each for its own commits. Within this time, the earliest start is kept. */
+const sameLossSeconds = 3_600;
+
+const updateLoss = `
+  UPDATE primary_server SET
+    lost_since = LEAST(COALESCE(kept_until, NOW(3)),
+      COALESCE((SELECT made_at FROM transaction_marks WHERE made_at <= ? ORDER BY made_at DESC LIMIT 1), ?),
+      IF(loss_noticed_at > NOW(3) - INTERVAL ${sameLossSeconds} SECOND, lost_since, NOW(3))),
+    loss_noticed_at = NOW(3)
+  WHERE id = 1`;
+const selectLoss = 'SELECT lost_since, loss_noticed_at FROM primary_server WHERE id = 1';
+
+/** The last loss; null if there has been none. */
+export const readLostCommits = async (sql: Sql): Promise<LostCommits | null> => {
+  const [row] = await sql.rows<Record<'lost_since' | 'loss_noticed_at', Date | null>>(selectLoss);
+  if (row === undefined || row.lost_since === null || row.loss_noticed_at === null) return null;
+  return { sinceMs: row.lost_since.getTime(), noticedAtMs: row.loss_noticed_at.getTime() };
+};
+
+export const storeLoss = (sql: Sql, missing: ConfirmedCommit): void =>
+  sql.defer(updateLoss, [new Date(missing.atMs), new Date(missing.atMs)]);

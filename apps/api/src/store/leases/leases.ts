@@ -1,0 +1,269 @@
+import { type Reservation, reservationMs } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { HexBytes } from '../../database/statement-text.js';
+import { indexBy } from '../../shared/collections.js';
+import { sqlTime } from '../../shared/time.js';
+import { deletionByKey } from '../sql/deletions.js';
+import { insertGeneratingAtEnd } from '../sql/generated-ids.js';
+import { deferRows, idValues, keyValues, rowTable } from '../sql/key-lists.js';
+
+const keyBytes = 16;
+
+/**
+ * The key of a task's lease: its thread's key, or its own id in 16 bytes for a task without a thread. As the primary
+ * key it refuses a second lease of a thread (R1). The top bit, 1 for threads only, keeps the two apart.
+ */
+export const leaseKeyOf = (taskId: string, threadKey: string | null): string =>
+  threadKey ??
+  BigInt(taskId)
+    .toString(16)
+    .padStart(keyBytes * 2, '0');
+
+/** The same as an SQL expression, for a row of `tasks` under an alias. */
+export const leaseKeyOfTask = (alias: string): string =>
+  `COALESCE(${alias}.thread_key, UNHEX(LPAD(HEX(${alias}.id), ${keyBytes * 2}, '0')))`;
+
+const largestTaskId = 2n ** 63n - 1n;
+
+/** Whether a lease key is a thread's key. */
+export const isThreadKey = (leaseKey: string): boolean => Number.parseInt(leaseKey.charAt(0), 16) >= 8;
+
+/** The task without a thread that has a lease key; null where no task can have it. */
+export const taskIdOfLeaseKey = (leaseKey: string): string | null => {
+  const id = BigInt(`0x${leaseKey}`);
+  return id > largestTaskId ? null : id.toString();
+};
+
+/** A lease to be inserted. */
+export interface NewLease {
+  readonly key: string;
+  readonly taskId: string;
+  readonly queueId: number;
+  readonly workerId: string;
+  readonly startedAtMs: number;
+  readonly expiresAtMs: number;
+  /** What a keepalive without `extendMs` renews it by. Null in a lease of an older release. */
+  readonly timeoutMs: number | null;
+  readonly limitKey: string | null;
+  /** In hex; undefined where the dequeue has no id. */
+  readonly dequeueDigest: string | undefined;
+  /** The time of its dequeue. A lease that passes to a reserved member starts again. */
+  readonly dequeuedAtMs: number;
+  /** Null where it has no members behind its task. */
+  readonly reservation: Reservation | null;
+}
+
+/** A worker's exclusive right to run a task, until it lapses. */
+export interface Lease extends Omit<NewLease, 'limitKey' | 'dequeueDigest'> {
+  readonly token: string;
+}
+
+/** The changes of a keepalive. */
+export interface LeaseExtension {
+  readonly key: string;
+  readonly expiresAtMs: number;
+  /** The progress reported, as JSON text; null keeps what was reported before. */
+  readonly progress: string | null;
+}
+
+export interface LeaseRow {
+  slot: Buffer;
+  token: string;
+  task_id: string;
+  queue_id: number;
+  worker_id: Buffer;
+  started_at: Date;
+  expires_at: Date;
+  timeout_ms: number | null;
+  reserved_ids: string | null;
+  reserved_at: Date | null;
+}
+
+const columns =
+  'l.slot, l.token, l.task_id, l.queue_id, l.worker_id, l.started_at, l.expires_at, l.timeout_ms, l.reserved_ids, l.reserved_at';
+const selectByKey = `SELECT /* any order */ ${columns} FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot IN (?)`;
+const lockByKey = `${selectByKey} FOR UPDATE`;
+const lockFreeByKey = `${lockByKey} SKIP LOCKED`;
+const deleteByKey = deletionByKey('leases', 'slot');
+const extendByKey = `
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', expires: 'DATETIME(3)', progress: 'TEXT CHARACTER SET utf8mb4' })} j
+  STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
+  SET l.expires_at = j.expires, l.heard_at = NOW(3), l.progress = COALESCE(j.progress, l.progress)`;
+const passByKey = `
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', task: 'BIGINT', started: 'DATETIME(3)', expires: 'DATETIME(3)', reserved: 'TEXT CHARACTER SET ascii', keeps: 'INT' })} j
+  STRAIGHT_JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = UNHEX(j.hex)
+  SET l.task_id = j.task, l.started_at = j.started, l.expires_at = j.expires, l.heard_at = NOW(3),
+    l.reserved_ids = j.reserved, l.progress = IF(j.keeps, l.progress, NULL)`;
+const insertedColumns =
+  'slot, task_id, queue_id, worker_id, started_at, expires_at, timeout_ms, limit_key, dequeue_digest';
+const insertRows = `INSERT INTO leases (${insertedColumns}) VALUES ?`;
+const insertReservingRows = `INSERT INTO leases (${insertedColumns}, reserved_ids, reserved_at) VALUES ?`;
+const selectLapsed = `
+  SELECT l.task_id, l.queue_id, l.started_at, l.expires_at, l.slot, NOW(3) AS found_at
+  FROM leases l FORCE INDEX (leases_by_expiry)
+  WHERE l.expires_at <= NOW(3) AND l.expires_at >= ? AND (l.expires_at > ? OR l.slot > ?)
+  ORDER BY l.expires_at, l.slot LIMIT ?`;
+
+export const leaseOf = (row: LeaseRow): Lease => ({
+  key: row.slot.toString('hex'),
+  token: row.token,
+  taskId: row.task_id,
+  queueId: row.queue_id,
+  workerId: row.worker_id.toString('utf8'),
+  startedAtMs: row.started_at.getTime(),
+  expiresAtMs: row.expires_at.getTime(),
+  timeoutMs: row.timeout_ms,
+  dequeuedAtMs: (row.reserved_at ?? row.started_at).getTime(),
+  reservation:
+    row.reserved_ids === null || row.reserved_at === null
+      ? null
+      : { ids: row.reserved_ids.split(','), untilMs: row.reserved_at.getTime() + reservationMs },
+});
+
+const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.map(leaseOf), ({ key }) => key);
+
+/** Locks leases in the order of their keys. */
+export const lockLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
+  keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockByKey, [keyValues(keys)]));
+
+/** Locks those of the leases that no other transaction has locked. */
+export const lockFreeLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
+  keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockFreeByKey, [keyValues(keys)]));
+
+/** Reads leases without a lock. */
+export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
+  keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
+
+/** Leases whose tokens come with the commit. */
+export interface InsertedLeases {
+  /** Before the commit, this may cost a packet. */
+  byTask(): Promise<Map<string, Lease>>;
+}
+
+/** The primary key refuses a second lease of a thread or a task (R1). */
+export const insertLeases = async (sql: Sql, leases: readonly NewLease[]): Promise<InsertedLeases> => {
+  if (leases.length === 0) return { byTask: () => Promise.resolve(new Map()) };
+  const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
+  const rows = sorted.map((lease): unknown[] => [
+    new HexBytes(lease.key),
+    lease.taskId,
+    lease.queueId,
+    lease.workerId,
+    sqlTime(lease.startedAtMs),
+    sqlTime(lease.expiresAtMs),
+    lease.timeoutMs,
+    lease.limitKey,
+    lease.dequeueDigest === undefined ? null : new HexBytes(lease.dequeueDigest),
+  ]);
+  const isReserving = sorted.some(({ reservation }) => reservation !== null);
+  if (isReserving)
+    for (const [index, { reservation, dequeuedAtMs }] of sorted.entries())
+      rows[index]?.push(reservation?.ids.join() ?? null, sqlTime(dequeuedAtMs));
+  const tokens = await insertGeneratingAtEnd(sql, isReserving ? insertReservingRows : insertRows, rows);
+  const byTask = async (): Promise<Map<string, Lease>> => {
+    const generated = await tokens();
+    const inserted = sorted.map((lease, index) => ({ token: generated[index] ?? '', ...lease }));
+    return indexBy(inserted, ({ taskId }) => taskId);
+  };
+  return { byTask };
+};
+
+const selectByToken = `
+  SELECT l.token, l.task_id, l.reserved_ids, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
+  STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = l.queue_id WHERE l.token IN (?)`;
+
+/** The task with the members behind it, and the queue, of each current token; without a lock. */
+export const readLeasedTasks = async (
+  sql: Sql,
+  tokens: readonly string[],
+): Promise<Map<string, { readonly ids: readonly string[]; readonly queue: string }>> => {
+  const rows = await sql.rows<LeaseRow & { queue: string }>(selectByToken, [idValues(tokens)]);
+  return new Map(
+    rows.map((row) => [
+      row.token,
+      { ids: [row.task_id, ...(row.reserved_ids?.split(',') ?? [])], queue: row.queue },
+    ]),
+  );
+};
+
+const selectByDequeue = `
+  SELECT /* scan: the leases of one queue: cancels are rare, and every claim would pay for an index by dequeue */
+    l.task_id, l.token, l.dequeue_digest FROM leases l FORCE INDEX (leases_by_queue)
+  WHERE l.queue_id = ? AND l.dequeue_digest IN (?) AND l.heard_at IS NULL`;
+
+/** The leases that dequeues got, without a lock. A lease that had a keepalive has reached its worker, and is left out. */
+export const findLeasesOfDequeues = async (
+  sql: Sql,
+  queueId: number,
+  digests: readonly string[],
+): Promise<{ readonly id: string; readonly leaseToken: string; readonly digest: string }[]> => {
+  const rows = await sql.rows<LeaseRow & { dequeue_digest: Buffer }>(selectByDequeue, [
+    queueId,
+    keyValues(digests),
+  ]);
+  return rows.map((row) => ({
+    id: row.task_id,
+    leaseToken: row.token,
+    digest: row.dequeue_digest.toString('hex'),
+  }));
+};
+
+/** Extends leases. */
+export const extendLeases = async (sql: Sql, extensions: readonly LeaseExtension[]): Promise<void> => {
+  const rows = extensions
+    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
+    .map(({ key, expiresAtMs, progress }) => ({ hex: key, expires: sqlTime(expiresAtMs), progress }));
+  await deferRows(sql, extendByKey, rows);
+};
+
+/** Writes leases after a report that named a running member (A3). */
+export const passLeases = async (
+  sql: Sql,
+  leases: readonly (Lease & { readonly keepsProgress: boolean })[],
+): Promise<void> => {
+  const rows = leases
+    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
+    .map((lease) => ({
+      hex: lease.key,
+      task: lease.taskId,
+      started: sqlTime(lease.startedAtMs),
+      expires: sqlTime(lease.expiresAtMs),
+      reserved: lease.reservation?.ids.join(),
+      keeps: lease.keepsProgress ? 1 : 0,
+    }));
+  await deferRows(sql, passByKey, rows);
+};
+
+/** Whether a lease was given a member behind its task, which its worker may have started. */
+export const hasReserved = (lease: Lease | undefined, id: string): boolean =>
+  lease?.reservation?.ids.includes(id) === true;
+
+/** Deletes leases. */
+export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
+  if (keys.length > 0) sql.defer(...deleteByKey(keys));
+};
+
+/** A position in the order of expiry. */
+export type LeasePosition = Pick<Lease, 'key' | 'expiresAtMs'>;
+
+export type LapsedLease = LeasePosition &
+  Pick<Lease, 'taskId' | 'queueId' | 'startedAtMs'> & { readonly foundAtMs: number };
+
+/** Leases that have lapsed by the database's clock, earliest expiry first, after a position; null for the first. */
+export const findLapsed = async (
+  sql: Sql,
+  after: LeasePosition | null,
+  limit: number,
+): Promise<LapsedLease[]> => {
+  const from = new Date(after?.expiresAtMs ?? 0);
+  const afterKey = Buffer.from(after?.key ?? '', 'hex');
+  const rows = await sql.rows<LeaseRow & { found_at: Date }>(selectLapsed, [from, from, afterKey, limit]);
+  return rows.map((row) => ({
+    key: row.slot.toString('hex'),
+    taskId: row.task_id,
+    queueId: row.queue_id,
+    startedAtMs: row.started_at.getTime(),
+    foundAtMs: row.found_at.getTime(),
+    expiresAtMs: row.expires_at.getTime(),
+  }));
+};

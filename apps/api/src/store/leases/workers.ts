@@ -1,0 +1,180 @@
+import { Injectable } from '@nestjs/common';
+import type { UnhandledType } from '@spool/contracts';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { fromParked } from '../claim/lanes.js';
+import { fromFirstReady } from '../claim/ready-index.js';
+import { textOrNull } from '../sql/column-values.js';
+
+/** A worker that dequeues from a queue, with the types that it takes; undefined for all. */
+interface WorkerSeen {
+  readonly workerId: string;
+  readonly types?: TypesTaken;
+}
+
+interface TypesTaken {
+  readonly list: readonly (string | null)[];
+}
+
+/** A worker's last call on a queue. */
+interface WorkerCall extends WorkerSeen {
+  readonly queueId: number;
+}
+
+/** A worker that called in the last five minutes, or holds tasks, on some queues. */
+export interface WorkerRecord {
+  readonly workerId: string;
+  readonly queueIds: readonly number[];
+  readonly lastCallAtMs: number;
+  readonly leases: number;
+}
+
+/** A worker counts as seen for so long after its last call. */
+const seenWithin = 'INTERVAL 5 MINUTE';
+const upsertCalls = (count: number): string => `
+  INSERT INTO workers (worker_id, queue_id, types, last_call_at)
+  VALUES ${Array.from({ length: count }, () => '(?, ?, ?, NOW(3))').join(', ')}
+  ON DUPLICATE KEY UPDATE types = VALUES(types), last_call_at = NOW(3)`;
+const selectSeen = `
+  SELECT /* scan: leases have no index by worker, and one pass counts them all */
+    s.worker_id, GROUP_CONCAT(DISTINCT s.queue_id) AS queue_ids, MAX(s.called_at) AS last_call_at, SUM(s.leases) AS leases
+  FROM (
+    SELECT w.worker_id, w.queue_id, w.last_call_at AS called_at, 0 AS leases FROM workers w
+    WHERE w.last_call_at > NOW(3) - ${seenWithin} AND w.queue_id IN (?) AND w.worker_id > ?
+    UNION ALL
+    SELECT l.worker_id, l.queue_id, MAX(COALESCE(l.heard_at, l.started_at)), COUNT(*) FROM leases l
+    WHERE l.queue_id IN (?) AND l.worker_id > ? GROUP BY l.worker_id, l.queue_id) s
+  GROUP BY s.worker_id ORDER BY s.worker_id LIMIT ?`;
+const deleteUnseen = `DELETE FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY LIMIT ?`;
+
+/** Stores that workers called now. */
+const recordCalls = async (sql: Sql, calls: readonly WorkerCall[]): Promise<void> => {
+  if (calls.length === 0) return;
+  const rows = calls
+    .map(({ workerId, queueId, types }) => ({
+      bytes: Buffer.from(workerId, 'utf8'),
+      queueId,
+      types: types === undefined ? null : JSON.stringify(types.list),
+    }))
+    .sort((left, right) => left.bytes.compare(right.bytes) || left.queueId - right.queueId);
+  await sql.change(
+    upsertCalls(rows.length),
+    rows.flatMap(({ bytes, queueId, types }) => [bytes, queueId, types]),
+  );
+};
+
+/** Workers that called on these queues in the last five minutes or hold tasks of them, by name, from after one. */
+export const readWorkersSeen = async (
+  sql: Sql,
+  which: { readonly queueIds: readonly number[]; readonly after: string; readonly limit: number },
+): Promise<WorkerRecord[]> => {
+  if (which.queueIds.length === 0) return [];
+  const after = Buffer.from(which.after, 'utf8');
+  const rows = await sql.rows<{
+    worker_id: Buffer;
+    queue_ids: string;
+    last_call_at: Date;
+    leases: string | number;
+  }>(selectSeen, [which.queueIds, after, which.queueIds, after, which.limit]);
+  return rows.map((row) => ({
+    workerId: row.worker_id.toString('utf8'),
+    queueIds: row.queue_ids.split(',').map(Number),
+    lastCallAtMs: row.last_call_at.getTime(),
+    leases: Number(row.leases),
+  }));
+};
+
+/** Deletes workers not seen for a day; returns how many rows. */
+export const pruneWorkers = async (sql: Sql, limit: number): Promise<number> =>
+  (await sql.change(deleteUnseen, [limit])).affectedRows;
+
+/** The workers that dequeued on this replica, in memory until {@link flush}: a dequeue writes nothing for it. */
+@Injectable()
+export class WorkersSeen {
+  private readonly calls = new Map<string, WorkerCall>();
+
+  private lastFlush: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly database: Database) {}
+
+  /** Notes that workers dequeued from a queue. */
+  note(queueId: number, callers: readonly WorkerSeen[]): void {
+    for (const { workerId, types } of callers)
+      this.calls.set(`${queueId}:${workerId}`, {
+        workerId,
+        queueId,
+        ...(types === undefined ? {} : { types }),
+      });
+  }
+
+  /** Stores the noted calls. It resolves when those that an earlier flush took are stored too. */
+  flush(): Promise<void> {
+    const flushed = this.lastFlush.then(() => this.store());
+    this.lastFlush = flushed.catch(() => null);
+    return flushed;
+  }
+
+  private async store(): Promise<void> {
+    const calls = [...this.calls.values()];
+    this.calls.clear();
+    if (calls.length > 0) await this.database.write((sql) => recordCalls(sql, calls));
+  }
+}
+
+/** The types that the workers of a queue ask for: `all` if one takes every type, `none` if no worker was seen. */
+export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
+
+const mostWorkers = 2_000;
+const mostTasks = 2_000;
+
+/** The digest groups whole lists: a server may compare only the beginnings of texts. */
+const selectRequestedTypes = `
+  SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (
+    SELECT types FROM workers FORCE INDEX (workers_by_queue)
+    WHERE queue_id = ? AND last_call_at > NOW(3) - ${seenWithin} ORDER BY last_call_at LIMIT ?) w
+  GROUP BY SHA2(w.types, 256)`;
+const selectRunningTypes = `
+  SELECT DISTINCT t.type FROM (SELECT task_id FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?) l
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id`;
+const countReadyByType = `
+  SELECT r.type, COUNT(*) AS ready FROM (
+    (SELECT type ${fromFirstReady})
+    UNION ALL (SELECT type ${fromParked} LIMIT ?)) r
+  GROUP BY r.type`;
+
+/**
+ * The types that workers asked for in the last five minutes; `all` also if more workers called than are read. The types
+ * of tasks in progress count too, because a worker that is busy with a long task does not dequeue.
+ */
+export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<RequestedTypes> => {
+  const rows = await sql.rows<{ types: string | null; workers: number | string }>(selectRequestedTypes, [
+    queueId,
+    mostWorkers,
+  ]);
+  if (rows.length === 0) return 'none';
+  const workers = rows.reduce((sum, row) => sum + Number(row.workers), 0);
+  if (workers >= mostWorkers || rows.some(({ types }) => types === null)) return 'all';
+  // The contract checked the lists when the workers called.
+  const listed = rows.flatMap(({ types }) => JSON.parse(types ?? '[]') as (string | null)[]);
+  const running = await sql.rows<{ type: Buffer | null }>(selectRunningTypes, [queueId, mostTasks]);
+  return new Set([...listed, ...running.map(({ type }) => textOrNull(type))]);
+};
+
+/**
+ * The types of ready tasks that no worker of the queue asks for, the most frequent first, among the first 2,000 ready
+ * tasks and as many parked ones. Empty while one takes every type, and while no worker was seen.
+ */
+export const readUnhandledTypes = async (sql: Sql, queueId: number): Promise<UnhandledType[]> => {
+  const requested = await readRequestedTypes(sql, queueId);
+  if (requested === 'all' || requested === 'none') return [];
+  const rows = await sql.rows<{ type: Buffer | null; ready: number | string }>(countReadyByType, [
+    queueId,
+    mostTasks,
+    queueId,
+    mostTasks,
+  ]);
+  return rows
+    .map(({ type, ready }): UnhandledType => ({ type: textOrNull(type), ready: Number(ready) }))
+    .filter(({ type }) => !requested.has(type))
+    .sort((left, right) => right.ready - left.ready);
+};

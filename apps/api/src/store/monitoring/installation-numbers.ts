@@ -1,0 +1,252 @@
+import type { QueueLimits } from '@spool/contracts';
+import type { OpenBreaker } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { readBreakers } from '../claim/breakers.js';
+import { type CounterTotals, readCounters } from '../queues/counters.js';
+import { fromParked, readLanesWithFuture } from '../claim/lanes.js';
+import { readOldestReady } from './oldest-ready.js';
+import { readQueues } from '../queues/queues.js';
+import { fromFirstReady } from '../claim/ready-index.js';
+import { countLateSchedules } from '../schedules/schedules.js';
+import { readClock } from '../sql/clock.js';
+import { selectEach } from '../sql/statements.js';
+import { countHolds, type HoldCounts, noHolds } from '../threads/thread-holds.js';
+import { readUnhandledTypes } from '../leases/workers.js';
+
+/** The number of a queue's tasks in each phase, as metrics name them. */
+export interface PhaseCounts {
+  readonly ready: number;
+  readonly scheduled: number;
+  readonly backoff: number;
+  readonly waiting: number;
+  readonly in_progress: number;
+  readonly dead: number;
+  readonly completed: number;
+}
+
+/** The metrics of a queue. */
+export interface QueueNumbers {
+  readonly id: number;
+  readonly name: string;
+  readonly isPaused: boolean;
+  readonly limits: QueueLimits;
+  /** Null unless the queue has a breaker that is open. */
+  readonly openBreaker: OpenBreaker | null;
+  readonly tasks: PhaseCounts;
+  /** 0 while no task is ready. */
+  readonly oldestReadyAgeMs: number;
+  /** How long the longest-running task of a thread with waiting tasks has been IN_PROGRESS; 0 for none. */
+  readonly heldThreadMs: number;
+  readonly holds: HoldCounts;
+  /** Workers that dequeued in the last five minutes. */
+  readonly workers: number;
+  /** Ready tasks of types that none of these workers asks for. */
+  readonly unhandledTasks: number;
+}
+
+/** The metrics of the installation. */
+export interface InstallationNumbers {
+  readonly queues: readonly QueueNumbers[];
+  /** Schedules that are more than ten seconds late, up to a thousand. */
+  readonly lateSchedules: number;
+  /** The time in the name of the last migration. */
+  readonly schemaVersion: number;
+}
+
+/** The walk of a queue reads so many tasks before and after now, and workers; the second walk is for queues with more tasks on both sides. */
+const walkLimit = { first: 2_000, second: 20_000 } as const;
+const maxLeases = 1_000;
+/** A schedule is late this long after its time. */
+export const lateSeconds = 10;
+const mostLate = 1_000;
+
+const selectQueues = `
+  SELECT id, name, paused, had_limits OR JSON_CONTAINS_PATH(configuration, 'one', '$.limits.maxLive') AS is_limited
+  FROM queues ORDER BY id`;
+const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
+/** Walks the main lane of a queue from now in both directions, and its workers. */
+const walkQueue = (inLanes: string): string => `
+  SELECT ? AS queue_id,
+    (SELECT COUNT(*) FROM (SELECT 1 ${fromFirstReady}) r) AS ready,
+    (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(attempt > 0), 0)) FROM (
+      SELECT attempt FROM tasks FORCE INDEX (tasks_ready)
+      WHERE queue_id = ? AND ${inLanes} AND ready_at > NOW(3) LIMIT ?) f) AS future,
+    (SELECT COUNT(*) FROM (SELECT ready_at ${fromParked} LIMIT ?) p WHERE ready_at <= NOW(3)) AS parked,
+    (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
+      SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
+      WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
+/** Tokens grow: the oldest leases come first. */
+const selectHeldThreads = `
+  SELECT l.queue_id, TIMESTAMPDIFF(MICROSECOND, l.started_at, NOW(3)) DIV 1000 AS held_ms
+  FROM (SELECT slot, queue_id, started_at FROM leases FORCE INDEX (leases_by_token)
+    WHERE token > 0 ORDER BY token LIMIT ?) l
+  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = l.slot
+  WHERE t.size > 1`;
+
+type Amount = number | string;
+
+interface WalkRow {
+  queue_id: Amount;
+  ready: Amount;
+  parked: Amount;
+  future: string;
+  workers: string;
+}
+
+const atLeastZero = (count: number): number => Math.max(0, count);
+
+/** The result of a walk. */
+export interface EligibleWalk {
+  /** The limit of the walk: a side with so many tasks may have more. */
+  readonly limit: number;
+  readonly ready: number;
+  readonly future: number;
+  /** Of the future ones, those in backoff. */
+  readonly backoff: number;
+  readonly oldestReadyAgeMs: number;
+  readonly workers: number;
+  /** Of the workers, those that take every type. */
+  readonly workersOfAllTypes: number;
+}
+
+/** Walks the eligible tasks and the workers of queues, up to a limit. */
+export const walkEligible = async (
+  sql: Sql,
+  queueIds: readonly number[],
+  limit: number,
+): Promise<Map<number, EligibleWalk>> => {
+  if (queueIds.length === 0) return new Map();
+  const rows = await selectEach<WalkRow>(
+    sql,
+    walkQueue(await readLanesWithFuture(sql)),
+    queueIds.map((id) => [id, id, limit, id, limit, id, limit, id, limit]),
+  );
+  const readyOf = ({ ready, parked }: WalkRow): number => Number(ready) + Number(parked);
+  const withReady = rows.filter((row) => readyOf(row) > 0).map((row) => Number(row.queue_id));
+  const [oldestMs, nowMs] = await Promise.all([readOldestReady(sql, withReady), readClock(sql)]);
+  return new Map(
+    rows.map((row) => {
+      const id = Number(row.queue_id);
+      const [future = 0, backoff = 0] = row.future.split(':').map(Number);
+      const [workers = 0, workersOfAllTypes = 0] = row.workers.split(':').map(Number);
+      const oldestReadyAgeMs = atLeastZero(nowMs - (oldestMs.get(id) ?? nowMs));
+      return [
+        id,
+        { limit, future, backoff, ready: readyOf(row), oldestReadyAgeMs, workers, workersOfAllTypes },
+      ];
+    }),
+  );
+};
+
+/** Walks queues, and those a second time that have more tasks on both sides than the first walk reads. */
+const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, EligibleWalk>> => {
+  const found = await walkEligible(sql, queueIds, walkLimit.first);
+  const large = queueIds.filter((id) => {
+    const { ready = 0, future = 0 } = found.get(id) ?? {};
+    return Math.min(ready, future) >= walkLimit.first;
+  });
+  for (const [id, eligible] of await walkEligible(sql, large, walkLimit.second)) found.set(id, eligible);
+  return found;
+};
+
+/**
+ * The phases of a queue's tasks: its counters, divided by the result of a walk. When the walk read one side completely,
+ * the rest is on the other side, else the rest is not due. Tasks that are not due are divided like those of the walk.
+ */
+export const phasesOf = (
+  counters: CounterTotals,
+  walk: Pick<EligibleWalk, 'limit' | 'ready' | 'future' | 'backoff'>,
+): PhaseCounts => {
+  const eligible = atLeastZero(counters.live - counters.inProgress - counters.waiting);
+  const isFutureWhole = walk.future < walk.limit;
+  const ready = isFutureWhole ? atLeastZero(eligible - walk.future) : Math.min(eligible, walk.ready);
+  const notDue = eligible - ready;
+  const backoff = walk.future === 0 ? 0 : Math.round((notDue * walk.backoff) / walk.future);
+  return {
+    ready,
+    scheduled: notDue - backoff,
+    backoff,
+    waiting: atLeastZero(counters.waiting),
+    in_progress: atLeastZero(counters.inProgress),
+    dead: atLeastZero(counters.dead),
+    completed: atLeastZero(counters.completed),
+  };
+};
+
+const noCounters: CounterTotals = { live: 0, inProgress: 0, waiting: 0, dead: 0, completed: 0 };
+const emptyWalk: EligibleWalk = {
+  limit: walkLimit.first,
+  ready: 0,
+  future: 0,
+  backoff: 0,
+  oldestReadyAgeMs: 0,
+  workers: 0,
+  workersOfAllTypes: 0,
+};
+
+/** How long the longest-running task of a thread with waiting tasks has run, by queue; among the oldest leases. */
+const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
+  const rows = await sql.rows<{ queue_id: number; held_ms: Amount }>(selectHeldThreads, [leases]);
+  const longest = new Map<number, number>();
+  for (const { queue_id: id, held_ms: heldMs } of rows)
+    longest.set(id, Math.max(longest.get(id) ?? 0, Number(heldMs)));
+  return longest;
+};
+
+/** The ready tasks of types that no worker asks for, by queue. Queues with a worker for every type are not read. */
+const countUnhandled = async (
+  sql: Sql,
+  eligible: ReadonlyMap<number, EligibleWalk>,
+): Promise<Map<number, number>> => {
+  const counts = new Map<number, number>();
+  for (const [id, { ready, workers, workersOfAllTypes }] of eligible) {
+    if (ready === 0 || workers === 0 || workersOfAllTypes > 0) continue;
+    const types = await readUnhandledTypes(sql, id);
+    counts.set(
+      id,
+      types.reduce((sum, one) => sum + one.ready, 0),
+    );
+  }
+  return counts;
+};
+
+/** Reads the metrics of the installation. Each statement reads a bounded number of rows a queue. */
+export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
+  const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
+    selectQueues,
+  );
+  const limited = await readQueues(
+    sql,
+    queues.filter((row) => Number(row.is_limited) === 1).map(({ id }) => id),
+  );
+  const breakers = await readBreakers(sql, [...limited.values()]);
+  const ids = queues.map(({ id }) => id);
+  const counters = await readCounters(sql, ids);
+  const eligible = await walkTwice(sql, ids);
+  const held = await readHeldThreads(sql);
+  const holds = await countHolds(sql);
+  const unhandled = await countUnhandled(sql, eligible);
+  const lateSchedules = await countLateSchedules(sql, lateSeconds, mostLate);
+  const [schema] = await sql.rows<{ version: Amount }>(selectSchemaVersion);
+  return {
+    lateSchedules,
+    schemaVersion: Number(schema?.version ?? 0),
+    queues: queues.map(({ id, name, paused }) => {
+      const walk = eligible.get(id) ?? emptyWalk;
+      const breaker = breakers.get(id)?.breaker;
+      return {
+        id,
+        name,
+        isPaused: paused === 1,
+        limits: limited.get(id)?.configuration.limits ?? {},
+        openBreaker: breaker?.state === 'open' ? breaker : null,
+        tasks: phasesOf(counters.get(id) ?? noCounters, walk),
+        oldestReadyAgeMs: walk.oldestReadyAgeMs,
+        heldThreadMs: held.get(id) ?? 0,
+        holds: holds.get(id) ?? noHolds,
+        workers: walk.workers,
+        unhandledTasks: unhandled.get(id) ?? 0,
+      };
+    }),
+  };
+};

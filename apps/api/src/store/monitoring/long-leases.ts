@@ -1,0 +1,91 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { textOrNull } from '../sql/column-values.js';
+
+/** A lease that lasts longer than is normal for its queue, or whose worker is silent. */
+export interface LeaseFacts {
+  readonly queueId: number;
+  readonly taskId: string;
+  readonly workerId: string;
+  readonly startedAtMs: number;
+  readonly expiresAtMs: number;
+  /** When its worker last extended it, or took it. */
+  readonly heardAtMs: number;
+  /** Whether that is longer ago than its queue's bound, and than half of the time that the worker asked for. */
+  readonly isSilent: boolean;
+  /** Null for a task without a thread. */
+  readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
+}
+
+/** The bounds beyond which a lease of a queue is too long, or its worker silent. */
+export interface LeaseBounds {
+  readonly heldMs: number;
+  readonly silentMs: number;
+}
+
+/** The most rows that are read: oldest leases, and long ones. */
+export const mostLeases = { oldest: 20_000, long: 1_000 } as const;
+
+/** A dequeue or a keepalive can ask for more time than the timeout of the queue. */
+const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
+/** Tokens grow, so the oldest leases come first. Queues with the same bounds share a part of the condition. */
+const selectLongLeases = (partCount: number): string => `
+  SELECT /* scan: the oldest leases: a lease has no index by the queue whose bound it may exceed */
+    l.queue_id, l.task_id, l.worker_id, l.started_at, l.expires_at, l.heard_at, ${isPastHalf} AS is_past_half,
+    t.thread_id, t.scope_queue_id, t.size
+  FROM (SELECT slot, queue_id, task_id, worker_id, started_at, COALESCE(heard_at, started_at) AS heard_at, expires_at
+    FROM leases FORCE INDEX (leases_by_token) WHERE token > 0 ORDER BY token LIMIT ${mostLeases.oldest}) l
+  LEFT JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = l.slot
+  WHERE ${Array.from({ length: partCount }, () => `(l.queue_id IN (?) AND (l.started_at < ? OR l.heard_at < ? AND ${isPastHalf}))`).join(' OR ')}
+  LIMIT ?`;
+
+interface LeaseRow {
+  readonly queue_id: number;
+  readonly task_id: string;
+  readonly worker_id: Buffer;
+  readonly started_at: Date;
+  readonly expires_at: Date;
+  readonly heard_at: Date;
+  readonly is_past_half: number | string;
+  readonly thread_id: Buffer | null;
+  readonly scope_queue_id: number | null;
+  readonly size: number | null;
+}
+
+const leaseOf = (row: LeaseRow, silentBeforeMs: number): LeaseFacts => ({
+  queueId: row.queue_id,
+  taskId: row.task_id,
+  workerId: row.worker_id.toString('utf8'),
+  startedAtMs: row.started_at.getTime(),
+  expiresAtMs: row.expires_at.getTime(),
+  heardAtMs: row.heard_at.getTime(),
+  isSilent: Number(row.is_past_half) === 1 && row.heard_at.getTime() < silentBeforeMs,
+  thread:
+    row.thread_id === null
+      ? null
+      : {
+          id: textOrNull(row.thread_id) ?? '',
+          scopeQueueId: row.scope_queue_id ?? 0,
+          waiting: Math.max(0, (row.size ?? 1) - 1),
+        },
+});
+
+/** The leases that exceed the bounds of their queues, among the 20,000 oldest; at most 1,000. */
+export const readLongLeases = async (
+  sql: Sql,
+  queues: readonly { readonly id: number; readonly bounds: LeaseBounds }[],
+  nowMs: number,
+): Promise<LeaseFacts[]> => {
+  const alike = groupBy(queues, ({ bounds: { heldMs, silentMs } }) => `${heldMs} ${silentMs}`);
+  const parts = [...alike.values()].flatMap((some) => {
+    const [first] = some;
+    if (first === undefined) return [];
+    const { heldMs, silentMs } = first.bounds;
+    return [[some.map(({ id }) => id), new Date(nowMs - heldMs), new Date(nowMs - silentMs)] as const];
+  });
+  if (parts.length === 0) return [];
+  const parameters = [...parts.flat(), mostLeases.long];
+  const rows = await sql.rows<LeaseRow>(selectLongLeases(parts.length), parameters);
+  const silentMs = new Map(queues.map(({ id, bounds }) => [id, bounds.silentMs]));
+  return rows.map((row) => leaseOf(row, nowMs - (silentMs.get(row.queue_id) ?? 0)));
+};

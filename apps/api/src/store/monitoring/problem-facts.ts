@@ -1,0 +1,379 @@
+import type { QueuePush } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { OpenTransaction } from '../../database/server/open-transactions.js';
+import { type AttemptSummary, type ListedError, noAttempts } from '../../shared/attempt-summary.js';
+import { dayMs, hourMs } from '../../shared/time.js';
+import { type ChannelFailure, readChannelFailures } from '../alerts/alert-channels.js';
+import { type BlockedJoin, readBlockedJoins } from '../joins/blocked-joins.js';
+import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
+import { readDeadErrors } from '../dead-tasks/dead-tasks.js';
+import { readSketches, type Sketches } from './duration-sketches.js';
+import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from '../dead-tasks/error-groups.js';
+import { type FailingWork, readFailingWork } from './failing-tasks.js';
+import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
+import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
+import type { WaitingWalk } from './overdue-members.js';
+import { type PausedOperation, readPausedOperations } from '../operations/paused-operations.js';
+import { type PushRefusal, readRefusals } from '../push/push-targets.js';
+import { type Expiries, type Filling, readExpiries, readFillings } from './queue-losses.js';
+import {
+  emptyHistogram,
+  type Histogram,
+  quantileOf,
+  type StatisticsWidth,
+  statisticsWidths,
+} from './queue-stats.js';
+import { type LostCommits, readLostCommits } from '../failover/primary-server.js';
+import { listQueues, pausedSinceMs, type QueueRecord } from '../queues/queues.js';
+import { readRecentAttempts } from './recent-attempts.js';
+import { type LateSchedule, readLateSchedules } from '../schedules/schedules.js';
+import { readSlowQueues, type SlowQueue } from '../claim/slow-queues.js';
+import { readClock } from '../sql/clock.js';
+import { readStalledThreads, type StalledThread } from './stalled-threads.js';
+import { type ReadySuspect, readWaitingSuspects } from './waiting-suspects.js';
+import { readWorkerFacts, type WorkerFacts } from '../leases/worker-attempts.js';
+
+/** A stored schedule whose specs a new schedule could not have. */
+export interface InvalidSchedule {
+  readonly name: string;
+  readonly queueId: number;
+  readonly updatedAtMs: number;
+  readonly reason: string;
+}
+
+/** The recent flow of a queue's tasks. */
+export interface QueueFlow {
+  readonly enqueued: number;
+  /** Completed and died. */
+  readonly finished: number;
+  readonly died: number;
+  /** Null when no task was dequeued. */
+  readonly waitP95Ms: number | null;
+}
+
+/** The facts about a queue from which its problems follow. */
+export interface QueueFacts extends Pick<
+  QueueNumbers,
+  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'unhandledTasks' | 'openBreaker'
+> {
+  readonly ageMs: number;
+  /** Null while it is not paused. */
+  readonly pausedSinceMs: number | null;
+  readonly pauseReason: string | null;
+  /** Set while a replica refuses the address that it pushes to. */
+  readonly pushRefusal?: PushRefusal | undefined;
+  readonly flow: QueueFlow;
+  /** The 95th percentile of its runs; null for too few. */
+  readonly runP95Ms: number | null;
+  readonly bounds: LeaseBounds;
+  /** Dead tasks of error groups that no operator has resolved. */
+  readonly deadToLookAt: number;
+  readonly oldestDeadAtMs: number | null;
+  readonly newestDeadAtMs: number | null;
+  readonly newestDeadError: ListedError | null;
+  readonly attempts: AttemptSummary;
+  /** Set while attempts of the queue fail. */
+  readonly workerAttempts?: readonly WorkerFacts[] | undefined;
+  readonly expiries?: Expiries | undefined;
+  readonly filling?: Filling | undefined;
+}
+
+/** An error group in which a task died lately, with its deaths by hour, oldest first. */
+export interface ErrorFacts {
+  readonly group: ErrorGroupRecord;
+  readonly deathsPerHour: readonly number[];
+}
+
+/** The facts from which the problems of the installation follow. */
+export interface ProblemFacts {
+  readonly nowMs: number;
+  readonly queues: readonly QueueFacts[];
+  readonly leases: readonly LeaseFacts[];
+  readonly retries: readonly BlockingRetry[];
+  readonly stalls: readonly StalledThread[];
+  /** By queue id, for the queues that have a task which has failed. */
+  readonly failing: ReadonlyMap<number, FailingWork>;
+  /** By queue id, in the order of the queue. */
+  readonly waitingSuspects: ReadonlyMap<number, readonly ReadySuspect[]>;
+  readonly errors: readonly ErrorFacts[];
+  readonly lateSchedules: readonly LateSchedule[];
+  readonly invalidSchedules: readonly InvalidSchedule[];
+  readonly operations: readonly PausedOperation[];
+  readonly channelFailures: readonly ChannelFailure[];
+  readonly blockedJoins: readonly BlockedJoin[];
+  readonly slowQueues: readonly SlowQueue[];
+  readonly lostCommits: LostCommits | null;
+  /** It is looked for only while a queue is slow. */
+  readonly oldestTransaction: OpenTransaction | null;
+  /** Whether the read covered every lease, waiting task, late schedule and active error group. */
+  readonly isComplete: boolean;
+}
+
+/** The most rows that are read: active error groups, late schedules. */
+const most = { groupHours: 2_000, lateSchedules: 1_000 } as const;
+const flowMs = 600_000;
+const runsMs = dayMs;
+const fewestRuns = 20;
+const sparkHours = 24;
+
+type Amount = number | string;
+
+const sums = (kind: 'wait' | 'run'): string =>
+  emptyHistogram()
+    .map((_, bucket) => `SUM(${kind}_${bucket}) AS ${kind}_${bucket}`)
+    .join(', ');
+const ofQueues = `FROM statistics FORCE INDEX (PRIMARY)
+  WHERE queue_id IN (?) AND width_s = ? AND bucket_at >= ? AND bucket_at < ? GROUP BY queue_id`;
+const selectFlow = `
+  SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
+    SUM(died) AS died, SUM(failed) AS failed, ${sums('wait')} ${ofQueues}`;
+const selectRuns = `SELECT /* scan: every bucket of a day */ queue_id, ${sums('run')} ${ofQueues}`;
+/** One SELECT a queue: the servers start at an end of an index only where the queue is a constant. */
+const selectDead = (queueCount: number): string =>
+  Array.from(
+    { length: queueCount },
+    () => `
+  SELECT ? AS queue_id,
+    (SELECT COALESCE(SUM(IF(resolved_at >= last_seen_at, dead, 0)), 0) FROM (
+      SELECT dead, resolved_at, last_seen_at FROM error_groups FORCE INDEX (error_groups_by_queue)
+      WHERE queue_id = ? AND dead > 0 ORDER BY dead DESC LIMIT 200) g) AS resolved,
+    (SELECT died_at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+      WHERE queue_id = ? ORDER BY died_at, id LIMIT 1) AS oldest_at,
+    (SELECT died_at FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+      WHERE queue_id = ? ORDER BY died_at DESC, id DESC LIMIT 1) AS newest_at,
+    (SELECT id FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+      WHERE queue_id = ? ORDER BY died_at DESC, id DESC LIMIT 1) AS newest_id`,
+  ).join(' UNION ALL');
+interface HistogramRow {
+  readonly queue_id: number;
+  readonly [column: string]: Amount;
+}
+
+const histogramOf = (row: HistogramRow, kind: 'wait' | 'run'): Histogram =>
+  emptyHistogram().map((_, bucket) => Number(row[`${kind}_${bucket}`]));
+
+interface Period {
+  readonly width: StatisticsWidth;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+interface Sums {
+  readonly row: HistogramRow;
+  readonly sketches: Sketches | undefined;
+}
+
+const readSums = async (
+  sql: Sql,
+  statement: string,
+  queueIds: readonly number[],
+  { width, fromMs, toMs }: Period,
+): Promise<Map<number, Sums>> => {
+  if (queueIds.length === 0) return new Map();
+  const parameters = [queueIds, statisticsWidths[width], new Date(fromMs), new Date(toMs)];
+  const rows = await sql.rows<HistogramRow>(statement, parameters);
+  const selection = { queueIds, widthSeconds: statisticsWidths[width], fromMs, toMs };
+  const sketches = await readSketches(sql, selection, 'queue');
+  return new Map(rows.map((row) => [row.queue_id, { row, sketches: sketches.get(row.queue_id) }]));
+};
+
+/** The 95th percentile of a queue's runs over the last day, by queue id; null for fewer than twenty runs. */
+export const readRunP95 = async (
+  sql: Sql,
+  queueIds: readonly number[],
+): Promise<Map<number, number | null>> => {
+  const nowMs = await readClock(sql);
+  const period = { width: 'coarse', fromMs: nowMs - runsMs, toMs: nowMs + 1 } as const;
+  const rows = await readSums(sql, selectRuns, queueIds, period);
+  return new Map(
+    queueIds.map((id) => {
+      const { row, sketches } = rows.get(id) ?? {};
+      const runs = row === undefined ? emptyHistogram() : histogramOf(row, 'run');
+      const count = runs.reduce((sum, one) => sum + one, 0);
+      return [id, count < fewestRuns ? null : quantileOf(runs, 0.95, sketches?.run)];
+    }),
+  );
+};
+
+const flowOf = ({ row, sketches }: Partial<Sums> = {}): QueueFlow => ({
+  enqueued: Number(row?.['enqueued'] ?? 0),
+  finished: Number(row?.['finished'] ?? 0),
+  died: Number(row?.['died'] ?? 0),
+  waitP95Ms: row === undefined ? null : quantileOf(histogramOf(row, 'wait'), 0.95, sketches?.wait),
+});
+
+interface DeadRow {
+  readonly queue_id: Amount;
+  readonly resolved: Amount;
+  readonly oldest_at: Date | null;
+  readonly newest_at: Date | null;
+  readonly newest_id: Amount | null;
+}
+
+const queuesAtOnce = 100;
+
+const readDead = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, DeadRow>> => {
+  const found = new Map<number, DeadRow>();
+  for (let from = 0; from < queueIds.length; from += queuesAtOnce) {
+    const some = queueIds.slice(from, from + queuesAtOnce);
+    const rows = await sql.rows<DeadRow>(
+      selectDead(some.length),
+      some.flatMap((id) => [id, id, id, id, id]),
+    );
+    for (const row of rows) found.set(Number(row.queue_id), row);
+  }
+  return found;
+};
+
+const readErrors = async (sql: Sql, nowMs: number): Promise<ErrorFacts[]> => {
+  const firstHourMs = Math.floor(nowMs / hourMs) * hourMs - (sparkHours - 1) * hourMs;
+  const groups = await readActiveErrorGroups(sql, firstHourMs, most.groupHours);
+  const hours = await readGroupHours(
+    sql,
+    groups.map(({ group }) => group),
+    firstHourMs,
+  );
+  return groups.map((group) => ({
+    group,
+    deathsPerHour: Array.from(
+      { length: sparkHours },
+      (_, index) => hours.get(group.group)?.get(firstHourMs + index * hourMs) ?? 0,
+    ),
+  }));
+};
+
+/** The inputs of a read of facts for each queue: its usual run, and the bounds of its leases. */
+export interface Expectations {
+  readonly runP95Ms: ReadonlyMap<number, number | null>;
+  readonly boundsOf: (
+    runP95Ms: number | null,
+    keepaliveTimeoutMs: number,
+    push: QueuePush | null,
+  ) => LeaseBounds;
+}
+
+const isWithinBounds = (
+  facts: Pick<ProblemFacts, 'queues' | 'leases' | 'errors' | 'lateSchedules'>,
+): boolean =>
+  facts.queues.reduce((sum, { tasks }) => sum + tasks.in_progress, 0) <= mostLeases.oldest &&
+  facts.leases.length < mostLeases.long &&
+  facts.errors.length < most.groupHours &&
+  facts.lateSchedules.length < most.lateSchedules;
+
+const readQueueFacts = async (
+  sql: Sql,
+  records: ReadonlyMap<number, QueueRecord>,
+  expected: Expectations,
+  nowMs: number,
+): Promise<QueueFacts[]> => {
+  const { queues: numbers } = await readInstallationNumbers(sql);
+  const ids = numbers.map(({ id }) => id);
+  const flows = await readSums(sql, selectFlow, ids, {
+    width: 'fine',
+    fromMs: nowMs - flowMs,
+    toMs: nowMs + 1,
+  });
+  const dead = await readDead(
+    sql,
+    numbers.filter(({ tasks }) => tasks.dead > 0).map(({ id }) => id),
+  );
+  const deadErrors = await readDeadErrors(
+    sql,
+    [...dead.values()].flatMap(({ newest_id: id }) => (id === null ? [] : String(id))),
+  );
+  const attempts = await readRecentAttempts(sql, ids);
+  const refusals = await readRefusals(sql, [...records.values()]);
+  const failingIds = ids.filter((id) => Number(flows.get(id)?.row['failed'] ?? 0) > 0);
+  const workerAttempts = await readWorkerFacts(sql, failingIds);
+  const expiries = await readExpiries(sql, ids, nowMs);
+  const fillings = await readFillings(sql, numbers, nowMs);
+  return numbers.flatMap((queue): QueueFacts[] => {
+    const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
+    const record = records.get(id);
+    if (record === undefined) return [];
+    const runP95Ms = expected.runP95Ms.get(id) ?? null;
+    return [
+      {
+        id,
+        name,
+        tasks,
+        oldestReadyAgeMs,
+        workers,
+        unhandledTasks: queue.unhandledTasks,
+        holds: queue.holds,
+        runP95Ms,
+        ageMs: Math.max(0, nowMs - record.createdAtMs),
+        pausedSinceMs: pausedSinceMs(record),
+        pauseReason: record.pauseReason,
+        pushRefusal: refusals.get(id),
+        openBreaker: queue.openBreaker,
+        flow: flowOf(flows.get(id)),
+        bounds: expected.boundsOf(
+          runP95Ms,
+          record.configuration.keepaliveTimeoutMs,
+          record.configuration.push,
+        ),
+        deadToLookAt: Math.max(0, tasks.dead - Number(dead.get(id)?.resolved ?? 0)),
+        oldestDeadAtMs: dead.get(id)?.oldest_at?.getTime() ?? null,
+        newestDeadAtMs: dead.get(id)?.newest_at?.getTime() ?? null,
+        newestDeadError: deadErrors.get(String(dead.get(id)?.newest_id)) ?? null,
+        attempts: attempts.get(id) ?? noAttempts,
+        workerAttempts: workerAttempts.get(id),
+        expiries: expiries.get(id),
+        filling: fillings.get(id),
+      },
+    ];
+  });
+};
+
+/** Reads the facts. Each statement reads a bounded number of rows, however many tasks there are. */
+export const readProblemFacts = async (
+  sql: Sql,
+  expected: Expectations,
+  walk: WaitingWalk,
+): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
+  const nowMs = await readClock(sql);
+  const records = new Map((await listQueues(sql)).map((queue) => [queue.id, queue]));
+  const queues = await readQueueFacts(sql, records, expected, nowMs);
+  const leases = await readLongLeases(
+    sql,
+    queues.filter(({ tasks }) => tasks.in_progress > 0),
+    nowMs,
+  );
+  const blocking = queues.filter(
+    ({ id, tasks }) => tasks.backoff > 0 && records.get(id)?.configuration.retryOrder === 'block',
+  );
+  const retries = await readBlockingRetries(
+    sql,
+    blocking.map(({ id }) => id),
+  );
+  const stalls = await readStalledThreads(sql, { queues, leases, retries, nowMs }, walk);
+  const failing = await readFailingWork(sql, queues, nowMs);
+  const waitingSuspects = await readWaitingSuspects(
+    sql,
+    queues.filter(({ tasks }) => tasks.ready > 0).map(({ id }) => id),
+  );
+  const errors = await readErrors(sql, nowMs);
+  const lateSchedules = await readLateSchedules(sql, lateSeconds, most.lateSchedules);
+  const channelFailures = await readChannelFailures(sql);
+  const operations = await readPausedOperations(sql);
+  const blockedJoins = await readBlockedJoins(sql);
+  const slowQueues = await readSlowQueues(sql);
+  const facts = {
+    nowMs,
+    queues,
+    leases,
+    retries,
+    stalls,
+    failing,
+    waitingSuspects,
+    errors,
+    lateSchedules,
+    operations,
+    channelFailures,
+    blockedJoins,
+    slowQueues,
+    lostCommits: await readLostCommits(sql),
+  };
+  return { ...facts, isComplete: isWithinBounds(facts) && walk.isWhole };
+};

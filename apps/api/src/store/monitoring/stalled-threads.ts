@@ -1,0 +1,221 @@
+/** The threads in which due tasks have waited for long, and what they wait for. */
+import { longWaitMs } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
+import type { BlockingRetry } from './blocking-retries.js';
+import type { QueueNumbers } from './installation-numbers.js';
+import type { LeaseFacts } from './long-leases.js';
+import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
+import { fromFirstReady, inMainLane } from '../claim/ready-index.js';
+import { keyValues } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
+import { threadKeyOf } from '../threads/threads.js';
+
+/** The hold of a thread, or else its current member. */
+export interface Blocker {
+  /** 0 for a hold that is listed under no queue. */
+  readonly queueId: number;
+  /** Null where the caller may not see its queue. */
+  readonly named: { readonly queue: string; readonly taskId: string } | null;
+  readonly state:
+    | 'held'
+    | 'running'
+    | 'running-long'
+    | 'paused'
+    | 'open-breaker'
+    | 'not-due'
+    | 'no-workers'
+    | 'ready';
+  /** The start of the hold or the run, or else the time at which the member is due. */
+  readonly atMs: number;
+}
+
+/** The tasks of one queue that wait in a thread. `taskId` and `dueAtMs` are those of the longest wait. */
+export interface StalledThread {
+  readonly queueId: number;
+  readonly thread: { readonly id: string; readonly scopeQueueId: number };
+  readonly taskId: string;
+  /** Not before its enqueue. */
+  readonly dueAtMs: number;
+  readonly waiting: number;
+  readonly blocker: Blocker;
+}
+
+type Queue = Pick<QueueNumbers, 'id' | 'name' | 'tasks' | 'workers' | 'openBreaker' | 'oldestReadyAgeMs'> & {
+  readonly pausedSinceMs: number | null;
+};
+
+interface Known {
+  readonly queues: readonly Queue[];
+  readonly leases: readonly LeaseFacts[];
+  readonly retries: readonly BlockingRetry[];
+  readonly nowMs: number;
+}
+
+/** The most that is read: waiting tasks per queue, threads of each kind of suspect, and members of a suspect. */
+const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
+/** Queues with more waiting tasks than one read covers share this sample. The walk finds their other stalls. */
+const crowdedSample = 3_000;
+const keysAtOnce = 1_000;
+
+const selectWaiting = `(
+  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns} FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND ${inMainLane} AND ready_at IS NULL LIMIT ?) w
+  WHERE thread_key IS NOT NULL AND since < ?)`;
+const selectMembers = `(
+  SELECT id, queue_id, thread_key, since FROM (SELECT ${memberColumns}, ready_at FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? AND scheduled_at < ? ORDER BY scheduled_at, id LIMIT ${most.members}) m
+  WHERE ready_at IS NULL AND since < ?)`;
+const selectReadyThreads = `(
+  SELECT t.thread_key FROM (SELECT thread_key ${fromFirstReady}) h
+  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.suspects})`;
+const selectOldestHolds = `
+  SELECT thread_key FROM thread_holds FORCE INDEX (thread_holds_by_age) WHERE held_at < ? ORDER BY held_at LIMIT ${most.suspects}`;
+const selectFronts = `
+  SELECT t.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, f.queue_id, f.ready_at,
+    l.task_id AS running_id, l.started_at, h.queue_id AS hold_queue_id, h.held_at
+  FROM threads t FORCE INDEX (PRIMARY)
+  LEFT JOIN tasks f FORCE INDEX (PRIMARY) ON f.id = t.front_task_id
+  LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = t.thread_key
+  LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
+  WHERE t.thread_key IN (?)`;
+
+interface KeyRow {
+  readonly thread_key: Buffer;
+}
+
+interface FrontRow extends KeyRow {
+  readonly thread_id: Buffer;
+  readonly scope_queue_id: number;
+  readonly front_task_id: string;
+  readonly queue_id: number | null;
+  readonly ready_at: Date | null;
+  readonly running_id: string | null;
+  readonly started_at: Date | null;
+  readonly hold_queue_id: number | null;
+  readonly held_at: Date | null;
+}
+
+const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
+
+/** Threads that are known to stand still. They lead to stalled tasks long before the walk over a large queue does. */
+const readSuspects = async (
+  sql: Sql,
+  { queues, leases, retries }: Known,
+  before: Date,
+): Promise<Set<string>> => {
+  const ready = await selectEach<KeyRow>(
+    sql,
+    selectReadyThreads,
+    queues
+      .filter(({ oldestReadyAgeMs }) => oldestReadyAgeMs > longWaitMs)
+      .map(({ id }) => [id, most.waiting]),
+  );
+  const held = await sql.rows<KeyRow>(selectOldestHolds, [before]);
+  const blocked = [leases, retries].flatMap((some: readonly Pick<LeaseFacts, 'thread'>[]) =>
+    some
+      .flatMap(({ thread }) =>
+        thread === null || thread.waiting === 0 ? [] : threadKeyOf(thread.scopeQueueId, thread.id),
+      )
+      .slice(0, most.suspects),
+  );
+  return new Set([...[...ready, ...held].map(keyOf), ...blocked]);
+};
+
+const isCrowded = ({ tasks }: Queue): boolean => tasks.waiting + tasks.in_progress > most.waiting;
+
+/** The members that are not eligible and have been due for long, the earliest first. Running ones are among them. */
+const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
+  const before = new Date(known.nowMs - longWaitMs);
+  const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
+  const crowded = waiting.filter(isCrowded);
+  const share = Math.min(most.waiting, Math.ceil(crowdedSample / crowded.length));
+  const first = await selectEach<MemberRow>(
+    sql,
+    selectWaiting,
+    waiting.map((queue) => [queue.id, isCrowded(queue) ? share : most.waiting, before]),
+  );
+  const walked = await walk.next(
+    sql,
+    crowded.map(({ id }) => id),
+    before,
+  );
+  const suspects = crowded.length > 0 ? await readSuspects(sql, known, before) : [];
+  const further = await selectEach<MemberRow>(
+    sql,
+    selectMembers,
+    keyValues(suspects).map((key) => [key, before, before]),
+  );
+  return [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()].sort(
+    (left, right) => left.since.getTime() - right.since.getTime(),
+  );
+};
+
+const stateOfHead = (queue: Queue, readyAtMs: number, nowMs: number): Blocker['state'] => {
+  if (queue.pausedSinceMs !== null) return 'paused';
+  if (queue.openBreaker !== null) return 'open-breaker';
+  if (readyAtMs > nowMs) return 'not-due';
+  return queue.workers === 0 && queue.tasks.in_progress === 0 ? 'no-workers' : 'ready';
+};
+
+interface Lookups {
+  readonly queues: ReadonlyMap<number, Queue>;
+  readonly longTaskIds: ReadonlySet<string>;
+  readonly nowMs: number;
+}
+
+const blockerOf = (row: FrontRow, { queues, longTaskIds, nowMs }: Lookups): Blocker | null => {
+  const queueId = row.hold_queue_id ?? row.queue_id ?? 0;
+  const queue = queues.get(queueId);
+  const taskId = row.front_task_id;
+  const where =
+    queue === undefined ? { queueId: 0, named: null } : { queueId, named: { queue: queue.name, taskId } };
+  if (row.held_at !== null) return { ...where, state: 'held', atMs: row.held_at.getTime() };
+  if (row.started_at !== null)
+    return {
+      ...where,
+      state: longTaskIds.has(taskId) ? 'running-long' : 'running',
+      atMs: row.started_at.getTime(),
+    };
+  if (queue === undefined || row.ready_at === null) return null;
+  const atMs = row.ready_at.getTime();
+  return { ...where, state: stateOfHead(queue, atMs, nowMs), atMs };
+};
+
+/** The tasks of the longest stalls of each cause, so that many stalls of a harmless cause displace no other. */
+const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
+  const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
+  const alike = groupBy(sorted, ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`);
+  return [...alike.values()].flatMap((some) => some.slice(0, most.suspects).map(({ taskId }) => taskId));
+};
+
+/** Queues without waiting tasks cost no statement. */
+export const readStalledThreads = async (
+  sql: Sql,
+  known: Known,
+  walk: WaitingWalk,
+): Promise<StalledThread[]> => {
+  const members = groupBy(await readOverdue(sql, known, walk), keyOf);
+  const fronts: FrontRow[] = [];
+  for (const keys of batchesWithin(members.keys(), keysAtOnce, () => 1))
+    fronts.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(keys)])));
+  const lookups = {
+    queues: indexBy(known.queues, ({ id }) => id),
+    longTaskIds: new Set(known.leases.map(({ taskId }) => taskId)),
+    nowMs: known.nowMs,
+  };
+  const stalls = fronts.flatMap((row) => {
+    const blocker = blockerOf(row, lookups);
+    const currentId = row.held_at === null ? row.front_task_id : row.running_id;
+    const waiting = (members.get(keyOf(row)) ?? []).filter(({ id }) => id !== currentId);
+    const thread = { id: row.thread_id.toString('utf8'), scopeQueueId: row.scope_queue_id };
+    return [...groupBy(waiting, (member) => member.queue_id)].flatMap(([queueId, ofQueue]) => {
+      const [first] = ofQueue;
+      if (first === undefined || blocker === null) return [];
+      const dueAtMs = first.since.getTime();
+      return { queueId, thread, taskId: first.id, dueAtMs, waiting: ofQueue.length, blocker };
+    });
+  });
+  walk.watch(longestOfEachCause(stalls));
+  return stalls;
+};

@@ -1,0 +1,140 @@
+/** The ready suspects that workers have no room for (R33). These reads are for operators, and take no lock. */
+import { roomAfter, type SuspectRoom, waitingSuspects } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { fromFirstReady, positionColumns } from '../claim/ready-index.js';
+import { idValues } from '../sql/key-lists.js';
+import { isSuspect, pushHolderOf, pushWorkerPrefix, runsIsolated } from '../claim/suspects.js';
+
+/** The most that is read: the first ready tasks of a queue, the suspects that its workers hold, and holders. */
+const most = { ready: 1_000, held: 1_000, holders: 10_000 } as const;
+
+const columns = 'id, lapses, attempt, max_attempts, ready_at';
+const selectById = `SELECT ${columns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?) AND ${isSuspect}`;
+const selectFirstReady = `
+  SELECT ${columns} FROM (SELECT ${columns}, ready_priority ${fromFirstReady}) t
+  WHERE ${isSuspect} ORDER BY ${positionColumns}`;
+const selectFirstUnsuspected = `
+  SELECT id FROM (SELECT ${positionColumns}, lapses ${fromFirstReady}) t
+  WHERE NOT (${isSuspect}) ORDER BY ${positionColumns} LIMIT ?`;
+const selectHeld = `
+  SELECT /* scan: leases have no index by worker */ l.worker_id, l.task_id, l.queue_id, ${runsIsolated} AS is_isolated
+  FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id AND ${isSuspect}
+  WHERE l.queue_id = ? OR l.worker_id NOT LIKE '${pushWorkerPrefix}%'
+    AND EXISTS (SELECT 1 FROM workers w WHERE w.queue_id = ? AND w.worker_id = l.worker_id)
+  ORDER BY l.worker_id, l.task_id LIMIT ${most.held}`;
+const selectHolders = `
+  SELECT /* scan: one row for each worker that has lately met a suspect */ h.worker_id, w.queue_id
+  FROM suspect_holders h LEFT JOIN workers w FORCE INDEX (PRIMARY) ON w.worker_id = h.worker_id LIMIT ${most.holders}`;
+
+export interface ReadySuspect {
+  readonly id: string;
+  readonly lapses: number;
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly readyAtMs: number;
+}
+
+export interface HeldSuspect {
+  readonly workerId: string;
+  readonly taskId: string;
+  readonly queueId: number;
+  readonly isIsolated: boolean;
+}
+
+interface SuspectRow {
+  id: string;
+  lapses: number;
+  attempt: number;
+  max_attempts: number;
+  ready_at: Date | null;
+}
+
+const suspectOf = ({
+  id,
+  lapses,
+  attempt,
+  max_attempts: maxAttempts,
+  ready_at: readyAt,
+}: SuspectRow): ReadySuspect[] =>
+  readyAt === null ? [] : [{ id, lapses, attempt, maxAttempts, readyAtMs: readyAt.getTime() }];
+
+/** The suspects among these ready tasks, in the same order. */
+const readSuspects = async (sql: Sql, ids: readonly string[]): Promise<ReadySuspect[]> => {
+  const rows = ids.length === 0 ? [] : await sql.rows<SuspectRow>(selectById, [idValues(ids)]);
+  const byId = groupBy(rows.flatMap(suspectOf), ({ id }) => id);
+  return ids.flatMap((id) => byId.get(id) ?? []);
+};
+
+const readFirstSuspects = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> =>
+  (await sql.rows<SuspectRow>(selectFirstReady, [queueId, most.ready])).flatMap(suspectOf);
+
+/** The first ready tasks of the main lane that are no suspects, which a dequeue takes in place of those that it skips. */
+export const findFirstUnsuspected = (sql: Sql, queueId: number, count: number): Promise<{ id: string }[]> =>
+  sql.rows<{ id: string }>(selectFirstUnsuspected, [queueId, most.ready + count, count]);
+
+const readHeld = async (sql: Sql, queueId: number): Promise<HeldSuspect[]> => {
+  const rows = await sql.rows<{
+    worker_id: Buffer;
+    task_id: string;
+    queue_id: number;
+    is_isolated: number | string;
+  }>(selectHeld, [queueId, queueId]);
+  return rows.map((row) => ({
+    workerId: row.worker_id.toString('utf8'),
+    taskId: row.task_id,
+    queueId: row.queue_id,
+    isIsolated: Number(row.is_isolated) === 1,
+  }));
+};
+
+/** Workers without a suspect do not count while others hold some: they have crashed or are busy, or they would take one. */
+const roomOfWorkers = (held: readonly HeldSuspect[]): SuspectRoom => {
+  if (held.length === 0) return 'any';
+  return held.every(({ isIsolated }) => isIsolated) ? 'none' : 'shared';
+};
+
+/** The ids of those of these ready tasks, in order, that the next dequeue would skip as suspects. */
+export const findSkippedSuspects = async (
+  sql: Sql,
+  queueId: number,
+  ids: readonly string[],
+): Promise<Set<string>> => {
+  const suspects = await readSuspects(sql, ids);
+  const held = suspects.length === 0 ? [] : await readHeld(sql, queueId);
+  return new Set(waitingSuspects(suspects, roomOfWorkers(held)).map(({ id }) => id));
+};
+
+/** The first suspects of a queue that wait for suspects in progress. */
+const readWaiting = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> => {
+  const suspects = await readFirstSuspects(sql, queueId);
+  const held = suspects.length === 0 ? [] : await readHeld(sql, queueId);
+  return held.length === 0 ? [] : waitingSuspects(suspects, roomOfWorkers(held));
+};
+
+/** The suspects in progress that a ready task waits for, because it is a suspect too. */
+export const findSuspectsInTheWay = async (sql: Sql, queueId: number, id: string): Promise<HeldSuspect[]> => {
+  const [suspect] = await readSuspects(sql, [id]);
+  const held = suspect === undefined ? [] : await readHeld(sql, queueId);
+  if (suspect === undefined || held.length === 0) return [];
+  const room = roomOfWorkers(held);
+  const waits =
+    roomAfter(room, suspect) === null ||
+    waitingSuspects(await readFirstSuspects(sql, queueId), room).some((other) => other.id === id);
+  return waits ? held : [];
+};
+
+/** The waiting suspects of these queues, by queue id. An installation without holders costs one statement. */
+export const readWaitingSuspects = async (
+  sql: Sql,
+  queueIds: readonly number[],
+): Promise<Map<number, ReadySuspect[]>> => {
+  const found = new Map<number, ReadySuspect[]>();
+  if (queueIds.length === 0) return found;
+  const rows = await sql.rows<{ worker_id: Buffer; queue_id: number | null }>(selectHolders);
+  const holders = new Set(rows.map((row) => row.worker_id.toString('utf8')));
+  const served = new Set(rows.map((row) => row.queue_id));
+  for (const queueId of queueIds.filter((id) => served.has(id) || holders.has(pushHolderOf(id))))
+    found.set(queueId, await readWaiting(sql, queueId));
+  return found;
+};

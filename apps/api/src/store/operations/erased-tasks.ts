@@ -1,0 +1,282 @@
+/** Finds the tasks of an erasure in all three tables of tasks (R32). */
+import type { DeadLetterRecord } from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, idsOf } from '../../shared/collections.js';
+import { finishedOfThreads } from '../search/finished-by-thread.js';
+import { isPinnedTask } from '../tasks/finished-tasks.js';
+import { readFollowUpIdsOfAll } from '../tasks/follow-up-ids.js';
+import { type IdRanges, isInRanges, isNarrow } from '../search/id-spans.js';
+import { hexOrNull } from '../sql/column-values.js';
+import { idValues } from '../sql/key-lists.js';
+import { type Condition, type Prepared, valuesOf, whereOf } from '../sql/statements.js';
+import { sharedConditions, type TaskSelection } from '../search/task-conditions.js';
+import { leaseKeyOfTask } from '../leases/leases.js';
+import type { TaskTable } from '../tasks/task-views.js';
+
+/** The tasks that match the filters of a list, in any state. */
+export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
+  readonly ids?: readonly string[] | undefined;
+  readonly idRanges?: IdRanges | undefined;
+  /** For a sample. The servers fill a derived table of a union whole, whatever limit follows it. */
+  readonly rowsPerTable?: number;
+  /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
+  readonly linkedIds?: readonly string[] | undefined;
+}
+
+/** An erasure goes stage by stage, so whatever keeps a selected task from starting goes after that task. */
+const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4 } as const;
+
+const isRunning = `(SELECT l.task_id FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot = ${leaseKeyOfTask('t')}) = t.id`;
+
+const sources = [
+  {
+    table: 'tasks',
+    stageOfTask: `IF(${isRunning}, ${stage.running}, IF(${isPinnedTask}, ${stage.pinned}, ${stage.enqueued}))`,
+    successor: 'NULL',
+    byQueue: 'tasks_ready',
+    byThread: 'tasks_line',
+  },
+  {
+    table: 'dead_tasks',
+    stageOfTask: stage.dead,
+    successor: 'NULL',
+    byQueue: 'dead_tasks_by_queue',
+    byThread: 'dead_tasks_by_thread',
+  },
+  {
+    table: 'finished_tasks',
+    stageOfTask: stage.finished,
+    successor: 't.successor_id',
+    byQueue: 'finished_tasks_by_queue',
+    byThread: null,
+  },
+] as const;
+type Source = (typeof sources)[number];
+const [, , finishedSource] = sources;
+
+const joinQueue = 'STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id';
+const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
+  `${table} t FORCE INDEX (${index}) ${joinQueue}`,
+  [],
+];
+
+const hasId = (ids: readonly string[]): Condition =>
+  ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
+
+/** A final task also has the time of its join's creation, so it does not escape an erasure by being enqueued. */
+const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
+  const bounds = [
+    ...(from === undefined ? [] : [{ test: '>= ?', ms: from }]),
+    ...(to === undefined ? [] : [{ test: '< ?', ms: to }]),
+  ];
+  if (bounds.length === 0) return [];
+  const within = (time: string): string => bounds.map(({ test }) => `${time} ${test}`).join(' AND ');
+  return [
+    [
+      `(${within('t.enqueued_at')} OR ${within(`JSON_EXTRACT(t.ended_join, '$.createdAtMs') + 0`)})`,
+      ...bounds.map(({ ms }) => new Date(ms)),
+      ...bounds.map(({ ms }) => ms),
+    ],
+  ];
+};
+
+const conditionsOf = (selection: ErasureSelection): Condition[] => [
+  ...sharedConditions({ ...selection, from: undefined, to: undefined }),
+  ...isInTime(selection),
+];
+
+/** The narrowest way to the matching tasks `t` of a table, with the conditions on them. */
+const searchOf = (source: Source, selection: ErasureSelection): readonly [from: Prepared, ...Condition[]] => {
+  const { table, byQueue, byThread } = source;
+  const { ids, tag, threadKeys, queueIds, idRanges } = selection;
+  const conditions = conditionsOf(selection);
+  if (ids !== undefined) return [fromIndex(source), hasId(ids), ...conditions];
+  if (threadKeys !== null) {
+    if (byThread !== null) return [fromIndex(source, byThread), ...conditions];
+    const [finished, keys] = finishedOfThreads(threadKeys);
+    return [[`${finished} ${joinQueue}`, keys], ...conditionsOf({ ...selection, threadKeys: null })];
+  }
+  if (tag !== undefined)
+    return [
+      [
+        `task_tags g FORCE INDEX (PRIMARY) STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = g.task_id ${joinQueue}`,
+        [],
+      ],
+      ['g.tag = ?', Buffer.from(tag, 'utf8')],
+      ...conditionsOf({ ...selection, tag: undefined }),
+    ];
+  const isByQueue = queueIds !== null && (table === 'finished_tasks' || !isNarrow(idRanges));
+  return [fromIndex(source, isByQueue ? byQueue : 'PRIMARY'), ...isInRanges('t.id', idRanges), ...conditions];
+};
+
+/** One statement reads all tables as of one instant, so it finds a task that moves between them exactly once. */
+const unionOf = (selects: readonly Prepared[]): Prepared => [
+  selects.map(([select]) => select).join(' UNION ALL '),
+  selects.flatMap(([, parameters]) => parameters),
+];
+
+const selectFrom = (
+  columns: string,
+  [from, values]: Prepared,
+  ...conditions: readonly Condition[]
+): Prepared => [
+  `SELECT ${columns} FROM ${from} WHERE ${whereOf(conditions)}`,
+  [...values, ...valuesOf(conditions)],
+];
+
+/** Selects the matching and the linked tasks of a table, each once. */
+const selectsOf = (
+  source: Source,
+  { linkedIds = [], ...selection }: ErasureSelection,
+  columns: string,
+  ...further: readonly Condition[]
+): Prepared[] => {
+  const search = searchOf(source, selection);
+  if (linkedIds.length === 0) return [selectFrom(columns, ...search, ...further)];
+  // The `+ 0` keeps the planner from reading the whole table as the ranges between the linked ids.
+  return [
+    selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)], ...further),
+    selectFrom(columns, fromIndex(source), hasId(linkedIds), ...further),
+  ];
+};
+
+/** Selects the subjects of an erasure, each with its `stage` and `join_id`. */
+export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): Prepared =>
+  unionOf(
+    sources.flatMap((source) => {
+      const columns = `t.id, t.queue_id, t.thread_key, t.thread_id, t.scheduled_at, t.enqueued_at AS since,
+        NULL AS error_group, t.join_id, ${source.stageOfTask} AS stage`;
+      return selectsOf(source, selection, columns).map(([select, values]): Prepared =>
+        rowsPerTable === undefined ? [select, values] : [`(${select} LIMIT ?)`, [...values, rowsPerTable]],
+      );
+    }),
+  );
+
+/** The ids of the subjects in separate statements, so that a count can stop at its limit. */
+export const selectErasedIds = (selection: ErasureSelection): Prepared[] =>
+  sources.flatMap((source) => selectsOf(source, selection, 't.id'));
+
+/** Up to `limit` matching tasks that continue another task, or that another task continues. */
+export const findTasksWithLinks = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  limit: number,
+): Promise<string[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const [select, parameters] = unionOf(
+    sources.map((source) =>
+      selectFrom('/* scan: everything that the filter selects */ t.id', ...searchOf(source, selection), [
+        `(t.restarted_from IS NOT NULL OR t.dead_letter IS NOT NULL OR ${source.successor} IS NOT NULL)`,
+      ]),
+    ),
+  );
+  return idsOf(await sql.rows<{ id: string }>(`${select} LIMIT ?`, [...parameters, limit]));
+};
+
+/** A task in any state. */
+export interface LinkedTask {
+  readonly id: string;
+  readonly table: TaskTable;
+  readonly queue: string;
+  readonly queueId: number;
+  readonly threadKey: string | null;
+  /** The tasks that it restarts or copies, and the one that restarts or copies it. They may be gone. */
+  readonly linkedIds: readonly string[];
+}
+
+interface LinkedRow {
+  id: string;
+  source: TaskTable;
+  name: string;
+  queue_id: number;
+  thread_key: Buffer | null;
+  restarted_from: string | null;
+  dead_letter: string | null;
+  successor_id: string | null;
+}
+
+/** Reads the tasks of these ids that exist, without a lock. */
+export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise<LinkedTask[]> => {
+  if (ids.length === 0) return [];
+  const selects = sources.map((source) =>
+    selectFrom(
+      `t.id, '${source.table}' AS source, q.name, t.queue_id, t.thread_key, t.restarted_from, t.dead_letter, ${source.successor} AS successor_id`,
+      fromIndex(source),
+      hasId(ids),
+    ),
+  );
+  return (await sql.rows<LinkedRow>(...unionOf(selects))).map((row) => {
+    const originId =
+      row.dead_letter === null ? null : (JSON.parse(row.dead_letter) as DeadLetterRecord).taskId;
+    return {
+      id: row.id,
+      table: row.source,
+      queue: row.name,
+      queueId: row.queue_id,
+      threadKey: hexOrNull(row.thread_key),
+      linkedIds: [row.restarted_from, originId, row.successor_id].filter((id) => id !== null),
+    };
+  });
+};
+
+/** The selected tasks of one join, or of none. */
+export interface ErasedOfJoin {
+  readonly joinId: string | null;
+  readonly live: number;
+  readonly inDlq: number;
+  /** The threads that the deaths of these tasks hold. */
+  readonly holds: number;
+}
+
+export const countErasedByJoin = async (sql: Sql, selection: ErasureSelection): Promise<ErasedOfJoin[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const [select, parameters] = selectErased(selection);
+  const rows = await sql.rows<{ join_id: string | null } & Record<'live' | 'in_dlq' | 'holds', string>>(
+    `SELECT /* scan: everything that the filter selects */ e.join_id, SUM(e.stage < ${stage.dead}) AS live,
+       SUM(e.stage = ${stage.dead}) AS in_dlq, COUNT(o.dead_task_id) AS holds
+     FROM (${select}) e LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = e.thread_key AND o.dead_task_id = e.id
+     GROUP BY e.join_id ORDER BY e.join_id`,
+    parameters,
+  );
+  return rows.map((row) => ({
+    joinId: row.join_id,
+    live: Number(row.live),
+    inDlq: Number(row.in_dlq),
+    holds: Number(row.holds),
+  }));
+};
+
+const originsAtOnce = 10;
+
+const selectIds = async (sql: Sql, selection: ErasureSelection): Promise<string[]> => {
+  const [select, parameters] = selectErased(selection);
+  return idsOf(await sql.rows<{ id: string }>(select, parameters));
+};
+
+/** The existing follow-ups of up to `limit` selected tasks that are in covered queues, and not selected themselves. */
+export const findRemainingFollowUps = async (
+  sql: Sql,
+  selection: ErasureSelection,
+  coveredQueueIds: readonly number[] | null,
+  limit: number,
+): Promise<string[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const columns = '/* scan: everything that the filter selects */ t.id';
+  const [select, parameters] = unionOf(
+    selectsOf(finishedSource, selection, columns, ['t.follow_up_ids IS NOT NULL']),
+  );
+  const origins = await sql.rows<{ id: string }>(`${select} LIMIT ?`, [...parameters, limit]);
+  const linked = new Set(selection.linkedIds);
+  const named = selection.ids && new Set(selection.ids);
+  const remaining = new Set<string>();
+  for (const originIds of batchesWithin(idsOf(origins), originsAtOnce, () => 1)) {
+    const followUpIds = [...(await readFollowUpIdsOfAll(sql, originIds)).values()].flat();
+    const ids = followUpIds.filter((id) => named?.has(id) ?? true);
+    const selected = new Set(await selectIds(sql, { ...selection, ids, linkedIds: [] }));
+    const others = followUpIds.filter((id) => !selected.has(id) && !linked.has(id));
+    for (const { id, queueId } of await readLinkedTasks(sql, others))
+      if (coveredQueueIds?.includes(queueId) ?? true) remaining.add(id);
+  }
+  return [...remaining].sort(compareTaskIds);
+};

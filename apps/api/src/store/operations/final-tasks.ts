@@ -1,0 +1,97 @@
+/** The final tasks that still wait in their joins, as an erasure finds and deletes them (R32). */
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, idsOf } from '../../shared/collections.js';
+import type { FinalFields } from '../joins/joins.js';
+import { noTaskId, outcomeNumber } from './operation-tasks.js';
+import { idValues } from '../sql/key-lists.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+
+export interface WaitingFinalTask {
+  readonly joinId: string;
+  readonly queueId: number;
+  readonly hasThread: boolean;
+}
+
+export interface FinalTaskSearch {
+  /** The queues of the final tasks; null for every queue. */
+  readonly queueIds: readonly number[] | null;
+  /** The queues of the batches, which decide who sees a join; null for every queue. */
+  readonly coveredQueueIds: readonly number[] | null;
+  /** The times bound the creation of the join. */
+  readonly from: number | undefined;
+  readonly to: number | undefined;
+  readonly matches: (task: FinalFields) => boolean;
+}
+
+const joinsAtOnce = 1_000;
+
+const lockOpen = `SELECT id FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state = 'open' FOR UPDATE`;
+const updateErased = `
+  UPDATE joins j FORCE INDEX (PRIMARY) SET j.state = 'deleted', j.name = NULL, j.final_task = '{}', j.final_payload = ''
+  WHERE j.id IN (?)`;
+const insertErased =
+  'INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, died_at, outcome) VALUES ?';
+
+/** In the order of their joins' ids, without a lock. */
+export const findWaitingFinalTasks = async (
+  sql: Sql,
+  { queueIds, coveredQueueIds, from, to, matches }: FinalTaskSearch,
+): Promise<WaitingFinalTask[]> => {
+  if (queueIds?.length === 0) return [];
+  const conditions: Condition[] = [[`state = 'open'`]];
+  if (queueIds !== null) conditions.push(['final_queue_id IN (?)', queueIds]);
+  if (coveredQueueIds !== null) conditions.push(['queue_id IN (?)', coveredQueueIds]);
+  if (from !== undefined) conditions.push(['created_at >= ?', new Date(from)]);
+  if (to !== undefined) conditions.push(['created_at < ?', new Date(to)]);
+  const select = `
+    SELECT /* scan: the open joins, for an erasure */ id, final_queue_id, final_task FROM joins FORCE INDEX (joins_by_state)
+    WHERE ${whereOf(conditions)} AND id > ? ORDER BY id LIMIT ${joinsAtOnce}`;
+  const found: WaitingFinalTask[] = [];
+  for (let afterId: string | undefined = '0'; afterId !== undefined;) {
+    const rows: { id: string; final_queue_id: number; final_task: string }[] = await sql.rows(select, [
+      ...valuesOf(conditions),
+      BigInt(afterId),
+    ]);
+    for (const row of rows) {
+      // The contract checked the task when the join was created.
+      const task = JSON.parse(row.final_task) as FinalFields;
+      const hasThread = typeof task.threadId === 'string';
+      if (matches(task)) found.push({ joinId: row.id, queueId: row.final_queue_id, hasThread });
+    }
+    afterId = rows[joinsAtOnce - 1]?.id;
+  }
+  return found;
+};
+
+/** Deletes the joins with their names, and returns the final tasks of those that had not closed meanwhile. */
+export const eraseFinalTasks = async (
+  sql: Sql,
+  tasks: readonly WaitingFinalTask[],
+): Promise<WaitingFinalTask[]> => {
+  const erased: WaitingFinalTask[] = [];
+  for (const batch of batchesWithin(tasks, joinsAtOnce, () => 1)) {
+    const joinIds = idValues(batch.map(({ joinId }) => joinId));
+    const openIds = new Set(idsOf(await sql.rows<{ id: string }>(lockOpen, [joinIds])));
+    if (openIds.size > 0) sql.defer(updateErased, [idValues([...openIds])]);
+    erased.push(...batch.filter(({ joinId }) => openIds.has(joinId)));
+  }
+  return erased;
+};
+
+/** Lists erased final tasks in their operation, behind the place `afterPlace`. They never had an id. */
+export const listAsErased = (
+  sql: Sql,
+  operation: { readonly id: string; readonly createdAtMs: number },
+  afterPlace: number,
+  tasks: readonly WaitingFinalTask[],
+): void => {
+  const rows = tasks.map(({ queueId }, index) => [
+    operation.id,
+    afterPlace + index + 1,
+    noTaskId,
+    queueId,
+    new Date(operation.createdAtMs),
+    outcomeNumber.deleted,
+  ]);
+  for (const batch of batchesWithin(rows, joinsAtOnce, () => 1)) sql.defer(insertErased, [batch]);
+};

@@ -1,0 +1,197 @@
+/**
+ * The error groups and the canary tasks of a restart with `canaryPerGroup`. They are rows of `operation_counts`, of
+ * kinds that earlier releases ignore and prune with the operation. They change only under the lock of the operation.
+ */
+import type { OperationOutcome } from '@spool/contracts';
+import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { countKind, noGroup, outcomeNumber } from './operation-tasks.js';
+import { namesByNumber } from '../sql/column-values.js';
+import { readTasksInAnyState, type TaskRecord } from '../tasks/task-views.js';
+
+const rowKind = {
+  /** `count` is the number of superseded canary tasks, and `sample_id` the place of the group's last task. */
+  group: 30,
+  /** `slot` numbers the canary tasks of a group, and `sample_id` is the place of the task. */
+  canary: 31,
+  /** The row exists for a group that is restarted anyway. */
+  forced: 32,
+} as const;
+
+export interface StoredCanary extends CanaryTask {
+  readonly id: string;
+  readonly newId: string | null;
+  /** The id under which it is in the DLQ now. */
+  readonly deadId: string | null;
+}
+
+export interface StoredGroup extends CanaryGroup<StoredCanary> {
+  readonly queue: string;
+  readonly sampleTaskId: string;
+}
+
+export interface PendingPlace extends PendingRestart {
+  readonly place: number;
+}
+
+const groupOfTask = `COALESCE(o.error_group, UNHEX('${noGroup}'))`;
+const intoCounts = 'INTO operation_counts (operation_id, kind, error_group, slot, count, sample_id)';
+const insertGroups = `
+  INSERT /* scan: every task of the operation */ ${intoCounts}
+  SELECT ?, ${rowKind.group}, g.error_group, 0, 0, MAX(g.place)
+  FROM (SELECT ${groupOfTask} AS error_group, o.place FROM operation_tasks o WHERE o.operation_id = ?) g
+  GROUP BY g.error_group`;
+const upsertRows = `INSERT ${intoCounts} VALUES ? ON DUPLICATE KEY UPDATE count = VALUES(count)`;
+const selectRows = `
+  SELECT /* scan: the groups of the operation */ c.kind, LOWER(HEX(c.error_group)) AS \`group\`, c.count, o.task_id, o.new_id,
+    o.outcome, LOWER(HEX(o.thread_key)) AS thread_key, n.name AS queue, d.id AS dead_id
+  FROM operation_counts c FORCE INDEX (PRIMARY)
+  LEFT JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = c.operation_id AND o.place = c.sample_id
+  LEFT JOIN operation_queues n FORCE INDEX (PRIMARY) ON n.operation_id = c.operation_id AND n.queue_id = o.queue_id
+  LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = o.new_id
+  WHERE c.operation_id = ? AND c.kind BETWEEN ${rowKind.group} AND ${rowKind.forced} AND (o.place IS NOT NULL OR c.kind = ${rowKind.forced})
+  ORDER BY c.kind, c.error_group, c.slot`;
+const selectPending = `
+  SELECT o.place, LOWER(HEX(${groupOfTask})) AS \`group\`, LOWER(HEX(o.thread_key)) AS threadKey,
+    CASE WHEN h.dead_task_id = o.task_id THEN 'own' WHEN h.thread_key IS NOT NULL THEN 'other' END AS hold
+  FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
+  LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = o.thread_key
+  WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
+/** The death of a task of an earlier release can move it to another group, but a canary task counts for the group that it tried. */
+const countOutcomes = `
+  SELECT /* scan: every task of the operation */ LOWER(HEX(g.error_group)) AS \`group\`, g.outcome, SUM(g.count) AS count FROM (
+    SELECT ${groupOfTask} AS error_group, o.outcome, COUNT(*) AS count FROM operation_tasks o
+    WHERE o.operation_id = ? GROUP BY o.error_group, o.outcome
+    UNION ALL SELECT IF(s.step = 1, c.error_group, ${groupOfTask}), o.outcome, s.step
+    FROM operation_counts c FORCE INDEX (PRIMARY)
+    STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = c.operation_id AND o.place = c.sample_id
+    CROSS JOIN (SELECT 1 AS step UNION ALL SELECT -1) s
+    WHERE c.operation_id = ? AND c.kind = ${rowKind.canary}) g
+  GROUP BY g.error_group, g.outcome`;
+
+const outcomeByNumber = namesByNumber(outcomeNumber);
+
+/** Stores the groups of a new operation's tasks; returns how many there are. */
+export const insertOperationGroups = async (sql: Sql, operationId: string): Promise<number> =>
+  (await sql.change(insertGroups, [operationId, operationId])).affectedRows;
+
+interface Row {
+  readonly kind: number;
+  readonly group: string;
+  readonly count: number;
+  readonly task_id: string;
+  readonly new_id: string | null;
+  readonly outcome: number;
+  readonly thread_key: string | null;
+  readonly queue: string;
+  readonly dead_id: string | null;
+}
+
+/** Follows tasks through their restarts, and returns the last task of each by its first id. */
+const readLatestRestarts = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskRecord>> => {
+  const latest = new Map<string, TaskRecord>();
+  let firstIds = new Map(ids.map((id) => [id, id]));
+  while (firstIds.size > 0) {
+    const next = new Map<string, string>();
+    for (const task of await readTasksInAnyState(sql, [...firstIds.keys()])) {
+      const firstId = firstIds.get(task.id) ?? task.id;
+      latest.set(firstId, task);
+      if (task.state === 'RESTARTED' && task.successorId !== null) next.set(task.successorId, firstId);
+    }
+    firstIds = next;
+  }
+  return latest;
+};
+
+const restartStates: Partial<Record<TaskRecord['state'], CanaryTask['restart']>> = {
+  ENQUEUED: 'running',
+  IN_PROGRESS: 'running',
+  COMPLETED: 'completed',
+};
+
+const canaryOf = (row: Row, latest: TaskRecord | undefined): StoredCanary => ({
+  id: row.task_id,
+  newId: row.new_id,
+  threadKey: row.thread_key,
+  // Only a task that was restarted is stored as a canary task.
+  outcome: outcomeByNumber.get(row.outcome) as CanaryTask['outcome'],
+  isDead: row.dead_id !== null || latest?.state === 'DEAD',
+  deadId: latest?.state === 'DEAD' ? latest.id : row.dead_id,
+  restart: latest && restartStates[latest.state],
+});
+
+export const readOperationGroups = async (sql: Sql, operationId: string): Promise<StoredGroup[]> => {
+  const groups = new Map<string, StoredGroup & { canaries: StoredCanary[]; isForced: boolean }>();
+  const rows = await sql.rows<Row>(selectRows, [operationId]);
+  const leftDlq = rows.filter(
+    ({ kind, outcome, dead_id }) =>
+      kind === rowKind.canary && outcome === outcomeNumber.failed_again && dead_id === null,
+  );
+  const latest = await readLatestRestarts(
+    sql,
+    leftDlq.flatMap(({ new_id }) => new_id ?? []),
+  );
+  for (const row of rows) {
+    const { kind, group, queue, count: superseded, task_id: sampleTaskId } = row;
+    const known = groups.get(group);
+    if (kind === rowKind.group)
+      groups.set(group, { group, queue, sampleTaskId, superseded, canaries: [], isForced: false });
+    else if (kind === rowKind.canary) known?.canaries.push(canaryOf(row, latest.get(row.new_id ?? '')));
+    else if (known !== undefined) known.isForced = true;
+  }
+  return [...groups.values()];
+};
+
+/** The pending tasks after a place, in the order of the operation. */
+export const readPendingPlaces = (
+  sql: Sql,
+  operationId: string,
+  afterPlace: number,
+  limit: number,
+): Promise<PendingPlace[]> => sql.rows<PendingPlace>(selectPending, [operationId, afterPlace, limit]);
+
+/** Counts an operation's tasks, and returns a lookup of the counts. */
+export const countGroupOutcomes = async (
+  sql: Sql,
+  operationId: string,
+): Promise<(group: string, outcome: OperationOutcome) => number> => {
+  const rows = await sql.rows<{ group: string; outcome: number; count: string | number }>(countOutcomes, [
+    operationId,
+    operationId,
+  ]);
+  const counts = new Map(rows.map(({ group, outcome, count }) => [`${group} ${outcome}`, Number(count)]));
+  return (group, outcome) => counts.get(`${group} ${outcomeNumber[outcome]}`) ?? 0;
+};
+
+/** Adds restarted tasks to the canary tasks of their groups. */
+export const storeCanaries = (
+  sql: Sql,
+  operationId: string,
+  groups: readonly StoredGroup[],
+  tasks: readonly PendingPlace[],
+): void => {
+  const rows = groups.flatMap(({ group, canaries }) =>
+    tasks
+      .filter((task) => task.group === group)
+      .map(({ place }, index) => [
+        operationId,
+        rowKind.canary,
+        Buffer.from(group, 'hex'),
+        canaries.length + index,
+        0,
+        place,
+      ]),
+  );
+  if (rows.length > 0) sql.defer(upsertRows, [rows]);
+};
+
+/** Stores what an operator has decided about a group. */
+export const storeOperationGroup = (sql: Sql, operationId: string, group: StoredGroup): void => {
+  const kind = group.isForced ? rowKind.forced : rowKind.group;
+  sql.defer(upsertRows, [[[operationId, kind, Buffer.from(group.group, 'hex'), 0, group.superseded, 0]]]);
+};
+
+/** Stores how many restarted tasks had ended when a step found nothing to restart. */
+export const storeEndsSeen = (sql: Sql, operationId: string, ends: number): void => {
+  sql.defer(upsertRows, [[[operationId, countKind.endsSeen, Buffer.from(noGroup, 'hex'), 0, ends, 0]]]);
+};

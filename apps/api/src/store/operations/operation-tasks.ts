@@ -1,0 +1,396 @@
+import type {
+  OperationFailureCode,
+  OperationOutcome,
+  OperationTask,
+  RepeatedFailure,
+} from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+import type { Sql } from '../../database/pipelined-session.js';
+import {
+  BytesTextColumn,
+  EntityRows,
+  HexColumn,
+  JsonColumn,
+  NumberedColumn,
+  TimeColumn,
+} from '../tasks/columns.js';
+import { namesByNumber } from '../sql/column-values.js';
+import { idList, idTable, deferRows, rowTable } from '../sql/key-lists.js';
+import type { HoldRecord } from '../threads/thread-holds.js';
+
+/** The reasons of failures, by the number under which each is stored. */
+export const failureNumber = {
+  task_not_found: 10,
+  already_restarted: 11,
+  internal_error: 12,
+  task_not_enqueued: 13,
+  task_cancelled: 14,
+  queue_not_found: 15,
+  thread_bound_to_queue: 16,
+  hold_changed: 17,
+} as const satisfies Readonly<Record<OperationFailureCode, number>>;
+
+/** The codes of tasks that cannot be done. */
+export const failureCodes = Object.keys(failureNumber) as OperationFailureCode[];
+
+/** The counts of an operation beyond its progress, each with the number under which it is stored. */
+export const countKind = {
+  passed: 1,
+  failedAgainAlike: 2,
+  failedAgainAnew: 3,
+  removed: 4,
+  endsSeen: 33,
+  ...failureNumber,
+} as const;
+/** A kind of count of an operation's tasks. */
+export type CountKind = keyof typeof countKind;
+
+/** A task of an operation, to be counted. */
+export interface CountedTask {
+  readonly operationId: string;
+  readonly kind: CountKind;
+  /** 16 hexadecimal digits for a task that failed again. */
+  readonly group: string | null;
+  /** The task whose error represents the group. */
+  readonly sampleId: string;
+}
+
+interface Count {
+  readonly task: CountedTask;
+  count: number;
+}
+
+/** Stands where a row names no task. */
+export const noTaskId = '0';
+/** The name of the queue of a hold that has none. Only a caller that covers every queue covers it. */
+export const noQueueName = '*';
+export const noGroup = '0'.repeat(16);
+
+/** The changes that one transaction makes to the counts of operations. */
+export class OperationCounts {
+  private readonly byKey = new Map<string, Count>();
+
+  add(task: CountedTask): void {
+    const key = `${task.operationId.padStart(20, '0')} ${countKind[task.kind]} ${task.group ?? noGroup}`;
+    const known = this.byKey.get(key);
+    if (known === undefined) this.byKey.set(key, { task, count: 1 });
+    else known.count += 1;
+  }
+
+  /** The counts in the order in which their rows are locked. */
+  entries(): Count[] {
+    return [...this.byKey].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, count]) => count);
+  }
+}
+
+const upsertCounts =
+  'INSERT INTO operation_counts (operation_id, kind, error_group, slot, count, sample_id) VALUES ? ' +
+  'ON DUPLICATE KEY UPDATE count = count + VALUES(count), sample_id = VALUES(sample_id)';
+const sumByKind =
+  'SELECT operation_id, kind, SUM(count) AS count FROM operation_counts WHERE operation_id IN (?) GROUP BY operation_id, kind';
+const largestGroups = `
+  SELECT g.kind, LOWER(HEX(g.error_group)) AS \`group\`, g.count, g.sample_id AS sampleTaskId,
+    COALESCE(d.error_type, f.error_type) AS errorType, COALESCE(d.error_message, f.error_message) AS message
+  FROM (
+    SELECT kind, error_group, SUM(count) AS count, MAX(sample_id) AS sample_id FROM operation_counts
+    WHERE operation_id = ? AND kind IN (${countKind.failedAgainAlike}, ${countKind.failedAgainAnew})
+    GROUP BY kind, error_group ORDER BY count DESC, kind, error_group LIMIT ?) g
+  LEFT JOIN dead_tasks d ON d.id = g.sample_id
+  LEFT JOIN finished_tasks f ON f.id = g.sample_id
+  ORDER BY g.count DESC, g.kind, g.error_group`;
+
+/** Adds counts to the transaction's shard; one of its last statements. */
+export const addToOperationCounts = (sql: Sql, shard: number, counts: OperationCounts): void => {
+  const rows = counts
+    .entries()
+    .map(({ task, count }) => [
+      task.operationId,
+      countKind[task.kind],
+      Buffer.from(task.group ?? noGroup, 'hex'),
+      shard,
+      count,
+      task.sampleId,
+    ]);
+  if (rows.length > 0) sql.defer(upsertCounts, [rows]);
+};
+
+/** The sums of an operation's counts, by kind. */
+export type SummedCounts = Readonly<Record<CountKind, number>>;
+
+const noCounts = Object.fromEntries(Object.keys(countKind).map((kind) => [kind, 0])) as SummedCounts;
+const kindByNumber = namesByNumber(countKind);
+
+/** The summed counts of operations, by operation. */
+export const readOperationCounts = async (
+  sql: Sql,
+  operationIds: readonly string[],
+): Promise<Map<string, SummedCounts>> => {
+  const sums = new Map(operationIds.map((id) => [id, { ...noCounts }]));
+  if (operationIds.length === 0) return sums;
+  const rows = await sql.rows<{ operation_id: string; kind: number; count: string | number }>(sumByKind, [
+    operationIds,
+  ]);
+  for (const { operation_id, kind, count } of rows) {
+    const name = kindByNumber.get(kind);
+    const sum = sums.get(operation_id);
+    if (name !== undefined && sum !== undefined) sum[name] = Number(count);
+  }
+  return sums;
+};
+
+/** The errors of which most restarted tasks failed again, largest group first. */
+export const readRepeatedFailures = async (
+  sql: Sql,
+  operationId: string,
+  groups: number,
+): Promise<RepeatedFailure[]> => {
+  const rows = await sql.rows<
+    Omit<RepeatedFailure, 'isNew' | 'count'> & { kind: number; count: number | string }
+  >(largestGroups, [operationId, groups]);
+  return rows.map(({ kind, count, ...row }) => ({
+    ...row,
+    isNew: kind === countKind.failedAgainAnew,
+    count: Number(count),
+  }));
+};
+
+/** The outcome of a task that an operation covers, by the number under which it is stored. */
+export const outcomeNumber = {
+  pending: 1,
+  restarted: 2,
+  passed: 3,
+  failed_again: 4,
+  removed: 5,
+  deleted: 6,
+  failed: 7,
+  undone: 8,
+  done: 9,
+} as const satisfies Readonly<Record<OperationOutcome, number>>;
+
+/** The value that an action replaced, for its undo. */
+export interface PreviousValue {
+  readonly scheduledAtMs?: number;
+  readonly priority?: number;
+  /** The hold that was ended, or that was made. */
+  readonly hold?: HoldRecord;
+}
+
+/** A task or a thread that an operation covers, as stored. */
+@Entity('operation_tasks')
+export class CoveredTask {
+  @PrimaryColumn('bigint', { name: 'operation_id' }) declare readonly operationId: string;
+  /** The place in the order of the operation. */
+  @PrimaryColumn('int') declare readonly place: number;
+  @Column('bigint', { name: 'task_id' }) declare readonly taskId: string;
+  /** Its queue at the creation of the operation. */
+  @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
+  @HexColumn('thread_key') declare readonly threadKey: string | null;
+  @BytesTextColumn('thread_id') declare readonly threadId: string | null;
+  /** The time that the filter bounds: for a dead task, its death. */
+  @TimeColumn('died_at') declare readonly sinceMs: number;
+  /** The group of the error of which it died; null where it had none yet. */
+  @HexColumn('error_group') declare readonly group: string | null;
+  @NumberedColumn('outcome', outcomeNumber) declare readonly outcome: OperationOutcome;
+  @NumberedColumn('code', failureNumber) declare readonly code: OperationFailureCode | null;
+  @Column('bigint', { name: 'new_id' }) declare readonly newId: string | null;
+  @HexColumn('new_group') declare readonly newGroup: string | null;
+  @JsonColumn('previous') declare readonly previous: PreviousValue | null;
+}
+
+/** The outcome of a covered task, to be stored. */
+export type SubjectOutcome = Pick<
+  CoveredTask,
+  'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
+> & {
+  readonly previous?: PreviousValue;
+  /** Replaces the group of the first death, which an earlier release chose by other rules. */
+  readonly regroupedAs?: string;
+};
+
+const coveredRows = new EntityRows(CoveredTask);
+const columns = coveredRows.select('o');
+const selectPending = `
+  SELECT ${columns} FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
+  WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} ORDER BY o.outcome, o.place LIMIT ?`;
+const selectBelow = `
+  SELECT ${columns} FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
+  WHERE o.operation_id = ? AND o.outcome = ? AND o.place < ?
+  ORDER BY o.outcome DESC, o.place DESC LIMIT ?`;
+const selectRestartedFrom = `
+  SELECT ${columns}
+  FROM ${idTable} j STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
+  WHERE o.outcome = ${outcomeNumber.restarted}`;
+const selectOfTask = `
+  SELECT operation_id FROM operation_tasks FORCE INDEX (operation_tasks_by_task)
+  WHERE task_id = ? ORDER BY operation_id DESC LIMIT ?`;
+const queueOfCovered = `STRAIGHT_JOIN operation_queues n FORCE INDEX (PRIMARY)
+  ON n.operation_id = o.operation_id AND n.queue_id = o.queue_id`;
+const selectInOrder = `
+  SELECT ${columns}, n.name AS queue FROM operation_tasks o FORCE INDEX (PRIMARY) ${queueOfCovered}
+  WHERE o.operation_id = ? AND o.place > ? ORDER BY o.place LIMIT ?`;
+const selectByOutcome = `
+  SELECT ${columns}, n.name AS queue
+  FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome) ${queueOfCovered}
+  WHERE o.operation_id = ? AND o.outcome = ? AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
+const outcomeColumns = {
+  operation: 'BIGINT',
+  place: 'INT',
+  outcome: 'INT',
+  code: 'INT',
+  new_id: 'BIGINT',
+  new_group: 'CHAR(16) CHARACTER SET ascii',
+  regrouped_as: 'CHAR(16) CHARACTER SET ascii',
+  previous: 'TEXT CHARACTER SET utf8mb4',
+} as const;
+const updateOutcomes = `
+  UPDATE ${rowTable(outcomeColumns)} j
+  STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
+  SET o.outcome = j.outcome, o.code = j.code, o.new_id = j.new_id, o.new_group = UNHEX(j.new_group),
+    o.previous = j.previous, o.error_group = COALESCE(UNHEX(j.regrouped_as), o.error_group)`;
+
+const readCovered = async (
+  sql: Sql,
+  statement: string,
+  parameters: readonly unknown[],
+): Promise<CoveredTask[]> =>
+  (await sql.rows<Record<string, unknown>>(statement, parameters)).map(coveredRows.entityOf);
+
+/** The next pending tasks of an operation, in its order. */
+export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
+  readCovered(sql, selectPending, [operationId, limit]);
+
+const selectAtPlaces = `
+  SELECT ${columns} FROM operation_tasks o FORCE INDEX (PRIMARY)
+  WHERE o.operation_id = ? AND o.place IN (?) ORDER BY o.place`;
+
+/** The tasks at these places of an operation, in its order. */
+export const readAtPlaces = async (
+  sql: Sql,
+  operationId: string,
+  places: readonly number[],
+): Promise<CoveredTask[]> =>
+  places.length === 0 ? [] : await readCovered(sql, selectAtPlaces, [operationId, places]);
+
+/** The tasks with an outcome, from a place downwards: the last processed first. */
+export const readProcessedBelow = (
+  sql: Sql,
+  operationId: string,
+  {
+    outcome,
+    below,
+    limit,
+  }: { readonly outcome: OperationOutcome; readonly below: number; readonly limit: number },
+): Promise<CoveredTask[]> =>
+  readCovered(sql, selectBelow, [operationId, outcomeNumber[outcome], below, limit]);
+
+/** The restarts of these dead tasks whose end an operation awaits, by the new id. */
+export const readRestartedFrom = async (
+  sql: Sql,
+  taskIds: readonly string[],
+): Promise<Map<string | null, CoveredTask>> => {
+  const tasks = await readCovered(sql, selectRestartedFrom, [idList(taskIds)]);
+  return new Map(tasks.map((task) => [task.newId, task]));
+};
+
+/** The newest operations that covered a task. */
+export const selectOperationsOfTask = async (sql: Sql, taskId: string, limit: number): Promise<string[]> => {
+  const rows = await sql.rows<{ operation_id: string | number }>(selectOfTask, [taskId, limit]);
+  return rows.map(({ operation_id: id }) => String(id));
+};
+
+const selectOfTasks = `
+  SELECT o.operation_id AS operation, o.place, o.task_id
+  FROM ${idTable} j STRAIGHT_JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id`;
+const selectPendingOfTasks = `${selectOfTasks} WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending}`;
+const clearTexts = `
+  UPDATE ${rowTable({ operation: 'BIGINT', place: 'INT' })} j
+  STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
+  SET o.thread_id = NULL, o.thread_key = NULL, o.previous = NULL`;
+
+/** Those of these tasks that are pending in an operation. */
+export const findPendingTasks = async (
+  sql: Sql,
+  operationId: string,
+  taskIds: readonly string[],
+): Promise<Set<string>> => {
+  if (taskIds.length === 0) return new Set();
+  const rows = await sql.rows<{ task_id: string }>(selectPendingOfTasks, [idList(taskIds), operationId]);
+  return new Set(rows.map((row) => row.task_id));
+};
+
+/** Removes the threads of erased tasks from all operations, with the values that an undo would bring back (R32). */
+export const clearTextsOfTasks = async (sql: Sql, taskIds: readonly string[]): Promise<void> => {
+  const rows = await sql.rows<{ operation: string; place: number }>(selectOfTasks, [idList(taskIds)]);
+  rows.sort((left, right) => compareTaskIds(left.operation, right.operation) || left.place - right.place);
+  await deferRows(sql, clearTexts, rows);
+};
+
+/** Which of an operation's tasks to list. */
+export interface OperationTaskSelection {
+  readonly operationId: string;
+  readonly outcome: OperationOutcome | null;
+  readonly afterPlace: number;
+  readonly rows: number;
+}
+
+/** Reads an operation's tasks, in its order. */
+export const selectOperationTasks = async (
+  sql: Sql,
+  { operationId, outcome, afterPlace, rows }: OperationTaskSelection,
+): Promise<OperationTask[]> => {
+  const found = await (outcome === null
+    ? sql.rows<{ queue: string }>(selectInOrder, [operationId, afterPlace, rows])
+    : sql.rows<{ queue: string }>(selectByOutcome, [operationId, outcomeNumber[outcome], afterPlace, rows]));
+  return found.map(({ queue, ...row }) => {
+    const task = coveredRows.entityOf(row);
+    const { taskId, place, threadId, code, newId, group, newGroup } = task;
+    return {
+      id: taskId === noTaskId ? null : taskId,
+      place,
+      queue: queue === noQueueName ? null : queue,
+      threadId,
+      outcome: task.outcome,
+      code,
+      newId,
+      group,
+      newGroup,
+    };
+  });
+};
+
+/** Stores the outcomes of covered tasks. */
+export const storeOutcomes = (sql: Sql, outcomes: readonly SubjectOutcome[]): void => {
+  if (outcomes.length === 0) return;
+  const rows = outcomes
+    .toSorted(
+      (left, right) => compareTaskIds(left.operationId, right.operationId) || left.place - right.place,
+    )
+    .map(({ operationId, place, outcome, code, newId, newGroup, regroupedAs, previous }) => ({
+      operation: operationId,
+      place,
+      outcome: outcomeNumber[outcome],
+      code: code === null ? null : failureNumber[code],
+      new_id: newId,
+      new_group: newGroup,
+      regrouped_as: regroupedAs ?? null,
+      previous: previous === undefined ? null : JSON.stringify(previous),
+    }));
+  sql.defer(updateOutcomes, [JSON.stringify(rows)]);
+};
+
+/** Marks covered tasks as undone; returns how many. */
+export const storeUndone = (sql: Sql, tasks: readonly CoveredTask[]): number => {
+  storeOutcomes(
+    sql,
+    tasks.map(({ operationId, place, newId }) => ({
+      operationId,
+      place,
+      outcome: 'undone',
+      code: null,
+      newId,
+      newGroup: null,
+    })),
+  );
+  return tasks.length;
+};

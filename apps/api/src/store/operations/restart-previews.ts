@@ -1,0 +1,174 @@
+import { limits } from '@spool/contracts';
+import { hasRunPast } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { deadTaskSearch } from '../dead-tasks/dead-task-search.js';
+import { readFinishedHours, selectCompletions } from '../search/finished-by-thread.js';
+import { byFirstRun, firstRunColumns, withFirstTokens } from '../dead-tasks/first-runs.js';
+import type { OperationSelection } from './operation-subjects.js';
+import { isDeadTaskTaken } from './pending-operations.js';
+import { keyValues } from '../sql/key-lists.js';
+import { latestRun } from '../threads/thread-runs.js';
+
+/** How many of a thread's dead tasks a dry run names. */
+const tasksAThread = 10;
+
+/** A thread of which tasks would be restarted. */
+export interface SelectedThread {
+  readonly key: string;
+  readonly threadId: string;
+  readonly queueName: string;
+  readonly count: number;
+}
+
+/** A dead task of such a thread. */
+export interface SelectedTask {
+  readonly threadKey: string;
+  readonly id: string;
+  readonly queue: string;
+  readonly scheduledAtMs: number;
+  readonly diedAtMs: number;
+}
+
+/** The index for a preview: the one by thread, unless the filter is narrow enough for its own. */
+const threadIndex = ({ ids, threadKeys, group }: OperationSelection, own: string): string =>
+  ids === undefined && threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
+
+/** The threads that a selection touches, by key. */
+export const selectThreadsTouched = async (
+  sql: Sql,
+  selection: OperationSelection,
+  { afterKey, rows }: { readonly afterKey: string | null; readonly rows: number },
+): Promise<SelectedThread[]> => {
+  if (selection.queueIds?.length === 0) return [];
+  const { index, condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const statement = `
+    SELECT /* scan: every dead task that the filter selects */ c.thread_key, c.thread_id, q.name, c.count FROM (
+      SELECT t.thread_key, MIN(t.thread_id) AS thread_id, MIN(t.queue_id) AS queue_id, COUNT(*) AS count
+      FROM dead_tasks t FORCE INDEX (${threadIndex(selection, index)})
+      WHERE ${condition} AND t.thread_key > ? AND NOT ${isDeadTaskTaken}
+      GROUP BY t.thread_key ORDER BY t.thread_key LIMIT ?) c
+    JOIN queues q ON q.id = c.queue_id ORDER BY c.thread_key`;
+  const found = await sql.rows<{
+    thread_key: Buffer;
+    thread_id: Buffer;
+    name: string;
+    count: string | number;
+  }>(statement, [...parameters, Buffer.from(afterKey ?? '', 'hex'), rows]);
+  return found.map((row) => ({
+    key: row.thread_key.toString('hex'),
+    threadId: row.thread_id.toString('utf8'),
+    queueName: row.name,
+    count: Number(row.count),
+  }));
+};
+
+interface TaskRow {
+  thread_key: Buffer;
+  id: string;
+  name: string;
+  scheduled_at: Date;
+  died_at: Date;
+}
+
+/** The first dead tasks of these threads, in the order in which they would run: one that holds its thread leads (R23). */
+export const selectFirstOfThreads = async (
+  sql: Sql,
+  selection: OperationSelection,
+  threadKeys: readonly string[],
+): Promise<SelectedTask[]> => {
+  if (threadKeys.length === 0) return [];
+  const { condition, parameters } = deadTaskSearch({ ...selection, before: null });
+  const dead = `
+    SELECT ${firstRunColumns}, t.queue_id, t.scheduled_at, t.died_at FROM dead_tasks t FORCE INDEX (dead_tasks_by_thread)
+    WHERE t.thread_key IN (?) AND ${condition} AND NOT ${isDeadTaskTaken}`;
+  const others = ['queue_id', 'scheduled_at', 'died_at'];
+  const [select, values] = await withFirstTokens(sql, [dead, [keyValues(threadKeys), ...parameters]], others);
+  const statement = `
+    SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
+      SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.holds DESC, ${byFirstRun('d')}) AS place FROM (
+        SELECT t.*, (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = t.thread_key) <=> t.id AS holds
+        FROM (${select}) t) d) c
+    JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
+  return (await sql.rows<TaskRow>(statement, values)).map((row) => ({
+    threadKey: row.thread_key.toString('hex'),
+    id: row.id,
+    queue: row.name,
+    scheduledAtMs: row.scheduled_at.getTime(),
+    diedAtMs: row.died_at.getTime(),
+  }));
+};
+
+/** The most members of a thread that are counted. */
+const membersCounted = 1_000;
+
+/** The other tasks of a thread in a preview. */
+export interface ThreadSurroundings {
+  readonly ahead: number;
+  readonly behind: number;
+}
+
+const countMembers = (comparison: string): string => `(SELECT COUNT(*) FROM (
+  SELECT 1 FROM tasks m FORCE INDEX (tasks_line)
+  WHERE m.thread_key = ? AND m.scheduled_at ${comparison} ? LIMIT ${membersCounted}) counted)`;
+const surroundings = `SELECT ? AS hex, ${countMembers('<=')} AS ahead, ${countMembers('>')} AS behind`;
+
+interface SurroundingsRow {
+  hex: string | Buffer;
+  ahead: string | number;
+  behind: string | number;
+}
+
+/** Counts the members that would run before and after the restarts of these dead tasks, one for each thread. */
+export const readSurroundings = async (
+  sql: Sql,
+  firsts: readonly SelectedTask[],
+  nowMs: number,
+): Promise<Map<string, ThreadSurroundings>> => {
+  if (firsts.length === 0) return new Map();
+  const now = new Date(nowMs);
+  const parameters = firsts.flatMap(({ threadKey }) => {
+    const key = Buffer.from(threadKey, 'hex');
+    return [threadKey, key, now, key, now];
+  });
+  const statement = firsts.map(() => surroundings).join(' UNION ALL ');
+  const rows = await sql.rows<SurroundingsRow>(statement, parameters);
+  return new Map(
+    rows.map(({ hex, ahead, behind }) => [hex.toString(), { ahead: Number(ahead), behind: Number(behind) }]),
+  );
+};
+
+/** The tasks that have run past the dead ones. */
+export interface RanPast {
+  readonly counts: ReadonlyMap<string, number>;
+  /** Set if a thread had too many completions: those before this time are not all counted. */
+  readonly lookedBackToMs: number | null;
+}
+
+/** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
+export const countRanPast = async (
+  sql: Sql,
+  firsts: readonly SelectedTask[],
+  queueIds: readonly number[],
+): Promise<RanPast> => {
+  const counts = new Map<string, number>();
+  if (firsts.length === 0 || queueIds.length === 0) return { counts, lookedBackToMs: null };
+  const hours = await readFinishedHours(sql);
+  const rows = Math.min(membersCounted * tasksAThread, Math.ceil(limits.historyCompletions / firsts.length));
+  const reaches: number[] = [];
+  await Promise.all(
+    firsts.map(async (dead) => {
+      const { threadKey, diedAtMs: fromMs } = dead;
+      const completions = await selectCompletions(sql, hours, {
+        threadKey,
+        queueIds,
+        fromMs,
+        before: latestRun,
+        rows,
+      });
+      counts.set(threadKey, completions.filter((completed) => hasRunPast(dead, completed)).length);
+      const last = completions[rows - 1];
+      if (last !== undefined) reaches.push(last.endedAtMs);
+    }),
+  );
+  return { counts, lookedBackToMs: reaches.length === 0 ? null : Math.max(...reaches) };
+};

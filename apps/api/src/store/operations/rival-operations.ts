@@ -1,0 +1,60 @@
+/** Keeps two restarts or deletions that are created at the same time from covering the same dead task. */
+import { TransactionConflict } from '../../database/database-error.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { lockCreation, type OperationRecord, restartByGroup } from './operations.js';
+
+type Sized = Pick<OperationRecord, 'id' | 'total'>;
+
+/**
+ * Ids are given out before the commit, so a rival can have a smaller id than the newest operations. One that is overtaken
+ * by more than this many is missed. Its tasks are then still processed once, because each step locks and checks them.
+ */
+const comparedOperations = 1_000;
+
+const selectNewest = `
+  SELECT /* scan: until the limit */ id FROM operations FORCE INDEX (PRIMARY) ORDER BY id DESC LIMIT ${comparedOperations}`;
+const selectInSameQueues = `
+  SELECT /* scan: the newest operations */ DISTINCT o.id, o.total FROM operations o FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN operation_queues r FORCE INDEX (PRIMARY) ON r.operation_id = o.id
+  STRAIGHT_JOIN operation_queues own FORCE INDEX (PRIMARY) ON own.operation_id = ? AND own.queue_id = r.queue_id
+  WHERE o.id > ? AND o.action IN ('restart', '${restartByGroup}', 'delete')`;
+const selectShared = `
+  SELECT /* scan: every task of the smaller operation */ 1 FROM operation_tasks s FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN operation_tasks l FORCE INDEX (operation_tasks_by_task) ON l.task_id = s.task_id
+  WHERE s.operation_id = ? AND l.operation_id = ? LIMIT 1`;
+
+/** The operations that are committed while a creation selects its tasks. */
+export class RivalOperations {
+  private constructor(
+    private readonly sql: Sql,
+    private readonly knownIds: Set<string>,
+    private readonly afterId: string,
+  ) {}
+
+  /** Must come before the selection. */
+  static async read(sql: Sql): Promise<RivalOperations> {
+    const ids = idsOf(await sql.rows<{ id: string }>(selectNewest));
+    return new RivalOperations(sql, new Set(ids), ids[comparedOperations - 1] ?? '0');
+  }
+
+  /** Lets no further rival commit. The transaction starts over if one has some of its tasks. */
+  async exclude(own: Sized): Promise<void> {
+    this.knownIds.add(own.id);
+    // The first look leaves little to do under the lock, which the creations of all queues need.
+    await this.check(own);
+    await lockCreation(this.sql);
+    await this.check(own);
+  }
+
+  private async check(own: Sized): Promise<void> {
+    const { sql, knownIds } = this;
+    for (const other of await sql.rows<Sized>(selectInSameQueues, [BigInt(own.id), BigInt(this.afterId)])) {
+      if (knownIds.has(other.id)) continue;
+      knownIds.add(other.id);
+      const pair = other.total < own.total ? [other, own] : [own, other];
+      if ((await sql.rows(selectShared, idsOf(pair).map(BigInt))).length > 0)
+        throw new TransactionConflict('Another operation has selected some of the tasks meanwhile.');
+    }
+  }
+}

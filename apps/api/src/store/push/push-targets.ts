@@ -1,0 +1,145 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import type { Keyring } from '../../shared/keyring.js';
+import type { QueueRecord } from '../queues/queues.js';
+import {
+  convertedValuesOf,
+  raiseFloorIfEncrypting,
+  RowSecrets,
+  type SecretColumns,
+  type SigningRow,
+  type SigningSecrets,
+} from '../encryption/secret-columns.js';
+import { msOrNull } from '../sql/column-values.js';
+
+/** The parts of a push that are never shown. */
+export interface PushAddress {
+  readonly url: string;
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+/** Where a queue pushes to, and its signing secrets. It changes only under the lock of the queue, whose version grows. */
+export interface PushTarget extends PushAddress, SigningSecrets {
+  /** Tasks that were enqueued until then have the `webhook-id` of 0.2.0. Null for a push that is younger. */
+  readonly shortIdsUntilMs: number | null;
+  /** The database's time of the read. */
+  readonly nowMs: number;
+}
+
+interface TargetRow extends SigningRow {
+  url: string;
+  headers: string;
+  short_ids_until: Date | null;
+}
+
+const selectByQueue =
+  'SELECT url, headers, secret, previous_secret, previous_until, short_ids_until, NOW(3) AS now FROM push_targets WHERE queue_id = ?';
+const selectVersions = `
+  SELECT /* scan: every queue that pushes */ q.id, q.name, q.version FROM push_targets p
+  STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = p.queue_id`;
+const selectSecrets = `
+  SELECT /* scan: every queue that pushes */ q.id, q.name, p.url, p.headers, p.secret, p.previous_secret
+  FROM push_targets p STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = p.queue_id`;
+const upsert = `
+  INSERT INTO push_targets (queue_id, url, headers, secret, previous_secret, previous_until) VALUES (?, ?, ?, ?, ?, ?)
+  ON DUPLICATE KEY UPDATE url = VALUES(url), headers = VALUES(headers), secret = VALUES(secret),
+    previous_secret = VALUES(previous_secret), previous_until = VALUES(previous_until), refusal = NULL,
+    refused_since = NULL`;
+const updateSecrets =
+  'UPDATE push_targets SET url = ?, headers = ?, secret = ?, previous_secret = ? WHERE queue_id = ?';
+const deleteByQueue = 'DELETE FROM push_targets WHERE queue_id = ?';
+
+const rowName = (queueId: number): string => `push_targets/${queueId}`;
+
+/** Throws `UnreadableSecret`. */
+export const readPushTarget = async (
+  sql: Sql,
+  keyring: Keyring,
+  queueId: number,
+): Promise<PushTarget | null> => {
+  const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
+  if (row === undefined) return null;
+  const secrets = new RowSecrets(keyring, rowName(queueId));
+  return {
+    url: secrets.open('url', row.url),
+    // The contract checked them when they were stored.
+    headers: JSON.parse(secrets.open('headers', row.headers)) as Record<string, string>,
+    ...secrets.openSigning(row),
+    shortIdsUntilMs: msOrNull(row.short_ids_until),
+    nowMs: row.now.getTime(),
+  };
+};
+
+/** A queue that pushes. */
+export interface PushQueue {
+  readonly id: number;
+  readonly name: string;
+  readonly version: number;
+}
+
+export const listPushQueues = (sql: Sql): Promise<PushQueue[]> => sql.rows<PushQueue>(selectVersions);
+
+export const storePushTarget = (
+  sql: Sql,
+  keyring: Keyring,
+  queueId: number,
+  target: PushAddress & SigningSecrets,
+): void => {
+  const secrets = new RowSecrets(keyring, rowName(queueId));
+  const address = [secrets.seal('url', target.url), secrets.seal('headers', JSON.stringify(target.headers))];
+  sql.defer(upsert, [queueId, ...address, ...secrets.sealSigning(target)]);
+  raiseFloorIfEncrypting(sql, keyring);
+};
+
+const columnsOf = (queueId: number, { url, headers, secret, previous_secret }: TargetRow): SecretColumns => ({
+  row: rowName(queueId),
+  values: { url, headers, secret, previous_secret },
+});
+
+/** The stored secrets of every push, by the name of its queue. */
+export const listPushSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
+  (await sql.rows<TargetRow & { id: number; name: string }>(selectSecrets)).map((row) => ({
+    name: row.name,
+    columns: columnsOf(row.id, row),
+  }));
+
+/** Stores the secrets of a locked queue with the first key. They mean the same, so its version stays. */
+export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: number): Promise<void> => {
+  const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
+  if (row === undefined) return;
+  sql.defer(updateSecrets, [...convertedValuesOf(keyring, columnsOf(queueId, row)), queueId]);
+  raiseFloorIfEncrypting(sql, keyring);
+};
+
+export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);
+
+/** A replica that refuses an address repeats that within this time, so a refusal ends by itself. */
+const refusalLasts = 'NOW(3) - INTERVAL 15 SECOND';
+const noteRefusal = `
+  UPDATE push_targets SET refused_since = IF(refusal IS NOT NULL AND refused_at > ${refusalLasts}, refused_since, NOW(3)),
+    refusal = ?, refused_at = NOW(3) WHERE queue_id = ?`;
+const selectRefusals = `
+  SELECT queue_id, refusal, refused_since FROM push_targets FORCE INDEX (PRIMARY)
+  WHERE queue_id IN (?) AND refusal IS NOT NULL AND refused_at > ${refusalLasts}`;
+
+export const storeRefusal = (sql: Sql, queueId: number, reason: string): void =>
+  sql.defer(noteRefusal, [reason, queueId]);
+
+/** Why a replica does not deliver to a queue's address. */
+export interface PushRefusal {
+  readonly reason: string;
+  readonly sinceMs: number;
+}
+
+export const readRefusals = async (
+  sql: Sql,
+  queues: readonly QueueRecord[],
+): Promise<Map<number, PushRefusal>> => {
+  const queueIds = queues.filter(({ configuration }) => configuration.push !== null).map(({ id }) => id);
+  if (queueIds.length === 0) return new Map();
+  const rows = await sql.rows<{ queue_id: number; refusal: string; refused_since: Date }>(selectRefusals, [
+    queueIds,
+  ]);
+  return new Map(
+    rows.map((row) => [row.queue_id, { reason: row.refusal, sinceMs: row.refused_since.getTime() }]),
+  );
+};

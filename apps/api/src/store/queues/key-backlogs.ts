@@ -1,0 +1,49 @@
+import { limits, type QueueBacklog } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { readCounters } from './counters.js';
+import { leaseKeyOfTask } from '../leases/leases.js';
+import { textOrNull } from '../sql/column-values.js';
+
+/** A sample can be larger than expected, by chance or through new tasks. */
+const maxSampled = limits.backlogSample + 500;
+
+/**
+ * No index has the key, so only the rows of a sample are read. The first tasks of the index would hide a recent flood,
+ * and every n-th id would hide producers that take turns.
+ */
+const countSample = `
+  SELECT /* scan: index entries, until the sample is full */ t.limit_key, COUNT(*) AS sampled, COUNT(l.task_id) AS running
+  FROM (SELECT id FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND MOD(CRC32(id), ?) = 0 LIMIT ?) s
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = s.id
+  LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id
+  GROUP BY t.limit_key ORDER BY t.limit_key`;
+
+interface SampleRow {
+  limit_key: Buffer | null;
+  sampled: string | number;
+  running: string | number;
+}
+
+/** Counts a queue's ENQUEUED tasks by limit key: exactly in a small queue, and otherwise in a sample. */
+export const readBacklog = async (sql: Sql, queueId: number): Promise<QueueBacklog> => {
+  const { live = 0, inProgress = 0 } = (await readCounters(sql, [queueId])).get(queueId) ?? {};
+  if (live <= Math.max(0, inProgress)) return { keys: [], enqueued: 0, estimated: false };
+  const oneIn = Math.ceil(Math.min(live, limits.backlogTasks) / limits.backlogSample);
+  const rows = await sql.rows<SampleRow>(countSample, [queueId, oneIn, maxSampled]);
+  const enqueuedOf = (row: SampleRow): number => Number(row.sampled) - Number(row.running);
+  const found = rows.reduce((sum, row) => sum + enqueuedOf(row), 0);
+  const isCut = rows.reduce((sum, row) => sum + Number(row.sampled), 0) === maxSampled;
+  // A sample of the whole queue is scaled to the counters, so that no key has more tasks than the queue.
+  const enqueued = oneIn === 1 || isCut ? found * oneIn : live - inProgress;
+  const keys = rows
+    .flatMap((row) => {
+      const limitKey = textOrNull(row.limit_key);
+      const count = enqueuedOf(row);
+      return limitKey === null || count === 0
+        ? []
+        : { limitKey, enqueued: Math.round((count * enqueued) / found) };
+    })
+    .sort((left, right) => right.enqueued - left.enqueued)
+    .slice(0, limits.namedInUse);
+  return { keys, enqueued, estimated: oneIn > 1 || isCut };
+};

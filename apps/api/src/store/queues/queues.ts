@@ -1,0 +1,220 @@
+import { defaultsOfStoredQueues, type QueueConfiguration, withoutUnusedSettings } from '@spool/contracts';
+import { isLimiting } from '@spool/thread-engine';
+import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
+import { queueNotFound } from '../../shared/spool-error.js';
+import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from '../tasks/columns.js';
+import { readClock } from '../sql/clock.js';
+import type { ThreadScope } from '../threads/threads.js';
+
+const laterDefaults = defaultsOfStoredQueues();
+
+/** A configuration of an earlier version lacks the settings that came later. */
+const withLaterSettings = (stored: unknown): QueueConfiguration =>
+  Object.assign({}, laterDefaults, stored as QueueConfiguration);
+
+/** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
+export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
+  isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
+
+/** A queue as stored. */
+@Entity('queues')
+export class QueueRecord {
+  @PrimaryColumn('int') declare readonly id: number;
+  @Column('varchar') declare readonly name: string;
+  /** The contract checked it when it was stored. */
+  @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
+  declare readonly configuration: QueueConfiguration;
+  /** Whether it has limits or ever had: tasks stay parked when a limit is removed. */
+  @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
+  @FlagColumn('paused') declare readonly isPaused: boolean;
+  @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
+  /** Null while it is not paused, and for a pause by a replica that did not keep the time. */
+  @TimeColumn('paused_at') declare readonly pausedAtMs: number | null;
+  @Column('int') declare readonly version: number;
+  @TimeColumn('created_at') declare readonly createdAtMs: number;
+  @TimeColumn('updated_at') declare readonly updatedAtMs: number;
+}
+
+const queueRows = new EntityRows(QueueRecord);
+const selectByName = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.name = ?`;
+const lockByNameShared = `${selectByName} LOCK IN SHARE MODE`;
+const selectByIds = `SELECT ${queueRows.select('q')} FROM queues q WHERE q.id IN (?)`;
+const selectByIdsWithClock = `SELECT ${queueRows.select('q')}, NOW(3) AS now FROM queues q WHERE q.id IN (?)`;
+const lockByIdsShared = `
+  SELECT /* any order */ ${queueRows.select('q')} FROM queues q FORCE INDEX (PRIMARY) WHERE q.id IN (?) LOCK IN SHARE MODE`;
+const selectAnyLiveTask = 'SELECT 1 FROM tasks WHERE queue_id = ? LIMIT 1';
+const selectAnyDeadTask = 'SELECT 1 FROM dead_tasks WHERE queue_id = ? LIMIT 1';
+
+const first = async (sql: Sql, statement: string, name: string): Promise<QueueRecord | null> => {
+  const [row] = await sql.rows<Record<string, unknown>>(statement, [name]);
+  return row === undefined ? null : queueRows.entityOf(row);
+};
+
+/** A queue by its name, or null. */
+export const findQueue = (sql: Sql, name: string): Promise<QueueRecord | null> =>
+  first(sql, selectByName, name);
+
+/** A queue as it is at a moment of the database's time. */
+export interface QueueNow {
+  readonly queue: QueueRecord;
+  readonly nowMs: number;
+}
+
+/** A queue, locked against deletion until the transaction ends; taken before any insert of its tasks. */
+export const lockQueueShared = (sql: Sql, name: string): Promise<QueueRecord | null> =>
+  first(sql, lockByNameShared, name);
+
+/** Queues by id, locked against deletion until the transaction ends; a deleted one is missing. */
+export const lockQueuesShared = async (
+  sql: Sql,
+  ids: Iterable<number>,
+): Promise<Map<number, QueueRecord>> => {
+  const wanted = [...new Set(ids)].sort((left, right) => left - right);
+  if (wanted.length === 0) return new Map();
+  const rows = await sql.rows<Record<string, unknown>>(lockByIdsShared, [wanted]);
+  return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
+};
+
+/** A queue, locked for a change of itself. */
+export const lockQueue = ({ manager }: Sql, name: string): Promise<QueueRecord | null> =>
+  manager.findOne(QueueRecord, { where: { name }, lock: { mode: 'pessimistic_write' } });
+
+/** Queues by id. */
+export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<number, QueueRecord>> => {
+  const wanted = [...new Set(ids)];
+  if (wanted.length === 0) return new Map();
+  const rows = await sql.rows<Record<string, unknown>>(selectByIds, [wanted]);
+  return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
+};
+
+/** Queues by id, and the database's time: one statement for a transaction that has its locks. */
+export const readQueuesNow = async (
+  sql: Sql,
+  ids: Iterable<number>,
+): Promise<{ readonly queues: Map<number, QueueRecord>; readonly nowMs: number }> => {
+  const wanted = [...new Set(ids)];
+  const rows = wanted.length === 0 ? [] : await sql.rows<{ now: Date }>(selectByIdsWithClock, [wanted]);
+  return {
+    queues: new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue])),
+    nowMs: rows[0]?.now.getTime() ?? (await readClock(sql)),
+  };
+};
+
+/** Those of these queues that the caller may read, by id. */
+export const readVisibleQueues = async (
+  sql: Sql,
+  ids: Iterable<number>,
+  caller: Caller,
+): Promise<Map<number, QueueRecord>> => {
+  const queues = await readQueues(sql, ids);
+  return new Map([...queues].filter(([, { name }]) => coversQueue(caller, name)));
+};
+
+/** Every queue, locked for a change of how they forward to each other. */
+export const lockAllQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
+  manager.find(QueueRecord, {
+    order: { id: 'ASC' },
+    lock: { mode: 'pessimistic_write' },
+    comment: 'scan: every queue',
+  });
+
+/** Every queue, by name. */
+export const listQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
+  manager.find(QueueRecord, { order: { name: 'ASC' } });
+
+/** The queues after an id, by id. */
+export const listQueuesAfter = ({ manager }: Sql, id: number, limit: number): Promise<QueueRecord[]> =>
+  manager.find(QueueRecord, { where: { id: MoreThan(id) }, order: { id: 'ASC' }, take: limit });
+
+/** Creates a queue; a name that is taken raises the database's duplicate-key error. */
+export const createQueue = async (
+  { manager }: Sql,
+  name: string,
+  configuration: QueueConfiguration,
+): Promise<void> => {
+  const times = { createdAtMs: databaseTime, updatedAtMs: databaseTime };
+  await manager.insert(QueueRecord, {
+    name,
+    configuration,
+    hasHadLimits: hasLimits(configuration),
+    ...times,
+  });
+};
+
+/** Replaces a queue's configuration and increments its version. */
+export const storeConfiguration = async (
+  { manager }: Sql,
+  queue: QueueRecord,
+  configuration: QueueConfiguration,
+): Promise<void> => {
+  const version = () => 'version + 1';
+  const hasHadLimits = queue.hasHadLimits || hasLimits(configuration);
+  await manager.update(
+    QueueRecord,
+    { id: queue.id },
+    { configuration, hasHadLimits, version, updatedAtMs: databaseTime },
+  );
+};
+
+/** Pauses or resumes a queue (R14). A pause of a paused queue keeps its time. */
+export const storePaused = async (
+  { manager }: Sql,
+  { id, pausedAtMs }: QueueRecord,
+  { isPaused, pauseReason }: Pick<QueueRecord, 'isPaused' | 'pauseReason'>,
+): Promise<void> => {
+  const since = isPaused ? (pausedAtMs ?? databaseTime) : null;
+  await manager.update(
+    QueueRecord,
+    { id },
+    { isPaused, pauseReason, pausedAtMs: since, updatedAtMs: databaseTime },
+  );
+};
+
+/** Since when a queue has been paused; null while it is not. */
+export const pausedSinceMs = ({ isPaused, pausedAtMs, updatedAtMs }: QueueRecord): number | null =>
+  isPaused ? (pausedAtMs ?? updatedAtMs) : null;
+
+/** Whether a queue has live tasks. */
+export const hasLiveTasks = async (sql: Sql, id: number): Promise<boolean> =>
+  (await sql.rows(selectAnyLiveTask, [id])).length > 0;
+
+/** Whether a queue has live or dead tasks. */
+export const hasTasks = async (sql: Sql, id: number): Promise<boolean> =>
+  (await hasLiveTasks(sql, id)) || (await sql.rows(selectAnyDeadTask, [id])).length > 0;
+
+/** Deletes a queue's row; its finished tasks are pruned later. */
+export const removeQueue = async ({ manager }: Sql, id: number): Promise<void> => {
+  await manager.delete(QueueRecord, { id });
+};
+
+/** The scope of the thread ids of a queue's tasks. */
+export const threadScopeOf = (queue: QueueRecord): ThreadScope =>
+  queue.configuration.threadScope === 'queue' ? queue.id : 0;
+
+/** A queue that the caller covers. Throws `queue_not_found`. */
+export const findVisibleQueue = async (sql: Sql, caller: Caller, name: string): Promise<QueueRecord> => {
+  const queue = coversQueue(caller, name) ? await findQueue(sql, name) : null;
+  if (queue === null) throw queueNotFound(name);
+  return queue;
+};
+
+/** The queues that a list looks at: the named one, else all that the caller sees; null for every one. Throws `queue_not_found`. */
+export const visibleQueueIds = async (
+  sql: Sql,
+  caller: Caller,
+  queueName: string | undefined,
+): Promise<readonly number[] | null> => {
+  if (queueName !== undefined) return [(await findVisibleQueue(sql, caller, queueName)).id];
+  if (coversEveryQueue(caller)) return null;
+  return (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
+};
+
+/** The scope of thread ids that a request means: a named queue's own, where it keeps such, else the installation's. */
+export const threadScopeNamed = async (
+  sql: Sql,
+  caller: Caller,
+  queueName: string | undefined,
+): Promise<number> =>
+  queueName === undefined ? 0 : threadScopeOf(await findVisibleQueue(sql, caller, queueName));

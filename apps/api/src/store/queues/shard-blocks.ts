@@ -1,0 +1,32 @@
+/** Which replica counts in which block of shards. A row only tells the others to prefer another block. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { counterShards } from './counters.js';
+
+export const shardsPerBlock = 16;
+export const blockCount = counterShards / shardsPerBlock;
+
+/** A time in the future lapses too, so that a step of the database's clock keeps no block taken. */
+const hasLapsed = '(renewed_at < NOW(3) - INTERVAL 60 SECOND OR renewed_at > NOW(3) + INTERVAL 60 SECOND)';
+const renewOwn = 'UPDATE shard_blocks SET renewed_at = NOW(3) WHERE id = ? AND holder = ?';
+const selectBlocks = `SELECT /* scan: at most 16 rows */ id, ${hasLapsed} AS has_lapsed FROM shard_blocks`;
+const insertBlock = 'INSERT IGNORE INTO shard_blocks (id, holder, renewed_at) VALUES (?, ?, NOW(3))';
+const takeOver = `UPDATE shard_blocks SET holder = ?, renewed_at = NOW(3) WHERE id = ? AND ${hasLapsed}`;
+
+/** Keeps a block for another minute. False if it is not the holder's. */
+export const renewBlock = async (sql: Sql, block: number, holder: Buffer): Promise<boolean> =>
+  (await sql.change(renewOwn, [block, holder])).affectedRows > 0;
+
+/** Takes the lowest free block for a minute, because each block in use adds rows to the counters. Null if none is free. */
+export const takeFreeBlock = async (sql: Sql, holder: Buffer): Promise<number | null> => {
+  const rows = await sql.rows<{ id: number; has_lapsed: number | string }>(selectBlocks);
+  for (let block = 0; block < blockCount; block += 1) {
+    const row = rows.find(({ id }) => id === block);
+    if (row !== undefined && Number(row.has_lapsed) === 0) continue;
+    // Of the replicas that have read the same rows, only one changes this block. The others go on to the next.
+    const { affectedRows } = await (row === undefined
+      ? sql.change(insertBlock, [block, holder])
+      : sql.change(takeOver, [holder, block]));
+    if (affectedRows > 0) return block;
+  }
+  return null;
+};

@@ -1,0 +1,25 @@
+/** The reason of a hold by a death is `task 7 died: Type`, and the type is the task's text (R8). */
+import type { Sql } from '../../database/pipelined-session.js';
+
+const selectQuoting = `
+  SELECT /* scan: holds are few */ h.thread_key AS threadKey, h.dead_task_id AS taskId FROM thread_holds h
+  LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = h.dead_task_id
+  LEFT JOIN deleted_tasks x FORCE INDEX (PRIMARY) ON x.task_id = h.dead_task_id
+  LEFT JOIN queues q FORCE INDEX (PRIMARY) ON q.id = h.queue_id
+  WHERE h.reason LIKE CONCAT('task ', h.dead_task_id, ' died:%') AND d.id IS NULL
+    AND (x.task_id IS NOT NULL OR q.id IS NULL) LIMIT ?`;
+const updateReason = `
+  UPDATE thread_holds SET reason = SUBSTRING_INDEX(reason, ':', 1) WHERE thread_key = ? AND dead_task_id = ?`;
+
+export interface QuotingHold {
+  readonly threadKey: Buffer;
+  readonly taskId: string;
+}
+
+/** The holds that name the error type of a deleted task, or of a task of a deleted queue. */
+export const findQuotingHolds = (sql: Sql, limit: number): Promise<QuotingHold[]> =>
+  sql.rows<QuotingHold>(selectQuoting, [limit]);
+
+/** It changes no decision, so it needs no lock of the thread. */
+export const dropQuoteOfHold = (sql: Sql, { threadKey, taskId }: QuotingHold): Promise<unknown> =>
+  sql.change(updateReason, [threadKey, BigInt(taskId)]);

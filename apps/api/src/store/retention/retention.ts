@@ -1,0 +1,30 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { finishedState, type FinishedState } from '../tasks/finished-tasks.js';
+
+/** The tasks of a queue that ended in a state before a time. */
+export interface EndedBefore {
+  readonly queueId: number;
+  readonly state: FinishedState | 'DEAD';
+  readonly beforeMs: number;
+}
+
+const anyOf = (condition: string, count: number): string =>
+  Array<string>(count).fill(`(${condition})`).join(' OR ');
+const selectAnyFinished = (count: number): string => `
+  SELECT 1 FROM finished_tasks FORCE INDEX (finished_tasks_by_end)
+  WHERE ${anyOf('queue_id = ? AND state = ? AND finished_at < ?', count)} LIMIT 1`;
+const selectAnyDead = (count: number): string => `
+  SELECT 1 FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
+  WHERE ${anyOf('queue_id = ? AND died_at < ?', count)} LIMIT 1`;
+
+/** Whether any such task exists, with one statement per table. */
+export const hasAnyEnded = async (sql: Sql, ranges: readonly EndedBefore[]): Promise<boolean> => {
+  const finished: unknown[][] = [];
+  const dead: unknown[][] = [];
+  for (const { queueId, state, beforeMs } of ranges)
+    if (state === 'DEAD') dead.push([queueId, new Date(beforeMs)]);
+    else finished.push([queueId, finishedState[state], new Date(beforeMs)]);
+  const has = async (select: (count: number) => string, values: unknown[][]): Promise<boolean> =>
+    values.length > 0 && (await sql.rows(select(values.length), values.flat())).length > 0;
+  return (await Promise.all([has(selectAnyFinished, finished), has(selectAnyDead, dead)])).includes(true);
+};

@@ -1,0 +1,443 @@
+import type { RunOutcome, ScheduleConfiguration } from '@spool/contracts';
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
+import {
+  EntityRows,
+  FlagColumn,
+  JsonColumn,
+  NumberedColumn,
+  SafeBigintColumn,
+  TimeColumn,
+} from '../tasks/columns.js';
+import { rowTable } from '../sql/key-lists.js';
+
+/** A configuration as stored: the queue, the payload and the pause have columns of their own. */
+export interface StoredScheduleConfiguration extends Omit<
+  ScheduleConfiguration,
+  'queue' | 'task' | 'paused' | 'note'
+> {
+  readonly task: Omit<ScheduleConfiguration['task'], 'payload'>;
+}
+
+/** A schedule as stored, without its payload. */
+@Entity('schedules')
+export class ScheduleRecord {
+  @PrimaryColumn('int') declare readonly id: number;
+  @Column('varchar') declare readonly name: string;
+  @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
+  /** The contract checked it when it was stored. */
+  @JsonColumn('configuration') declare readonly configuration: StoredScheduleConfiguration;
+  @Column('int', { name: 'payload_bytes' }) declare readonly payloadBytes: number;
+  @FlagColumn('paused') declare readonly isPaused: boolean;
+  @Column('varchar') declare readonly note: string | null;
+  @Column('int') declare readonly version: number;
+  /** The first undecided time; null while the schedule is paused and after its last time. */
+  @TimeColumn('tick_at') declare readonly tickAtMs: number | null;
+  /** The number of its runs so far, which is the number of the latest. */
+  @SafeBigintColumn('runs') declare readonly runs: number;
+  /** The tasks of the last run with one, and of the run before. */
+  @Column('bigint', { name: 'last_task_id' }) declare readonly lastTaskId: string | null;
+  @Column('bigint', { name: 'previous_task_id' }) declare readonly previousTaskId: string | null;
+  @TimeColumn('created_at') declare readonly createdAtMs: number;
+  @TimeColumn('updated_at') declare readonly updatedAtMs: number;
+}
+
+/** The outcomes as stored. */
+const outcomeNumbers: Readonly<Record<RunOutcome, number>> = {
+  enqueued: 1,
+  buffered: 2,
+  skipped: 3,
+  missed: 4,
+};
+
+/** A run of a schedule as stored. */
+@Entity('schedule_runs')
+export class ScheduleRunRecord {
+  @PrimaryColumn('int', { name: 'schedule_id' }) declare readonly scheduleId: number;
+  @TimeColumn('due_at') declare readonly dueAtMs: number;
+  @SafeBigintColumn('number') declare readonly number: number;
+  @NumberedColumn('outcome', outcomeNumbers) declare readonly outcome: RunOutcome;
+  @Column('bigint', { name: 'task_id' }) declare readonly taskId: string | null;
+}
+
+/** When a schedule acts next: at `tickAtMs`, delayed by its jitter to `runAtMs`; both null for never. */
+export interface ScheduleTick {
+  readonly tickAtMs: number | null;
+  readonly runAtMs: number | null;
+}
+
+/** Whether a schedule is paused, and why. */
+export type SchedulePause = Pick<ScheduleRecord, 'isPaused' | 'note'>;
+
+/** The settings of a schedule that a request provides. */
+export interface ScheduleSettings extends ScheduleTick, SchedulePause {
+  readonly queueId: number;
+  readonly configuration: StoredScheduleConfiguration;
+  readonly payload: string;
+}
+
+/** A schedule after a turn. */
+export interface ScheduleTurnUpdate extends Pick<
+  ScheduleRecord,
+  'id' | 'runs' | 'lastTaskId' | 'previousTaskId'
+> {
+  /** Null leaves it as it is. */
+  readonly tick: ScheduleTick | null;
+}
+
+/** A schedule whose time has come or comes soon, read without a lock. */
+export interface DueSchedule {
+  readonly id: number;
+  readonly queueId: number;
+  readonly runAtMs: number;
+  readonly payloadBytes: number;
+  /** Until its time, in milliseconds; 0 or less when it has come. */
+  readonly waitMs: number;
+}
+
+/** A time of a schedule. */
+export interface ScheduleTime {
+  readonly scheduleId: number;
+  readonly dueAtMs: number;
+}
+
+const scheduleRows = new EntityRows(ScheduleRecord);
+const runRows = new EntityRows(ScheduleRunRecord);
+const columns = scheduleRows.select('s');
+
+const selectByName = `SELECT ${columns} FROM schedules s WHERE s.name = ?`;
+const lockByName = `${selectByName} FOR UPDATE`;
+const selectByIds = `SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)`;
+const selectPayloads = 'SELECT s.id, s.payload FROM schedules s FORCE INDEX (PRIMARY) WHERE s.id IN (?)';
+const selectSpecs = `
+  SELECT id, name, queue_id, updated_at, IF(JSON_VALID(configuration), configuration, '{"specs":[]}') AS configuration
+  FROM schedules FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?`;
+const selectNames = `
+  SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_name)
+  WHERE name > ? ORDER BY name LIMIT ?`;
+const selectNamesOfQueue = `
+  SELECT id, name, queue_id FROM schedules FORCE INDEX (schedules_by_queue)
+  WHERE queue_id = ? AND name > ? ORDER BY name LIMIT ?`;
+const selectDue = `
+  SELECT s.id, s.queue_id, s.run_at, s.payload_bytes, TIMESTAMPDIFF(MICROSECOND, NOW(3), s.run_at) / 1000 AS wait_ms
+  FROM schedules s FORCE INDEX (schedules_by_run)
+  WHERE s.run_at <= NOW(3) + INTERVAL 1 SECOND AND s.run_at >= ? AND (s.run_at > ? OR s.id > ?)
+  ORDER BY s.run_at, s.id LIMIT ?`;
+const lockDue = `
+  SELECT ${columns} FROM schedules s FORCE INDEX (PRIMARY)
+  WHERE s.id IN (?) AND s.run_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
+const countLate = `
+  SELECT COUNT(*) AS late FROM (SELECT 1 FROM schedules FORCE INDEX (schedules_by_run)
+    WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?) l`;
+const selectLate = `
+  SELECT name, queue_id, run_at FROM schedules FORCE INDEX (schedules_by_run)
+  WHERE run_at <= NOW(3) - INTERVAL ? SECOND ORDER BY run_at, id LIMIT ?`;
+const insertOne = `
+  INSERT INTO schedules (name, queue_id, configuration, payload, payload_bytes, paused, note, tick_at, run_at,
+    created_at, updated_at)
+  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, NOW(3), NOW(3))`;
+const updateSettings = `
+  UPDATE schedules SET queue_id = ?, configuration = ?, payload = ?, payload_bytes = ?, paused = ?, note = ?,
+    tick_at = ?, run_at = ?, version = version + 1, updated_at = NOW(3) WHERE id = ?`;
+const updatePaused =
+  'UPDATE schedules SET paused = ?, note = ?, tick_at = ?, run_at = ?, updated_at = NOW(3) WHERE id = ?';
+const turnColumns = {
+  id: 'BIGINT',
+  runs: 'BIGINT',
+  last: 'BIGINT',
+  previous: 'BIGINT',
+  moves: 'INT',
+  tick: 'DATETIME(3)',
+  run: 'DATETIME(3)',
+} as const;
+const updateTurns = `
+  UPDATE ${rowTable(turnColumns)} j STRAIGHT_JOIN schedules s FORCE INDEX (PRIMARY) ON s.id = j.id
+  SET s.runs = j.runs, s.last_task_id = j.last, s.previous_task_id = j.previous,
+    s.tick_at = IF(j.moves = 1, j.tick, s.tick_at), s.run_at = IF(j.moves = 1, j.run, s.run_at)`;
+const deleteOne = 'DELETE FROM schedules WHERE id = ?';
+
+const timeTable = rowTable({ id: 'BIGINT', due: 'DATETIME(3)' });
+const numberTable = rowTable({ id: 'BIGINT', number: 'BIGINT' });
+const selectRunsByTime = `
+  SELECT ${runRows.select('r')} FROM ${timeTable} j
+  STRAIGHT_JOIN schedule_runs r FORCE INDEX (PRIMARY) ON r.schedule_id = j.id AND r.due_at = j.due`;
+const selectRunsByNumber = `
+  SELECT ${runRows.select('r')} FROM ${numberTable} j
+  STRAIGHT_JOIN schedule_runs r FORCE INDEX (schedule_runs_by_number) ON r.schedule_id = j.id AND r.number = j.number`;
+const selectRuns = `
+  SELECT ${runRows.select('r')} FROM schedule_runs r FORCE INDEX (PRIMARY)
+  WHERE r.schedule_id = ? AND r.due_at < ? ORDER BY r.due_at DESC LIMIT ?`;
+const insertRows = 'INSERT INTO schedule_runs (schedule_id, due_at, number, outcome, task_id) VALUES ?';
+const deleteRunsByTime = `
+  DELETE r FROM ${timeTable} j
+  STRAIGHT_JOIN schedule_runs r FORCE INDEX (PRIMARY) ON r.schedule_id = j.id AND r.due_at = j.due`;
+const deleteRunsByNumber = `
+  DELETE r FROM ${numberTable} j
+  STRAIGHT_JOIN schedule_runs r FORCE INDEX (schedule_runs_by_number) ON r.schedule_id = j.id AND r.number = j.number`;
+const deleteRunsOf =
+  'DELETE /* scan: the hundred runs of the schedule */ FROM schedule_runs WHERE schedule_id = ?';
+
+type Row = Record<string, unknown>;
+
+const only = async (sql: Sql, statement: string, name: string): Promise<ScheduleRecord | null> => {
+  const [row] = await sql.rows<Row>(statement, [name]);
+  return row === undefined ? null : scheduleRows.entityOf(row);
+};
+
+const timeOrNull = (ms: number | null): Date | null => (ms === null ? null : new Date(ms));
+
+/** A schedule, or null. */
+export const findSchedule = (sql: Sql, name: string): Promise<ScheduleRecord | null> =>
+  only(sql, selectByName, name);
+
+/** A schedule, locked for a change, or null. */
+export const lockSchedule = (sql: Sql, name: string): Promise<ScheduleRecord | null> =>
+  only(sql, lockByName, name);
+
+/** The payloads of schedules, as JSON texts by id. */
+export const readSchedulePayloads = async (
+  sql: Sql,
+  ids: readonly number[],
+): Promise<Map<number, string>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<{ id: number; payload: string }>(selectPayloads, [ids]);
+  return new Map(rows.map((row) => [row.id, row.payload]));
+};
+
+/** Which schedules a page of the list shows. */
+export interface ScheduleSelection {
+  readonly afterName: string;
+  readonly rows: number;
+  /** The ids of the queues that the caller sees; null for every queue. */
+  readonly queueIds: readonly number[] | null;
+}
+
+const namesAtOnce = 1_000;
+
+/** The schedules of these queues after a name, by name. Names are walked in steps until the page is full (ADR 36). */
+export const listSchedules = async (sql: Sql, selection: ScheduleSelection): Promise<ScheduleRecord[]> => {
+  const { queueIds, rows } = selection;
+  if (queueIds?.length === 0) return [];
+  const [onlyQueue, ...otherQueues] = queueIds ?? [];
+  const visible = queueIds === null ? null : new Set(queueIds);
+  const ids: number[] = [];
+  for (let after = selection.afterName; ids.length < rows;) {
+    const isOneQueue = onlyQueue !== undefined && otherQueues.length === 0;
+    const page = await sql.rows<{ id: number; name: string; queue_id: number }>(
+      isOneQueue ? selectNamesOfQueue : selectNames,
+      isOneQueue ? [onlyQueue, after, namesAtOnce] : [after, namesAtOnce],
+    );
+    ids.push(...page.filter((row) => visible?.has(row.queue_id) ?? true).map(({ id }) => id));
+    const last = page.at(-1);
+    if (last === undefined || page.length < namesAtOnce) break;
+    after = last.name;
+  }
+  const records = await readSchedules(sql, ids.slice(0, rows));
+  return records.sort((left, right) => (left.name < right.name ? -1 : 1));
+};
+
+const readSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> =>
+  ids.length === 0 ? [] : (await sql.rows<Row>(selectByIds, [ids])).map(scheduleRows.entityOf);
+
+export interface StoredSpecs extends Pick<ScheduleRecord, 'id' | 'name' | 'queueId' | 'updatedAtMs'> {
+  readonly specs: StoredScheduleConfiguration['specs'];
+}
+
+interface SpecsRow {
+  readonly id: number;
+  readonly name: string;
+  readonly queue_id: number;
+  readonly updated_at: Date;
+  readonly configuration: string;
+}
+
+/** The specs of the schedules after an id, by id. A damaged configuration has none, so that it hides no other. */
+export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
+  (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({
+    id: row.id,
+    name: row.name,
+    queueId: row.queue_id,
+    updatedAtMs: row.updated_at.getTime(),
+    specs: (JSON.parse(row.configuration) as StoredScheduleConfiguration).specs,
+  }));
+
+/** Creates a schedule; a name that is taken raises the database's duplicate-key error. */
+export const createSchedule = async (sql: Sql, name: string, settings: ScheduleSettings): Promise<void> => {
+  await sql.change(insertOne, [name, ...settingValues(settings)]);
+};
+
+/** Replaces the settings of a schedule and increments its version. */
+export const storeSettings = async (sql: Sql, id: number, settings: ScheduleSettings): Promise<void> => {
+  await sql.change(updateSettings, [...settingValues(settings), id]);
+};
+
+const settingValues = (settings: ScheduleSettings): unknown[] => [
+  settings.queueId,
+  JSON.stringify(settings.configuration),
+  settings.payload,
+  Buffer.byteLength(settings.payload),
+  ...pauseValues(settings),
+];
+
+const pauseValues = ({ isPaused, note, tickAtMs, runAtMs }: SchedulePause & ScheduleTick): unknown[] => [
+  isPaused ? 1 : 0,
+  note,
+  timeOrNull(tickAtMs),
+  timeOrNull(runAtMs),
+];
+
+/** Pauses or resumes a schedule. */
+export const storeSchedulePaused = async (
+  sql: Sql,
+  id: number,
+  state: SchedulePause & ScheduleTick,
+): Promise<void> => {
+  await sql.change(updatePaused, [...pauseValues(state), id]);
+};
+
+/** Deletes a schedule with its runs. */
+export const removeSchedule = async (sql: Sql, id: number): Promise<void> => {
+  sql.defer(deleteRunsOf, [id]);
+  await sql.change(deleteOne, [id]);
+};
+
+/** The name of a schedule that enqueues into a queue; null without one. */
+export const findScheduleOfQueue = async (sql: Sql, queueId: number): Promise<string | null> => {
+  const [row] = await sql.rows<{ name: string }>(selectNamesOfQueue, [queueId, '', 1]);
+  return row?.name ?? null;
+};
+
+/** The start of the index of due schedules. */
+export const firstDue: Pick<DueSchedule, 'id' | 'runAtMs'> = { id: 0, runAtMs: 0 };
+
+/** Schedules after a position whose time has come or comes within a second, in that order; without a lock. */
+export const findDueSchedules = async (
+  sql: Sql,
+  after: Pick<DueSchedule, 'id' | 'runAtMs'>,
+  limit: number,
+): Promise<DueSchedule[]> => {
+  const from = new Date(after.runAtMs);
+  const rows = await sql.rows<{
+    id: number;
+    queue_id: number;
+    run_at: Date;
+    payload_bytes: number;
+    wait_ms: string | number;
+  }>(selectDue, [from, from, after.id, limit]);
+  return rows.map((row) => ({
+    id: row.id,
+    queueId: row.queue_id,
+    runAtMs: row.run_at.getTime(),
+    payloadBytes: row.payload_bytes,
+    waitMs: Number(row.wait_ms),
+  }));
+};
+
+/** Locks those of these schedules whose time has come, except those that another transaction has locked. */
+export const lockDueSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> => {
+  const sorted = ids.toSorted((left, right) => left - right);
+  return (await sql.rows<Row>(lockDue, [sorted])).map(scheduleRows.entityOf);
+};
+
+/** How many schedules are so many seconds late, up to a limit. */
+export const countLateSchedules = async (sql: Sql, seconds: number, limit: number): Promise<number> => {
+  const [row] = await sql.rows<{ late: string | number }>(countLate, [seconds, limit]);
+  return Number(row?.late ?? 0);
+};
+
+/** A schedule whose time has come and has not been acted on. */
+export interface LateSchedule {
+  readonly name: string;
+  readonly queueId: number;
+  readonly runAtMs: number;
+}
+
+/** The schedules that are so many seconds late, the longest delay first, up to a limit. */
+export const readLateSchedules = async (
+  sql: Sql,
+  seconds: number,
+  limit: number,
+): Promise<LateSchedule[]> => {
+  const rows = await sql.rows<{ name: string; queue_id: number; run_at: Date }>(selectLate, [seconds, limit]);
+  return rows.map((row) => ({ name: row.name, queueId: row.queue_id, runAtMs: row.run_at.getTime() }));
+};
+
+/** Stores what a turn changed of schedules. */
+export const storeTurns = (sql: Sql, updates: readonly ScheduleTurnUpdate[]): void => {
+  if (updates.length === 0) return;
+  const rows = updates
+    .toSorted((left, right) => left.id - right.id)
+    .map(({ id, runs, lastTaskId, previousTaskId, tick }) => ({
+      id,
+      runs,
+      last: lastTaskId,
+      previous: previousTaskId,
+      moves: tick === null ? 0 : 1,
+      tick: sqlTimeOrNull(tick?.tickAtMs ?? null),
+      run: sqlTimeOrNull(tick?.runAtMs ?? null),
+    }));
+  sql.defer(updateTurns, [JSON.stringify(rows)]);
+};
+
+const timesText = (times: readonly ScheduleTime[]): string =>
+  JSON.stringify(times.map(({ scheduleId, dueAtMs }) => ({ id: scheduleId, due: sqlTime(dueAtMs) })));
+
+/** The runs of these times, where there are any. */
+export const readRunsAt = async (sql: Sql, times: readonly ScheduleTime[]): Promise<ScheduleRunRecord[]> =>
+  times.length === 0 ? [] : (await sql.rows<Row>(selectRunsByTime, [timesText(times)])).map(runRows.entityOf);
+
+/** The latest runs of schedules by id, newest first. */
+export const readLatestRuns = async (
+  sql: Sql,
+  schedules: readonly Pick<ScheduleRecord, 'id' | 'runs'>[],
+  most: number,
+): Promise<Map<number, ScheduleRunRecord[]>> => {
+  const numbers = schedules.flatMap(({ id, runs }) =>
+    Array.from({ length: Math.min(most, runs) }, (_, index) => ({ id, number: runs - index })),
+  );
+  if (numbers.length === 0) return new Map();
+  const rows = await sql.rows<Row>(selectRunsByNumber, [JSON.stringify(numbers)]);
+  const runs = rows.map(runRows.entityOf).sort((left, right) => right.dueAtMs - left.dueAtMs);
+  return groupBy(runs, ({ scheduleId }) => scheduleId);
+};
+
+/** The end of all times. */
+export const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
+
+/** The runs of a schedule before a time, newest first. */
+export const listRuns = async (
+  sql: Sql,
+  { scheduleId, dueAtMs }: ScheduleTime,
+  rows: number,
+): Promise<ScheduleRunRecord[]> =>
+  (await sql.rows<Row>(selectRuns, [scheduleId, new Date(dueAtMs), rows])).map(runRows.entityOf);
+
+/** Inserts runs. The primary key refuses a second run of a time (R16). */
+export const insertRuns = (sql: Sql, runs: readonly ScheduleRunRecord[]): void => {
+  if (runs.length === 0) return;
+  const rows = runs.map((run) => [
+    run.scheduleId,
+    new Date(run.dueAtMs),
+    run.number,
+    outcomeNumbers[run.outcome],
+    run.taskId,
+  ]);
+  sql.defer(insertRows, [rows]);
+};
+
+/** Deletes the runs of these times. */
+export const deleteRunsAt = (sql: Sql, times: readonly ScheduleTime[]): void => {
+  if (times.length > 0) sql.defer(deleteRunsByTime, [timesText(times)]);
+};
+
+/** Deletes the runs of schedules with these numbers. */
+export const deleteRunsNumbered = (
+  sql: Sql,
+  runs: readonly { readonly scheduleId: number; readonly number: number }[],
+): void => {
+  if (runs.length === 0) return;
+  const rows = runs.map(({ scheduleId, number }) => ({ id: scheduleId, number }));
+  sql.defer(deleteRunsByNumber, [JSON.stringify(rows)]);
+};

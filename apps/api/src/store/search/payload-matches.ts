@@ -1,0 +1,51 @@
+import type { PayloadMatch } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { idValues } from '../sql/key-lists.js';
+import { tableOf, type TaskRecord } from '../tasks/task-views.js';
+
+const contextBytes = 40;
+
+interface MatchRow {
+  id: string;
+  /** One byte more than the context at each side, if the payload has it. */
+  part: Buffer;
+}
+
+/** A cut within a character decodes as replacement characters, which are left out. */
+const toMatch = (part: Buffer, text: string): PayloadMatch => {
+  const start = part.indexOf(text);
+  const [before, after] = [part.subarray(0, start), part.subarray(start + Buffer.byteLength(text))];
+  return {
+    before:
+      before.length > contextBytes
+        ? `…${before.toString('utf8', 1).replace(/^\uFFFD+/, '')}`
+        : before.toString(),
+    text,
+    after:
+      after.length > contextBytes
+        ? `${after.toString('utf8', 0, contextBytes).replace(/\uFFFD$/, '')}…`
+        : after.toString(),
+  };
+};
+
+/** The surroundings of a text in the payloads of tasks that contain it, by id. They are not redacted. */
+export const readPayloadMatches = async (
+  sql: Sql,
+  tasks: readonly TaskRecord[],
+  text: string,
+): Promise<Map<string, PayloadMatch>> => {
+  const bytes = Buffer.from(text, 'utf8');
+  const margin = contextBytes + 1;
+  const matches = new Map<string, PayloadMatch>();
+  for (const table of new Set(tasks.map(({ state }) => tableOf(state)))) {
+    const ids = idsOf(tasks.filter(({ state }) => tableOf(state) === table));
+    const rows = await sql.rows<MatchRow>(
+      `SELECT id, SUBSTRING(CAST(payload AS BINARY), GREATEST(1, LOCATE(?, CAST(payload AS BINARY)) - ?), ?) AS part
+       FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`,
+      [bytes, margin, bytes.length + 2 * margin, idValues(ids)],
+    );
+    for (const { id, part } of rows) matches.set(id, toMatch(part, text));
+  }
+  return matches;
+};

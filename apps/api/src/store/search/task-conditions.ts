@@ -1,0 +1,159 @@
+/** What the filters of a list mean in each table of tasks. */
+import type { SearchedText, TaskFilter, TaskQuery, TaskState } from '@spool/contracts';
+import { hasExpired } from '../tasks/expired-tasks.js';
+import { finishedState, type FinishedState } from '../tasks/finished-tasks.js';
+import { keyValues } from '../sql/key-lists.js';
+import type { Condition } from '../sql/statements.js';
+import { hasTag } from '../tasks/task-tags.js';
+import type { TaskTable } from '../tasks/task-views.js';
+import { textCondition } from './text-conditions.js';
+
+/** The filters that only the text of a search can set. */
+export type SearchOnly = Pick<TaskFilter['values'], 'minAttempts' | 'maxAttempts'>;
+
+/** A page of tasks: the filters, the id that the page ends below, the number of rows. */
+export interface TaskSelection
+  extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'>, SearchOnly {
+  readonly errorType?: string | undefined;
+  readonly state?: TaskState | undefined;
+  /** The queues to search; null for every queue. */
+  readonly queueIds: readonly number[] | null;
+  /** The keys of one thread id in each scope; null for any thread. */
+  readonly threadKeys: readonly string[] | null;
+  readonly texts?: readonly SearchedText[];
+  /** The time after which the search takes no further step. */
+  readonly budgetMs?: number;
+  readonly belowId: string | null;
+  readonly rows: number;
+}
+
+/** A table to search, with the conditions that the selection sets there. */
+export interface TaskSource {
+  readonly table: TaskTable;
+  readonly conditions: readonly Condition[];
+}
+
+export const isFinishedState = (state: TaskState | undefined): state is FinishedState =>
+  state !== undefined && state in finishedState;
+
+export const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, string>> = {
+  paused: 'l.slot IS NULL AND q.paused = 1',
+  waiting: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at IS NULL',
+  backoff: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at > NOW(3) AND t.attempt > 0',
+  scheduled: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at > NOW(3) AND t.attempt = 0',
+  ready: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at <= NOW(3)',
+};
+
+/** The conditions on tasks `t` of every table. */
+export const sharedConditions = ({
+  queueIds,
+  threadKeys,
+  type,
+  priority,
+  limitKey,
+  tag,
+  joinId,
+  minAttempts,
+  maxAttempts,
+  from,
+  to,
+}: Omit<TaskSelection, 'belowId' | 'rows'>): Condition[] => {
+  const conditions: Condition[] = [];
+  if (queueIds !== null) conditions.push(['t.queue_id IN (?)', queueIds]);
+  if (threadKeys !== null) conditions.push(['t.thread_key IN (?)', keyValues(threadKeys)]);
+  if (type !== undefined) conditions.push(['t.type = ?', Buffer.from(type, 'utf8')]);
+  if (priority !== undefined) conditions.push(['t.priority = ?', priority]);
+  if (limitKey !== undefined) conditions.push(['t.limit_key = ?', Buffer.from(limitKey, 'utf8')]);
+  if (tag !== undefined) conditions.push(hasTag(tag));
+  if (joinId !== undefined) conditions.push(['t.join_id = ?', BigInt(joinId)]);
+  if (minAttempts !== undefined) conditions.push(['t.attempt >= ?', minAttempts]);
+  if (maxAttempts !== undefined) conditions.push(['t.attempt <= ?', maxAttempts]);
+  if (from !== undefined) conditions.push(['t.enqueued_at >= ?', new Date(from)]);
+  if (to !== undefined) conditions.push(['t.enqueued_at < ?', new Date(to)]);
+  return conditions;
+};
+
+/** The further conditions on live tasks, their leases `l` and their queues `q`. */
+export const liveConditions = ({
+  state,
+  phase,
+  workerId,
+}: Pick<TaskSelection, 'state' | 'phase' | 'workerId'>): Condition[] => {
+  const conditions: Condition[] = [];
+  if (state === 'ENQUEUED') conditions.push(['l.slot IS NULL']);
+  if (state === 'IN_PROGRESS') conditions.push(['l.slot IS NOT NULL']);
+  if (phase !== undefined) conditions.push([phaseConditions[phase]]);
+  if (workerId !== undefined) conditions.push(['l.worker_id = ?', Buffer.from(workerId, 'utf8')]);
+  return conditions;
+};
+
+const tablesOf = (selection: TaskSelection): TaskSource[] => {
+  const { state, phase, workerId } = selection;
+  const shared = sharedConditions(selection);
+  const sources: TaskSource[] = [];
+  if (state === undefined || state === 'ENQUEUED' || state === 'IN_PROGRESS')
+    sources.push({ table: 'tasks', conditions: [...shared, ...liveConditions(selection)] });
+  // Only a live task has a phase or a worker.
+  if (phase !== undefined || workerId !== undefined) return sources;
+  if (state === undefined || state === 'DEAD') sources.push({ table: 'dead_tasks', conditions: shared });
+  if (state === undefined) sources.push({ table: 'finished_tasks', conditions: shared });
+  else if (isFinishedState(state))
+    sources.push({
+      table: 'finished_tasks',
+      conditions: [...shared, ['t.state = ?', finishedState[state]]],
+    });
+  return sources;
+};
+
+const withExpiry = (sources: TaskSource[], { expired }: TaskSelection): TaskSource[] =>
+  expired === undefined
+    ? sources
+    : sources.flatMap(({ table, conditions }): TaskSource | [] => {
+        if (table === 'tasks') return expired ? [] : { table, conditions };
+        return { table, conditions: [...conditions, [`${expired ? '' : 'NOT '}${hasExpired[table]}`]] };
+      });
+
+/** A live task has not died of any error. */
+const withErrorType = (sources: TaskSource[], { errorType }: TaskSelection): TaskSource[] =>
+  errorType === undefined
+    ? sources
+    : sources
+        .filter(({ table }) => table !== 'tasks')
+        .map(({ table, conditions }) => ({
+          table,
+          conditions: [...conditions, ['t.error_type = ?', errorType]],
+        }));
+
+export const hasEndTimes = ({ endedFrom, endedTo }: TaskSelection): boolean =>
+  (endedFrom ?? endedTo) !== undefined;
+
+export const endConditions = (
+  table: Exclude<TaskTable, 'tasks'>,
+  { endedFrom, endedTo }: TaskSelection,
+): Condition[] => {
+  const column = table === 'dead_tasks' ? 't.died_at' : 't.finished_at';
+  const conditions: Condition[] = [];
+  if (endedFrom !== undefined) conditions.push([`${column} >= ?`, new Date(endedFrom)]);
+  if (endedTo !== undefined) conditions.push([`${column} < ?`, new Date(endedTo)]);
+  return conditions;
+};
+
+const withEndTimes = (sources: TaskSource[], selection: TaskSelection): TaskSource[] =>
+  hasEndTimes(selection)
+    ? sources.flatMap(({ table, conditions }): TaskSource | [] =>
+        table === 'tasks' ? [] : { table, conditions: [...conditions, ...endConditions(table, selection)] },
+      )
+    : sources;
+
+export const hasTexts = ({ texts = [] }: TaskSelection): boolean => texts.length > 0;
+
+const withTexts = ({ table, conditions }: TaskSource, { texts = [], state }: TaskSelection): TaskSource => ({
+  table,
+  conditions: [...conditions, ...texts.map((text) => textCondition(table, text, state))],
+});
+
+/** The tables that can hold the selected tasks. */
+export const sourcesOf = (selection: TaskSelection): TaskSource[] =>
+  withExpiry(withErrorType(withEndTimes(tablesOf(selection), selection), selection), selection).map(
+    (source) => withTexts(source, selection),
+  );

@@ -1,0 +1,106 @@
+import type { TaskState } from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { lookedBackTo, searchBudgetMs } from '../dead-tasks/dead-task-search.js';
+import { readIdRanges } from './id-spans.js';
+import { listQueues } from '../queues/queues.js';
+import { valuesOf, whereOf } from '../sql/statements.js';
+import { hasEndTimes, hasTexts, isFinishedState, type TaskSelection } from './task-conditions.js';
+import { readTask, selectView, type TaskRecord, type TaskViewRow, toRecords } from '../tasks/task-views.js';
+import { type Walk, walksOf } from './task-walks.js';
+
+/** Tasks found, newest first. */
+export interface FoundTasks {
+  readonly rows: readonly TaskRecord[];
+  /** The lowest id searched, when the time budget ended before the search did; else null. */
+  readonly searchedDownTo: string | null;
+  /** About when the task of that id was enqueued. */
+  readonly lookedBackTo: string | undefined;
+}
+
+/** The queues to search. The indexes of phases, of rare states and of ends begin with the queue, so a search for one names them. */
+const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelection['queueIds']> => {
+  const { queueIds, phase, state, expired } = selection;
+  const isRareState = expired === true || (isFinishedState(state) && state !== 'COMPLETED');
+  if (queueIds !== null || (phase === undefined && !isRareState && !hasEndTimes(selection))) return queueIds;
+  return (await listQueues(sql))
+    .filter(({ isPaused }) => phase === undefined || isPaused === (phase === 'paused'))
+    .map(({ id }) => id);
+};
+
+/** A thread or a time is found in a few steps. They must fit into one page also when the rows come from the disk. */
+const lookupBudgetMs = 600;
+
+const budgetOf = (selection: TaskSelection): number => {
+  const { threadKeys, from, to, type, priority, limitKey, errorType, minAttempts, maxAttempts } = selection;
+  const isScan =
+    hasTexts(selection) ||
+    (type ?? priority ?? limitKey ?? errorType ?? minAttempts ?? maxAttempts) !== undefined;
+  return isScan || (threadKeys ?? from ?? to) === undefined ? searchBudgetMs : lookupBudgetMs;
+};
+
+/** Merges walks. The walk that is furthest behind takes the next step, because only the ids above it are certain. */
+class MergedWalks {
+  private found: TaskViewRow[] = [];
+  private readonly unfinished: { readonly walk: Walk; readonly lowestId: string }[] = [];
+
+  constructor(
+    private readonly sql: Sql,
+    private readonly rows: number,
+  ) {}
+
+  /** Null once the page is full or all walks have ended. */
+  get searchedDownTo(): string | null {
+    return this.certain.length < this.rows ? (this.unfinished[0]?.lowestId ?? null) : null;
+  }
+
+  get certain(): TaskViewRow[] {
+    const lowestId = this.unfinished[0]?.lowestId ?? '0';
+    return this.found.filter(({ id }) => compareTaskIds(id, lowestId) >= 0);
+  }
+
+  async step(walk = this.unfinished.shift()?.walk): Promise<void> {
+    const next = await walk?.steps.next();
+    if (walk === undefined || next?.done !== false) return;
+    const { index, ranges, lowestId } = next.value;
+    const found: TaskViewRow[] = [];
+    for (const range of ranges) {
+      if (found.length >= this.rows) break;
+      const all = [...range, ...walk.source.conditions];
+      const select = `${selectView(walk.source.table, index)} WHERE ${whereOf(all)} ORDER BY t.id DESC LIMIT ?`;
+      found.push(...(await this.sql.rows<TaskViewRow>(select, [...valuesOf(all), this.rows])));
+    }
+    this.found = [...this.found, ...found]
+      .sort((left, right) => compareTaskIds(right.id, left.id))
+      .slice(0, this.rows);
+    if (lowestId !== null) this.unfinished.push({ walk, lowestId });
+    this.unfinished.sort((left, right) => compareTaskIds(right.lowestId, left.lowestId));
+  }
+}
+
+/**
+ * Finds tasks in every table, newest first, for a bounded time. `states` selects several states in place of the
+ * selection's one.
+ */
+export const searchTasks = async (
+  sql: Sql,
+  selection: TaskSelection,
+  states: readonly (TaskState | undefined)[] = [selection.state],
+): Promise<FoundTasks> => {
+  const idRanges = await readIdRanges(sql, selection);
+  const merged = new MergedWalks(sql, selection.rows);
+  for (const state of states) {
+    const queueIds = await queuesOf(sql, { ...selection, state });
+    for (const walk of await walksOf(sql, { ...selection, queueIds, state, idRanges }))
+      await merged.step(walk);
+  }
+  const deadlineMs = performance.now() + (selection.budgetMs ?? budgetOf(selection));
+  while (merged.searchedDownTo !== null && performance.now() < deadlineMs) await merged.step();
+  const { certain, searchedDownTo } = merged;
+  const reached = searchedDownTo === null ? null : await readTask(sql, searchedDownTo);
+  return {
+    rows: await toRecords(sql, certain),
+    searchedDownTo,
+    lookedBackTo: reached === null ? undefined : lookedBackTo(reached.enqueuedAtMs, selection),
+  };
+};

@@ -1,0 +1,143 @@
+/** The conditions that searched texts set. They use no index, so their statements must bound their rows. */
+import { type SearchedText, taskId, type TaskState } from '@spool/contracts';
+import { finishedState } from '../tasks/finished-tasks.js';
+import { type Condition, valuesOf } from '../sql/statements.js';
+import type { TaskTable } from '../tasks/task-views.js';
+
+/** Compares a column with a searched text. */
+type Comparison = (column: string) => Condition;
+
+/** Ignores case; `*` matches any text. */
+const matches = (pattern: string): Comparison => {
+  const like = pattern.replaceAll(/[\\%_]/g, String.raw`\$&`).replaceAll('*', '%');
+  return (column) => [`LOWER(CONVERT(${column} USING utf8mb4) COLLATE utf8mb4_bin) LIKE LOWER(?)`, like];
+};
+
+const contains = (text: string): Comparison => matches(`*${text}*`);
+
+const equals =
+  (text: string): Comparison =>
+  (column) => [`${column} = ?`, Buffer.from(text, 'utf8')];
+
+const anyOf = (conditions: readonly Condition[]): Condition => [
+  `(${conditions.map(([text]) => text).join(' OR ')})`,
+  ...valuesOf(conditions),
+];
+
+/** The lines of frames in Java, Node and .NET; in Python, with their source; and in Go, where a frame has two lines. */
+const frameLines = [
+  String.raw`[ \t]*+(?:at |\.\.\. )[^\n]*+`,
+  String.raw`[ |]*+File "[^\n]*+(?:\n(?: *+\|)? {4,}+[^|+\n][^\n]*+)*+`,
+  String.raw`[^\n]*+\n\t[^\n ]*\.go:[^\n]*+`,
+].join('|');
+
+/**
+ * A trace is searched for its causes, and not for its frames: `404` must not find line 404, nor `timeout` a timer's
+ * function. Only a trace that has the text at all pays for the removal of its frames.
+ */
+const inCauses = (text: string): Condition => {
+  // This collation also ignores accents, which does no harm here, and is three times as fast as LOWER.
+  const anywhere = 'a.error_stack COLLATE utf8mb4_general_ci LIKE ?';
+  const [besideFrames, like] = contains(text)("REGEXP_REPLACE(CONCAT(?, a.error_stack), ?, '')");
+  return [`(${anywhere} AND ${besideFrames})`, like, '\n', `\n(?=[^\n]{3})(?:${frameLines})`, like];
+};
+
+const inErrorOf = (alias: string, text: string): Condition[] =>
+  [`${alias}.error_type`, `${alias}.error_message`].map(contains(text));
+
+/** Most tasks have never failed, and need no lookup of their attempts. */
+const mayHaveFailed: Readonly<Record<TaskTable, string>> = {
+  tasks: 't.attempt > 0',
+  dead_tasks: 'TRUE',
+  finished_tasks: `(t.attempt > 1 OR t.state <> ${finishedState.COMPLETED})`,
+};
+
+/** The subquery is scalar, because an optimizer may turn EXISTS into a read of all failed attempts. */
+const inFailedAttempt = (table: TaskTable, [failed, ...values]: Condition): Condition => [
+  `(${mayHaveFailed[table]} AND (
+    SELECT /* scan: every attempt of the task */ 1 FROM failed_attempts a FORCE INDEX (PRIMARY)
+    WHERE a.task_id = t.id AND ${failed} LIMIT 1) IS NOT NULL)`,
+  ...values,
+];
+
+const workerColumns: Readonly<Record<TaskTable, readonly string[]>> = {
+  tasks: ['l.worker_id'],
+  dead_tasks: [],
+  finished_tasks: ['t.worker_id'],
+};
+
+const inAnyWorker = (table: TaskTable, compare: Comparison): Condition =>
+  anyOf([...workerColumns[table].map(compare), inFailedAttempt(table, compare('a.worker_id'))]);
+
+const inAnyError = (table: TaskTable, text: string): Condition =>
+  anyOf([
+    ...(table === 'tasks' ? [] : inErrorOf('t', text)),
+    inFailedAttempt(table, anyOf([...inErrorOf('a', text), inCauses(text)])),
+  ]);
+
+/** A task that expired did not die of its last attempt, so the types are compared too. */
+const inFatalError = (text: string): Condition => {
+  const [inTrace, ...values] = inCauses(text);
+  const isFatal = 'a.attempt = t.attempt AND a.error_type <=> t.error_type';
+  return anyOf([
+    ...inErrorOf('t', text),
+    inFailedAttempt('dead_tasks', [`${isFatal} AND ${inTrace}`, ...values]),
+  ]);
+};
+
+interface Searched {
+  readonly table: TaskTable;
+  readonly queueName: string;
+  readonly inError: (text: string) => Condition;
+}
+
+const byWorker = (text: string): Comparison => (text.includes('*') ? matches(text) : equals(text));
+
+const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: SearchedText): Condition => {
+  const names = { queue: queueName, type: 't.type', thread: 't.thread_id' };
+  switch (field) {
+    case 'word':
+      return anyOf([
+        ...(taskId.safeParse(text).success ? [['t.id = ?', BigInt(text)] as const] : []),
+        ...[...Object.values(names), 't.tags'].map(contains(text)),
+        inError(text),
+        inAnyWorker(table, contains(text)),
+      ]);
+    case 'queue':
+    case 'type':
+    case 'thread':
+      return matches(text)(names[field]);
+    case 'worker':
+      return inAnyWorker(table, byWorker(text));
+    case 'error':
+      return inError(text);
+    case 'payload':
+      return ['LOCATE(?, CAST(t.payload AS BINARY)) > 0', Buffer.from(text, 'utf8')];
+  }
+};
+
+/** The condition on a view of tasks. Among tasks in progress, a worker matches only those that it holds now. */
+export const textCondition = (
+  table: TaskTable,
+  searched: SearchedText,
+  state: TaskState | undefined,
+): Condition =>
+  searched.field === 'worker' && state === 'IN_PROGRESS'
+    ? byWorker(searched.text)('l.worker_id')
+    : conditionOf({ table, queueName: 'q.name', inError: (text) => inAnyError(table, text) }, searched);
+
+const queueOfDead = '(SELECT n.name FROM queues n FORCE INDEX (PRIMARY) WHERE n.id = t.queue_id)';
+
+/** The condition on `dead_tasks t`. Its matches may be deleted, so an error that a task has survived does not count. */
+export const deadTextCondition = (searched: SearchedText): Condition =>
+  conditionOf({ table: 'dead_tasks', queueName: queueOfDead, inError: inFatalError }, searched);
+
+/** The condition on error groups `g` with their queues `q`. The newest task stands for the error of its group. */
+export const groupTextCondition = ({ field, text }: SearchedText): Condition => {
+  if (field === 'queue') return matches(text)('q.name');
+  const [inError, ...values] = inFatalError(text);
+  return anyOf([
+    ...(field === 'word' ? ['q.name', 'g.note'].map(contains(text)) : []),
+    [`(SELECT ${inError} FROM dead_tasks t FORCE INDEX (PRIMARY) WHERE t.id = g.sample_task_id)`, ...values],
+  ]);
+};

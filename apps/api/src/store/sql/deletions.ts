@@ -1,0 +1,40 @@
+/** Statements that delete rows by their keys. */
+import { idList, idTable, idValues, keyList, keyTable, keyValues, rowTable } from './key-lists.js';
+import type { Prepared } from './statements.js';
+
+export const keysInQueues = rowTable({ queue: 'BIGINT', hex: 'VARCHAR(800) CHARACTER SET ascii' });
+
+/** Deletes rows `d` of a table with the primary key (queue, `column`), as far as they meet a condition. */
+export const deletionInQueue = (
+  table: string,
+  column: string,
+  condition = 'TRUE',
+): ((queueId: number, keys: readonly Buffer[]) => Prepared) => {
+  const statement = `
+    DELETE d FROM ${keysInQueues} j
+    STRAIGHT_JOIN ${table} d FORCE INDEX (PRIMARY) ON d.queue_id = j.queue AND d.${column} = UNHEX(j.hex)
+    WHERE ${condition}`;
+  return (queue, keys) => {
+    const sorted = keys.map((key) => key.toString('hex')).sort();
+    return [statement, [JSON.stringify(sorted.map((hex) => ({ queue, hex })))]];
+  };
+};
+
+/** The same, unless the rows were renewed since they were seen expired. */
+export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
+  deletionInQueue(table, column, 'd.expires_at < NOW(3)');
+
+/** Deletes rows of a table by their ids. */
+export const deletionById = (table: string): ((ids: readonly string[]) => Prepared) => {
+  const one = `DELETE FROM ${table} WHERE id = ?`;
+  const many = `DELETE /* any order */ t FROM ${idTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+  return (ids) => (ids.length === 1 ? [one, idValues(ids)] : [many, [idList(ids)]]);
+};
+
+/** Deletes rows of a table by a binary key. */
+export const deletionByKey = (table: string, column: string): ((keys: readonly string[]) => Prepared) => {
+  const one = `DELETE FROM ${table} WHERE ${column} = ?`;
+  const many = `
+    DELETE /* any order */ t FROM ${keyTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.${column} = UNHEX(j.hex)`;
+  return (keys) => (keys.length === 1 ? [one, keyValues(keys)] : [many, [keyList(keys)]]);
+};

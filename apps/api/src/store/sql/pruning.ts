@@ -1,0 +1,73 @@
+/** Lets several replicas delete the old rows of one table at once. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { deletionOfExpired, keysInQueues } from './deletions.js';
+import { idValues } from './key-lists.js';
+import type { Prepared } from './statements.js';
+
+/** So many replicas can prune the same rows at once. */
+const batchesFound = 4;
+/** Bounds the statements of a batch that lacks a few rows, while many that follow are locked. */
+const smallestShareOfBatch = 0.1;
+
+/**
+ * Locks up to `limit` of the first rows that `find` reads, and skips locked ones, so replicas that prune a table share the
+ * work. `find` ends with `LIMIT ?`. `lock` selects some of its rows by key, and checks again what may have changed. It must
+ * read a column beyond the key, or MySQL may scan and lock a whole index of a small table.
+ *
+ * One statement cannot do both. OceanBase applies `LIMIT` before `SKIP LOCKED`, so locked rows would shorten the batch. And
+ * MariaDB would also lock the row after the last one, which calls may still need.
+ */
+export const lockOldest = async <Key, Row = Key>(
+  sql: Sql,
+  [find, values]: Prepared,
+  lock: (keys: readonly Key[]) => Prepared,
+  limit: number,
+): Promise<Row[]> => {
+  const found = await sql.rows<Key>(find, [...values, batchesFound * limit]);
+  const locked: Row[] = [];
+  while (found.length > 0 && locked.length < limit) {
+    const count = Math.max(limit - locked.length, Math.ceil(limit * smallestShareOfBatch));
+    const [select, keys] = lock(found.splice(0, count));
+    locked.push(...(await sql.rows<Row>(`${select} FOR UPDATE SKIP LOCKED`, keys)));
+  }
+  return locked.slice(0, limit);
+};
+
+/** The `lock` of {@link lockOldest} for a statement whose first parameter is a list of ids. */
+export const byIds =
+  (select: string, ...values: readonly unknown[]) =>
+  (rows: readonly { readonly id: string }[]): Prepared => [
+    select,
+    [idValues(rows.map(({ id }) => id)), ...values],
+  ];
+
+/** Returns a function that deletes up to `limit` expired rows of a table with the key (queue, `column`), and counts them. */
+export const pruningByExpiry = (
+  table: string,
+  column: string,
+): ((sql: Sql, limit: number) => Promise<number>) => {
+  const selectExpired = `
+    SELECT queue_id, ${column} AS bytes FROM ${table} FORCE INDEX (${table}_by_expiry)
+    WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+  const selectByKey = `
+    SELECT e.*, e.${column} AS bytes FROM ${keysInQueues} j
+    STRAIGHT_JOIN ${table} e FORCE INDEX (PRIMARY) ON e.queue_id = j.queue AND e.${column} = UNHEX(j.hex)
+    WHERE e.expires_at < NOW(3)`;
+  const byKeys = (rows: readonly { queue_id: number; bytes: Buffer }[]): Prepared => [
+    selectByKey,
+    [JSON.stringify(rows.map(({ queue_id: queue, bytes }) => ({ queue, hex: bytes.toString('hex') })))],
+  ];
+  const deleteExpired = deletionOfExpired(table, column);
+  return async (sql, limit) => {
+    const rows = await lockOldest(sql, [selectExpired, []], byKeys, limit);
+    for (const [queueId, expired] of groupBy(rows, (row) => row.queue_id))
+      await sql.change(
+        ...deleteExpired(
+          queueId,
+          expired.map(({ bytes }) => bytes),
+        ),
+      );
+    return rows.length;
+  };
+};

@@ -1,0 +1,54 @@
+/**
+ * Which items of a job's backlog are still due, and not locked by another replica. These statements run outside a
+ * transaction, so they keep no lock and wait for none. The job's transaction checks each item again.
+ */
+import type { Sql } from '../../database/pipelined-session.js';
+import { idValues, keyValues } from './key-lists.js';
+
+/** Without another column than the key, the servers may scan and lock all of a small table. */
+const selectKeys = (table: string, column: string, other: string): string =>
+  `SELECT ${column} AS item, ${other} FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
+const skipLocked = 'FOR UPDATE SKIP LOCKED';
+
+const readKeys = async (sql: Sql, select: string, values: readonly unknown[]): Promise<Set<string>> => {
+  const rows = await sql.rows<{ item: Buffer | string }>(select, [values]);
+  return new Set(rows.map(({ item }) => (typeof item === 'string' ? item : item.toString('hex'))));
+};
+
+/** `selectGuards` names the rows that the job locks. An item whose row is gone still needs the job. */
+const searchOfUntaken =
+  (selectDue: string, selectGuards: string, valuesOf: (keys: readonly string[]) => unknown[]) =>
+  async (sql: Sql, keys: readonly string[]): Promise<Set<string>> => {
+    const values = valuesOf(keys);
+    const [existing, unlocked, due] = await Promise.all([
+      readKeys(sql, selectGuards, values),
+      readKeys(sql, `${selectGuards} ${skipLocked}`, values),
+      readKeys(sql, selectDue, values),
+    ]);
+    return new Set([...due].filter((key) => unlocked.has(key) || !existing.has(key)));
+  };
+
+export const findUntakenChecks = searchOfUntaken(
+  `${selectKeys('expiry_checks', 'task_id', 'check_at')} AND check_at <= NOW(3)`,
+  selectKeys('tasks', 'id', 'queue_id'),
+  idValues,
+);
+
+export const findUntakenHolds = searchOfUntaken(
+  `${selectKeys('thread_holds', 'thread_key', 'queue_id')} AND expires_at <= NOW(3)`,
+  selectKeys('threads', 'thread_key', 'decisions'),
+  keyValues,
+);
+
+/** The lease of a task without a thread is its own guard. */
+export const findUntakenLapses = searchOfUntaken(
+  `${selectKeys('leases', 'slot', 'queue_id')} AND expires_at <= NOW(3) ${skipLocked}`,
+  selectKeys('threads', 'thread_key', 'decisions'),
+  keyValues,
+);
+
+export const findUntakenJoins = searchOfUntaken(
+  selectKeys('join_counts', 'join_id', 'live'),
+  selectKeys('joins', 'id', 'queue_id'),
+  idValues,
+);

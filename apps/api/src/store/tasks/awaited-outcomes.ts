@@ -1,0 +1,80 @@
+import { limits } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import type { QueueRecord } from '../queues/queues.js';
+import { deletionById } from '../sql/deletions.js';
+import { deferRows, idValues, rowTable } from '../sql/key-lists.js';
+import { byIds, lockOldest } from '../sql/pruning.js';
+import { selectLiveTasks, type TaskRecord, type TaskTexts } from './task-views.js';
+
+const json = 'MEDIUMTEXT CHARACTER SET utf8mb4';
+const markById = 'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.awaited = 1 WHERE t.id IN (?)';
+const selectMark = 'SELECT queue_id, awaited FROM tasks WHERE id = ?';
+const copyLiveToOutcomes = `
+  INSERT INTO awaited_endings (id, expires_at, record, payload, result)
+  SELECT /* any order */ t.id, NOW(3) + INTERVAL ${limits.awaitedEndingMs / 1_000} SECOND, j.record, t.payload, j.result
+  FROM ${rowTable({ id: 'BIGINT', record: json, result: json })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+const selectOutcome = 'SELECT record, payload, result FROM awaited_endings WHERE id = ?';
+const selectExpired = `
+  SELECT id FROM awaited_endings FORCE INDEX (awaited_endings_by_expiry)
+  WHERE expires_at < NOW(3) ORDER BY expires_at LIMIT ?`;
+const selectExpiredById = `
+  SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (PRIMARY) WHERE id IN (?) AND expires_at < NOW(3)`;
+const deleteOutcomes = deletionById('awaited_endings');
+
+/** Whether an ended task of a queue may be gone before a waiting read finds it. */
+export const mayLoseOutcomes = ({ configuration: { retention, deadLetter } }: QueueRecord): boolean =>
+  deadLetter.mode === 'discard' || Math.min(retention.completedMs, retention.deadMs) < limits.awaitedEndingMs;
+
+/** The queue of a live task, and whether the task is marked as awaited; null for any other task. */
+export const readAwaitedMark = async (
+  sql: Sql,
+  id: string,
+): Promise<{ readonly queueId: number; readonly isAwaited: boolean } | null> => {
+  const [row] = await sql.rows<{ queue_id: number; awaited: number }>(selectMark, [BigInt(id)]);
+  return row === undefined ? null : { queueId: row.queue_id, isAwaited: row.awaited === 1 };
+};
+
+/** Marks live tasks as awaited, whatever their queue retains: the settings can change, and a task can be moved. */
+export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
+};
+
+/** The end of an awaited task. */
+export type AwaitedOutcome = Pick<TaskRecord, 'id' | 'state' | 'error' | 'endedAtMs'> &
+  Pick<TaskTexts, 'result'>;
+
+/** Copies locked tasks that are about to leave the live table, with their outcomes. */
+export const insertAwaitedOutcomes = async (sql: Sql, outcomes: readonly AwaitedOutcome[]): Promise<void> => {
+  const live = new Map((await selectLiveTasks(sql, idsOf(outcomes))).map((task) => [task.id, task]));
+  const rows = outcomes.map(({ result, ...outcome }) => {
+    const task = live.get(outcome.id);
+    if (task === undefined) throw new Error(`Task ${outcome.id} ends but is not live.`);
+    const completion = outcome.state === 'COMPLETED' ? task.lease : null;
+    const record: TaskRecord = { ...task, ...outcome, phase: null, lease: null, completion };
+    return { id: task.id, record: JSON.stringify(record), result };
+  });
+  await deferRows(sql, copyLiveToOutcomes, rows);
+};
+
+/** An awaited task as it ended; null where no copy is kept. */
+export const readAwaitedOutcome = async (
+  sql: Sql,
+  id: string,
+): Promise<{ readonly task: TaskRecord; readonly texts: TaskTexts } | null> => {
+  const [row] = await sql.rows<TaskTexts & { record: string }>(selectOutcome, [id]);
+  return row === undefined ? null : { task: JSON.parse(row.record) as TaskRecord, texts: row };
+};
+
+/** Deletes the copies of tasks that are live again. */
+export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(...deleteOutcomes(ids));
+};
+
+/** Deletes up to `limit` expired copies; returns how many. */
+export const pruneAwaitedOutcomes = async (sql: Sql, limit: number): Promise<number> => {
+  const ids = idsOf(await lockOldest(sql, [selectExpired, []], byIds(selectExpiredById), limit));
+  deleteAwaitedOutcomes(sql, ids);
+  return ids.length;
+};

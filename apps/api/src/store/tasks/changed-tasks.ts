@@ -1,0 +1,76 @@
+/** Counts the expiries and the joins of the tasks that a change selects. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { type OperationSelection, subjectsOf } from '../operations/operation-subjects.js';
+import { idList, idTable } from '../sql/key-lists.js';
+import type { Prepared } from '../sql/statements.js';
+
+const tables = { live: 'tasks', dead: 'dead_tasks', cancelled: 'finished_tasks' } as const;
+
+/** The subjects of an operation, or tasks by their ids. */
+export interface ChangedTasks {
+  readonly state: keyof typeof tables;
+  readonly selection: OperationSelection | { readonly taskIds: readonly string[] };
+}
+
+/** The tasks as `x`, with a WHERE clause that the caller can extend. */
+const fromChanged = ({ state, selection }: ChangedTasks): Prepared => {
+  const { table, parameters, isExcluded } =
+    'taskIds' in selection
+      ? { table: `${idTable} t`, parameters: [idList(selection.taskIds)], isExcluded: 'FALSE' }
+      : subjectsOf(selection);
+  return [
+    `FROM ${table} STRAIGHT_JOIN ${tables[state]} x FORCE INDEX (PRIMARY) ON x.id = t.id WHERE NOT ${isExcluded}`,
+    parameters,
+  ];
+};
+
+/** The selected tasks of one join, or those without a join that have an expiry. */
+export interface ChangedOfJoin {
+  readonly joinId: string | null;
+  readonly count: number;
+  readonly withExpiry: number;
+  readonly expired: number;
+}
+
+export const countByJoin = async (sql: Sql, tasks: ChangedTasks): Promise<ChangedOfJoin[]> => {
+  const [from, parameters] = fromChanged(tasks);
+  const rows = await sql.rows<{
+    join_id: string | null;
+    count: string;
+    with_expiry: string;
+    expired: string | null;
+  }>(
+    `SELECT x.join_id, COUNT(*) AS count, COUNT(x.expiry) AS with_expiry, SUM(x.expiry <= NOW(3)) AS expired
+     ${from} AND (x.join_id IS NOT NULL OR x.expiry IS NOT NULL) GROUP BY x.join_id ORDER BY x.join_id`,
+    parameters,
+  );
+  return rows.map((row) => ({
+    joinId: row.join_id,
+    count: Number(row.count),
+    withExpiry: Number(row.with_expiry),
+    expired: Number(row.expired ?? 0),
+  }));
+};
+
+/** How many of the tasks expire at or before a time, and the first ids; null for none. */
+export const findExpiringBy = async (
+  sql: Sql,
+  tasks: ChangedTasks,
+  atMs: number,
+  sampleSize: number,
+): Promise<{ count: number; sample: string[] } | null> => {
+  const [from, parameters] = fromChanged(tasks);
+  const values = [...parameters, new Date(atMs)];
+  const [row] = await sql.rows<{ count: string }>(
+    `SELECT COUNT(*) AS count ${from} AND x.expiry <= ?`,
+    values,
+  );
+  const count = Number(row?.count ?? 0);
+  if (count === 0) return null;
+  const first = await sql.rows<{ id: string }>(
+    `SELECT x.id ${from} AND x.expiry <= ? ORDER BY x.id LIMIT ?`,
+    [...values, sampleSize],
+  );
+  return { count, sample: idsOf(first) };
+};

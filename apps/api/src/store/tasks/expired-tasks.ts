@@ -1,0 +1,41 @@
+/** No column or index marks the tasks that expired, because it would cost every task. Their rows say enough. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { finishedState } from './finished-tasks.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+
+/** A worker may report the type EXPIRED too, so the message of the job is compared as well. */
+const diedOfExpiry = `t.error_type = 'EXPIRED' AND t.error_message LIKE 'The task expired before its %'`;
+
+/** Whether a task `t` has ended by its expiry. */
+export const hasExpired = {
+  dead_tasks: `((t.expiry IS NOT NULL AND ${diedOfExpiry}) IS TRUE)`,
+  finished_tasks: `((t.expiry <= t.finished_at AND (t.state = ${finishedState.CANCELLED} OR ${diedOfExpiry})) IS TRUE)`,
+} as const;
+
+const { RESTARTED, FORWARDED, CANCELLED } = finishedState;
+const selectNotCompleted = `
+  SELECT /* scan: a bounded number of entries */ id FROM finished_tasks USE INDEX (finished_tasks_by_end)
+  WHERE queue_id IN (?) AND state IN (${RESTARTED}, ${FORWARDED}, ${CANCELLED}) LIMIT ?`;
+const maxNotCompleted = 100_000;
+
+export const hasFewNotCompleted = async (sql: Sql, queueIds: readonly number[]): Promise<boolean> =>
+  (await sql.rows(`${selectNotCompleted} OFFSET ${maxNotCompleted}`, [queueIds, 1])).length === 0;
+
+/**
+ * The ids `j.id` of finished tasks that expired, newest first, without a look at any completed task. It needs
+ * {@link hasFewNotCompleted}.
+ */
+export const findFinishedByExpiry = async (
+  sql: Sql,
+  queueIds: readonly number[],
+  { bounds, limit }: { readonly bounds: readonly Condition[]; readonly limit: number },
+): Promise<string[]> => {
+  const conditions: Condition[] = [[hasExpired.finished_tasks], ...bounds];
+  const select = `
+    SELECT j.id FROM (${selectNotCompleted}) j STRAIGHT_JOIN finished_tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+    WHERE ${whereOf(conditions)} ORDER BY j.id DESC LIMIT ?`;
+  return idsOf(
+    await sql.rows<{ id: string }>(select, [queueIds, maxNotCompleted, ...valuesOf(conditions), limit]),
+  );
+};

@@ -1,0 +1,68 @@
+/** When to look at each task that has an expiry. An index of `tasks` would cost every task. */
+import { compareTaskIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
+import { idList, idTable, rowTable } from '../sql/key-lists.js';
+
+export interface TaskExpiry {
+  readonly id: string;
+  readonly expiresAtMs: number | null;
+}
+
+/** The condition for a task `t` that may still start (E1). */
+export const isUnexpired = '(t.expiry IS NULL OR t.expiry > NOW(3))';
+
+const upsertChecks =
+  'INSERT INTO expiry_checks (task_id, check_at) VALUES ? ON DUPLICATE KEY UPDATE check_at = VALUES(check_at)';
+const deleteById = `
+  DELETE /* any order */ c FROM ${idTable} j STRAIGHT_JOIN expiry_checks c FORCE INDEX (PRIMARY) ON c.task_id = j.id`;
+/** The id breaks ties, so that all replicas cut a backlog into the same batches. OceanBase returns ties in any order. */
+const selectDue = (order: 'ASC' | 'DESC'): string => `
+  SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = c.task_id
+  WHERE c.check_at <= NOW(3) ORDER BY c.check_at ${order}, c.task_id ${order} LIMIT ?`;
+const updateTasksById = `
+  UPDATE ${rowTable({ id: 'BIGINT', expires: 'DATETIME(3)' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.expiry = j.expires`;
+
+/** Sets when locked or new tasks are looked at next. */
+export const storeChecks = (
+  sql: Sql,
+  checks: readonly { readonly id: string; readonly atMs: number }[],
+): void => {
+  const sorted = checks.toSorted((left, right) => compareTaskIds(left.id, right.id));
+  if (sorted.length > 0) sql.defer(upsertChecks, [sorted.map(({ id, atMs }) => [BigInt(id), sqlTime(atMs)])]);
+};
+
+/** Has tasks looked at when they expire. Tasks without an expiry cost no statement. */
+export const checkAtExpiry = (sql: Sql, tasks: readonly TaskExpiry[]): void =>
+  storeChecks(
+    sql,
+    tasks.flatMap(({ id, expiresAtMs: atMs }) => (atMs === null ? [] : { id, atMs })),
+  );
+
+export const deleteChecks = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(deleteById, [idList(ids)]);
+};
+
+/** Gives locked tasks another expiry, or none. */
+export const updateExpiries = (sql: Sql, tasks: readonly TaskExpiry[]): void => {
+  if (tasks.length === 0) return;
+  sql.defer(updateTasksById, [
+    JSON.stringify(tasks.map(({ id, expiresAtMs }) => ({ id, expires: sqlTimeOrNull(expiresAtMs) }))),
+  ]);
+  checkAtExpiry(sql, tasks);
+  deleteChecks(sql, idsOf(tasks.filter(({ expiresAtMs }) => expiresAtMs === null)));
+};
+
+/** The tasks whose check is due, from one end; without a lock. A task that is gone has the queue 0. */
+export const findDueChecks = async (
+  sql: Sql,
+  end: 'earliest' | 'latest',
+  limit: number,
+): Promise<{ id: string; queueId: number }[]> => {
+  const statement = selectDue(end === 'earliest' ? 'ASC' : 'DESC');
+  const rows = await sql.rows<{ id: string; queue_id: number | null }>(statement, [limit]);
+  return rows.map((row) => ({ id: row.id, queueId: row.queue_id ?? 0 }));
+};

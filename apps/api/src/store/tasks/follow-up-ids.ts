@@ -1,0 +1,42 @@
+/** A completed task lists its follow-ups. An index by origin would cost every task. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { deferRows, idValues, rowTable } from '../sql/key-lists.js';
+
+const updateById = `
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ids: 'TEXT CHARACTER SET ascii' })} j
+  STRAIGHT_JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id SET f.follow_up_ids = j.ids`;
+const selectById = 'SELECT follow_up_ids FROM finished_tasks WHERE id = ?';
+
+export const storeFollowUpIds = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly followUpIds: readonly string[] }[],
+): Promise<void> =>
+  deferRows(
+    sql,
+    updateById,
+    tasks.map(({ id, followUpIds }) => ({ id, ids: followUpIds.join() })),
+  );
+
+/** Undefined for a task without follow-ups. */
+export const readFollowUpIds = async (sql: Sql, id: string): Promise<string[] | undefined> => {
+  const [row] = await sql.rows<{ follow_up_ids: string | null }>(selectById, [BigInt(id)]);
+  return row?.follow_up_ids?.split(',');
+};
+
+const fromOrigins = 'FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND follow_up_ids IS NOT NULL';
+
+/** Of some tasks, those that have follow-ups. Their lists can be long, and are not read. */
+export const findWithFollowUps = async (sql: Sql, ids: readonly string[]): Promise<Set<string>> =>
+  new Set(idsOf(await sql.rows<{ id: string }>(`SELECT id ${fromOrigins}`, [idValues(ids)])));
+
+export const readFollowUpIdsOfAll = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, string[]>> => {
+  const rows = await sql.rows<{ id: string; follow_up_ids: string }>(
+    `SELECT id, follow_up_ids ${fromOrigins}`,
+    [idValues(ids)],
+  );
+  return new Map(rows.map((row) => [row.id, row.follow_up_ids.split(',')]));
+};

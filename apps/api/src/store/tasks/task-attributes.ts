@@ -1,0 +1,116 @@
+/** The optional fields that a task keeps from its enqueue on. A field of the type that the table lacks is a type error. */
+import { defaultPriority, type NewTask } from '@spool/contracts';
+import { sqlTimeOrNull } from '../../shared/time.js';
+import { textOrNull } from '../sql/column-values.js';
+import { storedTags } from './task-tags.js';
+
+export interface TaskAttributes {
+  /** The task's own backoff as JSON, or null for its queue's. */
+  readonly backoff: string | null;
+  readonly traceparent: string | null;
+  /** The dead task that it is the restart of (R9). */
+  readonly restartedFrom: string | null;
+  /** Where it died before it was forwarded, as JSON. */
+  readonly deadLetter: string | null;
+  /** The run of a schedule that enqueued it, as JSON. */
+  readonly schedule: string | null;
+  readonly priority: number;
+  readonly limitKey: string | null;
+  /** A JSON array, or null for none. */
+  readonly tags: string | null;
+  /** The task whose completion enqueued it (F2). */
+  readonly followsFrom: string | null;
+  readonly joinId: string | null;
+  /** The join whose final task it is, as JSON. */
+  readonly endedJoin: string | null;
+  readonly expiresAtMs: number | null;
+}
+
+type Name = keyof TaskAttributes;
+type GivenTask = Omit<NewTask, 'payload'>;
+
+interface Attribute<Value> {
+  /** The same in `tasks`, `dead_tasks` and `finished_tasks`. */
+  readonly column: string;
+  /** The column's default. */
+  readonly unset: Value;
+  /** Undefined or null where the request has none, or only Spool sets it. */
+  readonly given: (task: GivenTask) => Value | null | undefined;
+  /** Set for a binary column that holds text. */
+  readonly isBytes?: true;
+  /** Set for a DATETIME whose attribute is in milliseconds. */
+  readonly isTime?: true;
+}
+
+const setBySpool = (): undefined => undefined;
+
+const table: { readonly [Each in Name]: Attribute<TaskAttributes[Each]> } = {
+  backoff: { column: 'backoff', unset: null, given: ({ backoff }) => backoff && JSON.stringify(backoff) },
+  traceparent: { column: 'traceparent', unset: null, given: ({ traceparent }) => traceparent },
+  restartedFrom: { column: 'restarted_from', unset: null, given: setBySpool },
+  deadLetter: { column: 'dead_letter', unset: null, given: setBySpool },
+  schedule: { column: 'schedule', unset: null, given: setBySpool },
+  priority: { column: 'priority', unset: defaultPriority, given: ({ priority }) => priority },
+  limitKey: { column: 'limit_key', unset: null, given: ({ limitKey }) => limitKey, isBytes: true },
+  tags: { column: 'tags', unset: null, given: ({ tags }) => storedTags(tags) },
+  followsFrom: { column: 'follows_from', unset: null, given: setBySpool },
+  joinId: { column: 'join_id', unset: null, given: setBySpool },
+  endedJoin: { column: 'ended_join', unset: null, given: setBySpool },
+  expiresAtMs: { column: 'expiry', unset: null, given: ({ expiresAt }) => expiresAt, isTime: true },
+};
+
+const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...table[name] }));
+
+export const attributeColumns = attributes.map(({ column }) => column);
+
+/** The columns for a SELECT from the table of that alias. */
+export const attributesFrom = (alias: string): string =>
+  attributeColumns.map((column) => `${alias}.${column}`).join(', ');
+
+/** The attributes of a task without any. Most tasks share this object. */
+export const noAttributes = Object.fromEntries(attributes.map(({ name, unset }) => [name, unset])) as Record<
+  Name,
+  unknown
+> as TaskAttributes;
+
+const collect = <Source>(
+  source: Source,
+  valueOf: (attribute: (typeof attributes)[number], source: Source) => unknown,
+): TaskAttributes => {
+  let collected = noAttributes;
+  for (const attribute of attributes) {
+    const value = valueOf(attribute, source) ?? attribute.unset;
+    if (value !== attribute.unset) collected = { ...collected, [attribute.name]: value };
+  }
+  return collected;
+};
+
+export const attributesOfRequest = (task: GivenTask): TaskAttributes =>
+  collect(task, ({ given }, source) => given(source));
+
+/** Maps a row that has the columns of {@link attributesFrom}. */
+export const attributesOfRow = (row: object): TaskAttributes =>
+  collect(row, ({ column, isBytes, isTime }, source) => {
+    const stored: unknown = (source as Readonly<Record<string, unknown>>)[column];
+    if (stored === null) return null;
+    if (isTime === true) return (stored as Date | null | undefined)?.getTime();
+    return isBytes === true ? textOrNull(stored as Buffer | null) : stored;
+  });
+
+/** The values of {@link attributeColumns}. */
+export const attributeValues = (task: TaskAttributes): unknown[] =>
+  attributes.map(({ name, isTime }) =>
+    isTime === true ? sqlTimeOrNull(task[name] as number | null) : task[name],
+  );
+
+export const hasAttributes = (task: TaskAttributes): boolean =>
+  task !== noAttributes && attributes.some(({ name, unset }) => task[name] !== unset);
+
+/** How much the texts among the attributes add to a statement. */
+export const attributeBytes = (task: TaskAttributes): number =>
+  task === noAttributes
+    ? 0
+    : attributeValues(task).reduce<number>(
+        (sum, value) => sum + (typeof value === 'string' ? Buffer.byteLength(value) : 0),
+        0,
+      );

@@ -1,0 +1,122 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { HexBytes } from '../../database/statement-text.js';
+import { batchesWithin } from '../../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
+import { checkAtExpiry } from './expiry-checks.js';
+import { insertJoinTasks } from '../joins/join-tasks.js';
+import { insertGenerating, insertGeneratingAtEnd } from '../sql/generated-ids.js';
+import {
+  attributeBytes,
+  attributeColumns,
+  attributeValues,
+  hasAttributes,
+  noAttributes,
+  type TaskAttributes,
+} from './task-attributes.js';
+import { insertTags } from './task-tags.js';
+
+/** The row of a task to be inserted. */
+export interface TaskInsert {
+  readonly queueId: number;
+  readonly threadKey: string | null;
+  readonly threadId: string | null;
+  readonly type: string | null;
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly scheduledAtMs: number;
+  readonly eligibleAtMs: number | null;
+  readonly enqueuedAtMs: number;
+  readonly payload: string;
+  readonly payloadBytes: number;
+  readonly attributes: TaskAttributes;
+  /** Whether it begins in the lane of its key. */
+  readonly isParked: boolean;
+}
+
+const usualColumns =
+  'queue_id, ready_at, thread_key, thread_id, type, attempt, max_attempts, scheduled_at, enqueued_at, payload, payload_bytes';
+const optionalColumns = `${attributeColumns.join(', ')}, ready_priority, lane`;
+const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
+const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
+
+/** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
+const statementBytes = 1024 * 1024;
+const statementRows = 1_000;
+
+const usualValuesOf = (task: TaskInsert): unknown[] => [
+  task.queueId,
+  sqlTimeOrNull(task.eligibleAtMs),
+  task.threadKey === null ? null : new HexBytes(task.threadKey),
+  task.threadId,
+  task.type,
+  task.attempt,
+  task.maxAttempts,
+  sqlTime(task.scheduledAtMs),
+  sqlTime(task.enqueuedAtMs),
+  task.payload,
+  task.payloadBytes,
+];
+
+const wholeValuesOf = (task: TaskInsert): unknown[] => [
+  ...usualValuesOf(task),
+  ...attributeValues(task.attributes),
+  task.attributes.priority,
+  task.isParked ? task.attributes.limitKey : '',
+];
+
+/** Without the optional columns an insert costs the server a fifth less. */
+const insertionOf = (tasks: readonly TaskInsert[]) =>
+  tasks.some(({ attributes }) => hasAttributes(attributes))
+    ? { statement: insertWholeRows, valuesOf: wholeValuesOf }
+    : { statement: insertPlainRows, valuesOf: usualValuesOf };
+
+const bytesOf = ({ payloadBytes, attributes }: TaskInsert): number =>
+  payloadBytes + attributeBytes(attributes);
+
+const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
+  batchesWithin(tasks, statementBytes, bytesOf, statementRows);
+
+/** The ids of inserted tasks, in order. */
+export interface InsertedIds {
+  /** Null where they come with the commit. */
+  readonly known: readonly string[] | null;
+  /** Before the commit, this may cost a packet. */
+  readonly all: () => Promise<readonly string[]>;
+}
+
+/** Ids that have been read already. */
+export const knownIds = (ids: readonly string[]): InsertedIds => ({
+  known: ids,
+  all: () => Promise.resolve(ids),
+});
+
+/**
+ * Inserts tasks with a statement that travels with the next one where one statement takes them all. Until another row
+ * is inserted, {@link insertedAt} names their ids in SQL.
+ */
+export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
+  const fitsOneStatement = [...batchesOf(tasks)].length === 1;
+  const needsIds = tasks.some(
+    ({ attributes }) => (attributes.tags ?? attributes.joinId ?? attributes.expiresAtMs) !== null,
+  );
+  if (sql.marker === null || !fitsOneStatement || needsIds) return knownIds(await insertTaskRows(sql, tasks));
+  const { statement, valuesOf } = insertionOf(tasks);
+  return { known: null, all: await insertGeneratingAtEnd(sql, statement, tasks.map(valuesOf)) };
+};
+
+/** Inserts tasks and indexes their tags, joins and expiries; returns their ids, in order. */
+export const insertTaskRows = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<string[]> => {
+  const { statement, valuesOf } = insertionOf(tasks);
+  const ids = await insertGenerating(
+    sql,
+    statement,
+    Array.from(batchesOf(tasks), (batch) => batch.map(valuesOf)),
+  );
+  const indexed = tasks.flatMap(({ attributes }, index) =>
+    attributes === noAttributes ? [] : { ...attributes, id: ids[index] ?? '' },
+  );
+  insertTags(sql, indexed);
+  insertJoinTasks(sql, indexed);
+  checkAtExpiry(sql, indexed);
+  return ids;
+};

@@ -1,0 +1,93 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { idsOf } from '../../shared/collections.js';
+import { rowLists, rowTable } from '../sql/key-lists.js';
+import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
+
+/** A task with its column `tags`: a JSON array, or null for none. */
+export interface TaggedTask {
+  readonly id: string;
+  readonly tags: string | null;
+}
+
+/** Tags as the value of the column. */
+export const storedTags = (tags: readonly string[] = []): string | null =>
+  tags.length === 0 ? null : JSON.stringify(tags);
+
+/** The tags in the column; null for none. The contract checked them when the task was enqueued. */
+export const parseTags = (stored: string | null): string[] | null =>
+  stored === null ? null : (JSON.parse(stored) as string[]);
+
+const entryTable = rowTable({ hex: 'VARCHAR(200) CHARACTER SET ascii', id: 'BIGINT' });
+const insertEntries = `INSERT INTO task_tags (tag, task_id) SELECT UNHEX(j.hex), j.id FROM ${entryTable} j`;
+const deleteEntries = `
+  DELETE /* any order */ g FROM ${entryTable} j
+  STRAIGHT_JOIN task_tags g FORCE INDEX (PRIMARY) ON g.tag = UNHEX(j.hex) AND g.task_id = j.id`;
+
+const deferForEntries = (sql: Sql, statement: string, tasks: readonly TaggedTask[]): void => {
+  const entries = tasks.flatMap(({ id, tags }) =>
+    (parseTags(tags) ?? []).map((tag) => ({ hex: Buffer.from(tag, 'utf8').toString('hex'), id })),
+  );
+  for (const list of rowLists(entries)) sql.defer(statement, [list]);
+};
+
+/** Adds new tasks to the index of tags. Tasks without tags cost no statement. */
+export const insertTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
+  deferForEntries(sql, insertEntries, tasks);
+
+/** Removes tasks from the index of tags when their last record is deleted. Tasks without tags cost no statement. */
+export const deleteTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
+  deferForEntries(sql, deleteEntries, tasks);
+
+/** Whether a task `t` of any table has a tag. The subquery is scalar, so that no optimizer starts with it. */
+export const hasTag = (tag: string): Condition => [
+  `t.tags IS NOT NULL AND (
+    SELECT 1 FROM task_tags g FORCE INDEX (PRIMARY) WHERE g.tag = ? AND g.task_id = t.id) IS NOT NULL`,
+  Buffer.from(tag, 'utf8'),
+];
+
+/** The ids of tasks with a tag, in any state, newest first. */
+export const findTagged = async (
+  sql: Sql,
+  tag: string,
+  { bounds = [], limit }: { readonly bounds?: readonly Condition[]; readonly limit: number },
+): Promise<string[]> => {
+  const ranges: Condition[] = [['tag = ?', Buffer.from(tag, 'utf8')], ...bounds];
+  const select = `
+    SELECT task_id AS id FROM task_tags FORCE INDEX (PRIMARY) WHERE ${whereOf(ranges)} ORDER BY task_id DESC LIMIT ?`;
+  return idsOf(await sql.rows<{ id: string }>(select, [...valuesOf(ranges), limit]));
+};
+
+const maxTasksOfRareTag = 5_000;
+
+/** The ids of all tasks with a tag. Null without a tag, and for one so common that another index may be narrower. */
+export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promise<string[] | null> => {
+  if (tag === undefined) return null;
+  const ids = await findTagged(sql, tag, { limit: maxTasksOfRareTag + 1 });
+  return ids.length > maxTasksOfRareTag ? null : ids;
+};
+
+const maxSteps = 20;
+const selectNextTags = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE tag > ? ORDER BY tag LIMIT 100';
+/** No text in UTF-8 has this byte. */
+const highestByte = Buffer.from([0xff]);
+
+/** The first names of tags `name:value`, each with its colon. A step passes one name, or 100 tags without a colon. */
+const readTagNames = async (sql: Sql): Promise<string[]> => {
+  const names: string[] = [];
+  let after: Buffer | undefined = Buffer.alloc(0);
+  for (let step = 0; step < maxSteps && after !== undefined; step += 1) {
+    const rows: { tag: Buffer }[] = await sql.rows(selectNextTags, [after]);
+    const named = rows.find(({ tag }) => tag.includes(':'))?.tag;
+    const name = named?.subarray(0, named.indexOf(':') + 1);
+    if (name !== undefined) names.push(name.toString('utf8'));
+    after = name === undefined ? rows.at(-1)?.tag : Buffer.concat([name, highestByte]);
+  }
+  return names;
+};
+
+/** The existing tags `name:value` with a value, among the first names. */
+export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
+  const tags = (await readTagNames(sql)).map((name) => `${name}${value}`);
+  const newest = await Promise.all(tags.map((tag) => findTagged(sql, tag, { limit: 1 })));
+  return tags.filter((_, index) => newest[index]?.length === 1);
+};

@@ -1,0 +1,236 @@
+import type { Backoff } from '@spool/contracts';
+import { compareTaskIds } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { indexBy } from '../../shared/collections.js';
+import { sqlTime, sqlTimeOrNull } from '../../shared/time.js';
+import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
+import { deletionById } from '../sql/deletions.js';
+import { deferRows, idList, idTable, idValues, rowTable } from '../sql/key-lists.js';
+import { attributeColumns, attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
+
+/** The columns that a task carries unchanged from table to table. */
+export const carriedColumns = [
+  'queue_id',
+  'thread_key',
+  'thread_id',
+  'type',
+  'attempt',
+  'max_attempts',
+  'refunded_attempts',
+  'scheduled_at',
+  'enqueued_at',
+  'payload',
+  'payload_bytes',
+  ...attributeColumns,
+];
+
+/** These columns for a SELECT from the table of that alias. */
+export const carriedFrom = (alias: string): string =>
+  carriedColumns.map((name) => `${alias}.${name}`).join(', ');
+
+/** These columns for an INSERT. */
+export const carriedInto = carriedColumns.join(', ');
+
+/** Where a live task belongs. It is read without a lock and checked under it: only R26 and R27 change it. */
+export interface TaskLocation {
+  readonly id: string;
+  readonly queueId: number;
+  readonly threadKey: string | null;
+}
+
+/** A live task as a decision needs it. */
+export interface LiveTask extends TaskLocation, TaskAttributes {
+  readonly threadId: string | null;
+  readonly type: string | null;
+  readonly attempt: number;
+  readonly maxAttempts: number;
+  readonly scheduledAtMs: number;
+  readonly enqueuedAtMs: number;
+  /** From when it may be dequeued; null while it waits or is IN_PROGRESS. */
+  readonly eligibleAtMs: number | null;
+  readonly payloadBytes: number;
+  /** Whether a read waits for its outcome. */
+  readonly isAwaited: boolean;
+  /** Whether a lease lapsed while it was reserved, or reserved others (A6). */
+  readonly isPossiblyRun: boolean;
+  /** Its lapses in a row, as far as they can make it a suspect (R33). */
+  readonly lapses: number;
+  /** The priority with which it competes: its own, or one that it has inherited (R21). */
+  readonly readyPriority: number;
+}
+
+/** A live task's row after a change. */
+export interface TaskUpdate {
+  readonly id: string;
+  readonly scheduledAtMs: number;
+  readonly attempt: number;
+  readonly eligibleAtMs: number | null;
+}
+
+/** A row of {@link liveColumns}. */
+export interface LiveTaskRow {
+  id: string;
+  queue_id: number;
+  thread_key: Buffer | null;
+  thread_id: Buffer | null;
+  type: Buffer | null;
+  attempt: number;
+  max_attempts: number;
+  scheduled_at: Date;
+  enqueued_at: Date;
+  ready_at: Date | null;
+  payload_bytes: number;
+  awaited: number;
+  possibly_run: number;
+  lapses: number;
+  ready_priority: number;
+}
+
+const byId = 'FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)';
+/** The columns of a {@link LiveTask} `t`. */
+export const liveColumns =
+  't.id, t.queue_id, t.thread_key, t.thread_id, t.type, t.awaited, t.attempt, t.max_attempts, t.scheduled_at, ' +
+  `t.enqueued_at, t.ready_at, t.payload_bytes, t.ready_priority, t.possibly_run, t.lapses, ${attributesFrom('t')}`;
+const selectOwnBackoff = 'SELECT backoff FROM tasks WHERE id = ?';
+const selectLocations = `SELECT /* any order */ t.id, t.queue_id, t.thread_key ${byId}`;
+const lockTasksById = `SELECT /* any order */ ${liveColumns} ${byId} FOR UPDATE`;
+const updateTasksById = `
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', scheduled: 'DATETIME(3)', attempt: 'INT', ready: 'DATETIME(3)' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.scheduled_at = j.scheduled, t.attempt = j.attempt, t.ready_at = j.ready, t.ready_priority = t.priority,
+    t.lane = ''`;
+const updatePrioritiesById = `
+  UPDATE ${rowTable({ id: 'BIGINT', own: 'INT', ready: 'INT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.priority = j.own, t.ready_priority = j.ready, t.lane = ''`;
+const updateQueuesById = `
+  UPDATE ${rowTable({ id: 'BIGINT', queue: 'BIGINT', ready: 'DATETIME(3)' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  SET t.queue_id = j.queue, t.ready_at = j.ready, t.ready_priority = t.priority, t.lane = ''`;
+const deleteTasksById = deletionById('tasks');
+
+const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): TaskLocation => ({
+  id: row.id,
+  queueId: row.queue_id,
+  threadKey: hexOrNull(row.thread_key),
+});
+
+/** Maps a row of {@link liveColumns}. A spread of the attributes would cost more than all the rest. */
+export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
+  const attributes = attributesOfRow(row);
+  return {
+    id: row.id,
+    queueId: row.queue_id,
+    threadKey: hexOrNull(row.thread_key),
+    threadId: textOrNull(row.thread_id),
+    type: textOrNull(row.type),
+    attempt: row.attempt,
+    maxAttempts: row.max_attempts,
+    scheduledAtMs: row.scheduled_at.getTime(),
+    enqueuedAtMs: row.enqueued_at.getTime(),
+    eligibleAtMs: msOrNull(row.ready_at),
+    payloadBytes: row.payload_bytes,
+    isAwaited: row.awaited === 1,
+    isPossiblyRun: row.possibly_run === 1,
+    lapses: row.lapses,
+    readyPriority: row.ready_priority,
+    backoff: attributes.backoff,
+    traceparent: attributes.traceparent,
+    restartedFrom: attributes.restartedFrom,
+    deadLetter: attributes.deadLetter,
+    schedule: attributes.schedule,
+    priority: attributes.priority,
+    limitKey: attributes.limitKey,
+    tags: attributes.tags,
+    followsFrom: attributes.followsFrom,
+    joinId: attributes.joinId,
+    endedJoin: attributes.endedJoin,
+    expiresAtMs: attributes.expiresAtMs,
+  };
+};
+
+/** Reads where live tasks belong, without a lock. */
+export const locateTasks = async (sql: Sql, ids: readonly string[]): Promise<TaskLocation[]> =>
+  ids.length === 0 ? [] : (await sql.rows<LiveTaskRow>(selectLocations, [idValues(ids)])).map(locationOf);
+
+/** Locks live tasks in the order of their ids, and reads them as they now are. */
+export const lockTasks = async (sql: Sql, ids: readonly string[]): Promise<Map<string, LiveTask>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<LiveTaskRow>(lockTasksById, [idValues(ids)]);
+  return indexBy(rows.map(liveTaskOf), ({ id }) => id);
+};
+
+/** Updates the rows of live tasks. Each returns to its own priority and to the main lane. */
+export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
+  if (updates.length === 0) return;
+  const rows = updates
+    .toSorted((left, right) => compareTaskIds(left.id, right.id))
+    .map((update) => ({
+      id: update.id,
+      scheduled: sqlTime(update.scheduledAtMs),
+      attempt: update.attempt,
+      ready: sqlTimeOrNull(update.eligibleAtMs),
+    }));
+  sql.defer(updateTasksById, [JSON.stringify(rows)]);
+};
+
+/** Updates the priorities of locked tasks. Each keeps its time, and returns to the main lane. */
+export const updatePriorities = (
+  sql: Sql,
+  tasks: readonly Pick<LiveTask, 'id' | 'priority' | 'readyPriority'>[],
+): void => {
+  const rows = tasks.map(({ id, priority, readyPriority }) => ({ id, own: priority, ready: readyPriority }));
+  if (rows.length > 0) sql.defer(updatePrioritiesById, [JSON.stringify(rows)]);
+};
+
+/** Puts locked tasks into the main lanes of other queues, with their own priorities. */
+export const updateQueuesOfTasks = (
+  sql: Sql,
+  tasks: readonly Pick<LiveTask, 'id' | 'queueId' | 'eligibleAtMs'>[],
+): void => {
+  const rows = tasks.map(({ id, queueId, eligibleAtMs }) => ({
+    id,
+    queue: queueId,
+    ready: sqlTimeOrNull(eligibleAtMs),
+  }));
+  if (rows.length > 0) sql.defer(updateQueuesById, [JSON.stringify(rows)]);
+};
+
+/** Deletes tasks from the live table. */
+export const deleteTasks = (sql: Sql, ids: readonly string[]): void => {
+  if (ids.length > 0) sql.defer(...deleteTasksById(ids));
+};
+
+/** Parses the column `backoff`, which the contract checked when the task was enqueued. */
+export const parseBackoff = (text: string | null): Backoff | null =>
+  text === null ? null : (JSON.parse(text) as Backoff);
+
+/** A live task's own backoff; null when its queue's applies. */
+export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | null> => {
+  const [row] = await sql.rows<{ backoff: string | null }>(selectOwnBackoff, [id]);
+  return parseBackoff(row?.backoff ?? null);
+};
+
+const selectPayloads = `
+  SELECT /* any order */ t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
+
+/** Payloads of live tasks, as JSON texts by id. */
+export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
+  const rows = await sql.rows<{ id: string; payload: string }>(selectPayloads, [idList(ids)]);
+  return new Map(rows.map((row) => [row.id, row.payload]));
+};
+
+const updatePayloadsById = `
+  UPDATE ${rowTable({ id: 'BIGINT', payload: 'MEDIUMTEXT CHARACTER SET utf8mb4', bytes: 'INT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.payload = j.payload, t.payload_bytes = j.bytes`;
+
+/** Replaces the payloads of locked tasks. */
+export const updatePayloads = (
+  sql: Sql,
+  tasks: readonly { readonly id: string; readonly payload: string }[],
+): Promise<void> =>
+  deferRows(
+    sql,
+    updatePayloadsById,
+    tasks.map(({ id, payload }) => ({ id, payload, bytes: Buffer.byteLength(payload) })),
+  );

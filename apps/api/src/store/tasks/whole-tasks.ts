@@ -1,0 +1,45 @@
+import type { Sql } from '../../database/pipelined-session.js';
+import { indexBy } from '../../shared/collections.js';
+import { idValues } from '../sql/key-lists.js';
+import {
+  selectView,
+  type TaskRecord,
+  type TaskTable,
+  type TaskTexts,
+  type TaskViewRow,
+  toRecords,
+} from './task-views.js';
+
+/** In the order in which a task moves, so that one that moves between two reads is found by the later. */
+const tables: readonly TaskTable[] = ['tasks', 'dead_tasks', 'finished_tasks'];
+
+const selectTexts = (table: TaskTable): string => `
+  SELECT id, payload, ${table === 'finished_tasks' ? 'result' : 'NULL AS result'}
+  FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`;
+
+interface WholeTask {
+  readonly task: TaskRecord;
+  readonly texts: TaskTexts;
+}
+
+/** The tasks of these ids that exist, in any state and in no order. The number of statements is bounded. */
+export const readWholeTasks = async (sql: Sql, ids: readonly string[]): Promise<WholeTask[]> => {
+  const missing = new Set(ids);
+  const found: WholeTask[] = [];
+  for (const table of tables) {
+    if (missing.size === 0) break;
+    const values = [idValues(missing)];
+    const [rows, textRows] = await Promise.all([
+      sql.rows<TaskViewRow>(`${selectView(table)} WHERE t.id IN (?)`, values),
+      sql.rows<TaskTexts & { id: string }>(selectTexts(table), values),
+    ]);
+    const textsById = indexBy(textRows, ({ id }) => id);
+    for (const task of await toRecords(sql, rows)) {
+      const texts = textsById.get(task.id);
+      if (texts === undefined) continue;
+      found.push({ task, texts });
+      missing.delete(task.id);
+    }
+  }
+  return found;
+};

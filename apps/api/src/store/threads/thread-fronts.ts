@@ -1,0 +1,168 @@
+/** What decides whether threads are stuck or running, and the samples that find such threads among many idle ones. */
+import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, groupBy } from '../../shared/collections.js';
+import { hourMs } from '../../shared/time.js';
+import { finishedState } from '../tasks/finished-tasks.js';
+import { waitStart } from '../monitoring/overdue-members.js';
+import { fromFirstReady } from '../claim/ready-index.js';
+import { msOrNull } from '../sql/column-values.js';
+import { keyValues } from '../sql/key-lists.js';
+import { likePrefix, selectEach } from '../sql/statements.js';
+import type { ThreadIdentity } from './threads.js';
+
+export interface ThreadFront extends ThreadIdentity, ThreadState {
+  readonly front: (FrontState & { readonly id: string; readonly queueId: number }) | null;
+  /** The queue under which its hold is listed. */
+  readonly holdQueueId: number | null;
+}
+
+const selectFronts = `
+  SELECT t.thread_key, t.thread_id, t.scope_queue_id, t.size, t.pinned, f.id, f.queue_id, f.ready_at, f.enqueued_at,
+    q.paused, l.started_at, h.held_at, h.queue_id AS hold_queue_id
+  FROM threads t FORCE INDEX (PRIMARY)
+  LEFT JOIN tasks f FORCE INDEX (PRIMARY) ON f.id = t.front_task_id
+  LEFT JOIN queues q FORCE INDEX (PRIMARY) ON q.id = f.queue_id
+  LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = t.thread_key
+  LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
+  WHERE t.thread_key IN (?)`;
+const selectNextDue = `(
+  SELECT thread_key, ${waitStart} AS at FROM tasks FORCE INDEX (tasks_line)
+  WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
+const selectLastEnd = `(
+  SELECT thread_key, finished_at AS at FROM finished_tasks FORCE INDEX (finished_tasks_by_thread)
+  WHERE finished_hour IN (?) AND thread_key = ? AND state = ${finishedState.COMPLETED}
+  ORDER BY finished_hour DESC, finished_at DESC LIMIT 1)`;
+
+interface KeyRow {
+  readonly thread_key: Buffer;
+}
+
+interface FrontRow extends KeyRow {
+  readonly thread_id: Buffer;
+  readonly scope_queue_id: number;
+  readonly size: number;
+  readonly pinned: number;
+  readonly id: string | null;
+  readonly queue_id: number;
+  readonly ready_at: Date | null;
+  readonly enqueued_at: Date;
+  readonly paused: number;
+  readonly started_at: Date | null;
+  readonly held_at: Date | null;
+  readonly hold_queue_id: number | null;
+}
+
+const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
+const keysAtOnce = 1_000;
+
+/** The values of `finished_hour` that a period up to now touches. */
+export const hoursSince = (fromMs: number, nowMs: number): number[] => {
+  const first = Math.floor(fromMs / hourMs);
+  return Array.from({ length: Math.floor(nowMs / hourMs) - first + 1 }, (_, later) => first + later);
+};
+
+const readTimes = async (sql: Sql, select: string, parameters: unknown[][]): Promise<Map<string, number>> =>
+  new Map(
+    (await selectEach<KeyRow & { at: Date }>(sql, select, parameters)).map((row) => [
+      keyOf(row),
+      row.at.getTime(),
+    ]),
+  );
+
+const frontOf = (row: FrontRow, longTaskIds: ReadonlySet<string>): ThreadFront['front'] =>
+  row.id === null
+    ? null
+    : {
+        id: row.id,
+        queueId: row.queue_id,
+        startedAtMs: msOrNull(row.started_at),
+        readyAtMs: msOrNull(row.ready_at),
+        enqueuedAtMs: row.enqueued_at.getTime(),
+        isQueuePaused: row.paused === 1,
+        isRunLong: longTaskIds.has(row.id),
+      };
+
+/** The threads that have a member, in no order. `longTaskIds` are the tasks whose runs are unusually long. */
+export const readThreadFronts = async (
+  sql: Sql,
+  keys: Iterable<string>,
+  longTaskIds: ReadonlySet<string>,
+  nowMs: number,
+): Promise<ThreadFront[]> => {
+  const rows: FrontRow[] = [];
+  for (const some of batchesWithin(keys, keysAtOnce, () => 1))
+    rows.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(some)])));
+  // Only a pinned task stays in front of tasks that are due earlier.
+  const blocking = rows.filter((row) => row.pinned === 1 && row.size > 1 && row.held_at === null);
+  const nextDue = await readTimes(
+    sql,
+    selectNextDue,
+    blocking.map((row) => [row.thread_key, BigInt(row.id ?? 0)]),
+  );
+  const threads = rows.map((row): ThreadFront => ({
+    key: keyOf(row),
+    threadId: row.thread_id.toString('utf8'),
+    scopeQueueId: row.scope_queue_id,
+    size: row.size,
+    heldAtMs: msOrNull(row.held_at),
+    holdQueueId: row.hold_queue_id,
+    front: frontOf(row, longTaskIds),
+    nextDueAtMs: nextDue.get(keyOf(row)) ?? null,
+    lastEndedAtMs: null,
+  }));
+  // The last completion can only shorten a wait, so it matters only for the threads that seem to have waited long.
+  const waiting = threads.filter((thread) => ['ready', 'retry'].includes(stuckOf(thread, nowMs)?.kind ?? ''));
+  const lastEnds = await readTimes(
+    sql,
+    selectLastEnd,
+    waiting.map(({ key }) => [hoursSince(nowMs - hourMs, nowMs), Buffer.from(key, 'hex')]),
+  );
+  return threads.map((thread) => ({ ...thread, lastEndedAtMs: lastEnds.get(thread.key) ?? null }));
+};
+
+/** The most that a sample reads. The queues share these numbers, so more queues do not make the read longer. */
+export const mostSampled = { leases: 2_000, ready: 500, ofPrefix: 200 } as const;
+const fewestOfQueue = 10;
+
+const selectLeased = `(
+  SELECT queue_id, slot AS thread_key FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id = ? LIMIT ?)`;
+const selectReady = `(SELECT queue_id, thread_key ${fromFirstReady})`;
+const selectOfPrefix = `
+  SELECT thread_key FROM threads FORCE INDEX (threads_by_id) WHERE thread_id LIKE ? ORDER BY thread_id LIMIT ?`;
+
+export interface KeySample {
+  readonly keys: readonly string[];
+  /** The queues that have more than was read. */
+  readonly cutQueueIds: ReadonlySet<number>;
+}
+
+const sampleQueues = async (
+  sql: Sql,
+  select: string,
+  queueIds: readonly number[],
+  most: number,
+): Promise<KeySample> => {
+  const share = Math.max(fewestOfQueue, Math.ceil(most / queueIds.length));
+  const rows = await selectEach<{ queue_id: number; thread_key: Buffer | null }>(
+    sql,
+    select,
+    queueIds.map((id) => [id, share]),
+  );
+  const full = [...groupBy(rows, (row) => row.queue_id)].filter(([, some]) => some.length === share);
+  return {
+    keys: rows.flatMap((row) => row.thread_key?.toString('hex') ?? []),
+    cutQueueIds: new Set(full.map(([id]) => id)),
+  };
+};
+
+/** The key of a lease without a thread belongs to no thread. */
+export const sampleLeasedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
+  sampleQueues(sql, selectLeased, queueIds, mostSampled.leases);
+
+/** The threads of the first ready tasks, which have waited longest. */
+export const sampleReadyThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
+  sampleQueues(sql, selectReady, queueIds, mostSampled.ready);
+
+export const sampleThreadsOfPrefix = async (sql: Sql, prefix: string): Promise<string[]> =>
+  (await sql.rows<KeyRow>(selectOfPrefix, [likePrefix(prefix), mostSampled.ofPrefix])).map(keyOf);

@@ -1,0 +1,183 @@
+import type { Hold } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { hexOrNull, msOrNull } from '../sql/column-values.js';
+import { deletionByKey } from '../sql/deletions.js';
+import { keyValues } from '../sql/key-lists.js';
+import { type Condition, valuesOf, whereOf, likePrefix } from '../sql/statements.js';
+import type { ThreadIdentity } from './threads.js';
+
+/** The hold of a thread (R22). The lock of the thread guards it. */
+export interface HoldRecord extends ThreadIdentity, Hold {
+  /** The queue under which it is listed, which a caller must cover to read or change it; 0 stands for all queues. */
+  readonly queueId: number;
+  /** A caller's name. */
+  readonly heldBy: string;
+  /** The error group of the task whose death holds the thread (R23). */
+  readonly group: string | null;
+}
+
+interface HoldRow {
+  thread_key: Buffer;
+  thread_id: Buffer;
+  scope_queue_id: number;
+  queue_id: number;
+  reason: string;
+  held_by: Buffer;
+  held_at: Date;
+  expires_at: Date | null;
+  dead_task_id: string | null;
+  error_group: Buffer | null;
+}
+
+const changingColumns = [
+  'queue_id',
+  'reason',
+  'held_by',
+  'held_at',
+  'expires_at',
+  'dead_task_id',
+  'error_group',
+];
+const columns = `thread_key, thread_id, scope_queue_id, ${changingColumns.join(', ')}`;
+const upsertHolds = `
+  INSERT INTO thread_holds (${columns}) VALUES ?
+  ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
+const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
+/** The key breaks ties, so that all replicas cut a backlog into the same batches. */
+const selectExpired = (order: 'ASC' | 'DESC'): string => `
+  SELECT thread_key, thread_id, scope_queue_id, queue_id FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
+  WHERE expires_at <= NOW(3) ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
+const selectOfScope = `
+  SELECT /* scan: the holds of a queue */ thread_key FROM thread_holds WHERE queue_id = ? AND scope_queue_id = queue_id`;
+const countByQueue = `
+  SELECT /* scan: holds are few and have no counter */ queue_id, COUNT(*) AS holds, COUNT(dead_task_id) AS deaths,
+    MIN(held_at) AS first_at
+  FROM thread_holds FORCE INDEX (thread_holds_by_queue) GROUP BY queue_id`;
+const deleteByKey = deletionByKey('thread_holds', 'thread_key');
+
+type HeldThread = ThreadIdentity & Pick<HoldRecord, 'queueId'>;
+type HeldThreadRow = Pick<HoldRow, 'thread_key' | 'thread_id' | 'scope_queue_id' | 'queue_id'>;
+
+const heldThreadOf = (row: HeldThreadRow): HeldThread => ({
+  key: row.thread_key.toString('hex'),
+  threadId: row.thread_id.toString('utf8'),
+  scopeQueueId: row.scope_queue_id,
+  queueId: row.queue_id,
+});
+
+const recordOf = (row: HoldRow): HoldRecord => ({
+  ...heldThreadOf(row),
+  reason: row.reason,
+  heldBy: row.held_by.toString('utf8'),
+  heldAtMs: row.held_at.getTime(),
+  untilMs: msOrNull(row.expires_at),
+  deadTaskId: row.dead_task_id,
+  group: hexOrNull(row.error_group),
+});
+
+/** Inserts or replaces the holds of locked threads. */
+export const storeHolds = (sql: Sql, holds: readonly HoldRecord[]): void => {
+  const rows = holds.map((hold) => [
+    Buffer.from(hold.key, 'hex'),
+    Buffer.from(hold.threadId, 'utf8'),
+    hold.scopeQueueId,
+    hold.queueId,
+    hold.reason,
+    Buffer.from(hold.heldBy, 'utf8'),
+    new Date(hold.heldAtMs),
+    hold.untilMs === null ? null : new Date(hold.untilMs),
+    hold.deadTaskId,
+    hold.group === null ? null : Buffer.from(hold.group, 'hex'),
+  ]);
+  if (rows.length > 0) sql.defer(upsertHolds, [rows]);
+};
+
+/** Deletes the holds of locked threads. */
+export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
+  if (keys.length > 0) sql.defer(...deleteByKey(keys));
+};
+
+/** Deletes the holds of a queue's own threads, when the queue has no live tasks and gives up its thread ids. */
+export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
+  const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
+  deleteHolds(
+    sql,
+    rows.map((row) => row.thread_key.toString('hex')),
+  );
+};
+
+/** The holds of threads, by key. */
+export const readHolds = async (sql: Sql, keys: readonly string[]): Promise<Map<string, HoldRecord>> => {
+  const rows = keys.length === 0 ? [] : await sql.rows<HoldRow>(selectByKey, [keyValues(keys)]);
+  return new Map(rows.map(recordOf).map((hold) => [hold.key, hold]));
+};
+
+/** The threads whose hold has reached its end, without a lock. */
+export const findExpiredHolds = async (
+  sql: Sql,
+  end: 'earliest' | 'latest',
+  limit: number,
+): Promise<HeldThread[]> =>
+  (await sql.rows<HeldThreadRow>(selectExpired(end === 'earliest' ? 'ASC' : 'DESC'), [limit])).map(
+    heldThreadOf,
+  );
+
+/** A page of holds. A filter that is null matches all. */
+export interface HoldSelection {
+  readonly queueIds: readonly number[] | null;
+  readonly keys: readonly string[] | null;
+  readonly group: string | null;
+  readonly prefix?: string | null;
+  readonly after: Pick<HoldRecord, 'heldAtMs' | 'key'> | null;
+  readonly rows: number;
+}
+
+/** Lists holds, oldest first, and counts those of all pages. */
+export const selectHolds = async (
+  sql: Sql,
+  { queueIds, keys, group, prefix = null, after, rows }: HoldSelection,
+): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
+  if (queueIds?.length === 0) return { holds: [], total: 0 };
+  const conditions: Condition[] = [];
+  if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
+  if (keys !== null) conditions.push(['thread_key IN (?)', keyValues(keys)]);
+  if (group !== null) conditions.push(['error_group = ?', Buffer.from(group, 'hex')]);
+  if (prefix !== null) conditions.push(['thread_id LIKE ?', likePrefix(prefix)]);
+  const matching = `/* scan: holds are few */ FROM thread_holds WHERE ${whereOf(conditions)}`;
+  const afterAt = new Date(after?.heldAtMs ?? 0);
+  const [[counted], found] = await Promise.all([
+    sql.rows<{ count: number | string }>(`SELECT COUNT(*) AS count ${matching}`, valuesOf(conditions)),
+    sql.rows<HoldRow>(
+      `SELECT ${columns} ${matching} AND held_at >= ? AND (held_at > ? OR thread_key > ?)
+       ORDER BY held_at, thread_key LIMIT ?`,
+      [...valuesOf(conditions), afterAt, afterAt, Buffer.from(after?.key ?? '', 'hex'), rows],
+    ),
+  ]);
+  return { holds: found.map(recordOf), total: Number(counted?.count ?? 0) };
+};
+
+/** The holds that are listed under a queue: all, those of deaths, and the time of the first. */
+export interface HoldCounts {
+  readonly threads: number;
+  readonly deaths: number;
+  readonly sinceMs: number;
+}
+
+/** The counts of a queue without holds. */
+export const noHolds: HoldCounts = { threads: 0, deaths: 0, sinceMs: 0 };
+
+/** Counts holds by queue id. */
+export const countHolds = async (sql: Sql): Promise<Map<number, HoldCounts>> => {
+  const rows = await sql.rows<{
+    queue_id: number;
+    holds: string;
+    deaths: string;
+    first_at: Date;
+  }>(countByQueue);
+  return new Map(
+    rows.map((row) => [
+      row.queue_id,
+      { threads: Number(row.holds), deaths: Number(row.deaths), sinceMs: row.first_at.getTime() },
+    ]),
+  );
+};

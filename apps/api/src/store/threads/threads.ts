@@ -1,0 +1,325 @@
+import { hash } from 'node:crypto';
+import { compareTaskIds, type Member, type MemberPriority } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { HexBytes } from '../../database/statement-text.js';
+import { indexBy } from '../../shared/collections.js';
+import { sqlTimeOrNull } from '../../shared/time.js';
+import { readClock } from '../sql/clock.js';
+import { hexOrNull, msOrNull } from '../sql/column-values.js';
+import { deletionByKey } from '../sql/deletions.js';
+import { insertedAt } from '../sql/generated-ids.js';
+import { idValues, keyValues, rowTable } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
+
+/** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */
+export type ThreadScope = number;
+
+const keyBytes = 16;
+
+/** A thread's key: a hash of scope and id, cut to 16 bytes, top bit 1; as hexadecimal digits. */
+export const threadKeyOf = (scope: ThreadScope, threadId: string): string => {
+  const digest = hash('sha256', `${scope}\0${threadId}`, 'hex');
+  return (Number.parseInt(digest.charAt(0), 16) | 8).toString(16) + digest.slice(1, 2 * keyBytes);
+};
+
+/** A thread as stored. */
+export interface ThreadRecord extends ThreadIdentity {
+  /** The IN_PROGRESS member, else the head; null for a thread that this transaction has just created. */
+  readonly currentId: string | null;
+  readonly size: number;
+  /** The largest time given to an arrival without an explicit one (R4). */
+  readonly lastArrivalMs: number | null;
+  /** Whether the current member stays in front, whatever its time (R23, R24). */
+  readonly isPinned: boolean;
+  readonly isHeld: boolean;
+  /** The task whose death holds the thread (R23). */
+  readonly deadTaskId: string | null;
+  /** A time that no member is before: Infinity without members, null where it is not known. */
+  readonly lineStartMs: number | null;
+  /** The count of its decisions, in digits. */
+  readonly decisions: string;
+}
+
+/** The start of a line after a decision about a thread that had so many `decisions`. */
+export type LineStart = Pick<ThreadRecord, 'lineStartMs' | 'decisions'>;
+
+/** Names a thread, whether or not it has members. */
+export interface ThreadIdentity {
+  readonly key: string;
+  readonly threadId: string;
+  readonly scopeQueueId: number;
+}
+
+/** A thread's row after a change. */
+export interface ThreadUpdate {
+  readonly key: string;
+  /** The current member: a task's id, or the place of the task among those that the last INSERT inserted. */
+  readonly current: { readonly id: string } | { readonly insertedAt: number };
+  readonly size: number;
+  readonly lastArrivalMs: number | null;
+  /** Without it, the start of the line is not known. */
+  readonly line?: LineStart | undefined;
+}
+
+export interface ThreadRow {
+  thread_key: Buffer;
+  thread_id: Buffer;
+  front_task_id: string;
+  size: number;
+  last_arrival_at: Date | null;
+  scope_queue_id: number;
+  pinned: number;
+  held_at: Date | null;
+  dead_task_id: string | null;
+  line_start: Date | null;
+  decisions: string;
+}
+
+/** A start counts only for the decision that wrote it: a replica of an older release decides without writing one. */
+export const lineColumns = (alias: string): string =>
+  `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;
+
+const columns =
+  't.thread_key, t.thread_id, t.front_task_id, t.size, t.last_arrival_at, t.scope_queue_id, t.pinned, ' +
+  `o.held_at, o.dead_task_id, ${lineColumns('t')}`;
+const fromThreads = `
+  FROM threads t FORCE INDEX (PRIMARY) LEFT JOIN thread_holds o FORCE INDEX (PRIMARY) ON o.thread_key = t.thread_key`;
+const byKeys = `${fromThreads} WHERE t.thread_key IN (?)`;
+const lockThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys} FOR UPDATE`;
+const selectThreadsWithCurrent = `
+  SELECT /* any order */ ${columns}, m.id AS member_id, m.scheduled_at, m.queue_id, m.attempt, m.priority, m.expiry,
+    NOW(3) AS now
+  ${fromThreads} LEFT JOIN tasks m FORCE INDEX (PRIMARY) ON m.id = t.front_task_id
+  WHERE t.thread_key IN (?)`;
+const selectThreadsByKey = `SELECT /* any order */ ${columns} ${byKeys}`;
+const upsertThreads = (count: number): string => `
+  INSERT INTO threads (thread_key, thread_id, scope_queue_id, front_task_id, size, created_at)
+  VALUES ${Array<string>(count).fill('(?, ?, ?, 0, 0, NOW(3))').join(', ')}
+  ON DUPLICATE KEY UPDATE size = size`;
+/**
+ * A lock does not reach the other nodes of a Galera cluster, and a row that stays the same is in no write-set. Each
+ * decision is therefore counted: two nodes that decide about one thread at once cannot both commit (ADR 34).
+ */
+const updateThreadsByKey = `
+  UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)', line: 'DATETIME(3)', seen: 'BIGINT' })} j
+  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = UNHEX(j.hex)
+  SET t.front_task_id = COALESCE(j.front, ${insertedAt('j.place')}), t.size = j.size, t.last_arrival_at = j.arrival, t.decisions = t.decisions + 1,
+    t.line_start = j.line, t.line_decisions = j.seen + 1`;
+const pinThreadsByKey =
+  'UPDATE /* any order */ threads t FORCE INDEX (PRIMARY) SET t.pinned = ? WHERE t.thread_key IN (?)';
+const deleteThreadsByKey = deletionByKey('threads', 'thread_key');
+
+const noTask = '0';
+
+export const threadRecordOf = (row: ThreadRow): ThreadRecord => ({
+  key: hexOrNull(row.thread_key) ?? '',
+  threadId: row.thread_id.toString('utf8'),
+  currentId: row.front_task_id === noTask ? null : row.front_task_id,
+  size: row.size,
+  lastArrivalMs: msOrNull(row.last_arrival_at),
+  scopeQueueId: row.scope_queue_id,
+  isPinned: row.pinned === 1,
+  isHeld: row.held_at !== null,
+  deadTaskId: row.dead_task_id,
+  lineStartMs: row.front_task_id === noTask ? Infinity : msOrNull(row.line_start),
+  decisions: row.decisions,
+});
+
+const findThreads = async (
+  sql: Sql,
+  statement: string,
+  keys: Iterable<string>,
+): Promise<Map<string, ThreadRecord>> => {
+  const values = keyValues(keys);
+  const rows = values.length === 0 ? [] : await sql.rows<ThreadRow>(statement, [values]);
+  return indexBy(rows.map(threadRecordOf), ({ key }) => key);
+};
+
+/** Locks threads in the order of their keys. A thread that is not returned does not exist for this transaction. */
+export const lockThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<string, ThreadRecord>> =>
+  findThreads(sql, lockThreadsByKey, keys);
+
+/** Reads threads that this transaction has locked. */
+export const readThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<string, ThreadRecord>> =>
+  findThreads(sql, selectThreadsByKey, keys);
+
+type CurrentMember = Omit<ThreadMember, 'threadKey'>;
+
+/** Threads by key, and their current members by id. */
+export interface ThreadsWithCurrent {
+  readonly threads: ReadonlyMap<string, ThreadRecord>;
+  readonly currentMembers: ReadonlyMap<string, CurrentMember>;
+  /** The database's time after the locks. */
+  readonly nowMs: number;
+}
+
+/** Reads threads that this transaction has locked, and their current members without a lock. */
+export const readThreadsWithCurrent = async (
+  sql: Sql,
+  keys: Iterable<string>,
+): Promise<ThreadsWithCurrent> => {
+  const rows = await sql.rows<ThreadRow & CurrentMemberRow & { now: Date }>(selectThreadsWithCurrent, [
+    keyValues(keys),
+  ]);
+  const members = rows.map(currentMemberOf).filter((member) => member !== null);
+  return {
+    threads: indexBy(rows.map(threadRecordOf), ({ key }) => key),
+    currentMembers: indexBy(members, ({ id }) => id),
+    nowMs: rows[0]?.now.getTime() ?? (await readClock(sql)),
+  };
+};
+
+const currentMemberOf = (row: CurrentMemberRow): CurrentMember | null => {
+  const { member_id: id, queue_id: queueId, attempt, priority } = row;
+  return id === null
+    ? null
+    : {
+        id,
+        scheduledAtMs: row.scheduled_at.getTime(),
+        queueId,
+        attempt,
+        priority,
+        expiresAtMs: msOrNull(row.expiry),
+      };
+};
+
+/** Locks threads that get new members, and creates those that do not exist yet (R10). */
+export const lockOrCreateThreads = (sql: Sql, threads: readonly ThreadIdentity[]): void => {
+  const sorted = threads.toSorted((left, right) => (left.key < right.key ? -1 : 1));
+  const values: unknown[] = [];
+  for (const { key, threadId, scopeQueueId } of sorted)
+    values.push(new HexBytes(key), threadId, scopeQueueId);
+  sql.defer(upsertThreads(sorted.length), values);
+};
+
+/** Updates the rows of threads; deleted threads stay deleted. */
+export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void => {
+  if (updates.length === 0) return;
+  const rows = updates
+    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
+    .map(({ key, current, size, lastArrivalMs, line }) => ({
+      hex: key,
+      front: 'id' in current ? current.id : undefined,
+      place: 'id' in current ? undefined : current.insertedAt,
+      size,
+      arrival: sqlTimeOrNull(lastArrivalMs),
+      line: line && sqlTimeOrNull(line.lineStartMs),
+      seen: line?.decisions,
+    }));
+  sql.defer(updateThreadsByKey, [JSON.stringify(rows)]);
+};
+
+/** Pins or unpins the current members of locked threads. */
+export const storePinned = (sql: Sql, keys: readonly string[], isPinned: boolean): void => {
+  if (keys.length > 0) sql.defer(pinThreadsByKey, [isPinned ? 1 : 0, keyValues(keys)]);
+};
+
+/** Deletes threads whose last member has left (R10). */
+export const deleteThreads = (sql: Sql, keys: readonly string[]): void => {
+  if (keys.length > 0) sql.defer(...deleteThreadsByKey(keys));
+};
+
+/** A member of a thread that a decision may name. */
+export interface ThreadMember extends Member {
+  readonly queueId: number;
+  readonly attempt: number;
+  readonly priority: number;
+  readonly expiresAtMs: number | null;
+  readonly threadKey: string;
+}
+
+interface CurrentMemberRow {
+  member_id: string | null;
+  scheduled_at: Date;
+  queue_id: number;
+  attempt: number;
+  priority: number;
+  expiry: Date | null;
+}
+
+export interface MemberRow {
+  id: string;
+  scheduled_at: Date;
+  queue_id: number;
+  attempt: number;
+  priority: number;
+  expiry: Date | null;
+  /** Null where an inconsistent thread names a task without a thread. */
+  thread_key: Buffer | null;
+}
+
+export const memberColumns =
+  't.id, t.scheduled_at, t.queue_id, t.attempt, t.priority, t.expiry, t.thread_key';
+const selectMembers = `SELECT /* any order */ ${memberColumns} FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
+export const memberOf = (row: MemberRow): ThreadMember => ({
+  id: row.id,
+  scheduledAtMs: row.scheduled_at.getTime(),
+  queueId: row.queue_id,
+  attempt: row.attempt,
+  priority: row.priority,
+  expiresAtMs: msOrNull(row.expiry),
+  threadKey: hexOrNull(row.thread_key) ?? '',
+});
+
+/** Reads members by id; the caller holds their threads' locks, so their order stays as it is. */
+export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map<string, ThreadMember>> => {
+  if (ids.length === 0) return new Map();
+  const rows = await sql.rows<MemberRow>(selectMembers, [idValues(ids)]);
+  return indexBy(rows.map(memberOf), ({ id }) => id);
+};
+
+/** A head inherits from so many members, so that a decision costs little in a thread of any size (R21). */
+const inheritedMembers = 1_000;
+const selectPriorities = `
+  SELECT m.thread_key, m.queue_id, MIN(m.priority) AS priority FROM (
+    SELECT thread_key, queue_id, priority FROM tasks FORCE INDEX (tasks_line)
+    WHERE thread_key = ? ORDER BY scheduled_at, id LIMIT ${inheritedMembers}) m
+  GROUP BY m.thread_key, m.queue_id`;
+
+/** The most urgent priority in each queue among the first members of these threads. */
+export const readMemberPriorities = async (
+  sql: Sql,
+  keys: Iterable<string>,
+): Promise<(MemberPriority & { readonly threadKey: string | null })[]> => {
+  const rows = await selectEach<MemberRow>(
+    sql,
+    selectPriorities,
+    keyValues(keys).map((key) => [key]),
+  );
+  return rows.map((row) => ({
+    threadKey: hexOrNull(row.thread_key),
+    queueId: row.queue_id,
+    priority: row.priority,
+  }));
+};
+
+/** A waiting member that becomes its thread's current member. */
+export interface MemberPromotion {
+  readonly memberId: string;
+  readonly eligibleAtMs: number;
+  /** The thread's size. */
+  readonly size: number;
+  readonly line?: LineStart | undefined;
+}
+
+const promoteById = `
+  UPDATE /* any order */ ${rowTable({ id: 'BIGINT', ready: 'DATETIME(3)', size: 'INT', line: 'DATETIME(3)', seen: 'BIGINT' })} j
+  STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  STRAIGHT_JOIN threads h FORCE INDEX (PRIMARY) ON h.thread_key = t.thread_key
+  SET t.ready_at = j.ready, h.front_task_id = t.id, h.size = j.size,
+    h.line_start = j.line, h.line_decisions = j.seen`;
+
+/** Writes promotions: each member becomes eligible, and its thread's row names it and the new size. */
+export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[]): void => {
+  if (promotions.length === 0) return;
+  const rows = promotions
+    .toSorted((left, right) => compareTaskIds(left.memberId, right.memberId))
+    .map(({ memberId, eligibleAtMs, size, line }) => ({
+      id: memberId,
+      ready: sqlTimeOrNull(eligibleAtMs),
+      size,
+      line: line && sqlTimeOrNull(line.lineStartMs),
+      seen: line?.decisions,
+    }));
+  sql.defer(promoteById, [JSON.stringify(rows)]);
+};
