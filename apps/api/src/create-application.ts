@@ -6,7 +6,8 @@ import type { FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import 'reflect-metadata';
 import { type ApplicationParts, AppModule } from './app.module.js';
-import { AccessControl, LastKnownCallers } from './http/access-control.js';
+import { AccessControl } from './http/access-control.js';
+import { LastKnownCallers } from './http/last-known-callers.js';
 import {
   type FirstCredentials,
   FirstCredentialsFile,

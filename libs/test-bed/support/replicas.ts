@@ -23,7 +23,7 @@ import {
   shortLivedNodeOptions,
   startReplica,
 } from '@spool/test-bed/replica.js';
-import { StoredApiKeys } from '@spool/api/http/access-control.js';
+import { StoredApiKeys } from '@spool/api/http/stored-api-keys.js';
 import { generateApiKey, writeApiKey } from '@spool/api/shared/credentials.js';
 import { createApplication, type SpoolApplication } from '@spool/api/create-application.js';
 import { connectDataSource } from '@spool/api/database/data-source.js';

@@ -12,7 +12,10 @@ import {
 } from '../shared/credentials.js';
 import { SpoolError, unavailable } from '../shared/spool-error.js';
 import type { ApiKeyRecord } from '../store/access/api-keys.js';
-import { ApiKeyAccess, LastKnownCallers, type StoredApiKeys, StreamCallers } from './access-control.js';
+import { ApiKeyAccess } from './api-key-access.js';
+import { LastKnownCallers } from './last-known-callers.js';
+import type { StoredApiKeys } from './stored-api-keys.js';
+import { StreamCallers } from './stream-callers.js';
 
 const key = generateApiKey();
 

@@ -2,7 +2,8 @@ import { routes } from '@spool/contracts';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { authorize } from '../shared/caller.js';
 import { SpoolError } from '../shared/spool-error.js';
-import type { AccessControl, LastKnownCallers } from './access-control.js';
+import type { AccessControl } from './access-control.js';
+import type { LastKnownCallers } from './last-known-callers.js';
 import { RateLimits } from './rate-limits.js';
 import { checkAccept } from './responses.js';
 

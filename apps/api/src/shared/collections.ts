@@ -59,3 +59,8 @@ export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) =>
   for (const item of items) index.set(keyOf(item), item);
   return index;
 };
+
+export const dropOldest = (map: Map<string, unknown>, limit: number): void => {
+  const [oldest] = map.keys();
+  if (map.size > limit && oldest !== undefined) map.delete(oldest);
+};

@@ -23,7 +23,8 @@ import {
 } from '@spool/test-bed/support/callers.js';
 import { adminPassword, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { makeListFixtures, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { AccessControl, LastKnownCallers } from '../../src/http/access-control.js';
+import { AccessControl } from '../../src/http/access-control.js';
+import { LastKnownCallers } from '../../src/http/last-known-callers.js';
 import { useHooks } from '../../src/http/admission.js';
 import { LoadShedder } from '../../src/http/load-shedder.js';
 import { RateLimits } from '../../src/http/rate-limits.js';

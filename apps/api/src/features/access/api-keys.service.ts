@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ApiKey, CreatedApiKey, NewApiKey, Page } from '@spool/contracts';
 import { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import { ApiKeyAccess } from '../../http/access-control.js';
+import { ApiKeyAccess } from '../../http/api-key-access.js';
 import { type Idempotency, writeOnce } from '../../http/idempotency.js';
 import { type AuditContext, type Caller, requireEveryQueue } from '../../shared/caller.js';
 import { generateApiKey, hashSecret, writeApiKey } from '../../shared/credentials.js';

@@ -3,7 +3,7 @@ import { routes } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import { type Config, CONFIG } from '../../config/config.js';
 import { isSecureOrigin } from '../../config/setting-types.js';
-import { checkOrigin } from '../../http/access-control.js';
+import { checkOrigin } from '../../http/check-origin.js';
 import { setCookie, isLoopbackHttp } from '../../http/loopback-cookies.js';
 import { type Call, type ResponseOf, Serves } from '../../http/serves.js';
 import {

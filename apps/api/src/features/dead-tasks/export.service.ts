@@ -4,7 +4,7 @@ import { type DeadTaskExportQuery, limits } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import { Database } from '../../database/database.js';
 import type { Reads } from '../../database/long-reads.js';
-import { StreamCallers } from '../../http/access-control.js';
+import { StreamCallers } from '../../http/stream-callers.js';
 import { Redaction } from '../../http/redaction.js';
 import type { AuditContext, Caller } from '../../shared/caller.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';

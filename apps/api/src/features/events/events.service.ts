@@ -3,7 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { type EndEvent, limits, routes } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 import type { Logger } from 'pino';
-import { StreamCallers } from '../../http/access-control.js';
+import { StreamCallers } from '../../http/stream-callers.js';
 import { authorize, type Caller } from '../../shared/caller.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';

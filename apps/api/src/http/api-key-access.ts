@@ -1,0 +1,95 @@
+import { Inject, Injectable, Optional } from '@nestjs/common';
+import type { Caller } from '../shared/caller.js';
+import { dropOldest } from '../shared/collections.js';
+import { parseApiKey, secretMatches } from '../shared/credentials.js';
+import type { ApiKeyRecord } from '../store/access/api-keys.js';
+import { StoredApiKeys } from './stored-api-keys.js';
+
+/** Less than the second within which a revocation takes effect on every replica. */
+const cachedMs = 900;
+const mostCachedKeys = 10_000;
+/** The use of a key is recorded once in this time. */
+const useIntervalMs = 60_000;
+
+const callerOfRecord = (record: ApiKeyRecord): Caller => ({
+  name: `key:${record.id}`,
+  actor: { type: 'api-key', id: record.id, name: record.name },
+  permissions: new Set(record.scopes),
+  queuePatterns: record.queuePatterns,
+  sharesThreads: record.sharesThreads,
+});
+
+/** Compares both secrets in any case, so that the time reveals nothing. */
+const hasSecret = ({ secretHash, previousSecretHash }: ApiKeyRecord, secret: string): boolean => {
+  const isNew = secretMatches(secret, secretHash);
+  const isOld = previousSecretHash !== null && secretMatches(secret, previousSecretHash);
+  return isNew || isOld;
+};
+
+interface CachedKey {
+  readonly readAtMs: number;
+  readonly record: Promise<ApiKeyRecord | null>;
+  caller: Caller | null;
+}
+
+/** Finds the caller of an API key. Keys are cached for less than a second, so that a revocation soon takes effect. */
+@Injectable()
+export class ApiKeyAccess {
+  private readonly cached = new Map<string, CachedKey>();
+  private readonly usedAtMs = new Map<string, number>();
+
+  constructor(
+    @Inject(StoredApiKeys) private readonly stored: Pick<StoredApiKeys, 'find' | 'noteUse'>,
+    @Optional() private readonly readClockMs: () => number = () => performance.now(),
+  ) {}
+
+  /** The caller of a key; null when the key is unknown, wrong, revoked or expired. Throws `unavailable`. */
+  async callerOf(text: string): Promise<Caller | null> {
+    const key = parseApiKey(text);
+    if (key === null) return null;
+    const entry = this.entryOf(key.id);
+    const record = await entry.record;
+    if (record === null || !this.isValid(record, key.secret)) return null;
+    entry.caller ??= callerOfRecord(record);
+    return entry.caller;
+  }
+
+  /** The caller of a key whose record has just been read; null when the secret does not match. */
+  callerBy(record: ApiKeyRecord, secret: string): Caller | null {
+    return this.isValid(record, secret) ? callerOfRecord(record) : null;
+  }
+
+  /** Removes a key that this replica changed from the cache. */
+  forget(id: string): void {
+    this.cached.delete(id);
+  }
+
+  private isValid(record: ApiKeyRecord, secret: string): boolean {
+    if (record.hasExpired || !hasSecret(record, secret)) return false;
+    this.noteUse(record.id);
+    return true;
+  }
+
+  private entryOf(id: string): CachedKey {
+    const now = this.readClockMs();
+    const known = this.cached.get(id);
+    if (known !== undefined && now - known.readAtMs < cachedMs) return known;
+    const entry: CachedKey = { readAtMs: now, record: this.stored.find(id), caller: null };
+    entry.record.catch(() => {
+      if (this.cached.get(id) === entry) this.cached.delete(id);
+    });
+    this.cached.delete(id);
+    this.cached.set(id, entry);
+    dropOldest(this.cached, mostCachedKeys);
+    return entry;
+  }
+
+  private noteUse(id: string): void {
+    const now = this.readClockMs();
+    const before = this.usedAtMs.get(id);
+    if (before !== undefined && now - before < useIntervalMs) return;
+    this.usedAtMs.set(id, now);
+    dropOldest(this.usedAtMs, mostCachedKeys);
+    this.stored.noteUse(id);
+  }
+}
