@@ -1,5 +1,5 @@
 import type { Backoff } from '@spool/oracle/installation.js';
-import { UnansweredCalls } from './unanswered-calls.js';
+import { UnansweredCalls } from './faults/unanswered-calls.js';
 
 /** Characters that a careless conversion changes: quotes, a backslash, characters of two, three and four bytes. */
 const delicateText = '"\\ é\u2028😀';

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import type { ServerKind } from '@spool/test-bed/database-server.js';
-import { failoverStages } from './failover-stages.js';
+import { failoverStages } from './failovers/failover-stages.js';
 import {
   databaseFaultsStage,
   fullDiskStage,
@@ -13,17 +13,17 @@ import {
   replicaFaultsStage,
   shortFaultsStage,
   skewedClocksStage,
-} from './fault-stages.js';
-import { negativeControls } from './negative-controls.js';
-import { randomCommands, steppedClockStage } from './random-histories.js';
+} from './faults/fault-stages.js';
+import { negativeControls } from './controls/negative-controls.js';
+import { randomCommands, steppedClockStage } from './random-histories/random-histories.js';
 import { writeDocument } from './report.js';
 import { run, type StageRun } from './run.js';
-import { snapshotStage } from './snapshot-stage.js';
+import { snapshotStage } from './faults/snapshot-stage.js';
 import { reasonUndecided, type Stage, type Verdict, verdictOf } from './stage.js';
-import { stepsStage } from './steps-stage.js';
-import { suspectsStage } from './suspect-traffic.js';
+import { stepsStage } from './faults/steps-stage.js';
+import { suspectsStage } from './traffic/suspect-traffic.js';
 import { minuteMs } from './time.js';
-import { steadyTraffic } from './traffic.js';
+import { steadyTraffic } from './traffic/traffic.js';
 
 /** Every stage, in the order of a run. */
 const stages: readonly Stage[] = [

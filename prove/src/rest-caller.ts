@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Counts, Finding } from './history.js';
 import type { Installation } from './installation.js';
 import type { Random } from './random.js';
-import { answerWithinMs } from './unanswered-calls.js';
+import { answerWithinMs } from './faults/unanswered-calls.js';
 
 const pauseAfterFailureMs = 20;
 const insistMs = 60_000;

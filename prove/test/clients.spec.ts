@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { ApiReader } from '../src/clients.js';
+import { ApiReader } from '../src/traffic/clients.js';
 import { Recorder } from '../src/history.js';
 
 let server: Server;

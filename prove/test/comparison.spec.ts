@@ -10,7 +10,7 @@ import {
   ModelWorld,
   performOnModel,
   type Expected,
-} from '../src/comparison.js';
+} from '../src/random-histories/comparison.js';
 import { emptyResponse, type CallResponse } from '../src/history.js';
 import { makeEntry } from './simulated-service.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { outagesOf } from '../src/fault-stages.js';
+import { outagesOf } from '../src/faults/fault-stages.js';
 import type { CallResponse, Entry } from '../src/history.js';
 import { noRecoveries } from '../src/installation.js';
 import { percentile, renderDetails, renderSummary, replaceResults } from '../src/report.js';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { answerWithinMs, UnansweredCalls } from '../src/unanswered-calls.js';
+import { answerWithinMs, UnansweredCalls } from '../src/faults/unanswered-calls.js';
 
 afterEach(() => void jest.restoreAllMocks());
 

@@ -1,5 +1,5 @@
 import type { Operation, OperationTask, TaskState, TaskSummary } from '@spool/contracts';
-import type { ApiReader } from '../clients.js';
+import type { ApiReader } from '../traffic/clients.js';
 import {
   type ClaimedTask,
   emptyRequest,

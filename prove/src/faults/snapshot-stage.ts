@@ -1,0 +1,103 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { earlyQueue, EarlyTasks } from './early-tasks.js';
+import { injectAll, internalErrors, skipped } from './fault-stages.js';
+import { type Fault, type FaultTarget, killedReplica } from './faults.js';
+import { countEntries, type Finding } from '../history.js';
+import { HotTraffic } from '../traffic/hot-traffic.js';
+import type { Installation } from '../installation.js';
+import { LimitedTraffic } from '../traffic/limited-traffic.js';
+import { awaitBookmarks, leaveDeadEntries, underSnapshot } from './open-snapshot.js';
+import { Random } from '../random.js';
+import type { Stage, StageContext, StageResult } from '../stage.js';
+import { checkTraffic, denseTraffic, Traffic } from '../traffic/traffic.js';
+
+/** A part lasts longer than a replica may overlook a task, also after a kill. */
+const minPartMs = 10_000;
+const drainMs = 30_000;
+
+/** The three parts run in turn, so that each has bookmarks of its own to show, and the machine is not overloaded. */
+class Parts {
+  constructor(
+    private readonly installation: Installation,
+    private readonly random: Random,
+    private readonly partMs: number,
+  ) {}
+
+  /** This part comes first, because its checker explains every call of the history. */
+  async everyCall(): Promise<StageResult> {
+    const { installation } = this;
+    const traffic = new Traffic(installation, this.random.fork(), denseTraffic);
+    await traffic.prepare();
+    const unused = await this.run('the usual traffic', [traffic], [killedReplica]);
+    return await checkTraffic(installation, [...unused, ...(await traffic.drain())]);
+  }
+
+  async limitsAndEarlyTasks(): Promise<Omit<StageResult, 'counts'>> {
+    const { installation } = this;
+    const limited = new LimitedTraffic(installation, this.random.fork());
+    const early = new EarlyTasks(installation, this.random.fork());
+    await Promise.all([limited.prepare(), early.prepare()]);
+    const unused = await this.run('the limits and early tasks', [limited, early], []);
+    const findings: Finding[] = [...unused, ...early.findings, ...(await limited.check(drainMs))];
+    return { findings, notes: [early.summary, limited.summary] };
+  }
+
+  async hotThreads(keep: StageContext['keep']): Promise<Omit<StageResult, 'counts'>> {
+    const traffic = new HotTraffic(this.installation, this.random.fork());
+    keep('leases', traffic.records.leases);
+    keep('stops', traffic.stops);
+    await traffic.prepare();
+    const unused = await this.run('the hot threads', [traffic], [killedReplica]);
+    return { findings: [...unused, ...(await traffic.check(drainMs))], notes: [traffic.summary] };
+  }
+
+  /** The time and the faults of a part begin when every replica reads from bookmarks. */
+  private async run(
+    part: string,
+    workloads: readonly Pick<Traffic, 'runWhile'>[],
+    faults: readonly Fault<FaultTarget>[],
+  ): Promise<Finding[]> {
+    const { installation, random } = this;
+    const conduct = async (): Promise<Finding[]> => {
+      const unused = await awaitBookmarks(installation, part);
+      const untilMs = performance.now() + this.partMs;
+      await Promise.all([injectAll(faults, { installation, random }, untilMs), pause(this.partMs)]);
+      return unused;
+    };
+    let isOver = false;
+    const [findings] = await Promise.all([
+      conduct().finally(() => (isOver = true)),
+      ...workloads.map((traffic) => traffic.runWhile(() => !isOver)),
+    ]);
+    return findings;
+  }
+}
+
+/** Replicas that start their reads at bookmarks, because an open snapshot has made reads from the start slow. */
+export const snapshotStage: Stage = {
+  name: 'open-snapshot',
+  description:
+    'A snapshot stays open, so that replicas read from bookmarks: every kind of call, limits, early tasks and hot threads, while replicas are killed.',
+  weight: 3,
+  minMs: 50_000,
+  minOperations: 900,
+  async run(context) {
+    if (context.kind === 'oceanbase') return skipped('bookmarks are for the dead index entries of InnoDB');
+    const installation = await context.open();
+    return await underSnapshot(installation, async () => {
+      await leaveDeadEntries(installation, ['plain', 'fair', 'slots', earlyQueue, 'hot-slots', 'hot-rate']);
+      const partMs = Math.max(minPartMs, (context.deadlineMs - performance.now()) / 3);
+      const parts = new Parts(installation, new Random(context.seed), partMs);
+      const usual = await parts.everyCall();
+      const others = [await parts.limitsAndEarlyTasks(), await parts.hotThreads(context.keep)];
+      return {
+        counts: { ...usual.counts, ...countEntries(installation.recorder.entries) },
+        findings: [
+          ...[usual, ...others].flatMap(({ findings }) => findings),
+          ...internalErrors(installation),
+        ],
+        notes: others.flatMap(({ notes = [] }) => notes),
+      };
+    });
+  },
+};
