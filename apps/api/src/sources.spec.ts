@@ -45,7 +45,7 @@ const rules = [
     rule: 'batches by size',
     pattern: /(?:[bB]ytes|[sS]ize) \+ [\w.]+ (?:>=?|<=) /,
     // The command line fills its batches from a stream, and may not import the service.
-    files: ['apps/api/src/shared/collections.ts', 'apps/cli/src/commands/enqueue-batch.ts'],
+    files: ['apps/api/src/shared/collections.ts', 'apps/cli/src/commands/enqueue/enqueue-batch.ts'],
   },
 ];
 

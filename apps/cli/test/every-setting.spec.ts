@@ -9,7 +9,7 @@ import {
   pushEnvironment,
 } from '@spool/test-bed/support/every-setting.js';
 import { forAllTests, setUpSpool } from '@spool/test-bed/support/spool.js';
-import { settingDetails } from '../src/commands/queues-show.js';
+import { settingDetails } from '../src/commands/queues/queues-show.js';
 import { readSettings, wholeNumbersAsText } from '../src/input/settings.js';
 import { commandLineOf } from './support/command-line.js';
 

@@ -16,7 +16,7 @@ import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-call
 import { setUpRecordingReceiver } from '@spool/test-bed/support/recording-receiver.js';
 import { forAllTests, freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { settingsOf } from '../src/commands/schedules-file.js';
+import { settingsOf } from '../src/commands/schedules/schedules-file.js';
 import { commandLine, commandLineOf } from './support/command-line.js';
 import { startLaterSpool } from './support/later-spool.js';
 

@@ -16,7 +16,7 @@ import { withContext, type CommandContext } from '../context.js';
 import { CommandError, exitCodes, ReportedError, usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 import { formatTime, type Column, type ConfirmOptions } from '../terminal.js';
-import { printSigningSecret } from './push.js';
+import { printSigningSecret } from './queues/push.js';
 
 const channelColumns: readonly Column<AlertChannel>[] = [
   { title: 'CHANNEL', value: ({ name }) => name },

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { FollowUpRefusedError, type FollowUp, type WorkerTask } from '@spool/client';
 import { followUp } from '@spool/contracts';
-import { findLineEndIssue, InputError, readLines } from '../commands/enqueue-input.js';
+import { findLineEndIssue, InputError, readLines } from '../commands/enqueue/enqueue-input.js';
 import { messageOf } from '../errors.js';
 import type { KeepsNumber } from '../exact-numbers.js';
 import { parseTaskText } from '../input/task-text.js';

@@ -1,0 +1,129 @@
+import { describe, expect, it } from '@jest/globals';
+import * as fc from 'fast-check';
+import { jsonOf, parseExact } from '../../exact-numbers.js';
+import { ApplyFile } from './apply-file.js';
+import { toYaml } from './export.js';
+import { readQueues } from '../queues/queues-apply.js';
+import { readSchedules } from '../schedules/schedules-file.js';
+
+const read = (text: string) => {
+  const file = new ApplyFile(text, 'f', ['queues', 'schedules'], {
+    TOKEN: 's3cret\n',
+    URL: 'https://shop.example/',
+    EMPTY: '',
+  });
+  const [entry] = [...readQueues(file), ...readSchedules(file)];
+  return { settings: entry?.settings, issues: file.issues, warnings: file.warnings };
+};
+const withHeader = (value: string) =>
+  read(`queues:\n  q:\n    push:\n      url: { env: URL }\n      headers:\n        Key: ${value}`);
+const withTask = (task: string) =>
+  read(`schedules: { s: { queue: 7, task: ${task}, specs: [{ everyMs: 1h }] } }`);
+
+describe('A file of queues and schedules', () => {
+  it('may have durations, and numbers for texts, but not within a payload', () => {
+    expect(
+      read(
+        'queues: { q: { maxAttempts: "3", maxRunMs: 30s, limits: { perKey: { rate: { tasks: 1, perMs: 1m } } } } }',
+      ).settings,
+    ).toMatchObject({
+      maxAttempts: 3,
+      maxRunMs: 30_000,
+      limits: { perKey: { rate: { perMs: 60_000 } } },
+    });
+    expect(
+      withTask('{ threadId: 1.10, tags: vip, payload: { waitMs: 1s, type: 1, url: { env: URL } } }').settings,
+    ).toMatchObject({
+      queue: '7',
+      specs: [{ everyMs: 3_600_000 }],
+      task: { threadId: '1.10', tags: ['vip'], payload: { waitMs: '1s', type: 1, url: { env: 'URL' } } },
+    });
+    expect(read('queues: { q: { maxRunMs: soon } }').issues).toEqual([expect.stringContaining('maxRunMs: ')]);
+  });
+
+  it.each([
+    ['{ env: TOKEN }', 's3cret'],
+    ["{ env: TOKEN, prefix: 'Bearer ' }", 'Bearer s3cret'],
+    ['2.0', '2.0'],
+    ['pa$$word', 'pa$$word'],
+  ])('reads the header %s', (written, Key) => {
+    expect(withHeader(written)).toMatchObject({
+      settings: { push: { url: 'https://shop.example/', headers: { Key } } },
+      warnings: [],
+    });
+  });
+
+  it.each([
+    ['{ env: MISSING }', 'MISSING is not set'],
+    ['{ env: EMPTY }', 'EMPTY is not set, or empty'],
+    ['{ env: $TOKEN }', 'without "$"'],
+    ['{ file: a }', 'This must be a string, { env: NAME }'],
+  ])('refuses the header %s', (written, issue) => {
+    expect(withHeader(written).issues).toEqual([expect.stringContaining(issue)]);
+  });
+
+  it.each(['Bearer ${TOKEN}', '$TOKEN', 'Bearer %TOKEN%', 'Bearer {{ token }}'])(
+    'keeps %s, with a warning',
+    (Key) => {
+      expect(withHeader(Key)).toMatchObject({
+        settings: { push: { headers: { Key } } },
+        warnings: [
+          expect.stringMatching(
+            /^f: line 6: queue q: push.headers.Key: Variables in a string .* \{ env: TOKEN \}/,
+          ),
+        ],
+      });
+    },
+  );
+
+  it('warns of a variable in a payload', () => {
+    expect(withTask("{ payload: { to: '${MAIL}' } }").warnings).toEqual([
+      expect.stringContaining('task.payload: Variables in a string'),
+    ]);
+  });
+});
+
+describe('The numbers of a schedule', () => {
+  it('keep any spelling through an export', () => {
+    const number = fc.stringMatching(/^-?(0|[1-9]\d{0,25})(\.\d{1,25})?([eE][+-]?\d{1,3})?$/);
+    const property = fc.property(number, (text) => {
+      const payload = `{"a":[${text},"${text}"],"b":${text}}`;
+      const s = {
+        queue: 'q',
+        exactNumbers: true,
+        task: { payload: parseExact(payload) },
+        specs: [{ cron: '@daily' }],
+      };
+      const { settings, ...others } = read(toYaml({ schedules: { s } }));
+      expect(others).toEqual({ issues: [], warnings: [] });
+      expect(jsonOf(settings)).toContain(payload);
+    });
+    const examples = [
+      '1234567',
+      '1.0',
+      '-0',
+      '1e+9',
+      '9223372036854775807',
+      '9999999999999.99999',
+      '9'.repeat(33),
+    ];
+    fc.assert(property, { examples: examples.map((text): [string] => [text]) });
+  });
+
+  it('are exact behind aliases and merge keys, and only in the payload', () => {
+    const { settings } = withTask(
+      '{ priority: &p 2.0, payload: [*p, &m { a: -.50 }, { <<: *m }, 5.] }, exactNumbers: true',
+    );
+    expect(jsonOf(settings)).toContain('[2.0,{"a":-0.50},{"a":-0.50},5.0]');
+    expect(settings).toMatchObject({ task: { priority: 2 } });
+  });
+
+  it.each([
+    ['more digits', '{ payload: { price: 123456789.123456789 } }'],
+    ['more digits', '{ payload: 1, priority: 1.00000000000000000001 }, exactNumbers: true'],
+    ['at most 1000 characters', `{ payload: ${'1'.repeat(1_001)} }, exactNumbers: true`],
+    ['true or false', '{ payload: 1.0 }, exactNumbers: yes'],
+  ])('are refused with "%s"', (issue, task) => {
+    expect(withTask(task).issues).toEqual([expect.stringContaining(issue)]);
+  });
+});

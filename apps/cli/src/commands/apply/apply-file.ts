@@ -1,0 +1,120 @@
+import { isObject, issueMessage } from '@spool/contracts';
+import type { z } from 'zod';
+import { prepareTask } from '../../exact-numbers.js';
+import { readSettings, type Path } from '../../input/settings.js';
+import { fileError } from '../../input/text.js';
+import { findNumberWarning } from '../../input/yaml-warnings.js';
+import { parseYaml, type ParsedYaml } from '../../input/yaml.js';
+import { exactAdvice, exactSetting, isInPayload, readNumbers } from './apply-numbers.js';
+import { findVariableWarning, readSecret, type Environment } from './apply-variables.js';
+import type { Describe } from './changes.js';
+
+type Section = 'queues' | 'schedules';
+
+/** The configuration under a name, with its defaults. */
+export interface Entry<Settings> {
+  readonly name: string;
+  readonly settings: Settings;
+  readonly describe: Describe;
+}
+
+/** The other members of a file hold anchors, as in Docker Compose. */
+const isExtension = (name: string): boolean => name.startsWith('x-');
+
+function* numbersIn(value: unknown, path: Path = []): Generator<[Path, number]> {
+  if (typeof value === 'number') yield [path, value];
+  else if (typeof value === 'object' && value !== null)
+    for (const [key, member] of Object.entries(value)) yield* numbersIn(member, [...path, key]);
+}
+
+/** A YAML file with a configuration for each name of its sections. */
+export class ApplyFile {
+  /** Every issue of the entries that have been read, with its line. */
+  readonly issues: string[] = [];
+  readonly warnings: string[];
+  readonly #members: Readonly<Record<string, unknown>>;
+  readonly #yaml: ParsedYaml;
+
+  /** Throws a usage error unless the file has at least one of the sections, and nothing else. */
+  constructor(
+    text: string,
+    private readonly file: string,
+    sections: readonly Section[],
+    private readonly environment: Environment = {},
+  ) {
+    this.#yaml = parseYaml(text, file);
+    const { value, lineOf, warnings } = this.#yaml;
+    this.warnings = [...warnings];
+    this.#members = isObject(value) ? value : {};
+    const names = Object.keys(this.#members).filter((name) => !isExtension(name));
+    const isSection = (name: string): boolean => sections.some((section) => section === name);
+    const wrong = names.find((name) => !isSection(name) || !isObject(this.#members[name]));
+    if (names.length > 0 && wrong === undefined) return;
+    const expected = sections.map((section) => `"${section}"`).join(' or ');
+    const hint = wrong === 'queues' && !isSection(wrong) ? ' For queues, use spool apply.' : '';
+    throw fileError(
+      file,
+      lineOf([wrong ?? 'schedules']),
+      `The file must have ${expected}, with a configuration for each name. Other top-level keys must begin with "x-".${hint}`,
+    );
+  }
+
+  has(section: Section): boolean {
+    return section in this.#members;
+  }
+
+  /** The valid entries of a section. */
+  read<Settings>(section: Section, names: z.ZodType, schema: z.ZodType<Settings>): Entry<Settings>[] {
+    const entries = this.#members[section];
+    return Object.entries(isObject(entries) ? entries : {}).flatMap(([name, written]) => {
+      const describe: Describe = (path, message) =>
+        `${this.file}: line ${this.#yaml.lineOf([section, name, ...path])}: ${section.slice(0, -1)} ${name}: ${path.length === 0 ? '' : `${path.join('.')}: `}${message}`;
+      const named = names.safeParse(name);
+      const issuesBefore = this.issues.length;
+      // A name alone has every default.
+      const entry = this.#readNumbers(section, name, written ?? {}, describe);
+      const settings = readSettings(entry, {
+        textOf: (_, path) => this.#yaml.sourceOf([section, name, ...path]),
+        resolve: (value, path) => this.#resolve(value, path, describe),
+      });
+      if (this.issues.length > issuesBefore) return [];
+      const prepared =
+        isObject(settings) && 'task' in settings
+          ? { ...settings, task: prepareTask(settings['task']) }
+          : settings;
+      const parsed = schema.safeParse(prepared, { error: issueMessage });
+      for (const issue of [...(named.error?.issues ?? []), ...(parsed.error?.issues ?? [])]) {
+        const key = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
+        this.issues.push(describe([...issue.path, ...key], issue.message));
+      }
+      if (!parsed.success) return [];
+      for (const [path, number] of numbersIn(settings)) {
+        const source = this.#yaml.sourceOf([section, name, ...path]) ?? String(number);
+        const warning = findNumberWarning(number, source, isInPayload(path));
+        if (warning !== null)
+          this.warnings.push(describe(path, isInPayload(path) ? `${warning} ${exactAdvice}` : warning));
+      }
+      return [{ name, settings: parsed.data, describe }];
+    });
+  }
+
+  #readNumbers(section: Section, name: string, written: unknown, describe: Describe): unknown {
+    if (!isObject(written)) return written;
+    const refuse = (path: Path, issue: string): void => void this.issues.push(describe(path, issue));
+    const sourceOf = (path: Path) => this.#yaml.sourceOf([section, name, ...path]);
+    if (section === 'queues') return readNumbers(written, { isExact: false, sourceOf, refuse });
+    const { [exactSetting]: isExact = false, ...settings } = written;
+    if (typeof isExact !== 'boolean') refuse([exactSetting], 'This must be true or false.');
+    return readNumbers(settings, { isExact: isExact === true, sourceOf, refuse });
+  }
+
+  #resolve(value: unknown, path: Path, describe: Describe): unknown {
+    const warning = findVariableWarning(value, path);
+    if (warning !== null) this.warnings.push(describe(path, warning));
+    const read = readSecret(value, path, this.environment);
+    if (read === null) return value;
+    if ('secret' in read) return read.secret;
+    this.issues.push(describe(path, read.issue));
+    return null;
+  }
+}

@@ -1,0 +1,133 @@
+import type { Command } from 'commander';
+import { readAll, subcommand } from '../../arguments.js';
+import { whenAllowed, withContext, type CommandContext } from '../../context.js';
+import { CommandError, endedEarly, isOutcomeUnknown } from '../../errors.js';
+import { readTextFile } from '../../input/text.js';
+import { formatCounted, type ConfirmOptions } from '../../terminal.js';
+import { ApplyCheck, unchanged } from './apply-check.js';
+import { ApplyFile } from './apply-file.js';
+import { linesOf, type Step } from './changes.js';
+import { QueueApply, readQueues } from '../queues/queues-apply.js';
+import { ScheduleApply } from '../schedules/schedules-apply.js';
+import { readSchedules } from '../schedules/schedules-file.js';
+
+interface ApplyOptions extends ConfirmOptions {
+  readonly prune?: true;
+  readonly dryRun?: true;
+}
+
+/** The steps that give Spool what the file has, in their order. Throws a usage error with every issue. */
+const planSteps = async (context: CommandContext, file: ApplyFile, prune: boolean): Promise<Step[]> => {
+  const { client } = context;
+  const [wantedQueues, wantedSchedules] = [readQueues(file), readSchedules(file)];
+  const check = new ApplyCheck(context);
+  for (const warning of file.warnings) check.warn(warning);
+  check.issues.push(...file.issues);
+  check.refuseAny();
+  const currentQueues = await readAll((paging) => whenAllowed(context, () => client.queues.list(paging)));
+  const currentSchedules = await readAll((paging) =>
+    whenAllowed(context, () => client.schedules.list(paging)),
+  );
+  // A section that the file lacks is not the file's to prune.
+  const queues = new QueueApply(context, wantedQueues, currentQueues, prune && file.has('queues'));
+  const schedules = new ScheduleApply(context, check, currentSchedules, queues.result);
+  const steps = [
+    ...(await queues.planPuts(check)),
+    ...(await schedules.plan(wantedSchedules, prune && file.has('schedules'))),
+    ...(await queues.planDeletions(check)),
+  ];
+  check.refuseAny();
+  return steps;
+};
+
+/** Throws a CommandError that says how far it came. */
+const runSteps = async (context: CommandContext, steps: readonly Step[]): Promise<void> => {
+  const { signal, output } = context;
+  const { ending } = output.terminal;
+  const all = formatCounted(steps.length, 'change');
+  for (const [index, { kind, name, run }] of steps.entries()) {
+    const describe = (state: string): string =>
+      `Applied: ${index} of ${all}. The change of ${kind} ${name} ${state}. Apply the file again to continue.`;
+    ending.describe = () => describe('may have been applied');
+    await whenAllowed(context, run).catch((error: unknown) => {
+      const state = isOutcomeUnknown(error) ? 'may have been applied' : 'was not applied';
+      throw endedEarly(error === signal.reason ? null : error, describe(state));
+    });
+  }
+  ending.describe = () => `Applied: ${all}. The whole file is done.`;
+};
+
+const applying =
+  (sections: readonly ('queues' | 'schedules')[]) =>
+  async (context: CommandContext, path: string, options: ApplyOptions): Promise<void> => {
+    const { output, signal } = context;
+    output.terminal.ending.describe = () => unchanged;
+    const file = new ApplyFile(await readTextFile(path), path, sections, output.terminal.environment);
+    const steps = await planSteps(context, file, options.prune === true).catch((error: unknown) => {
+      throw error instanceof CommandError
+        ? error
+        : endedEarly(error === signal.reason ? null : error, unchanged);
+    });
+    const namesKinds = sections.length > 1;
+    for (const step of steps)
+      for (const line of linesOf(step, namesKinds ? `${step.kind} ${step.name}` : step.name))
+        output.note(line);
+    const isDryRun = options.dryRun === true;
+    const all = formatCounted(steps.length, 'change');
+    if (steps.length > 0 && !isDryRun) {
+      await output.confirm(`Apply ${all}?`, options);
+      await runSteps(context, steps);
+    }
+    const changes = steps.map(({ kind, name, change, settings }) => ({
+      ...(namesKinds && { kind }),
+      name,
+      change,
+      settings,
+    }));
+    await output.result(
+      { changes, applied: !isDryRun },
+      `${all} ${isDryRun ? 'would be applied' : 'applied'}.`,
+    );
+  };
+
+const scheduleExample = [
+  '  schedules:',
+  '    nightly-report:',
+  '      queue: reports',
+  '      task: { type: report, payload: { format: pdf } }',
+  "      specs: [{ cron: '30 2 * * *', timeZone: Europe/Berlin }]",
+];
+
+const withOptions = (command: Command, example: readonly string[]): Command =>
+  command
+    .option('--dry-run', 'show the differences, and change nothing')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .addHelpText('after', ['\nExample of a file, with the settings of the REST API:', ...example].join('\n'));
+
+/** `spool apply` */
+export const addApply = (program: Command): void => {
+  const command = subcommand(
+    program,
+    'apply <file>',
+    'Create and change queues and schedules to match a YAML file',
+  ).option(
+    '--prune',
+    'delete the schedules and empty queues that are missing from their section of the file',
+  );
+  withOptions(command, ['  queues:', '    reports: { maxAttempts: 3 }', ...scheduleExample]).action(
+    withContext(applying(['queues', 'schedules'])),
+  );
+};
+
+/** `spool schedules apply` */
+export const addScheduleApply = (schedules: Command): void => {
+  const command = subcommand(
+    schedules,
+    'apply <file>',
+    'Create and change schedules to match a YAML file',
+  ).option(
+    '--prune',
+    'delete the schedules that are not in the file, in every queue that the API key may access',
+  );
+  withOptions(command, scheduleExample).action(withContext(applying(['schedules'])));
+};

@@ -1,0 +1,90 @@
+import { JsonText } from '@spool/client';
+import { hiddenValue, isObject, queueConfiguration, type Queue } from '@spool/contracts';
+import type { Command } from 'commander';
+import { Document, visit, type ScalarTag } from 'yaml';
+import { readAll, subcommand } from '../../arguments.js';
+import { whenAllowed, withContext, type CommandContext } from '../../context.js';
+import { withoutDefaults } from './changes.js';
+import { describeUnknown, unknownOfQueue, unknownOfSchedule } from './later-settings.js';
+import { configurationOf } from '../queues/queues-apply.js';
+import { hasRedactedValue, scheduleEntry, settingsOf } from '../schedules/schedules-file.js';
+
+const queueDefaults = queueConfiguration.parse({});
+
+const queueEntry = (queue: Queue): Record<string, unknown> => {
+  const { backoff, retention, ...others } = configurationOf(queue);
+  // The default of `maxMs` follows `initialMs`.
+  const usualMaxMs = queueConfiguration.safeParse({ backoff: { initialMs: backoff.initialMs } }).data?.backoff
+    .maxMs;
+  const short = {
+    ...others,
+    // Elsewhere the push would get a random secret, and its receiver would refuse every task.
+    push: others.push && { ...others.push, secret: hiddenValue },
+    backoff: withoutDefaults(backoff, { ...queueDefaults.backoff, maxMs: usualMaxMs }),
+    retention: withoutDefaults(retention, queueDefaults.retention),
+  };
+  return withoutDefaults(short, { ...queueDefaults, backoff: {}, retention: {} });
+};
+
+/** Every number of JSON is one of YAML too. */
+const exactNumberTag: ScalarTag = {
+  tag: 'tag:yaml.org,2002:float',
+  default: true,
+  identify: (value) => value instanceof JsonText,
+  resolve: (text) => new JsonText(text),
+  stringify: ({ value }) => String(value),
+};
+
+/** YAML that `parseYaml` reads as the same value. */
+export const toYaml = (value: unknown): string => {
+  const document = new Document(value, { aliasDuplicateObjects: false, customTags: [exactNumberTag] });
+  visit(document, {
+    Scalar: (_key, scalar) => {
+      // Without quotes it is a merge key.
+      if (scalar.value === '<<') scalar.type = 'QUOTE_DOUBLE';
+    },
+  });
+  return document.toString({ lineWidth: 0, blockQuote: false });
+};
+
+const exportAll = async (context: CommandContext, names: readonly string[]): Promise<void> => {
+  const { client, output } = context;
+  const queues: Queue[] = [];
+  for (const name of names) queues.push(await whenAllowed(context, () => client.queues.get(name)));
+  if (names.length === 0)
+    queues.push(...(await readAll((paging) => whenAllowed(context, () => client.queues.list(paging)))));
+  const schedules = (
+    await readAll((paging) => whenAllowed(context, () => client.schedules.list(paging)))
+  ).filter(({ queue }) => names.length === 0 || names.includes(queue));
+  const elsewhere =
+    'This installation keeps the stored values when you apply the file. For another installation, write the real values.';
+  for (const { name } of queues.filter(({ push }) => isObject(push)))
+    output.warning(
+      `The push configuration of queue ${name} has secrets, which are written as ${hiddenValue}. ${elsewhere}`,
+    );
+  for (const { name } of schedules.filter(({ task }) => hasRedactedValue(task.payload)))
+    output.warning(`The payload of schedule ${name} has redacted values. ${elsewhere}`);
+  const unknown = [
+    ...queues.map((queue) => [`queue ${queue.name}`, unknownOfQueue(queue)] as const),
+    ...schedules.map((schedule) => [`schedule ${schedule.name}`, unknownOfSchedule(schedule)] as const),
+  ];
+  for (const [what, paths] of unknown.filter(([, some]) => some.length > 0))
+    output.warning(`${describeUnknown(paths)} The file lacks them for ${what}. Upgrade the command.`);
+  const file = {
+    queues: Object.fromEntries(queues.map((queue) => [queue.name, queueEntry(queue)])),
+    schedules: Object.fromEntries(
+      schedules.map((schedule) => [schedule.name, scheduleEntry(settingsOf(schedule))]),
+    ),
+  };
+  await (output.isJson ? output.document(file) : output.write(toYaml(file)));
+};
+
+/** `spool export` */
+export const addExport = (program: Command): void => {
+  subcommand(program, 'export [queues...]', 'Print queues and their schedules as a file for spool apply')
+    .addHelpText(
+      'after',
+      '\nSettings that have their default are left out. For tasks, see spool dead export.\n\nExample:\n  spool export > spool.yaml',
+    )
+    .action(withContext(exportAll));
+};

@@ -1,0 +1,360 @@
+import { SpoolProblem, type NewOperation } from '@spool/client';
+import {
+  deadTaskGroupSort,
+  deadTaskGroupStatus,
+  exportFormat,
+  needsTypedCount,
+  withFixedAges,
+  type DeadTask,
+  type DeadTaskGroup,
+  type DeadTaskGroupQuery,
+} from '@spool/contracts';
+import { Option, type Command } from 'commander';
+import {
+  exactNumbersOption,
+  jsonArgument,
+  listCommand,
+  printList,
+  subcommand,
+  timeArgument,
+  wholeNumberArgument,
+  withKeptNumbers,
+  type PagingOptions,
+} from '../../arguments.js';
+import { withContext, type CommandContext } from '../../context.js';
+import { usageError } from '../../errors.js';
+import {
+  everyNumber,
+  exactNumbersIn,
+  noNumber,
+  numbersKeptBy,
+  type KeepsNumber,
+  type NumberOptions,
+} from '../../exact-numbers.js';
+import { formatCounted, formatError, formatTime, truncate, type Column } from '../../terminal.js';
+import { exportDeadTasks, type ExportOptions } from './dead-export.js';
+import {
+  checkMaxCount,
+  runOperation,
+  warnOfEarlierDead,
+  warnOfHolds,
+  warnOfPending,
+  withRunOptions,
+  withVerifyOptions,
+  type RunOptions,
+} from '../operations/run-operation.js';
+import { warnOfSideEffects } from '../operations/side-effects.js';
+import { printResults, showTask } from '../tasks/tasks.js';
+
+interface DeadFilterOptions {
+  readonly queue?: readonly string[];
+  readonly thread?: string;
+  readonly type?: string;
+  readonly tag?: string;
+  /** Only operations have this filter. */
+  readonly join?: string;
+  readonly errorType?: string;
+  readonly group?: readonly string[];
+  readonly search?: string;
+  readonly from?: string;
+  readonly to?: string;
+}
+
+type OperationOptions = DeadFilterOptions & RunOptions;
+
+const collect = (value: string, before: readonly string[] = []): string[] => [...before, ...value.split(',')];
+
+/** A single value goes into the field that replicas of release 0.5.0 know too. */
+const oneOrSeveral = (name: 'queue' | 'group', values: readonly string[] | undefined) =>
+  values === undefined ? {} : { [values.length === 1 ? name : `${name}s`]: values.join(',') };
+
+const withDeadFilter = (command: Command): Command =>
+  command
+    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
+    .option('--thread <id>', 'only in this thread')
+    .option('--type <type>', 'only tasks of this type')
+    .option('--tag <tag>', 'only tasks with this tag')
+    .option('--error-type <type>', 'only tasks with this error type')
+    .option(
+      '--group <group>',
+      'only in this error group (see spool dead groups); repeat it for several',
+      collect,
+    )
+    .option(
+      '--search <text>',
+      'only tasks that match a search, such as "error:deadlock attempts:>1"',
+      (text, before?: string) => withFixedAges(before === undefined ? text : `${before} ${text}`, Date.now()),
+    )
+    .option('--from <time>', 'only tasks that died at this time or later', timeArgument)
+    .option('--to <time>', 'only tasks that died before this time', timeArgument);
+
+const withOperationOptions = (command: Command): Command =>
+  withRunOptions(
+    withDeadFilter(command)
+      .option('--join <id>', 'only tasks of this join')
+      .option('--all', 'all dead tasks, without a filter'),
+  );
+
+/** The filter as in the REST API. */
+const filterOf = ({
+  queue,
+  thread,
+  type,
+  tag,
+  join,
+  errorType,
+  group,
+  search,
+  from,
+  to,
+}: DeadFilterOptions) => {
+  const filter = {
+    ...oneOrSeveral('queue', queue),
+    threadId: thread,
+    type,
+    tag,
+    joinId: join,
+    errorType,
+    ...oneOrSeveral('group', group),
+    q: search,
+    from,
+    to,
+  };
+  return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
+};
+
+const hasFilter = (options: DeadFilterOptions): boolean => Object.keys(filterOf(options)).length > 0;
+
+const deadColumns: readonly Column<DeadTask>[] = [
+  { title: 'ID', value: ({ id }) => id, align: 'right' },
+  { title: 'DIED', value: ({ diedAt }) => formatTime(diedAt) },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'THREAD', value: ({ threadId }) => threadId },
+  { title: 'TYPE', value: ({ type }) => type },
+  { title: 'TRIES', value: ({ attempt }) => attempt, align: 'right' },
+  { title: 'GROUP', value: ({ group }) => group },
+  { title: 'ERROR', value: ({ error, rootCause = error }) => formatError(rootCause.type, rootCause.message) },
+];
+
+/** Only the last column may be long: any other one pads every row to its longest text. */
+const noteColumns = 30;
+
+const groupColumns: readonly Column<DeadTaskGroup>[] = [
+  { title: 'GROUP', value: ({ group }) => group },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'DEAD', value: ({ count }) => count, align: 'right' },
+  { title: 'THREADS', value: ({ threads }) => threads, align: 'right' },
+  { title: 'FIRST', value: ({ firstSeenAt }) => formatTime(firstSeenAt) },
+  { title: 'LAST', value: ({ lastSeenAt }) => formatTime(lastSeenAt) },
+  { title: 'STATUS', value: ({ status }) => status },
+  { title: 'NOTE', value: ({ note }) => truncate(note ?? '', noteColumns) },
+  {
+    title: 'ERROR',
+    value: ({ errorType: type, message, rootCause = { type, message } }) =>
+      formatError(rootCause.type, rootCause.message),
+  },
+];
+
+type GroupOptions = PagingOptions & DeadFilterOptions & Pick<DeadTaskGroupQuery, 'status' | 'sort'>;
+
+const addReadCommands = (dead: Command): void => {
+  withDeadFilter(listCommand(dead, 'list', 'List dead tasks, starting with the task that died last')).action(
+    withContext((context, options: PagingOptions & DeadFilterOptions) =>
+      printList(context, deadColumns, options, (paging) =>
+        context.client.deadTasks.list({ ...filterOf(options), ...paging }),
+      ),
+    ),
+  );
+  listCommand(dead, 'groups', 'Group the dead tasks by their error, and list the largest group first')
+    .option('-q, --queue <queue>', 'only in this queue; repeat it for several', collect)
+    .option('--search <text>', 'only groups whose error, note or queue has these words')
+    .addOption(
+      new Option('--status <status>', 'only groups with this status').choices(deadTaskGroupStatus.options),
+    )
+    .addOption(
+      new Option('--sort <order>', 'the largest or latest value comes first').choices(
+        deadTaskGroupSort.options,
+      ),
+    )
+    .action(
+      withContext((context, { queue, search, status, sort, ...options }: GroupOptions) =>
+        printList(context, groupColumns, options, (paging) =>
+          context.client.deadTasks.groups({
+            ...oneOrSeveral('queue', queue),
+            q: search,
+            status,
+            sort,
+            ...paging,
+          }),
+        ),
+      ),
+    );
+  subcommand(dead, 'show <id>', 'Show a dead task, with its payload and its attempts').action(
+    withContext(async (context, id: string) => showTask(context, await context.client.tasks.get(id))),
+  );
+};
+
+const addGroupCommands = (dead: Command): void => {
+  for (const [name, status, description] of [
+    ['resolve', 'resolved', 'Mark an error group as resolved, until another task dies with the same error'],
+    ['reopen', 'open', 'Mark a resolved error group as open again'],
+  ] as const) {
+    dead
+      .command(`${name} <group>`)
+      .description(description)
+      .option('--note <text>', 'a note on the group')
+      .action(
+        withContext(async ({ client, output }, group: string, { note }: { readonly note?: string }) => {
+          const updated = await client.deadTasks.updateGroup(group, { status, note });
+          await output.result(updated, `Group ${group} is ${status}.`);
+        }),
+      );
+  }
+};
+
+interface RestartOptions extends OperationOptions, NumberOptions {
+  readonly first?: number;
+  readonly at?: string;
+  readonly payload?: unknown;
+}
+
+/** A stored payload with exact numbers shows that its producer has chosen them, so its edit keeps them too. */
+const numbersOfEdit = async (
+  { client, output }: CommandContext,
+  [id = '']: readonly string[],
+  options: RestartOptions,
+): Promise<KeepsNumber> => {
+  if (options.exactNumbers === true || exactNumbersIn(options.payload ?? null).size === 0)
+    return numbersKeptBy(options);
+  try {
+    const { payload } = await client.tasks.get(id);
+    return exactNumbersIn(payload).size > 0 ? everyNumber : noNumber;
+  } catch (error) {
+    // The restart reports a task that does not exist.
+    if (!(error instanceof SpoolProblem) || ![403, 404].includes(error.status)) throw error;
+    if (error.status === 403)
+      output.warning(
+        'Without the scope read, the command cannot tell whether the task has exact numbers. To keep a number such as 19.90 as it is written, add --exact-numbers.',
+      );
+    return noNumber;
+  }
+};
+
+const addRestart = (dead: Command): void => {
+  const description = 'Enqueue dead tasks again: up to 1,000 by id, or all that match a filter';
+  withVerifyOptions(withOperationOptions(subcommand(dead, 'restart [ids...]', description)))
+    .addOption(
+      new Option(
+        '--canary-per-group <number>',
+        'try this many tasks of each error group, and restart the rest of a group only if those complete',
+      )
+        .argParser(wholeNumberArgument)
+        .conflicts(['canary', 'at', 'payload']),
+    )
+    .option(
+      '--first <number>',
+      'with a filter: only this many tasks, those that ran first',
+      wholeNumberArgument,
+    )
+    .option('--at <time>', 'with ids: do not run the tasks before this time', timeArgument)
+    .option('--payload <json>', 'with one id: the new payload', jsonArgument)
+    .addOption(exactNumbersOption())
+    .addHelpText(
+      'after',
+      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type HTTP_503 --canary 5 --rate 50',
+    )
+    .action(
+      withContext(async (context, ids: readonly string[], options: RestartOptions) => {
+        const { at: scheduledAt, payload, first } = options;
+        if (ids.length === 0 && (scheduledAt !== undefined || payload !== undefined))
+          context.output.warning(
+            '--at and --payload apply only to tasks given by id, and have no effect with a filter.',
+          );
+        if (ids.length === 0)
+          return await runOperation(
+            context,
+            { action: 'restart', filter: filterOf(options), first },
+            options,
+          );
+        if (hasFilter(options)) throw usageError('Give ids or a filter, not both.');
+        if (first !== undefined) throw usageError('--first needs a filter or --all instead of ids.');
+        checkMaxCount('restart', ids.length, options);
+        const edited = withKeptNumbers('--payload', payload, await numbersOfEdit(context, ids, options));
+        if (options.dryRun === true || options.canaryPerGroup !== undefined)
+          return await runOperation(context, { action: 'restart', filter: { ids } }, options);
+        const restart = { action: 'restart', filter: { ids: [...ids] } } as const;
+        const preview = await context.client.operations.preview(restart, { limit: 1 });
+        warnOfPending(context, preview);
+        warnOfEarlierDead(context, preview);
+        warnOfSideEffects(context.output, preview);
+        const request = { ids: [...ids], scheduledAt, payload: edited };
+        const { results } = await context.client.deadTasks.restart(request);
+        await printResults(context, results, 'restarted');
+      }),
+    );
+};
+
+const addDelete = (dead: Command): void => {
+  withOperationOptions(
+    subcommand(
+      dead,
+      'delete [ids...]',
+      'Delete dead tasks permanently: up to 1,000 by id, or all that match a filter',
+    ),
+  ).action(
+    withContext(async (context, ids: readonly string[], options: OperationOptions) => {
+      if (ids.length > 0 && hasFilter(options)) throw usageError('Give ids or a filter, not both.');
+      const filter = ids.length === 0 ? filterOf(options) : { ids };
+      if (ids.length === 0 || options.dryRun === true)
+        return await runOperation(context, { action: 'delete', filter }, options);
+      const deletion: NewOperation = { action: 'delete', filter };
+      const preview = await context.client.operations.preview(deletion, { limit: 1 });
+      warnOfHolds(context, preview);
+      warnOfPending(context, preview);
+      warnOfSideEffects(context.output, preview);
+      checkMaxCount('delete', ids.length, options);
+      const typed = needsTypedCount(deletion, ids.length) ? ids.length : undefined;
+      await context.output.confirm(
+        `Delete ${formatCounted(ids.length, 'dead task')} for good?`,
+        options,
+        typed,
+      );
+      const { results } = await context.client.deadTasks.delete(ids);
+      await printResults(context, results, 'deleted');
+    }),
+  );
+};
+
+const addExport = (dead: Command): void => {
+  const description = 'Export dead tasks with their payloads and attempts, as JSON Lines or CSV';
+  withDeadFilter(subcommand(dead, 'export [ids...]', description))
+    .option('-o, --output <file>', 'write to this file instead of standard output')
+    .addOption(
+      new Option(
+        '--format <format>',
+        'the format; by default csv if the file name ends with .csv, otherwise jsonl',
+      ).choices(exportFormat.options),
+    )
+    .addHelpText(
+      'after',
+      '\nExamples:\n  spool dead export --queue orders --from -2h --output dead.csv\n  spool dead export --queue orders | spool enqueue orders-test --tasks',
+    )
+    .action(
+      withContext((context, ids: readonly string[], options: DeadFilterOptions & ExportOptions) =>
+        exportDeadTasks(context, { ...filterOf(options), ids: ids.length === 0 ? undefined : ids }, options),
+      ),
+    );
+};
+
+/** `spool dead …` */
+export const addDead = (program: Command): void => {
+  const dead = program
+    .command('dead')
+    .alias('dlq')
+    .description('List, export, restart and delete tasks of the dead letter queue');
+  addReadCommands(dead);
+  addGroupCommands(dead);
+  addExport(dead);
+  addRestart(dead);
+  addDelete(dead);
+};

@@ -1,0 +1,164 @@
+import { addAbortSignal } from 'node:stream';
+import { decode, openFile } from '../../input/text.js';
+import type { Terminal } from '../../terminal.js';
+
+/** An input and the number of its bytes that were read. */
+export interface Source {
+  readonly bytes: AsyncIterable<Uint8Array>;
+  /** In bytes; null for a pipe. */
+  readonly size: number | null;
+  readonly readBytes: () => number;
+}
+
+const sourceOf = (input: AsyncIterable<Uint8Array>, size: number | null): Source => {
+  let read = 0;
+  const counted = async function* (): AsyncGenerator<Uint8Array> {
+    for await (const chunk of input) {
+      read += chunk.length;
+      yield chunk;
+    }
+  };
+  return { bytes: counted(), size, readBytes: () => read };
+};
+
+/**
+ * Opens a file, or standard input for `-`. Reading ends with an error when the signal fires. Throws a usage error if the
+ * file cannot be read.
+ */
+export const openSource = async (file: string, { stdin, signal }: Terminal): Promise<Source> => {
+  if (file === '-') return sourceOf(addAbortSignal(signal, stdin), null);
+  const { stream, size } = await openFile(file);
+  return sourceOf(addAbortSignal(signal, stream), size);
+};
+
+/** The text of a line, element or argument, with its number from 1. */
+export interface InputItem {
+  readonly number: number;
+  readonly text: string;
+  /** The line at which the text of an element begins. */
+  readonly line?: number;
+  /** The members of an export that a row of CSV has beside its task. */
+  readonly exported?: Readonly<Record<string, unknown>>;
+  /** Whether a row of CSV has its payload as Spool exported it. */
+  readonly hasStoredNumbers?: boolean;
+  /** Why a row of CSV is no task. */
+  readonly issue?: string;
+}
+
+/** An invalid input that cannot be read further, with the number of the item. */
+export class InputError extends Error {
+  override readonly name = 'InputError';
+
+  constructor(
+    readonly number: number,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** A payload has 256 KiB as compact JSON. Spaces and escapes may make its text longer. */
+const maxItemCharacters = 4 * 1024 * 1024;
+
+/** Throws an InputError for an item that is too long to hold. */
+export const checkLength = (number: number, characters: number): void => {
+  if (characters <= maxItemCharacters) return;
+  throw new InputError(number, 'It is longer than 4 MiB: is each task on a line of its own?');
+};
+
+/** For a line that cannot be read. A CR does not end a line, because valid JSON may have it as white space. */
+export const findLineEndIssue = (line: string): string | null =>
+  /(?:["\]}\d]|true|false|null)[ \t]*\r\s*["[{\dtfn-]/.test(line)
+    ? 'Lines must end with LF or CR LF, not with CR alone: convert the line ends.'
+    : null;
+
+/** Reads the lines that are not blank. It holds one line at most. */
+export const readLines = (source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> =>
+  splitLines(decode(source));
+
+/** The same of a decoded text. */
+export async function* splitLines(texts: AsyncIterable<string>): AsyncGenerator<InputItem> {
+  let incomplete = '';
+  let number = 1;
+  for await (const text of texts) {
+    const lines = `${incomplete}${text}`.split('\n');
+    incomplete = lines.pop() ?? '';
+    for (const line of lines) {
+      if (line.trim() !== '') yield { number, text: line };
+      number += 1;
+    }
+    const issue = incomplete.length > maxItemCharacters ? findLineEndIssue(incomplete) : null;
+    if (issue !== null) throw new InputError(number, issue);
+    checkLength(number, incomplete.length);
+  }
+  if (incomplete.trim() !== '') yield { number, text: incomplete };
+}
+
+/** Splits a JSON array into the texts of its elements, without parsing them. */
+class ArraySplitter {
+  #depth = 0;
+  #isInString = false;
+  #isEscaped = false;
+  #hasStarted = false;
+  #element = '';
+  #previous = '';
+  #line = 1;
+  #elementLine = 1;
+  number = 1;
+
+  /** Takes the next chunk and yields the elements that it completes. */
+  *split(text: string): Generator<InputItem> {
+    for (const character of text) {
+      if (this.#element === '') this.#elementLine = this.#line;
+      if (character === '\r' || (character === '\n' && this.#previous !== '\r')) this.#line += 1;
+      this.#previous = character;
+      if (this.#endsElement(character)) {
+        const isEmptyArray = character === ']' && this.#element.trim() === '' && this.number === 1;
+        if (!isEmptyArray) yield { number: this.number, text: this.#element, line: this.#elementLine };
+        this.number += 1;
+        this.#element = '';
+      } else if (this.#depth > 0 || this.#isInString) this.#element += character;
+      this.#advance(character);
+    }
+    checkLength(this.number, this.#element.length);
+  }
+
+  /** Throws unless the array has ended. */
+  end(): void {
+    if (!this.#hasStarted) throw this.#notAnArray();
+    if (this.#depth !== 0) throw new InputError(this.number, 'The array has no closing bracket.');
+  }
+
+  #endsElement(character: string): boolean {
+    return this.#depth === 1 && !this.#isInString && (character === ',' || character === ']');
+  }
+
+  #notAnArray(): InputError {
+    return new InputError(this.number, 'The input is not one JSON array.');
+  }
+
+  #advance(character: string): void {
+    if (this.#isInString) {
+      if (this.#isEscaped) this.#isEscaped = false;
+      else if (character === '\\') this.#isEscaped = true;
+      else if (character === '"') this.#isInString = false;
+      return;
+    }
+    if (this.#depth === 0 && character.trim() !== '') {
+      if (character !== '[' || this.#hasStarted) throw this.#notAnArray();
+      this.#hasStarted = true;
+    }
+    if (this.#depth === 1 && character === '}')
+      throw new InputError(this.number, `A } in line ${this.#line} has no matching {.`);
+    if (character === '"') this.#isInString = true;
+    else if (character === '[' || character === '{') this.#depth += 1;
+    else if (character === ']' || character === '}') this.#depth -= 1;
+  }
+}
+
+/** Reads the elements of a JSON array. It holds one element at most. */
+export async function* readElements(source: AsyncIterable<Uint8Array>): AsyncGenerator<InputItem> {
+  const splitter = new ArraySplitter();
+  for await (const text of decode(source)) yield* splitter.split(text);
+  splitter.end();
+}

@@ -1,0 +1,123 @@
+import { delimiters, type CsvRow } from '../../input/csv.js';
+import { findTextIssue } from '../../input/text.js';
+import { InputError, type InputItem } from './enqueue-input.js';
+import {
+  findRoundingIssue,
+  firstRowsOf,
+  invalidRow,
+  isSearched,
+  keyOf,
+  readChosen,
+  readTable,
+} from './enqueue-table.js';
+
+/** Excel's line that names the delimiter. */
+const delimiterLine = /^"?sep=(.)"?\s*$/m;
+
+const hasColumn = ({ cells }: CsvRow, name: string | undefined): boolean =>
+  name !== undefined && cells.map(keyOf).includes(keyOf(name));
+
+/** The delimiter that yields the column of the thread, then the most rows of one width, and then the most cells. */
+const delimiterOf = (start: string, threadColumn: string | undefined): string => {
+  const [, named = ''] = delimiterLine.exec(start.slice(0, 10)) ?? [];
+  if (delimiters.includes(named)) return named;
+  const [best] = delimiters
+    .map((delimiter) => {
+      const rows = firstRowsOf(start, delimiter);
+      const header = rows.find((row) => hasColumn(row, threadColumn));
+      const width = (header ?? rows.find(({ cells }) => cells.length > 1))?.cells.length ?? 0;
+      const even = rows.filter(({ cells }) => cells.length === width).length;
+      // A few cells of a single column may have the character by chance.
+      const splits = width > 1 && (rows[0]?.cells.length === width || even * 2 >= rows.length);
+      return { delimiter, width, even, splits, hasThread: header !== undefined };
+    })
+    .filter(({ splits, hasThread }) => splits || hasThread)
+    .sort(
+      (left, right) =>
+        Number(right.hasThread) - Number(left.hasThread) ||
+        right.even - left.even ||
+        right.width - left.width,
+    );
+  return best?.delimiter ?? ',';
+};
+
+/** The names of the columns; empty for one without a name. Throws an InputError. */
+const namesOf = ({ line, cells }: CsvRow): string[] => {
+  const issue = findTextIssue(cells.join());
+  if (issue !== null) throw new InputError(line, issue);
+  const names = cells.map((cell) => cell.trim());
+  const seen = new Set<string>();
+  for (const name of names) {
+    if (name !== '' && seen.has(name))
+      throw new InputError(line, `The column ${name} appears twice: rename one.`);
+    seen.add(name);
+  }
+  return names;
+};
+
+const readerOf = (header: CsvRow, threadColumn: string | undefined, warn: (message: string) => void) => {
+  const names = namesOf(header);
+  const named = names.filter((name) => name !== '');
+  const exact = threadColumn === undefined ? -1 : names.indexOf(threadColumn);
+  const thread =
+    threadColumn === undefined || exact !== -1 ? exact : names.map(keyOf).indexOf(keyOf(threadColumn));
+  if (threadColumn !== undefined && thread === -1)
+    throw new InputError(
+      header.line,
+      `There is no column ${threadColumn} for --thread-from. The columns are: ${named.join(', ')}.`,
+    );
+  if (named.some((name) => /^[+-]?\d[\d.,:/-]*$/.test(name)))
+    warn(`Line ${header.line} is read as the header, although it looks like data: ${named.join(', ')}.`);
+  const width = names.findLastIndex((name) => name !== '') + 1;
+  // A header such as `a, b` shows that a space belongs to the delimiter.
+  const isSpaced = width > 1 && header.cells.slice(1, width).every((cell) => cell.startsWith(' '));
+  let hasWarned = false;
+  return (row: CsvRow): InputItem => {
+    const { line } = row;
+    const cells = isSpaced ? row.cells.map((cell) => cell.trimStart()) : row.cells;
+    const unnamed = cells.findIndex((cell, place) => names[place] === '' && cell.trim() !== '');
+    if (unnamed !== -1)
+      return invalidRow(
+        row,
+        `Column ${unnamed + 1} has no name in line ${header.line}: give it a name, or remove a title above the header.`,
+      );
+    if (cells.length < width)
+      return invalidRow(row, `The row has fewer cells than the header, which has ${width}.`);
+    const threadId = (cells[thread] ?? '').trim();
+    const issue = findTextIssue(cells.join()) ?? findRoundingIssue(threadId);
+    if (issue !== null) return invalidRow(row, issue);
+    if (thread !== -1 && threadId === '' && !hasWarned) {
+      warn(
+        `Line ${line} has no ${names[thread]}. Such a row gets the thread of --thread, or no thread without that option.`,
+      );
+      hasWarned = true;
+    }
+    const payload = Object.fromEntries(
+      names.map((name, place) => [name, cells[place]] as const).filter(([name]) => name !== ''),
+    );
+    return { number: line, text: JSON.stringify(threadId === '' ? { payload } : { payload, threadId }) };
+  };
+};
+
+/** Reads each row of CSV as a task whose payload has a text for each column. It holds one row at most. */
+export const readRowsAsPayloads = (
+  source: AsyncIterable<Uint8Array>,
+  threadColumn: string | undefined,
+  warn: (message: string) => void,
+): AsyncGenerator<InputItem> =>
+  readChosen(source, (start, isWhole) => {
+    if (/^\s*(?:\{|\[\s*[[{"])/.test(start))
+      throw new InputError(1, 'It looks like JSON, and --rows reads CSV: leave --rows out.');
+    if (!isWhole && !isSearched(start)) return undefined;
+    const delimiter = delimiterOf(start, threadColumn);
+    const rows = firstRowsOf(start, delimiter).filter(({ cells }) => !/^sep=.?$/.test(cells[0] ?? ''));
+    // Only a known column tells the header from a title above it.
+    const header = rows.find((row) => hasColumn(row, threadColumn));
+    const first = (header ?? rows[0])?.line ?? 1;
+    return (texts) =>
+      readTable(texts, {
+        delimiter,
+        isHeader: ({ line }) => line >= first,
+        readerOf: (row) => readerOf(row, threadColumn, warn),
+      });
+  });

@@ -1,0 +1,101 @@
+/** What the two readers of CSV share: that of whole tasks, and that of rows as payloads. */
+import { CsvSplitter, isBlank, type CsvRow } from '../../input/csv.js';
+import { decode } from '../../input/text.js';
+import { checkLength, InputError, type InputItem } from './enqueue-input.js';
+
+/** A title or notes may stand above the header. */
+const headerSearchLines = 20;
+const headerSearchCharacters = 64 * 1024;
+
+/** Whether the start of a text is long enough to have its header. */
+export const isSearched = (start: string): boolean =>
+  start.length > headerSearchCharacters || start.split(/\r\n?|\n/).length > headerSearchLines;
+
+/** The rows among which the header is, however much of the text has arrived. */
+export const firstRowsOf = (start: string, delimiter: string): CsvRow[] =>
+  [...new CsvSplitter(delimiter).rowsOf(start)].filter(
+    (row) => row.line <= headerSearchLines && !isBlank(row),
+  );
+
+/** People write `Thread ID` or `thread_id` for `threadId`. */
+export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '');
+
+/** Reads an input with the reader that its start calls for. `choose` returns undefined while it needs more text. */
+export async function* readChosen(
+  source: AsyncIterable<Uint8Array>,
+  choose: (
+    start: string,
+    isWhole: boolean,
+  ) => ((texts: AsyncIterable<string>) => AsyncIterable<InputItem>) | undefined,
+): AsyncGenerator<InputItem> {
+  const texts = decode(source);
+  let start = '';
+  const whole = async function* (): AsyncGenerator<string> {
+    yield start;
+    yield* texts;
+  };
+  try {
+    let read: ReturnType<typeof choose>;
+    while (read === undefined) {
+      const next = await texts.next();
+      if (next.done !== true) start += next.value;
+      read = next.done === true ? choose(`${start}\n`, true) : choose(start, false);
+    }
+    yield* read(whole());
+  } finally {
+    await texts.return(undefined);
+  }
+}
+
+async function* readRows(texts: AsyncIterable<string>, delimiter: string): AsyncGenerator<CsvRow> {
+  const splitter = new CsvSplitter(delimiter);
+  for await (const text of texts) {
+    yield* splitter.rowsOf(text);
+    checkLength(splitter.rowLine, splitter.rowCharacters);
+  }
+  if (splitter.isQuoted)
+    throw new InputError(splitter.rowLine, 'A quote is not closed: the file may be incomplete.');
+  yield splitter.endRow();
+}
+
+/** A CSV file with a header. */
+export interface Table {
+  readonly delimiter: string;
+  readonly isHeader: (row: CsvRow) => boolean;
+  /** Makes the reader of the rows below a header. Throws an InputError for an invalid header. */
+  readonly readerOf: (header: CsvRow) => (row: CsvRow) => InputItem;
+}
+
+export const invalidRow = ({ line }: CsvRow, issue: string): InputItem => ({ number: line, text: '', issue });
+
+const textOf = ({ cells }: CsvRow): string => keyOf(cells.join('').replaceAll('"', ''));
+
+/** Reads the rows below the header. Files that were joined have a header each. */
+export async function* readTable(
+  texts: AsyncIterable<string>,
+  { delimiter, isHeader, readerOf }: Table,
+): AsyncGenerator<InputItem> {
+  let header:
+    | { readonly text: string; readonly line: number; readonly width: number; read(row: CsvRow): InputItem }
+    | undefined;
+  for await (const row of readRows(texts, delimiter)) {
+    if (isBlank(row)) continue;
+    if (header === undefined) {
+      if (isHeader(row))
+        header = { text: textOf(row), line: row.line, width: row.cells.length, read: readerOf(row) };
+    } else if (row.cells.slice(header.width).some((cell) => cell.trim() !== ''))
+      yield invalidRow(
+        row,
+        `The row has more cells than the header in line ${header.line}, which has ${header.width}: quote any cell that contains a delimiter, or remove a title above the header.`,
+      );
+    else if (!(isHeader(row) && textOf(row) === header.text)) yield header.read(row);
+  }
+}
+
+/** An export marks a text of this form, so without the mark it is a number that a spreadsheet has rounded. */
+const roundedNumber = /^\d(?:[.,]\d+)?E\+\d+$/;
+
+export const findRoundingIssue = (cell: string): string | null =>
+  roundedNumber.test(cell)
+    ? `A spreadsheet has rounded this to ${cell}: take the value from the original export.`
+    : null;

@@ -1,0 +1,288 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import {
+  describeUndoEffects,
+  operationAction,
+  operationOutcome,
+  operationState,
+  traitsOf,
+  unitOf,
+  type Operation,
+  type OperationAction,
+  type OperationDetail,
+  type OperationOutcome,
+  type OperationState,
+  type OperationTask,
+  type RepeatedFailure,
+} from '@spool/contracts';
+import { Option, type Command } from 'commander';
+import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
+import { withContext, type CommandContext } from '../../context.js';
+import { CommandError, endedEarly, exitCodes, usageError } from '../../errors.js';
+import {
+  formatCounted,
+  formatError,
+  formatTime,
+  ProgressBar,
+  type Column,
+  type ConfirmOptions,
+} from '../../terminal.js';
+import { describePause, printGroups } from './operation-groups.js';
+import { ifReadable } from './side-effects.js';
+
+/** A filter of a later release can have any JSON. */
+const describeFilterValue = (name: string, value: unknown): string => {
+  if (name === 'ids' && Array.isArray(value)) return formatCounted(value.length, 'id');
+  return typeof value === 'string' ? value : JSON.stringify(value);
+};
+
+const describeFilter = (filter: Operation['filter']): string =>
+  Object.entries(filter)
+    .map(([name, value]) => `${name}=${describeFilterValue(name, value)}`)
+    .join(' ');
+
+const operationColumns: readonly Column<Operation>[] = [
+  { title: 'ID', value: ({ id }) => id, align: 'right' },
+  { title: 'ACTION', value: ({ action }) => action },
+  { title: 'STATE', value: ({ state, undo }) => (undo === null ? state : `${state}, undo ${undo}`) },
+  { title: 'DONE', value: ({ done, total }) => `${done}/${total}`, align: 'right' },
+  { title: 'FAILED', value: ({ failed }) => failed, align: 'right' },
+  { title: 'PASSED', value: ({ verified }) => verified.passed, align: 'right' },
+  { title: 'AGAIN', value: ({ verified }) => verified.failedAgain, align: 'right' },
+  { title: 'CREATED', value: ({ createdAt }) => formatTime(createdAt) },
+  { title: 'BY', value: ({ createdBy }) => createdBy },
+  { title: 'FILTER', value: ({ filter }) => describeFilter(filter) },
+];
+
+const operationTaskColumns: readonly Column<OperationTask>[] = [
+  { title: 'PLACE', value: ({ place }) => place, align: 'right' },
+  { title: 'TASK', value: ({ id }) => id, align: 'right' },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'THREAD', value: ({ threadId }) => threadId },
+  { title: 'OUTCOME', value: ({ outcome, code }) => (code === null ? outcome : `${outcome}: ${code}`) },
+  { title: 'NEW ID', value: ({ newId }) => newId, align: 'right' },
+  { title: 'GROUP', value: ({ newGroup, group }) => newGroup ?? group },
+];
+
+const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
+  { title: 'FAILED AGAIN', value: ({ count }) => count, align: 'right' },
+  { title: 'NEW ERROR', value: ({ isNew }) => (isNew ? 'yes' : '') },
+  { title: 'GROUP', value: ({ group }) => group },
+  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
+  { title: 'SAMPLE', value: ({ sampleTaskId }) => sampleTaskId, align: 'right' },
+];
+
+const showOperation = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
+  const { output } = context;
+  if (output.isJson) return await output.document(operation);
+  const { verified, failures, failedAgain } = operation;
+  const isRestart = traitsOf(operation.action).awaitsEnds === true;
+  await output.details([
+    ['operation', operation.id],
+    ['action', operation.action],
+    ['to', operation.scheduledAt ?? operation.priority ?? operation.toQueue ?? null],
+    ['state', operation.state],
+    ['undo', operation.undo],
+    ['filter', describeFilter(operation.filter)],
+    ['first', operation.first ?? null],
+    ['reason', operation.reason],
+    ['tasks', operation.total],
+    ['  done', operation.done],
+    ['  failed', operation.failed],
+    ['  undone', operation.undone],
+    ['passed', isRestart ? verified.passed : null],
+    ['failed again', isRestart ? verified.failedAgain : null],
+    ['deleted since', isRestart ? verified.deleted : null],
+    ['still to end', isRestart ? verified.waiting : null],
+    ['rate', operation.ratePerSecond === null ? null : `${operation.ratePerSecond} a second`],
+    ['canary', operation.canary],
+    ...(operation.canaryPerGroup === undefined
+      ? []
+      : [['canary per group', operation.canaryPerGroup] as const]),
+    ['created', `${formatTime(operation.createdAt)} by ${operation.createdBy}`],
+    ['finished', formatTime(operation.finishedAt)],
+    ['verified', formatTime(operation.verifiedAt)],
+    ...failures.map(({ code, count }) => [code, count] as const),
+  ]);
+  await printGroups(context, operation);
+  if (failedAgain.length === 0) return;
+  await output.line('');
+  await output.table(repeatedFailureColumns, failedAgain);
+};
+
+/** Prints the outcome of an operation. Throws a CommandError if it was cancelled or has failures. */
+export const printOutcome = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
+  const { id, action, done, failed, state, verified } = operation;
+  const verb = traitsOf(action).done;
+  const { passed, failedAgain } = verified;
+  const since = passed + failedAgain === 0 ? '' : `, ${passed} passed and ${failedAgain} failed again since`;
+  const not = failed === 0 ? '' : `, ${failed} not`;
+  const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.`;
+  await context.output.result(operation, sentence);
+  await printGroups(context, operation);
+  if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
+  if (failed === 0) return;
+  const message = `${formatCounted(failed, unitOf(action))} could not be ${verb}: spool operations tasks ${id} --outcome failed`;
+  throw new CommandError(message, exitCodes.refused);
+};
+
+/** The option of commands that follow an operation. */
+export interface FollowOptions {
+  /** Follows it until every restarted task has an outcome. */
+  readonly verify?: true;
+}
+
+const pollIntervalMs = 300;
+
+const hasEnded = (operation: OperationDetail, { verify }: FollowOptions): boolean =>
+  operation.finishedAt !== null &&
+  operation.undo !== 'running' &&
+  (verify !== true || operation.verifiedAt !== null);
+
+const progressOf = ({ action, state, total, done, failed, undone, verified }: OperationDetail) => {
+  const { passed, failedAgain } = verified;
+  const since = passed + failedAgain === 0 ? '' : `, ${passed} passed, ${failedAgain} failed again`;
+  const text = `${state}: ${done.toLocaleString('en')} of ${formatCounted(total, unitOf(action))}${since}`;
+  return { done: done + failed + undone, total, text };
+};
+
+/**
+ * Shows an operation's progress until it has ended, and returns it. Throws a CommandError after Ctrl-C, which does not
+ * stop the operation, and if the operation is paused.
+ */
+export const followOperation = async (
+  context: CommandContext,
+  id: string,
+  options: FollowOptions = {},
+): Promise<OperationDetail> => {
+  const { client, output, signal } = context;
+  const bar = new ProgressBar(output.terminal.stderr);
+  const continues = `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`;
+  output.terminal.ending.describe = () => `Show its state: spool operations show ${id}`;
+  try {
+    for (;;) {
+      const operation = await client.operations.get(id, { signal });
+      if (hasEnded(operation, options)) return operation;
+      if (operation.state === 'paused') {
+        bar.clear();
+        await printGroups(context, operation);
+        throw new CommandError(describePause(operation), exitCodes.refused);
+      }
+      bar.show(progressOf(operation));
+      await wait(pollIntervalMs, undefined, { signal });
+    }
+  } catch (error) {
+    throw error instanceof CommandError ? error : endedEarly(signal.aborted ? null : error, continues);
+  } finally {
+    bar.clear();
+  }
+};
+
+interface OperationListOptions extends PagingOptions {
+  readonly queue?: string;
+  readonly action?: OperationAction;
+  readonly state?: OperationState;
+}
+
+interface OperationTaskListOptions extends PagingOptions {
+  readonly outcome?: OperationOutcome;
+}
+
+const addReadCommands = (operations: Command): void => {
+  listCommand(operations, 'list', 'List bulk operations, newest first')
+    .option('-q, --queue <queue>', 'on this queue')
+    .addOption(new Option('--action <action>', 'with this action').choices(operationAction.options))
+    .addOption(new Option('-s, --state <state>', 'in this state').choices(operationState.options))
+    .action(
+      withContext((context, options: OperationListOptions) => {
+        const { queue, action, state } = options;
+        return printList(context, operationColumns, options, (paging) =>
+          context.client.operations.list({ queue, action, state, ...paging }),
+        );
+      }),
+    );
+  listCommand(operations, 'tasks <id>', 'List the tasks of a bulk operation with their outcomes')
+    .addOption(new Option('--outcome <outcome>', 'with this outcome').choices(operationOutcome.options))
+    .action(
+      withContext((context, id: string, options: OperationTaskListOptions) =>
+        printList(context, operationTaskColumns, options, (paging) =>
+          context.client.operations.tasks(id, { outcome: options.outcome, ...paging }),
+        ),
+      ),
+    );
+  subcommand(operations, 'show <id>', 'Show a bulk operation, its progress and its failures').action(
+    withContext(async (context, id: string) =>
+      showOperation(context, await context.client.operations.get(id)),
+    ),
+  );
+  subcommand(operations, 'follow <id>', 'Show the progress of a bulk operation until it has ended')
+    .option('--verify', 'wait until every restarted task has completed or failed again')
+    .action(
+      withContext(async (context, id: string, options: FollowOptions) =>
+        printOutcome(context, await followOperation(context, id, options)),
+      ),
+    );
+};
+
+interface ResumeOptions {
+  readonly group?: string;
+  readonly anyway?: true;
+}
+
+const addControlCommands = (operations: Command): void => {
+  subcommand(operations, 'pause <id>', 'Pause a bulk operation').action(
+    withContext(async ({ client, output }, id: string) =>
+      output.result(await client.operations.pause(id), `Operation ${id} is paused.`),
+    ),
+  );
+  subcommand(
+    operations,
+    'resume <id>',
+    'Resume a paused bulk operation, even if its trial run (canary) failed',
+  )
+    .option('--group <group>', 'after --canary-per-group: try more tasks of this stopped error group')
+    .option('--anyway', 'with --group: restart the rest of the group without another trial')
+    .action(
+      withContext(async ({ client, output }, id: string, { group, anyway }: ResumeOptions) => {
+        if (group === undefined && anyway === true) throw usageError('--anyway needs --group.');
+        if (group === undefined)
+          return await output.result(await client.operations.resume(id), `Operation ${id} is resumed.`);
+        const restart = anyway === true ? 'rest' : 'canary';
+        const doing = anyway === true ? 'restarts the rest' : 'tries more tasks';
+        await output.result(
+          await client.operations.resumeGroup(id, group, { restart }),
+          `Operation ${id} ${doing} of the group ${group}.`,
+        );
+      }),
+    );
+  subcommand(operations, 'cancel <id>', 'Cancel a bulk operation, and keep the changes that it has made')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .action(
+      withContext(async ({ client, output }, id: string, options: ConfirmOptions) => {
+        await output.confirm(`Cancel operation ${id}? The changes that it has made are kept.`, options);
+        await output.result(await client.operations.cancel(id), `Operation ${id} is cancelled.`);
+      }),
+    );
+  subcommand(operations, 'undo <id>', 'Cancel a bulk operation and revert what it did, as far as possible')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .action(
+      withContext(async (context, id: string, options: ConfirmOptions) => {
+        const operation = await ifReadable(context.client.operations.get(id));
+        for (const sentence of operation === null ? [] : describeUndoEffects(operation))
+          context.output.warning(sentence);
+        const question = `Cancel operation ${id} and revert what it did, as far as possible?`;
+        await context.output.confirm(question, options);
+        await context.client.operations.undo(id);
+        await showOperation(context, await followOperation(context, id));
+      }),
+    );
+};
+
+/** `spool operations …` */
+export const addOperations = (program: Command): void => {
+  const operations = program
+    .command('operations')
+    .alias('operation')
+    .description('Show and control bulk operations');
+  addReadCommands(operations);
+  addControlCommands(operations);
+};

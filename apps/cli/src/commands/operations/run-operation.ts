@@ -1,0 +1,191 @@
+import type { NewOperation } from '@spool/client';
+import {
+  actionTraits,
+  coversEverything,
+  createConfirmed,
+  describeExcess,
+  describePending,
+  describeReturning,
+  needsTypedCount,
+  selectionTimeoutMs,
+  type Operation,
+  type OperationAction,
+  type OperationPreview,
+} from '@spool/contracts';
+import type { Command } from 'commander';
+import { wholeNumberArgument } from '../../arguments.js';
+import type { CommandContext } from '../../context.js';
+import { CommandError, exitCodes, usageError } from '../../errors.js';
+import { formatCounted, formatError, type ConfirmOptions } from '../../terminal.js';
+import { followOperation, printOutcome, type FollowOptions } from './operations.js';
+import { warnOfSideEffects } from './side-effects.js';
+
+/** The options of a command that starts an operation. */
+export interface RunOptions extends ConfirmOptions, FollowOptions {
+  readonly all?: true;
+  readonly rate?: number;
+  readonly canary?: number;
+  readonly canaryPerGroup?: number;
+  readonly reason?: string;
+  readonly maxCount?: number;
+  readonly dryRun?: true;
+  /** False with `--no-wait`. */
+  readonly wait: boolean;
+}
+
+/** Adds the options that every operation has. */
+export const withRunOptions = (command: Command): Command =>
+  command
+    .option('--rate <number>', 'change at most this many tasks or threads per second', wholeNumberArgument)
+    .option('--reason <text>', 'the reason, which everybody can read')
+    .option(
+      '--max-count <number>',
+      'do nothing if the filter selects more than this many',
+      wholeNumberArgument,
+    )
+    .option('--dry-run', 'print what would be done, and do nothing')
+    .option('--no-wait', 'exit when the operation has started, without waiting for its end')
+    .option('-y, --yes', 'do not ask for confirmation');
+
+/** Adds the options of an operation that runs dead tasks again. */
+export const withVerifyOptions = (command: Command): Command =>
+  command
+    .option(
+      '--canary <number>',
+      'restart this many tasks first, and the rest only if all of those complete',
+      wholeNumberArgument,
+    )
+    .option('--verify', 'wait until every restarted task has completed or failed again');
+
+/** Warns of a restart or a retry that passes a dead task of its thread. */
+export const warnOfEarlierDead = (
+  { output }: CommandContext,
+  { action, earlierDead }: OperationPreview,
+): void => {
+  if (earlierDead === undefined) return;
+  const { threadCount, sample } = earlierDead;
+  const tasks = sample.map(({ id, threadId }) => `task ${id} of ${threadId}`).join(', ');
+  output.warning(
+    `In ${formatCounted(threadCount, 'thread')}, an earlier task stays dead: ${tasks}${threadCount > sample.length ? ', …' : ''}. ` +
+      (action === 'restart'
+        ? 'To restart the dead tasks of a thread in their order, use spool dead restart --thread ID.'
+        : 'To keep the order, pause the queue, restart its dead tasks, retry, and then resume it.'),
+  );
+};
+
+/** A hold outlasts the deletion of its dead task, which then cannot be retried. */
+export const warnOfHolds = ({ output }: CommandContext, { heldThreads }: OperationPreview): void => {
+  if (heldThreads === undefined) return;
+  const { count, waiting, sample } = heldThreads;
+  const names = `${sample.map(({ threadId }) => threadId).join(', ')}${count > sample.length ? ', …' : ''}`;
+  output.warning(
+    `${formatCounted(count, 'thread')} (${names}) with ${formatCounted(waiting, 'waiting task')} will stay held. ` +
+      'To delete a dead task and release its thread, use spool bulk drop.',
+  );
+};
+
+export const warnOfPending = (
+  { output }: CommandContext,
+  { pendingIn = [] }: Pick<Operation, 'pendingIn'>,
+): void => {
+  for (const other of pendingIn)
+    output.warning(`Matching tasks wait for their turn in ${describePending(other)}.`);
+};
+
+const noteGroups = ({ output }: CommandContext, { groups = [] }: OperationPreview): void => {
+  if (groups.length < 2) return;
+  for (const { group, queue, count, errorType: type, message, rootCause = { type, message } } of groups)
+    output.note(`${count} of group ${group} in ${queue}: ${formatError(rootCause.type, rootCause.message)}`);
+};
+
+const tooMany = (action: OperationAction, maxCount: number): CommandError =>
+  new CommandError(describeExcess(action, maxCount), exitCodes.refused);
+
+export const checkMaxCount = (action: OperationAction, count: number, { maxCount }: RunOptions): void => {
+  if (maxCount !== undefined && count > maxCount) throw tooMany(action, maxCount);
+};
+
+/**
+ * With `--yes` nobody has confirmed a count, so `--max-count` is the bound. Without that option, the preview still bounds
+ * what cannot be undone. An erasure is the exception, because it must also remove the copies that are made meanwhile.
+ */
+const maxCountOf = (
+  action: OperationAction,
+  eligible: number,
+  { yes, maxCount }: RunOptions,
+): number | undefined => {
+  if (yes !== true) return eligible;
+  return maxCount ?? (actionTraits[action].isFinal === true && action !== 'erase' ? eligible : undefined);
+};
+
+const createAsPreviewed = async (
+  { client }: CommandContext,
+  request: NewOperation,
+  { eligible, takenAt }: OperationPreview,
+  options: RunOptions,
+): Promise<Operation> => {
+  const { to = takenAt } = request.filter;
+  const maxCount = maxCountOf(request.action, eligible, options);
+  const operation = await createConfirmed(client.operations, {
+    ...request,
+    filter: { ...request.filter, to: new Date(to) < new Date(takenAt) ? to : takenAt },
+    maxCount,
+    ratePerSecond: options.rate,
+    canary: options.canary,
+    canaryPerGroup: options.canaryPerGroup,
+    reason: options.reason,
+  });
+  if (operation === null) throw tooMany(request.action, maxCount ?? eligible);
+  return operation;
+};
+
+/** Previews an operation, asks for confirmation, creates it and follows it. Subjects that come after the preview stay out. */
+export const runOperation = async (
+  context: CommandContext,
+  request: NewOperation,
+  options: RunOptions,
+): Promise<void> => {
+  const { client, output } = context;
+  const { action, filter } = request;
+  const { subject, isFinal } = actionTraits[action];
+  const doing = action === 'retry-now' ? 'retry' : action;
+  if (Object.keys(filter).length === 0 && options.all !== true)
+    throw usageError(
+      `Say which ${subject}s to ${doing}: ${subject === 'dead task' ? 'ids, ' : ''}a filter such as --queue, or --all.`,
+    );
+  const preview = await client.operations.preview(
+    request,
+    { limit: 1 },
+    { timeoutMs: selectionTimeoutMs, signal: context.signal },
+  );
+  const { eligible, queues } = preview;
+  const byQueue = queues.map(({ queue, count }) => `${count} of ${queue}`).join(', ');
+  const subjects = `${formatCounted(eligible, subject)}${byQueue === '' ? '' : ` (${byQueue})`}`;
+  noteGroups(context, preview);
+  for (const { code, count } of preview.notEligible) output.note(`${count} left out: ${code}`);
+  warnOfHolds(context, preview);
+  warnOfPending(context, preview);
+  warnOfEarlierDead(context, preview);
+  warnOfSideEffects(output, preview);
+  const returning = describeReturning(preview);
+  const caveat = returning === null ? '' : ` ${returning}`;
+  if (options.dryRun === true)
+    return await output.result(preview, `This would ${doing} ${subjects}.${caveat}`);
+  // An erasure without tasks still removes the quoted errors of tasks that are no longer retained.
+  if (eligible === 0 && action !== 'erase') return await output.result(preview, 'There are none.');
+  const verb = doing.charAt(0).toUpperCase() + doing.slice(1);
+  checkMaxCount(action, eligible, options);
+  const reach =
+    coversEverything(filter) && request.first === undefined
+      ? ` That is every ${subject} in all of your queues.`
+      : '';
+  const question = `${verb}${isFinal === true ? ' for good' : ''} ${subjects}?${reach}${caveat}`;
+  await output.confirm(question, options, needsTypedCount(request, eligible) ? eligible : undefined);
+  const operation = await createAsPreviewed(context, request, preview, options);
+  if (operation.total < eligible) warnOfPending(context, operation);
+  const { id } = operation;
+  output.terminal.ending.describe = () => `Operation ${id} has started: spool operations show ${id}`;
+  if (!options.wait)
+    return await output.result(operation, `Operation ${id} has started: spool operations show ${id}`);
+  await printOutcome(context, await followOperation(context, id, options));
+};

@@ -1,0 +1,209 @@
+import {
+  hiddenValue,
+  isObject,
+  queueConfiguration,
+  queueName,
+  settingsOfQueue,
+  splitUnknown,
+  withoutUnusedSettings,
+  type Queue,
+  type QueueConfiguration,
+  type QueuePush,
+  type QueuePushRequest,
+} from '@spool/contracts';
+import type { CommandContext } from '../../context.js';
+import type { ApplyCheck } from '../apply/apply-check.js';
+import type { ApplyFile, Entry } from '../apply/apply-file.js';
+import { differs, givenValue, type Describe, type SettingChange, type Step } from '../apply/changes.js';
+import { describeUnknown, onlyVersion, queuePatchOf, unknownOfQueue } from '../apply/later-settings.js';
+
+type WantedQueue = Entry<QueueConfiguration>;
+
+export const readQueues = (file: ApplyFile): WantedQueue[] =>
+  file.read('queues', queueName, queueConfiguration);
+
+/** The settings of a queue that this release knows. A value that only a later release allows stays as it is. */
+export const configurationOf = (queue: Queue): QueueConfiguration => {
+  const { known } = splitUnknown(queueConfiguration, settingsOfQueue(queue));
+  return queueConfiguration.safeParse(known).data ?? (known as QueueConfiguration);
+};
+
+const withoutSecrets = (
+  { secret = hiddenValue, ...push }: QueuePushRequest,
+  present: QueuePush | null,
+  unchanged: readonly string[],
+): QueuePushRequest => {
+  const shown = (value: string): string => (value === hiddenValue ? value : givenValue);
+  const url = new URL(push.url);
+  url.hash = '';
+  if (url.username !== '' || url.password !== '')
+    Object.assign(url, { username: shown(url.username), password: '' });
+  if (url.search !== '') url.search = shown(url.search.slice(1));
+  const headers = Object.entries(push.headers ?? present?.headers ?? {});
+  return {
+    ...push,
+    ...(secret === hiddenValue || unchanged.includes('/push/secret') ? {} : { secret: givenValue }),
+    url: present !== null && unchanged.includes('/push/url') ? present.url : url.href,
+    headers: Object.fromEntries(
+      headers.map(([name, value]) => [
+        name,
+        unchanged.includes(`/push/headers/${name}`) ? hiddenValue : shown(value),
+      ]),
+    ),
+  };
+};
+
+const changesAt = (path: readonly string[], before: unknown, after: unknown): SettingChange[] => {
+  if (!isObject(before) || !isObject(after))
+    return differs({ before, after }) ? [{ name: path.join('.'), before, after }] : [];
+  const names = new Set([...Object.keys(before), ...Object.keys(after)]);
+  return [...names].flatMap((name) => changesAt([...path, name], before[name], after[name]));
+};
+
+const settingChanges = (
+  present: Queue,
+  wanted: QueueConfiguration,
+  unchangedSecrets: readonly string[] = [],
+): SettingChange[] =>
+  changesAt([], configurationOf(present), {
+    ...wanted,
+    push: wanted.push && withoutSecrets(wanted.push, present.push, unchangedSecrets),
+  });
+
+/** The settings of a new queue that differ from their defaults. */
+const newSettingsOf = (wanted: QueueConfiguration): SettingChange[] =>
+  changesAt([], queueConfiguration.parse({}), {
+    ...wanted,
+    push: wanted.push && withoutSecrets(wanted.push, null, []),
+  }).map(({ name, after }) => ({ name, before: undefined, after }));
+
+/** A push without `headers` keeps the stored ones, unlike every other setting that a file lacks. */
+const keptHeadersOf = ({ push }: QueueConfiguration, present: Queue | undefined): string[] =>
+  push === null || push.headers !== undefined ? [] : Object.keys(present?.push?.headers ?? {});
+
+/** Leaving it out keeps the signing secret too, and the service of an earlier release refuses the member. */
+const withoutKeptSecret = (wanted: QueueConfiguration, present: Queue | undefined): QueueConfiguration =>
+  wanted.push?.secret === hiddenValue && present?.push
+    ? { ...wanted, push: { ...wanted.push, secret: undefined } }
+    : wanted;
+
+/** The patch that keeps the unknown settings of a queue; null if it has none. */
+const patchOfNewer = (present: Queue, wanted: QueueConfiguration, describe: Describe, check: ApplyCheck) => {
+  const unknown = unknownOfQueue(present);
+  if (unknown.length === 0) return null;
+  const before = configurationOf(present);
+  check.warn(describe([], `${describeUnknown(unknown)} The file does not reset them.`));
+  // No patch can remove this member.
+  if (before.retention.cancelledMs !== undefined && wanted.retention.cancelledMs === undefined)
+    check.issues.push(
+      describe(
+        ['retention'],
+        'This command cannot remove "cancelledMs" and keep the settings that it does not know. Set "cancelledMs", or upgrade the command.',
+      ),
+    );
+  return queuePatchOf(before, wanted);
+};
+
+/** The queues of a file beside those of Spool. */
+export class QueueApply {
+  /** The configuration of every queue after the file is applied. */
+  readonly result = new Map<string, QueueConfiguration>();
+  readonly #present: ReadonlyMap<string, Queue>;
+  readonly #unwanted: readonly Queue[];
+
+  constructor(
+    private readonly context: CommandContext,
+    private readonly wanted: readonly WantedQueue[],
+    current: readonly Queue[],
+    prune: boolean,
+  ) {
+    this.#present = new Map(current.map((queue) => [queue.name, queue]));
+    if (!prune) for (const queue of current) this.result.set(queue.name, settingsOfQueue(queue));
+    for (const { name, settings } of wanted) this.result.set(name, settings);
+    this.#unwanted = current.filter(({ name }) => !this.result.has(name));
+  }
+
+  /** A queue comes after the one that it forwards to. */
+  async planPuts(check: ApplyCheck): Promise<Step[]> {
+    const depthOf = (name: string): number => chainOf(name, this.result).length;
+    const steps: Step[] = [];
+    for (const queue of this.wanted) steps.push(...(await this.#planPut(queue, check)));
+    return steps.toSorted((left, right) => depthOf(left.name) - depthOf(right.name));
+  }
+
+  /** A queue comes before the one that it forwards to. */
+  async planDeletions(check: ApplyCheck): Promise<Step[]> {
+    const { queues } = this.context.client;
+    for (const { name } of this.#unwanted) {
+      const sources = [...this.#present, ...this.result].filter(
+        ([, { deadLetter }]) => deadLetter.queue === name,
+      );
+      const assumedQueues = this.#assume(sources.map(([source]) => source));
+      await check.ask(
+        (_, message) => `--prune cannot delete queue ${name}. ${message} Or add the queue to the file.`,
+        () => queues.check(name, { configuration: null, assumedQueues }),
+      );
+    }
+    const depthOf = (name: string): number => chainOf(name, this.#present).length;
+    return this.#unwanted
+      .toSorted((left, right) => depthOf(right.name) - depthOf(left.name))
+      .map(({ name }) => ({
+        kind: 'queue',
+        name,
+        change: 'delete',
+        settings: [],
+        run: () => queues.delete(name),
+      }));
+  }
+
+  async #planPut({ name, settings: given, describe }: WantedQueue, check: ApplyCheck): Promise<Step[]> {
+    const { queues } = this.context.client;
+    const present = this.#present.get(name);
+    const wanted = withoutKeptSecret(given, present);
+    const kept = keptHeadersOf(wanted, present);
+    if (kept.length > 0)
+      check.warn(
+        describe(
+          ['push'],
+          `These stored headers are kept and still sent: ${kept.join(', ')}. To remove them, write headers: {}.`,
+        ),
+      );
+    if (present !== undefined && settingChanges(present, wanted).length === 0) return [];
+    const assumedQueues = this.#assume(
+      chainOf(name, this.result).filter((target) => this.result.has(target)),
+    );
+    const { warnings, unchangedSecrets } = await check.ask(describe, () =>
+      queues.check(name, { configuration: withoutUnusedSettings(wanted), assumedQueues }),
+    );
+    for (const warning of warnings) check.warn(describe([], warning));
+    const settings =
+      present === undefined ? newSettingsOf(wanted) : settingChanges(present, wanted, unchangedSecrets);
+    if (present !== undefined && settings.length === 0) return [];
+    // The queue is as the difference showed it, or the call is refused.
+    const condition =
+      present === undefined ? { onlyCreate: true as const } : { onlyVersion: present.version };
+    const patch = present === undefined ? null : patchOfNewer(present, wanted, describe, check);
+    const run = () =>
+      present === undefined || patch === null
+        ? queues.put(name, withoutUnusedSettings(wanted), { condition })
+        : queues.patch(name, patch, onlyVersion(present.version));
+    return [{ kind: 'queue', name, change: present === undefined ? 'create' : 'replace', settings, run }];
+  }
+
+  /** How queues forward after the file is applied. */
+  #assume(names: readonly string[]) {
+    return [...new Set(names)].map((name) => ({
+      name,
+      forwardsTo: this.result.get(name)?.deadLetter.queue ?? null,
+    }));
+  }
+}
+
+/** The queues to which the dead tasks of a queue go, one after the other. */
+const chainOf = (name: string, queues: ReadonlyMap<string, Pick<Queue, 'deadLetter'>>): string[] => {
+  const chain: string[] = [];
+  let next = queues.get(name)?.deadLetter.queue;
+  for (; next !== undefined && !chain.includes(next); next = queues.get(next)?.deadLetter.queue)
+    chain.push(next);
+  return chain;
+};

@@ -1,0 +1,164 @@
+import { SpoolProblem } from '@spool/client';
+import type {
+  Queue,
+  QueueConfiguration,
+  QueueDetail,
+  QueueLimits,
+  RecentError,
+  UnhandledType,
+} from '@spool/contracts';
+import type { CommandContext } from '../../context.js';
+import {
+  formatCounted,
+  formatDuration,
+  formatError,
+  formatTime,
+  type Column,
+  type Detail,
+} from '../../terminal.js';
+import { pushDetails } from './push.js';
+import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
+
+/** A narrower terminal has no room for the time of the oldest ready task. */
+const wideColumns = 110;
+
+export const queueColumns = (room: number | null): readonly Column<Queue>[] => [
+  { title: 'QUEUE', value: ({ name }) => name },
+  ...(['ready', 'scheduled', 'backoff', 'waiting', 'inProgress', 'dead', 'completed'] as const).map(
+    (count): Column<Queue> => ({
+      title: count === 'inProgress' ? 'RUNNING' : count.toUpperCase(),
+      value: ({ counts }) => counts[count],
+      align: 'right',
+    }),
+  ),
+  ...(room !== null && room < wideColumns
+    ? []
+    : [{ title: 'OLDEST READY', value: ({ oldestReadyAt }: Queue) => formatTime(oldestReadyAt) }]),
+  { title: 'PAUSED', value: ({ paused, pauseReason }) => (paused ? (pauseReason ?? 'yes') : '') },
+];
+
+const describeBackoff = ({
+  type,
+  initialMs,
+  factor,
+  maxMs,
+  jitter,
+}: QueueConfiguration['backoff']): string => {
+  const growth = type === 'fixed' ? 'always' : `times ${factor} each, ${formatDuration(maxMs)} at most;`;
+  return `${formatDuration(initialMs)} ${growth} jitter ${jitter}`;
+};
+
+const describeLimit = ({ maxInProgress, rate }: QueueLimits = {}): string =>
+  [
+    ...(maxInProgress === undefined ? [] : [`${maxInProgress} in progress`]),
+    ...(rate === undefined ? [] : [`${rate.tasks} in ${formatDuration(rate.perMs)}, burst ${rate.burst}`]),
+  ].join('; ') || 'none';
+
+const describeUnhandled = (types: readonly UnhandledType[]): string =>
+  types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
+
+const describeRecentError = ({ error, count, lastAt, taskId }: RecentError): string =>
+  `${formatError(error.type, error.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
+
+/** An older service does not have the route. */
+export const readRecentErrors = async (
+  { client, output }: CommandContext,
+  queue: string,
+): Promise<RecentError[]> => {
+  try {
+    return output.isJson ? [] : (await client.problems.recentErrors({ queue })).items;
+  } catch (error) {
+    if (error instanceof SpoolProblem && error.status === 404) return [];
+    throw error;
+  }
+};
+
+const dayMs = 86_400_000;
+
+/** How many tasks expired in the last 24 hours. An older service counts none. */
+export const readExpired = async ({ client, output }: CommandContext, queue: string): Promise<number> => {
+  if (output.isJson) return 0;
+  const from = new Date(Date.now() - dayMs).toISOString();
+  const { points } = await client.statistics.get({ queue, from, step: '5m' });
+  return points.reduce((sum, { expired = 0 }) => sum + expired, 0);
+};
+
+/** The lines of `queues show` for every setting but the description. */
+export const settingDetails = (queue: Queue): Detail[] => {
+  const { deadLetter } = queue;
+  return [
+    ['attempts', queue.maxAttempts],
+    ['backoff', describeBackoff(queue.backoff)],
+    ['keepalive timeout', formatDuration(queue.keepaliveTimeoutMs)],
+    ['longest run', queue.maxRunMs === 0 ? 'unbounded' : formatDuration(queue.maxRunMs)],
+    [
+      'dead letter',
+      deadLetter.queue === undefined ? deadLetter.mode : `${deadLetter.mode} to ${deadLetter.queue}`,
+    ],
+    ['keeps completed', formatDuration(queue.retention.completedMs)],
+    ['keeps dead', formatDuration(queue.retention.deadMs)],
+    ['keeps cancelled', formatDuration(queue.retention.cancelledMs ?? queue.retention.deadMs)],
+    ['dedup window', formatDuration(queue.dedupWindowMs)],
+    // An older service has neither setting.
+    ['time to live', typeof queue.ttlMs === 'number' ? formatDuration(queue.ttlMs) : 'none'],
+    ['on expiry', queue.onExpiry],
+    ['ordering', queue.ordering],
+    ['retry order', queue.retryOrder],
+    ['on death', queue.onDeath],
+    ['inherits priority', queue.inheritPriority ? 'yes' : 'no'],
+    ['lookahead', queue.lookahead],
+    ['max live tasks', queue.limits.maxLive ?? 'no limit'],
+    ['limit', describeLimit(queue.limits)],
+    ['limit of a key', describeLimit(queue.limits.perKey)],
+    ['breaker', describeBreaker(queue)],
+    ...pushDetails(queue),
+    ['thread scope', queue.threadScope],
+  ];
+};
+
+export const showQueue = async (
+  { output }: CommandContext,
+  queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
+  errors: readonly RecentError[] = [],
+  expired = 0,
+): Promise<void> => {
+  if (output.isJson) return await output.document(queue);
+  const { counts, unhandledTypes = [] } = queue;
+  await output.details([
+    ['queue', queue.name],
+    ['description', queue.description],
+    ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
+    ['breaker state', describeBreakerStatus(queue)],
+    ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
+    ['  ready', counts.ready],
+    ['  scheduled', counts.scheduled],
+    ['  in backoff', counts.backoff],
+    ['  waiting', counts.waiting],
+    ['in progress', counts.inProgress],
+    ['dead', counts.dead],
+    ['completed', counts.completed],
+    ...(expired === 0 ? [] : [['expired in 24 h', expired] as const]),
+    ['oldest ready', formatTime(queue.oldestReadyAt)],
+    ...(unhandledTypes.length === 0
+      ? []
+      : [['types without a worker', describeUnhandled(unhandledTypes)] as const]),
+    ...errors.map((one) => ['recent error', describeRecentError(one)] as const),
+    ...settingDetails(queue),
+    ['version', queue.version],
+    ['changed', formatTime(queue.updatedAt)],
+  ]);
+};
+
+export const showBacklog = async ({ client, output }: CommandContext, queue: string): Promise<void> => {
+  const backlog = await client.queues.backlog(queue);
+  if (output.isJson) return await output.document(backlog);
+  const about = backlog.estimated ? 'about ' : '';
+  const keys = backlog.keys.map(({ limitKey, enqueued }): Detail => [
+    'limit key',
+    `${limitKey} (${about}${formatCounted(enqueued, 'task')})`,
+  ]);
+  await output.details([
+    ['enqueued', `${about}${formatCounted(backlog.enqueued, 'task')}`],
+    ...(keys.length === 0 ? [['limit key', 'none found'] as const] : keys),
+  ]);
+};

@@ -1,0 +1,95 @@
+import type { QueueConfiguration, QueuePatch } from '@spool/contracts';
+import type { Command } from 'commander';
+import { listCommand, printList, subcommand, type PagingOptions } from '../../arguments.js';
+import { withContext } from '../../context.js';
+import type { ConfirmOptions } from '../../terminal.js';
+import { addPurge } from '../operations/bulk.js';
+import { addPush } from './push.js';
+import { addBreaker } from './queues-breaker.js';
+import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';
+import { queueColumns, readExpired, readRecentErrors, showBacklog, showQueue } from './queues-show.js';
+
+const addReadCommands = (queues: Command): void => {
+  listCommand(queues, 'list', 'List the queues with their task counts').action(
+    withContext((context, options: PagingOptions) =>
+      printList(context, queueColumns(context.output.columns), options, (paging) =>
+        context.client.queues.list(paging),
+      ),
+    ),
+  );
+  subcommand(queues, 'show <queue>', 'Show the task counts and the configuration of a queue').action(
+    withContext(async (context, name: string) =>
+      showQueue(
+        context,
+        await context.client.queues.get(name),
+        await readRecentErrors(context, name),
+        await readExpired(context, name),
+      ),
+    ),
+  );
+  subcommand(queues, 'backlog <queue>', 'Show the limit keys with the most enqueued tasks').action(
+    withContext(showBacklog),
+  );
+};
+
+const addConfigurationCommands = (queues: Command): void => {
+  withQueueOptions(subcommand(queues, 'create <queue>', 'Create a queue'))
+    .option('--replace', 'replace the whole configuration of an existing queue')
+    .addHelpText(
+      'after',
+      '\nExample:\n  spool queues create orders --max-attempts 3 --backoff fixed --backoff-initial 10s',
+    )
+    .action(
+      withContext(async (context, name: string, options: QueueOptions & { readonly replace?: true }) => {
+        const condition = options.replace === true ? {} : { condition: { onlyCreate: true } as const };
+        const put = (configuration: QueuePatch) =>
+          context.client.queues.put(name, configuration as Partial<QueueConfiguration>, condition);
+        await showQueue(context, await configure(options, put));
+      }),
+    );
+  withQueueOptions(subcommand(queues, 'set <queue>', 'Change settings of a queue'))
+    .addHelpText('after', '\nExample:\n  spool queues set orders --keepalive-timeout 5m')
+    .action(
+      withContext(async (context, name: string, options: QueueOptions) =>
+        showQueue(
+          context,
+          await configure(options, (configuration) => context.client.queues.patch(name, configuration)),
+        ),
+      ),
+    );
+};
+
+const addControlCommands = (queues: Command): void => {
+  subcommand(queues, 'pause <queue>', 'Pause a queue; running tasks continue')
+    .option('--reason <text>', 'the reason, which everybody can read')
+    .action(
+      withContext(async ({ client, output }, name: string, options: { readonly reason?: string }) =>
+        output.result(await client.queues.pause(name, options), `${name} is paused.`),
+      ),
+    );
+  subcommand(queues, 'resume <queue>', 'Resume a queue').action(
+    withContext(async ({ client, output }, name: string) =>
+      output.result(await client.queues.resume(name), `${name} is resumed.`),
+    ),
+  );
+  subcommand(queues, 'delete <queue>', 'Delete a queue that has no waiting, running or dead tasks')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .action(
+      withContext(async ({ client, output }, name: string, options: ConfirmOptions) => {
+        await output.confirm(`Delete the queue ${name} and its configuration?`, options);
+        await client.queues.delete(name);
+        await output.result({ queue: name, deleted: true }, `${name} is deleted.`);
+      }),
+    );
+};
+
+/** `spool queues …` */
+export const addQueues = (program: Command): void => {
+  const queues = program.command('queues').alias('queue').description('List, show and configure queues');
+  addReadCommands(queues);
+  addConfigurationCommands(queues);
+  addControlCommands(queues);
+  addPurge(queues);
+  addBreaker(queues);
+  addPush(queues);
+};

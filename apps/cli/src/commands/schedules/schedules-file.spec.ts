@@ -1,0 +1,99 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Schedule } from '@spool/contracts';
+import { ApplyFile } from '../apply/apply-file.js';
+import { changesBetween, readSchedules } from './schedules-file.js';
+
+const read = (text: string, name: string) => {
+  const parsed = new ApplyFile(text, name, ['schedules']);
+  const schedules = readSchedules(parsed);
+  if (parsed.issues.length > 0) throw new Error(parsed.issues.join('\n'));
+  return schedules;
+};
+
+const file = `
+schedules:
+  nightly-report:
+    queue: reports
+    task: { type: report, payload: { format: pdf, pages: [1, 2] } }
+    specs:
+      - { cron: '30 2 * * *', timeZone: Europe/Berlin }
+      - { everyMs: 3600000, anchor: '2026-01-01T00:00:00Z' }
+`;
+
+/** The schedule of the file as Spool returns it. */
+const present: Schedule = {
+  name: 'nightly-report',
+  queue: 'reports',
+  task: { payload: { pages: [1, 2], format: 'pdf' }, type: 'report', threadId: null },
+  specs: [
+    { cron: '30 2 * * *', timeZone: 'Europe/Berlin' },
+    { everyMs: 3_600_000, anchor: '2026-01-01T00:00:00.000Z' },
+  ],
+  startAt: null,
+  endAt: null,
+  jitterMs: 0,
+  overlap: 'skip',
+  catchUp: 'all',
+  catchUpWindowMs: 3_600_000,
+  paused: true,
+  note: 'repairs',
+  version: 3,
+  createdAt: '2026-01-01T00:00:00.000Z',
+  updatedAt: '2026-01-01T00:00:00.000Z',
+  nextAt: null,
+  lastRuns: [],
+};
+
+const namesOf = (current: readonly Schedule[], prune = false, text = file) =>
+  changesBetween(read(text, 'file.yaml'), current, { prune }).map(({ name, change, settings }) =>
+    [change, name, ...settings.map((setting) => setting.name)].join(' '),
+  );
+
+describe('A file of schedules', () => {
+  it('differs from Spool where a schedule is missing, different, or too much', () => {
+    expect(namesOf([])).toEqual(['create nightly-report queue task specs']);
+    expect(namesOf([{ ...present, overlap: 'queue', jitterMs: 5 }])).toEqual([
+      'replace nightly-report jitterMs overlap',
+    ]);
+    const other = { ...present, name: 'other' };
+    const changed = { ...present.task, payload: { pages: [2, 1], format: 'pdf' } };
+    expect(namesOf([{ ...present, task: changed }, other])).toEqual(['replace nightly-report task']);
+    expect(namesOf([present, other], true)).toEqual(['delete other']);
+  });
+
+  it('does not differ by defaults, the form of times, the order of members or a pause', () => {
+    expect(namesOf([present])).toEqual([]);
+  });
+
+  it('differs by a pause that it mentions', () => {
+    expect(namesOf([present], false, `${file}    paused: false\n`)).toEqual([
+      'replace nightly-report paused',
+    ]);
+    expect(namesOf([present], false, `${file}    paused: true\n`)).toEqual([]);
+  });
+
+  it('differs by a note only while the schedule is paused', () => {
+    const noted = `${file}    note: owned by billing\n`;
+    expect(namesOf([{ ...present, paused: false, note: null }], false, noted)).toEqual([]);
+    expect(namesOf([present], false, noted)).toEqual(['replace nightly-report note']);
+  });
+
+  it('may keep anchors in members that begin with x-', () => {
+    const shared = `x-shared: &shared { jitterMs: 5 }${file}    <<: *shared\n`;
+    expect(namesOf([present], false, shared)).toEqual(['replace nightly-report jitterMs']);
+  });
+
+  it.each([
+    [`${file}    jiterMs: 5\n`, 'file.yaml: line 9: schedule nightly-report: jiterMs: '],
+    ['schedules: [', 'file.yaml: line 1: '],
+    ['nightly: {}', 'file.yaml: line 1: The file must have "schedules"'],
+    ['schedules: { a/b: {} }', 'file.yaml: line 1: schedule a/b: A schedule name has'],
+    [
+      'schedules: { a: { queue: q, specs: [{ everyMs: 10 }], task: { payload: 1 } } }',
+      'schedule a: specs.0.everyMs',
+    ],
+    ['schedules: { a: { queue: q, specs: [{ everyMs: 1000 }] } }', 'schedule a: task'],
+  ])('such as %s is refused by place', (text, message) => {
+    expect(() => read(text, 'file.yaml')).toThrow(message);
+  });
+});

@@ -1,0 +1,112 @@
+import {
+  scheduleConfiguration,
+  scheduleName,
+  splitUnknown,
+  type Schedule,
+  type ScheduleConfiguration,
+  type ScheduleConfigurationInput,
+} from '@spool/contracts';
+import { exactNumbersIn, parseExact, prepareTask } from '../../exact-numbers.js';
+import type { ApplyFile, Entry } from '../apply/apply-file.js';
+import { exactSetting } from '../apply/apply-numbers.js';
+import { differs, givenValue, withoutDefaults, type Change, type SettingChange } from '../apply/changes.js';
+
+/** A schedule of the file. A pause that the file does not mention stays as it is. */
+export type WantedSchedule = Entry<ScheduleConfigurationInput>;
+
+export const readSchedules = (file: ApplyFile): WantedSchedule[] =>
+  file.read('schedules', scheduleName, scheduleConfiguration.transform(toInput));
+
+export const hasRedactedValue = (payload: unknown): boolean =>
+  JSON.stringify(payload).includes('"[redacted]"');
+
+/** Whether the note of a schedule has no effect. A note is the reason of a pause, and Spool keeps no other. */
+export const isNoteIgnored = (
+  { note, paused }: ScheduleConfigurationInput,
+  present: Schedule | undefined,
+): boolean => typeof note === 'string' && !(paused ?? present?.paused ?? false);
+
+const settingNames = scheduleConfiguration.keyof().options;
+
+const isoTime = (ms: number): string => new Date(ms).toISOString();
+const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));
+
+/** A configuration in the form of a request, with every default. */
+const toInput = (configuration: ScheduleConfiguration): ScheduleConfigurationInput => {
+  const { task, specs, startAt, endAt, ...others } = configuration;
+  const payload = parseExact(task.payload);
+  return {
+    ...others,
+    // A patch removes a limit key by storing null.
+    task: { ...task, limitKey: task.limitKey ?? undefined, payload },
+    specs: specs.map((spec) => ('cron' in spec ? spec : { ...spec, anchor: isoTime(spec.anchor) })),
+    startAt: isoTimeOrNull(startAt),
+    endAt: isoTimeOrNull(endAt),
+  };
+};
+
+/** The settings of a schedule that this release knows. A value that only a later release allows stays as it is. */
+export const settingsOf = (schedule: Schedule): ScheduleConfigurationInput => {
+  const known = splitUnknown(scheduleConfiguration, schedule).known as ScheduleConfigurationInput;
+  const { data } = scheduleConfiguration.safeParse({ ...known, task: prepareTask(known.task) });
+  return data === undefined ? known : toInput(data);
+};
+
+const {
+  queue: _,
+  task: taskDefaults,
+  specs: __,
+  ...scheduleDefaults
+} = scheduleConfiguration.parse({
+  queue: 'any',
+  task: { payload: null },
+  specs: [{ cron: '@daily' }],
+  paused: false,
+  note: null,
+});
+
+/** The settings that differ from their defaults. */
+export const scheduleEntry = ({
+  queue,
+  task,
+  ...others
+}: ScheduleConfigurationInput): Record<string, unknown> => {
+  const { payload, ...attributes } = task;
+  return {
+    queue,
+    ...(exactNumbersIn(payload).size > 0 && { [exactSetting]: true }),
+    task: { ...withoutDefaults(attributes, taskDefaults), payload },
+    ...withoutDefaults(others, scheduleDefaults),
+  };
+};
+
+/** Only Spool knows which values of the payload it redacts. */
+const newSettingsOf = (settings: ScheduleConfigurationInput): SettingChange[] =>
+  Object.entries(scheduleEntry({ ...settings, task: { ...settings.task, payload: givenValue } }))
+    .filter(
+      ([name, after]) => after !== undefined && (name !== 'note' || !isNoteIgnored(settings, undefined)),
+    )
+    .map(([name, after]) => ({ name, before: undefined, after }));
+
+/** The changes that give Spool the schedules of the file; without `prune`, other schedules stay. */
+export const changesBetween = (
+  wanted: readonly WantedSchedule[],
+  current: readonly Schedule[],
+  { prune }: { readonly prune: boolean },
+): Change[] => {
+  const present = new Map(current.map((schedule) => [schedule.name, schedule]));
+  const names = new Set(wanted.map(({ name }) => name));
+  const changed = wanted.flatMap(({ name, settings }): Change[] => {
+    const schedule = present.get(name);
+    if (schedule === undefined) return [{ name, change: 'create', settings: newSettingsOf(settings) }];
+    const before = settingsOf(schedule);
+    const different = settingNames
+      .filter((setting) => settings[setting] !== undefined)
+      .filter((setting) => setting !== 'note' || !isNoteIgnored(settings, schedule))
+      .map((setting) => ({ name: setting, before: before[setting], after: settings[setting] }))
+      .filter(differs);
+    return different.length === 0 ? [] : [{ name, change: 'replace', settings: different }];
+  });
+  const unwanted = prune ? current.filter(({ name }) => !names.has(name)) : [];
+  return [...changed, ...unwanted.map(({ name }) => ({ name, change: 'delete' as const, settings: [] }))];
+};

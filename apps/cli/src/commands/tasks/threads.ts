@@ -1,0 +1,209 @@
+import {
+  errorSummary,
+  type FailureForecast,
+  type HeldThread,
+  type Resolution,
+  resolution,
+  type ThreadMember,
+  type ThreadRun,
+  type ThreadSummary,
+} from '@spool/contracts';
+import { Argument, Option, type Command } from 'commander';
+import { listCommand, printList, subcommand, timeArgument, type PagingOptions } from '../../arguments.js';
+import { withContext } from '../../context.js';
+import { formatTime, type Column } from '../../terminal.js';
+import { ifReadable, warnOfSideEffects } from '../operations/side-effects.js';
+import { describeNextStep, taskColumns } from './tasks.js';
+
+interface ScopeOptions {
+  readonly queue?: string;
+}
+
+interface ThreadListOptions extends PagingOptions, ScopeOptions {
+  readonly prefix?: string;
+  readonly sort: 'oldest' | 'size';
+}
+
+const hidden = '(hidden)';
+
+const describeMember = (member: ThreadMember | null): string | null => {
+  if (member === null) return null;
+  if ('hidden' in member) return hidden;
+  const worker = member.lease === undefined ? '' : ` at ${member.lease.workerId}`;
+  return `task ${member.id} of ${member.queue}${worker}`;
+};
+
+const threadColumns: readonly Column<ThreadSummary>[] = [
+  { title: 'THREAD', value: ({ threadId }) => threadId },
+  { title: 'OF QUEUE', value: ({ queue }) => queue },
+  { title: 'SIZE', value: ({ size }) => size, align: 'right' },
+  { title: 'SINCE', value: ({ since }) => formatTime(since) },
+  { title: 'IN PROGRESS', value: ({ inProgress }) => describeMember(inProgress) },
+  { title: 'HEAD', value: ({ head }) => describeMember(head) },
+];
+
+const memberColumns: readonly Column<ThreadMember>[] = taskColumns.map(({ value, ...column }) => ({
+  ...column,
+  value: (member) => ('hidden' in member ? (column.title === 'ID' ? hidden : '') : value(member)),
+}));
+
+/** A task that was not due yet has lost no turn. */
+const describeOvertake = ({ overtook }: ThreadRun): string | undefined =>
+  overtook === undefined || overtook.reason === 'scheduled_at'
+    ? undefined
+    : `${overtook.taskId} (${overtook.reason})`;
+
+const runColumns: readonly Column<ThreadRun>[] = [
+  { title: 'STARTED', value: ({ startedAt }) => formatTime(startedAt) },
+  { title: 'ENDED', value: ({ endedAt }) => formatTime(endedAt) },
+  { title: 'TASK', value: ({ taskId }) => taskId, align: 'right' },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'TRY', value: ({ attempt }) => attempt, align: 'right' },
+  { title: 'WORKER', value: ({ workerId }) => workerId },
+  { title: 'OUTCOME', value: ({ outcome }) => outcome ?? 'running' },
+  { title: 'ERROR', value: ({ error }) => error && errorSummary(error.message) },
+  { title: 'PASSED', value: describeOvertake },
+];
+
+const holdColumns: readonly Column<HeldThread>[] = [
+  { title: 'THREAD', value: ({ threadId }) => threadId },
+  { title: 'OF QUEUE', value: ({ queue }) => queue },
+  { title: 'SIZE', value: ({ size }) => size, align: 'right' },
+  { title: 'HELD', value: ({ heldAt }) => formatTime(heldAt) },
+  { title: 'BY', value: ({ heldBy }) => heldBy },
+  { title: 'UNTIL', value: ({ until }) => formatTime(until) },
+  { title: 'REASON', value: ({ reason }) => reason },
+];
+
+const describeForecast = (forecast: FailureForecast): string =>
+  forecast.outcome === 'dead' ? 'it dies' : `attempt ${forecast.attempt}, due ${formatTime(forecast.at)}`;
+
+const withScopeOption = (command: Command): Command =>
+  command.option('-q, --queue <queue>', 'the queue of the thread, if that queue has threadScope "queue"');
+
+const addListCommands = (threads: Command): void => {
+  listCommand(threads, 'list', 'List threads')
+    .option('-q, --queue <queue>', 'only threads with tasks in this queue')
+    .option('--prefix <text>', 'only threads whose id starts with this text')
+    .addOption(new Option('--sort <order>', 'the order').choices(['oldest', 'size']).default('oldest'))
+    .action(
+      withContext((context, options: ThreadListOptions) => {
+        const { queue, prefix, sort } = options;
+        return printList(context, threadColumns, options, (paging) =>
+          context.client.threads.list({ queue, prefix, sort, ...paging }),
+        );
+      }),
+    );
+  withScopeOption(
+    listCommand(threads, 'members <id>', 'List the tasks of a thread, in the order in which they will run'),
+  ).action(
+    withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
+      printList(context, memberColumns, options, (paging) =>
+        context.client.threads.members(id, { queue: options.queue, ...paging }),
+      ),
+    ),
+  );
+  withScopeOption(
+    listCommand(threads, 'history <id>', 'List the attempts that ran in a thread, newest first'),
+  ).action(
+    withContext((context, id: string, options: PagingOptions & ScopeOptions) =>
+      printList(context, runColumns, options, (paging) =>
+        context.client.threads.history(id, { queue: options.queue, ...paging }),
+      ),
+    ),
+  );
+};
+
+interface HoldOptions extends ScopeOptions {
+  readonly reason: string;
+  readonly until?: string;
+}
+
+const addHoldCommands = (threads: Command): void => {
+  listCommand(threads, 'held', 'List held threads')
+    .option('-q, --queue <queue>', 'only in this queue')
+    .option('--group <group>', 'only threads that are held because a task of this error group died')
+    .action(
+      withContext((context, options: PagingOptions & ScopeOptions & { readonly group?: string }) =>
+        printList(context, holdColumns, options, (paging) =>
+          context.client.threads.holds({ queue: options.queue, group: options.group, ...paging }),
+        ),
+      ),
+    );
+  withScopeOption(
+    subcommand(
+      threads,
+      'hold <id>',
+      'Hold a thread, so that no further task starts; a running task continues',
+    ),
+  )
+    .requiredOption('--reason <text>', 'the reason, which everybody can read')
+    .option('--until <time>', 'the time at which the hold ends automatically, such as +1h', timeArgument)
+    .action(
+      withContext(async ({ client, output }, id: string, options: HoldOptions) => {
+        const held = await client.threads.hold(id, options);
+        await output.result(held, `${id} is held: ${held.hold?.reason ?? ''}`);
+      }),
+    );
+  withScopeOption(subcommand(threads, 'release <id>', 'End the hold of a thread')).action(
+    withContext(async ({ client, output }, id: string, options: ScopeOptions) =>
+      output.result(await client.threads.release(id, options), `${id} is released.`),
+    ),
+  );
+  withScopeOption(
+    subcommand(
+      threads,
+      'resolve <id>',
+      'Release a thread that is held because a task died: retry, skip or drop the dead task',
+    ),
+  )
+    .addArgument(
+      new Argument(
+        '<action>',
+        'retry runs the dead task first, skip leaves it in the DLQ, drop deletes it',
+      ).choices(resolution.options),
+    )
+    .action(
+      withContext(async ({ client, output }, id: string, action: Resolution, options: ScopeOptions) => {
+        const forecast = await ifReadable(
+          client.threads.forecast({ action, threadId: id, queue: options.queue }),
+        );
+        if (forecast !== null) warnOfSideEffects(output, forecast);
+        const resolved = await client.threads.resolve(id, { action, ...options });
+        await output.result(
+          resolved,
+          `${id} goes on${resolved.newId === undefined ? '' : ` with task ${resolved.newId}`}.`,
+        );
+      }),
+    );
+};
+
+/** `spool threads …` */
+export const addThreads = (program: Command): void => {
+  const threads = program
+    .command('threads')
+    .alias('thread')
+    .description('List, show, hold and release threads');
+  addListCommands(threads);
+  addHoldCommands(threads);
+  withScopeOption(
+    subcommand(threads, 'show <id>', 'Show a thread with its running task and its next task'),
+  ).action(
+    withContext(async ({ client, output }, id: string, { queue }: ScopeOptions) => {
+      const thread = await client.threads.get(id, { queue });
+      if (output.isJson) return await output.document(thread);
+      await output.details([
+        ['thread', thread.threadId],
+        ['of queue', thread.queue],
+        ['members', thread.size],
+        ['since', formatTime(thread.since)],
+        ['held', thread.hold?.reason],
+        ['in progress', describeMember(thread.inProgress)],
+        ['if it fails', thread.ifItFails && describeForecast(thread.ifItFails)],
+        ['head', describeMember(thread.head)],
+        ['the head runs', thread.next && describeNextStep(thread.next)],
+        ['dead', thread.deadCount],
+      ]);
+    }),
+  );
+};
