@@ -211,3 +211,6 @@ export const traceRequests = (server: FastifyInstance, tracing: Tracing): void =
   });
   server.addHook('onResponse', async (request, reply) => request.span?.end(reply.statusCode));
 };
+
+/** The injection token of a replica's tracing. */
+export const TRACING = Symbol('Tracing');

@@ -20,12 +20,12 @@ const declared = (pattern: RegExp) =>
 const namesOf = (classes: readonly { name: string }[]) => classes.map(({ name }) => name).toSorted();
 
 describe('The service', () => {
-  it('runs every class that implements Job: list a new one in jobs of app.module.ts', () => {
+  it('runs every class that implements Job: list a new one in the module of its feature', () => {
     const jobs = spool.application.app.get<object[]>(JOBS).map((job) => job.constructor);
     expect(namesOf(jobs)).toEqual(declared(/^export class (\w+)[^{]*\bimplements\b[^{]*\bJob\b/gm));
   });
 
-  it('serves every controller: list a new one in controllers of app.module.ts', () => {
+  it('serves every controller: list a new one in the module of its feature', () => {
     const modules = [...spool.application.app.get(ModulesContainer).values()];
     expect(namesOf(modules.flatMap(({ controllers }) => [...controllers.values()]))).toEqual(
       declared(/^@Controller\([^]*?\bclass (\w+)/gm),

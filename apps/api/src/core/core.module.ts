@@ -1,0 +1,62 @@
+import type { Server } from 'node:http';
+import { Module, type Provider } from '@nestjs/common';
+import { type AbstractHttpAdapter, HttpAdapterHost } from '@nestjs/core';
+import { type Config, CONFIG } from '../config/config.js';
+import { Database } from '../database/database.js';
+import { DatabaseModule } from '../database/database.module.js';
+import { readCursorKey } from '../database/server/schema.js';
+import { AddressGuard } from '../outbound/address-guard.js';
+import { Cursors } from '../shared/cursor.js';
+import { Keyring } from '../shared/keyring.js';
+import { WorkersSeen } from '../store/leases/workers.js';
+import { LongPollQueues } from './claim/long-poll-queues.js';
+import { RefusedLeases } from './claim/refused-leases.js';
+import { WorkerCalls } from './claim/worker-calls.js';
+import { ErrorGroupFolding } from './error-groups.js';
+import { LeaseGrace } from './lease-grace.js';
+import { ScanPacer } from './scan-pacer.js';
+import { CounterShards } from './transaction/counter-shards.js';
+import { Notifier } from './transaction/notifier.js';
+import { QueueStatsRecorder } from './transaction/stats-recorder.js';
+import { TaskTransactions } from './transaction/task-transactions.js';
+
+const providers: Provider[] = [
+  ErrorGroupFolding,
+  LeaseGrace,
+  LongPollQueues,
+  Notifier,
+  QueueStatsRecorder,
+  RefusedLeases,
+  ScanPacer,
+  WorkerCalls,
+  WorkersSeen,
+  {
+    provide: AddressGuard,
+    inject: [CONFIG, HttpAdapterHost],
+    useFactory: (config: Config, { httpAdapter }: HttpAdapterHost<AbstractHttpAdapter<Server>>) =>
+      new AddressGuard(config, () => {
+        const address = httpAdapter.getHttpServer().address();
+        return typeof address === 'object' && address !== null ? address.port : config.port;
+      }),
+  },
+  {
+    provide: Keyring,
+    inject: [CONFIG],
+    useFactory: ({ encryptionKeys }: Config) => new Keyring(encryptionKeys),
+  },
+  {
+    provide: Cursors,
+    inject: [Database],
+    useFactory: async (database: Database) => new Cursors(await database.read(readCursorKey)),
+  },
+  { provide: CounterShards, useFactory: () => new CounterShards(Math.random()) },
+  {
+    provide: TaskTransactions,
+    inject: [Database, Notifier, QueueStatsRecorder, CounterShards],
+    useFactory: (...parts: ConstructorParameters<typeof TaskTransactions>) => new TaskTransactions(...parts),
+  },
+];
+
+/** What every feature builds on. It is not global, so that Nest stops it before TypeORM closes the connections. */
+@Module({ imports: [DatabaseModule], providers, exports: [DatabaseModule, ...providers] })
+export class CoreModule {}

@@ -1,0 +1,47 @@
+import { Module, type Provider } from '@nestjs/common';
+import type { Logger } from 'pino';
+import { type Config, CONFIG } from '../../config/config.js';
+import { CoreModule } from '../../core/core.module.js';
+import { CommitWatch } from '../../database/commit-watch.js';
+import { serverOf, serverTypeOf } from '../../database/data-source.js';
+import { Database, UrgentDatabase } from '../../database/database.js';
+import { LOGGER } from '../../telemetry/logger.js';
+import { FollowPrimary } from './follow-primary.job.js';
+import { PrimaryServer } from './primary-server.js';
+
+const primaryServer: Provider = {
+  provide: PrimaryServer,
+  inject: [Database, UrgentDatabase, CommitWatch, CONFIG, LOGGER],
+  useFactory: async (...parts: [Database, UrgentDatabase, CommitWatch, Config, Logger]) => {
+    const [main, urgent, commits, { raisesIds }, logger] = parts;
+    const { dataSource } = main;
+    const primary = new PrimaryServer({
+      server: serverOf(dataSource),
+      type: serverTypeOf(dataSource),
+      raisesIds,
+      commits,
+      logger,
+    });
+    for (const database of [main, urgent]) database.guardWith(primary);
+    await primary.follow();
+    return primary;
+  },
+};
+
+export const failoverJobs = [FollowPrimary];
+
+/**
+ * Follows the database to its new primary server.
+ *
+ * `features/failover/primary-server.ts` knows the server that its replica writes to, and the pools lend a
+ * connection for a write only if it leads there. The engine's `failover.ts` decides when to change to another
+ * server. The change is one transaction, which raises every counter and stores the server in `primary_server`
+ * (ADR 54). The prover runs real workers through failovers on a pair of MySQL servers
+ * (`libs/test-bed/src/mysql-pair.ts`).
+ */
+@Module({
+  imports: [CoreModule],
+  providers: [primaryServer, ...failoverJobs],
+  exports: failoverJobs,
+})
+export class FailoverModule {}

@@ -1,0 +1,39 @@
+import { Global, Module } from '@nestjs/common';
+import { CoreModule } from '../../core/core.module.js';
+import { ProblemFactsSource } from '../../core/problem-facts-source.js';
+import { HttpModule } from '../../http/http.module.js';
+import { CheckSchema } from './check-schema.job.js';
+import { ForgetDeletedQueues } from './forget-deleted-queues.job.js';
+import { HealthController, Readiness } from './health.controller.js';
+import { InstallationCache } from './installation-cache.js';
+import { MetricsController } from './metrics.controller.js';
+import { ProblemsController } from './problems.controller.js';
+import { ProblemFactsCache, ProblemsService } from './problems.service.js';
+import { RecentAttemptsService } from './recent-attempts.service.js';
+import { RecordStatistics } from './record-statistics.job.js';
+import { StatisticsController } from './statistics.controller.js';
+import { StatisticsService } from './statistics.service.js';
+
+export const monitoringJobs = [CheckSchema, ForgetDeletedQueues, RecordStatistics];
+
+/**
+ * The probes, the metrics, the statistics and the problems of the installation. The module is global, because
+ * the strips of threads use the facts of the problems, and features do not import each other.
+ */
+@Global()
+@Module({
+  imports: [CoreModule, HttpModule],
+  controllers: [HealthController, MetricsController, ProblemsController, StatisticsController],
+  providers: [
+    InstallationCache,
+    ProblemFactsCache,
+    ProblemsService,
+    Readiness,
+    RecentAttemptsService,
+    StatisticsService,
+    { provide: ProblemFactsSource, useExisting: ProblemFactsCache },
+    ...monitoringJobs,
+  ],
+  exports: [ProblemFactsSource, ProblemsService, ...monitoringJobs],
+})
+export class MonitoringModule {}

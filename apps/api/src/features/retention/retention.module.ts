@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { CoreModule } from '../../core/core.module.js';
+import { PruneQuotes } from './prune-quotes.job.js';
+import { PruneFinished, PruneHousekeeping } from './prune.job.js';
+
+export const retentionJobs = [PruneFinished, PruneHousekeeping, PruneQuotes];
+
+/** Deletes finished tasks and other old rows. */
+@Module({
+  imports: [CoreModule],
+  providers: retentionJobs,
+  exports: retentionJobs,
+})
+export class RetentionModule {}

@@ -1,0 +1,23 @@
+import { Module } from '@nestjs/common';
+import { CoreModule } from '../../core/core.module.js';
+import { HttpModule } from '../../http/http.module.js';
+import { RunSchedules } from './run-schedules.job.js';
+import { ScheduleRunsService } from './schedule-runs.service.js';
+import { SchedulesController } from './schedules.controller.js';
+import { SchedulesService } from './schedules.service.js';
+
+export const schedulesJobs = [RunSchedules];
+
+/**
+ * Enqueues recurring tasks, and keeps a record of their runs.
+ *
+ * `libs/contracts/src/cron` computes and checks their times, for the service and for `MemorySpool`. It is a
+ * separate entry of the contracts, so that the client and the console do not load croner.
+ */
+@Module({
+  imports: [CoreModule, HttpModule],
+  controllers: [SchedulesController],
+  providers: [ScheduleRunsService, SchedulesService, ...schedulesJobs],
+  exports: schedulesJobs,
+})
+export class SchedulesModule {}
