@@ -44,7 +44,7 @@ export const namingUnfitServer = async <Result>(
   }
 };
 
-/** A derived table as `store/sql.ts` writes them, with a column of each type. */
+/** A derived table as `store/sql/key-lists.ts` writes them, with a column of each type. */
 const selectGiven = `
   SELECT CONCAT(j.id) AS id, j.hex, j.words, CONCAT(j.due) AS due
   FROM (SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (
