@@ -177,6 +177,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   '/threads/line?threadId=customer-42': [
     'dead-tasks',
     'problems',
+    'queues/orders',
     'thread-strip',
     'threads/customer-42',
     'threads/customer-42/history',

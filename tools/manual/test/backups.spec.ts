@@ -142,7 +142,16 @@ describe('The pages on upgrades and backups', () => {
     const move = shellWith('move.backup').replace('mysql://user:password@host:3306/spool', url);
     expect(await runWithServer(terminal, move, list)).toContain('"ENQUEUED"');
     expect(await waitingPayloads(url)).toEqual(['before the backups']);
-    expect(await raisedTables(url)).toEqual(['joins', 'leases', 'tasks']);
+    expect(await raisedTables(url)).toEqual([
+      'alert_silences',
+      'audit_log',
+      'deploys',
+      'joins',
+      'leases',
+      'operations',
+      'saved_views',
+      'tasks',
+    ]);
   });
 
   it('restores a physical backup, and then a point in time', async () => {

@@ -98,6 +98,7 @@ describe('The pages on connections', () => {
       { host: 'host', port: 3_306, user: 'spool', password: 'secret' },
       { host: '::1' },
       { user: 'spool', password: '' },
+      { user: 'spool', password: '' },
       { port: 2_881, user: 'root' },
     ]);
   });
@@ -250,6 +251,14 @@ describe('The runbooks', () => {
         },
       ],
       [/ tasks /, async () => ({ ID: (await makeWaiting()).id })],
+      [
+        / --group GROUP/,
+        async () => {
+          const filter = { queue: (await makeDeadTask()).NAME };
+          const { id } = await operations.create({ action: 'restart', filter, canaryPerGroup: 1 });
+          return { ID: id, GROUP: (await operations.get(id)).groups?.[0]?.group ?? '' };
+        },
+      ],
       [
         / operations /,
         async () => {

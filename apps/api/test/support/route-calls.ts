@@ -35,11 +35,13 @@ const paged = { limit: '1' };
 const span = { from: '2026-01-01T00:00:00Z', to: '2100-01-01T00:00:00Z' };
 const deadFilter = {
   queue: 'orders',
+  queues: 'orders',
   threadId: 'customer-42',
   type: 'send-webhook',
   errorType: 'Broken',
   tag: 'order:4711',
   group: '0123456789abcdef',
+  groups: '0123456789abcdef,fedcba9876543210',
   q: 'error:broken attempts:>1',
   ...span,
 };
@@ -138,6 +140,8 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
       tag: 'order:4711',
       joinId: '1',
       expired: 'true',
+      endedFrom: span.from,
+      endedTo: span.to,
       ...span,
       ...paged,
     },
@@ -215,7 +219,14 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   getDeadTaskHistogram: { query: deadFilter },
   exportDeadTasks: { query: { ...deadFilter, ids: '999999', format: 'csv' } },
   listDeadTaskGroups: {
-    query: { queue: 'orders', q: 'broken', status: 'resolved', sort: 'last-seen', ...paged },
+    query: {
+      queue: 'orders',
+      queues: 'orders',
+      q: 'broken',
+      status: 'resolved',
+      sort: 'last-seen',
+      ...paged,
+    },
   },
   getDeadTaskGroup: { params: { group: '0123456789abcdef' } },
   updateDeadTaskGroup: {
@@ -566,7 +577,7 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
     await makeDead(given.tasks, queue, repeat(3));
     const { id } = await given.operations.create({ action: 'restart', filter: { queue }, canaryPerGroup: 1 });
     const { groups } = await given.operations.get(id);
-    return { params: { id, group: groups?.[0]?.group ?? '' } };
+    return { params: { id, group: groups?.[0]?.group ?? '' }, body: { restart: 'rest' } };
   },
   cancelOperation: async (given) => ({ params: { id: await given.operation() } }),
   undoOperation: async (given) => ({ params: { id: await given.operation() } }),

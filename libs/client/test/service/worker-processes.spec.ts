@@ -165,8 +165,9 @@ describe('A worker during an outage of Spool', () => {
     await until('the run', () => worker.counts.running === 1);
 
     await replica.kill();
-    finish();
+    // The worker would keep the result of a handler that has finished, so this handler runs past its lease.
     await eventually('the loss', () => record.leaseLost[0] ?? null);
+    finish();
     await worker.stop({ graceMs: 0 });
 
     expect(record.leaseLost).toMatchObject([{ task: { id }, loss: 'lapsed' }]);
