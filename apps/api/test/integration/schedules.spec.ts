@@ -225,7 +225,7 @@ describe('The configuration of a schedule', () => {
     const { body } = await spool.call<{ key: string }>('POST', '/v1/api-keys', key);
     const limited = new ScheduleCalls(spool.callWith(body.key));
     const queue = await tasks.makeQueue();
-    const configuration = { queue, task: { payload: 1 }, specs: [{ everyMs: minuteMs }] };
+    const configuration = { queue, task: { payload: 1 }, specs: eachMinute() };
     const path = `/v1/schedules/${freshName('own')}`;
     expect(await limited.refusal('PUT', path, { ...configuration, overlap: 'queue' })).toBe('forbidden');
     expect((await limited.call('PUT', path, configuration)).status).toBe(201);
