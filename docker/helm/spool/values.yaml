@@ -2,7 +2,7 @@
 # The database is not part of this chart: DATABASE_URL in the secret names it.
 image:
   repository: spool
-  tag: '0.5.0'
+  tag: '0.6.0'
   pullPolicy: IfNotPresent
 
 # Secrets for a private registry, such as [{ name: registry }].
