@@ -14,7 +14,7 @@ import {
 import { replayItems } from '../src/checker/replay.js';
 import type { ServiceResult } from '../src/history.js';
 import { Random } from '../src/random.js';
-import { trafficQueues } from '../src/traffic/traffic.js';
+import { trafficQueues } from '../src/traffic/traffic-plan.js';
 import { makeEntry, type Service, Simulator, wrongServices } from './simulated-service.js';
 
 const timeoutMs = 120_000;

@@ -15,7 +15,7 @@ import {
   type SentTask,
 } from '../src/history.js';
 import { Random } from '../src/random.js';
-import { trafficQueues } from '../src/traffic/traffic.js';
+import { trafficQueues } from '../src/traffic/traffic-plan.js';
 
 /** The start and the end of a call. */
 export type Span = readonly [startedAtMs: number, endedAtMs: number];

@@ -2,7 +2,7 @@ import type { Command, LeaseProof, NewTask, ReportItem } from '@spool/oracle/com
 import { phaseOf, type QueueSettings } from '@spool/oracle/installation.js';
 import { brokenInvariants } from '@spool/oracle/invariants.js';
 import * as fc from 'fast-check';
-import type { Engine } from './memory-store.js';
+import type { Engine } from './memory-transaction.js';
 import { emptyWorld, step, type World } from './search.js';
 
 /** Queues with different orders, backoffs, dead-letter policies and thread scopes. */

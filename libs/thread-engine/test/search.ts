@@ -15,7 +15,8 @@ import {
   type Observation,
 } from '@spool/oracle/invariants.js';
 import { perform } from '@spool/oracle/model.js';
-import { MemoryStore, type Engine } from './memory-store.js';
+import { MemoryStore } from './memory-store.js';
+import type { Engine } from './memory-transaction.js';
 
 /** Ids grow from one digit to two early, so that a comparison of ids as text shows. */
 const firstId = 8;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { Member, MemberReference, ThreadChange, ThreadSnapshot } from '../src/index.js';
-import { realEngine as engine, type Engine } from './memory-store.js';
+import { realEngine as engine, type Engine } from './memory-transaction.js';
 import { findDisagreement, history, hotHistory } from './random-histories.js';
 import {
   emptyWorld,

@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { findServerKinds } from '@spool/test-bed/database-server.js';
 import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from '../traffic/clients.js';
-import { type Control, controls, type Edit, type Layer, type Trouble } from './control-catalogue.js';
+import type { Control, Edit, Layer, Trouble } from './control.js';
+import { featureControls } from './feature-controls.js';
+import { taskControls } from './task-controls.js';
 import { earlyQueue, EarlyTasks } from '../faults/early-tasks.js';
 import { ExpiryTraffic } from '../traffic/expiry-traffic.js';
 import { type Failover, runFailover } from '../failovers/failover-run.js';
@@ -25,9 +27,11 @@ import { Random } from '../random.js';
 import type { ControlRun, Stage, StageContext } from '../stage.js';
 import type { StepTraffic } from '../traffic/step-traffic.js';
 import { SuspectTraffic } from '../traffic/suspect-traffic.js';
-import { checkTraffic, controlTraffic, onlyBursts, Traffic, trafficQueues } from '../traffic/traffic.js';
+import { controlTraffic, onlyBursts, trafficQueues } from '../traffic/traffic-plan.js';
+import { checkTraffic, Traffic } from '../traffic/traffic.js';
 import path from 'node:path';
 
+const controls = [...taskControls, ...featureControls];
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const ownPackages = ['apps/api', 'libs/thread-engine', 'libs/contracts'];
 

@@ -26,7 +26,8 @@ import { purgeWhile } from '../traffic/purges.js';
 import { pushEnvironment, PushTraffic } from '../traffic/push-traffic.js';
 import { Random } from '../random.js';
 import { goesOn, type Outage, type Stage, type StageContext, type StageResult } from '../stage.js';
-import { checkTraffic, denseTraffic, Traffic } from '../traffic/traffic.js';
+import { denseTraffic } from '../traffic/traffic-plan.js';
+import { checkTraffic, Traffic } from '../traffic/traffic.js';
 
 /** The time from the start of a fault to the start of the next. */
 interface FaultTimes {

@@ -7,7 +7,7 @@ import { RecordingClient } from '../traffic/clients.js';
 import type { Item } from '../history.js';
 import type { Installation } from '../installation.js';
 import type { Random } from '../random.js';
-import { randomQueue } from '../traffic/traffic.js';
+import { randomQueue } from '../traffic/traffic-plan.js';
 
 /** The installation that a fault affects. */
 export interface FaultTarget {

@@ -9,7 +9,8 @@ import { LimitedTraffic } from '../traffic/limited-traffic.js';
 import { awaitBookmarks, leaveDeadEntries, underSnapshot } from './open-snapshot.js';
 import { Random } from '../random.js';
 import type { Stage, StageContext, StageResult } from '../stage.js';
-import { checkTraffic, denseTraffic, Traffic } from '../traffic/traffic.js';
+import { denseTraffic } from '../traffic/traffic-plan.js';
+import { checkTraffic, Traffic } from '../traffic/traffic.js';
 
 /** A part lasts longer than a replica may overlook a task, also after a kill. */
 const minPartMs = 10_000;

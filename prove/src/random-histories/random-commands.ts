@@ -1,6 +1,6 @@
+import * as fc from 'fast-check';
 import type { LeaseProof } from '@spool/oracle/commands.js';
 import type { Backoff, DeadLetter, Queue } from '@spool/oracle/installation.js';
-import * as fc from 'fast-check';
 import { longWaitMs, type ModelWorld } from './comparison.js';
 import {
   emptyRequest,
@@ -42,18 +42,18 @@ export interface RandomCommand {
   readonly toAction: (world: ModelWorld) => Action;
 }
 
-const call = (request: Partial<CallRequest>): Action => ({
+export const call = (request: Partial<CallRequest>): Action => ({
   kind: 'call',
   request: { ...emptyRequest, ...request },
 });
 const unknown: LeaseProof = { id: 999_999_999, token: 999_999_999 };
-const choice = fc.nat(999);
+export const choice = fc.nat(999);
 const choices = fc.array(choice, { minLength: 1, maxLength: 4 });
 
 const pick = <Of>(items: readonly Of[], chosen: number, otherwise: Of): Of =>
   items[chosen % Math.max(1, items.length)] ?? otherwise;
 
-const heldIn = ({ certainTasks }: ModelWorld): LeaseProof[] =>
+export const heldIn = ({ certainTasks }: ModelWorld): LeaseProof[] =>
   certainTasks.flatMap(({ id, lease }) => (lease === null ? [] : [{ id, token: lease.token }]));
 
 /** Mostly current leases, else any earlier lease, or an unknown one. */
@@ -77,12 +77,12 @@ const idsIn = ({ certainTasks }: ModelWorld, chosen: readonly number[], state: s
 
 /** Offsets so far apart that the duration of a call makes no difference, and some so short that tasks come due. */
 const offsets = [null, null, null, -3_600_000, -1_000, -1_000, 300, 900, dayMs] as const;
-const offset = fc.constantFrom(...offsets);
-const timeAfter = (offsetMs: number | null): { scheduledAtMs?: number } =>
+export const offset = fc.constantFrom(...offsets);
+export const timeAfter = (offsetMs: number | null): { scheduledAtMs?: number } =>
   offsetMs === null ? {} : { scheduledAtMs: Math.floor(nowMs()) + offsetMs };
 
 let markers = 0;
-const newMarker = (): string => {
+export const newMarker = (): string => {
   markers += 1;
   return markerOf(`r${markers}`);
 };
@@ -117,7 +117,7 @@ const sentTaskOf = (world: ModelWorld, task: TaskChoices): SentTask => ({
   ...(task.limitKey === null ? {} : { limitKey: task.limitKey }),
 });
 
-const enqueue = fc
+export const enqueue = fc
   .record({ queue: choice, tasks: fc.array(newTask, { minLength: 1, maxLength: 4 }) })
   .map(({ queue, tasks }): RandomCommand => ({
     name: `enqueue ${tasks.length}`,
@@ -125,7 +125,7 @@ const enqueue = fc
       call({ queue: world.queue(queue), sent: tasks.map((task) => sentTaskOf(world, task)) }),
   }));
 
-const claimOf = (max: number, dice: number): ClaimRequest => ({
+export const claimOf = (max: number, dice: number): ClaimRequest => ({
   max,
   waitMs: 0,
   workerId: 'commands',
@@ -163,7 +163,7 @@ const wait = choice.map((queue): RandomCommand => ({
   },
 }));
 
-interface FailureOptions {
+export interface FailureOptions {
   readonly retryable: boolean;
   readonly retryAfterMs: number | null;
   readonly errorType: string | null;
@@ -174,7 +174,10 @@ const failureOptions = fc.record({
   retryAfterMs: fc.constantFrom(null, null, 0, 600, dayMs),
   errorType: fc.constantFrom(null, ...errorTypes),
 });
-const failureOf = (proof: LeaseProof, { retryable, retryAfterMs, errorType }: FailureOptions): Item => ({
+export const failureOf = (
+  proof: LeaseProof,
+  { retryable, retryAfterMs, errorType }: FailureOptions,
+): Item => ({
   verb: 'fail',
   ...proof,
   retryable,
@@ -220,7 +223,7 @@ const exchange = fc
   });
 
 /** A report about what the latest reserving dequeue handed out (A3). It may repeat members, or skip one. */
-const report = fc
+export const report = fc
   .record({
     count: fc.nat(3),
     end: fc.constantFrom('running', 'running', 'running', 'hand back', 'complete', 'fail', 'release'),
@@ -256,7 +259,7 @@ const followUp = fc.record({
 });
 
 /** The same command, whose completions carry follow-ups (F1 to F3). It names each task once. */
-const withFollowUps = (commands: fc.Arbitrary<RandomCommand>): fc.Arbitrary<RandomCommand> =>
+export const withFollowUps = (commands: fc.Arbitrary<RandomCommand>): fc.Arbitrary<RandomCommand> =>
   fc
     .record({
       command: commands,
@@ -299,7 +302,7 @@ const release = fc
     return { name: 'release', toAction: (world) => call({ items: itemsIn(world) }) };
   });
 
-const keepalive = fc
+export const keepalive = fc
   .record({
     chosen: choices,
     extendMs: fc.constantFrom(null, 1_000, 120_000),
@@ -315,20 +318,22 @@ const keepalive = fc
     return { name: 'keepalive', toAction: (world) => call({ items: itemsIn(world) }) };
   });
 
-const deletion = choices.map((chosen): RandomCommand => ({
+export const deletion = choices.map((chosen): RandomCommand => ({
   name: 'delete',
   toAction: (world) =>
     call({ items: idsIn(world, chosen, null).map((id): Item => ({ verb: 'delete', id })) }),
 }));
 
-const reschedule = fc.record({ one: choice, offset }).map(({ one, offset: offsetMs }): RandomCommand => ({
-  name: `reschedule by ${offsetMs ?? 0}`,
-  toAction: (world) => {
-    const [id = unknown.id] = idsIn(world, [one], 'ENQUEUED');
-    const scheduledAtMs = Math.floor(nowMs()) + (offsetMs ?? -1_000);
-    return call({ items: [{ verb: 'reschedule', id, scheduledAtMs }] });
-  },
-}));
+export const reschedule = fc
+  .record({ one: choice, offset })
+  .map(({ one, offset: offsetMs }): RandomCommand => ({
+    name: `reschedule by ${offsetMs ?? 0}`,
+    toAction: (world) => {
+      const [id = unknown.id] = idsIn(world, [one], 'ENQUEUED');
+      const scheduledAtMs = Math.floor(nowMs()) + (offsetMs ?? -1_000);
+      return call({ items: [{ verb: 'reschedule', id, scheduledAtMs }] });
+    },
+  }));
 
 const restart = fc
   .record({ chosen: choices, offset, hasPayload: fc.boolean() })
@@ -377,7 +382,7 @@ const operate = fc
     };
   });
 
-const retryQueue = (queue: number): RandomCommand => ({
+export const retryQueue = (queue: number): RandomCommand => ({
   name: 'retry a queue now',
   toAction: (world) => ({ kind: 'retry-now', filter: { queue: world.queue(queue) } }),
 });
@@ -392,14 +397,14 @@ const undo = choice.map((one): RandomCommand => ({
   toAction: () => ({ kind: 'undo', choice: one }),
 }));
 
-const pauseOrResume = fc
+export const pauseOrResume = fc
   .record({ queue: choice, queueCommand: fc.constantFrom('pause', 'resume', 'resume') })
   .map(({ queue, queueCommand }): RandomCommand => ({
     name: queueCommand,
     toAction: (world) => call({ queue: world.queue(queue), queueCommand }),
   }));
 
-const holdOrRelease = fc
+export const holdOrRelease = fc
   .record({ queue: choice, thread: fc.nat(2), isHeld: fc.boolean() })
   .map(({ queue, thread, isHeld }): RandomCommand => ({
     name: isHeld ? 'hold a thread' : 'release a thread',
@@ -430,7 +435,7 @@ const configure = fc.record({ queue: choice, change }).map(({ queue, change: wan
   toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change: wanted }),
 }));
 
-const usualCommands = [
+export const usualCommands = [
   { weight: 6, arbitrary: enqueue },
   { weight: 6, arbitrary: dequeue },
   { weight: 1, arbitrary: wait },
@@ -454,7 +459,7 @@ const usualCommands = [
 ];
 
 /** No time to live is so near the length of a reservation that the duration of a call makes a difference (E1). */
-const enqueueExpiring = fc
+export const enqueueExpiring = fc
   .record({
     queue: choice,
     tasks: fc.array(fc.record({ task: newTask, ttlMs: fc.constantFrom(null, 700, 700, dayMs) }), {
@@ -475,7 +480,7 @@ const enqueueExpiring = fc
   }));
 
 /** A join is in the first queue, which keeps it after its end. */
-const openJoin = fc
+export const openJoin = fc
   .record({
     threads: fc.array(choice, { minLength: 1, maxLength: 2 }),
     finalThread: choice,
@@ -495,7 +500,7 @@ const openJoin = fc
     },
   }));
 
-const deleteJoin = choice.map((one): RandomCommand => ({
+export const deleteJoin = choice.map((one): RandomCommand => ({
   name: 'delete a join',
   toAction: () => ({ kind: 'delete-join', choice: one }),
 }));
@@ -503,205 +508,7 @@ const deleteJoin = choice.map((one): RandomCommand => ({
 /** Steps over the windows of deduplication, the leases, the backoffs and the retentions; and back. */
 const clockSteps = [-hourMs, -hourMs, minuteMs, 11 * minuteMs, 2 * hourMs, 25 * hourMs, 49 * hourMs];
 
-const clockStep = fc.constantFrom(...clockSteps).map((byMs): RandomCommand => ({
+export const clockStep = fc.constantFrom(...clockSteps).map((byMs): RandomCommand => ({
   name: `step the clock by ${byMs} ms`,
   toAction: () => ({ kind: 'step-clock', byMs }),
 }));
-
-const failAll = (options: FailureOptions): RandomCommand => ({
-  name: `fail all ${options.retryable ? '' : 'for good'}`,
-  toAction: (world) => call({ items: heldIn(world).map((proof) => failureOf(proof, options)) }),
-});
-
-const enqueueOne = (queue: number): RandomCommand => ({
-  name: 'enqueue 1',
-  toAction: (world) =>
-    call({ queue: world.queue(queue), sent: [{ marker: newMarker(), threadId: null, maxAttempts: 3 }] }),
-});
-
-const dequeueFour = (queue: number): RandomCommand => ({
-  name: 'dequeue 4',
-  toAction: (world) => call({ queue: world.queue(queue), claim: claimOf(4, 7) }),
-});
-
-const restartAll = (queue: number): RandomCommand => ({
-  name: 'restart by queue',
-  toAction: (world) => ({ kind: 'operate', action: 'restart', filter: { queue: world.queue(queue) } }),
-});
-
-/** Tasks of a queue die, are restarted by an operation, and fail before it is undone: too rare among single commands. */
-const outage = choice.map((queue): RandomCommand[] => {
-  const failure = { retryAfterMs: dayMs, errorType: 'Timeout' };
-  return [
-    enqueueOne(queue),
-    dequeueFour(queue),
-    failAll({ ...failure, retryable: false }),
-    restartAll(queue),
-    dequeueFour(queue),
-    failAll({ ...failure, retryable: true }),
-    {
-      name: 'undo the last',
-      toAction: ({ operations }) => ({
-        kind: 'undo',
-        choice: Math.max(0, operations.filter(({ action }) => action === 'restart').length - 1),
-      }),
-    },
-  ];
-});
-
-/** A worker asks again and again for more time than its queue allows: too rare among single commands. */
-const longRun = choice.map((queue): RandomCommand[] => {
-  const extendAll: RandomCommand = {
-    name: 'extend all',
-    toAction: (world) =>
-      call({ items: heldIn(world).map((proof) => ({ verb: 'keepalive', ...proof, extendMs: 120_000 })) }),
-  };
-  return [enqueueOne(queue), dequeueFour(queue), extendAll, extendAll, extendAll];
-});
-
-/** The head of a strict thread fails, dies, and is retried in front: too rare among single commands. */
-const ledger = fc.record({ queue: choice, thread: fc.nat(2) }).map(({ queue, thread }): RandomCommand[] => {
-  const strict = { retryOrder: 'block', onDeath: 'hold', deadLetter: { mode: 'retain' } } as const;
-  const failure = { retryAfterMs: 0, errorType: 'Timeout' };
-  const sentIn = (world: ModelWorld): SentTask => ({
-    marker: newMarker(),
-    threadId: world.thread(thread),
-    maxAttempts: 3,
-  });
-  return [
-    {
-      name: 'configure a ledger',
-      toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change: strict }),
-    },
-    {
-      name: 'enqueue 2',
-      toAction: (world) => call({ queue: world.queue(queue), sent: [sentIn(world), sentIn(world)] }),
-    },
-    dequeueFour(queue),
-    failAll({ ...failure, retryable: true }),
-    dequeueFour(queue),
-    failAll({ ...failure, retryable: false }),
-    restartAll(queue),
-  ];
-});
-
-/** Two members of a thread die in the reverse order of their first runs, and come back: too rare among single commands. */
-const overtakenRetry = fc
-  .record({ queue: choice, thread: fc.nat(2), isByIds: fc.boolean() })
-  .map(({ queue, thread, isByIds }): RandomCommand[] => {
-    const competing = { retryOrder: 'compete', onDeath: 'advance', deadLetter: { mode: 'retain' } } as const;
-    const sentIn = (world: ModelWorld): SentTask[] =>
-      [2, 1].map((maxAttempts) => ({ marker: newMarker(), threadId: world.thread(thread), maxAttempts }));
-    const failNext = [
-      dequeueFour(queue),
-      failAll({ retryable: true, retryAfterMs: 0, errorType: 'Timeout' }),
-    ];
-    const restartByIds: RandomCommand = {
-      name: 'restart all by their ids',
-      toAction: (world) =>
-        call({
-          items: world.model.tasks
-            .filter(({ id, state }) => state === 'DEAD' && !world.expired.has(id))
-            .map(({ id }) => ({ verb: 'restart', id })),
-        }),
-    };
-    return [
-      {
-        name: 'let retries compete',
-        toAction: (world) => ({ kind: 'configure', queue: world.queue(queue), change: competing }),
-      },
-      { name: 'enqueue 2', toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }) },
-      ...failNext,
-      ...failNext,
-      ...failNext,
-      isByIds ? restartByIds : restartAll(queue),
-    ];
-  });
-
-/** Several members wait in backoff, perhaps behind one at the start of 1970, and are retried: too rare among single commands. */
-const backlogOfRetries = fc
-  .record({
-    queue: choice,
-    thread: fc.nat(2),
-    offsets: fc.tuple(offset, offset),
-    earlyMs: fc.constantFrom(null, 0, 1, 2),
-  })
-  .map(({ queue, thread, offsets: offsetsMs, earlyMs }): RandomCommand[] => {
-    const enqueueAt = (time: () => { scheduledAtMs?: number }): RandomCommand => ({
-      name: 'enqueue 1',
-      toAction: (world) =>
-        call({
-          queue: world.queue(queue),
-          sent: [{ marker: newMarker(), threadId: world.thread(thread), maxAttempts: 3, ...time() }],
-        }),
-    });
-    return [
-      ...offsetsMs.map((offsetMs) => enqueueAt(() => timeAfter(offsetMs))),
-      ...[dayMs, hourMs].flatMap((retryAfterMs) => [
-        dequeueFour(queue),
-        failAll({ retryable: true, retryAfterMs, errorType: 'Timeout' }),
-      ]),
-      ...(earlyMs === null ? [] : [enqueueAt(() => ({ scheduledAtMs: earlyMs }))]),
-      retryQueue(queue),
-      dequeueFour(queue),
-    ];
-  });
-
-/** Commands and reports meet a reservation within its second: too rare among single commands. */
-const hotThread = fc
-  .record({
-    queue: fc.nat(1),
-    thread: fc.nat(2),
-    dice: fc.nat(2),
-    commands: fc.array(
-      fc.oneof(
-        { weight: 6, arbitrary: report },
-        { weight: 4, arbitrary: withFollowUps(report) },
-        deletion,
-        reschedule,
-        enqueue,
-        keepalive,
-        holdOrRelease,
-        pauseOrResume,
-      ),
-      { minLength: 2, maxLength: 5 },
-    ),
-  })
-  .map(({ queue, thread, dice, commands }): RandomCommand[] => {
-    const sentIn = (world: ModelWorld): SentTask[] =>
-      Array.from({ length: 5 }, () => ({ marker: newMarker(), threadId: world.thread(thread) }));
-    return [
-      { name: 'enqueue 5', toAction: (world) => call({ queue: world.queue(queue), sent: sentIn(world) }) },
-      {
-        name: 'reserve',
-        toAction: (world) =>
-          call({ queue: world.queue(queue), claim: { ...claimOf(4, dice), lookahead: 9 } }),
-      },
-      ...commands,
-    ];
-  });
-
-const historyOf = (...commands: fc.WeightedArbitrary<RandomCommand>[]): fc.Arbitrary<RandomCommand[]> => {
-  const one = fc.oneof(...commands).map((command) => [command]);
-  const parts = fc.oneof(
-    { weight: 40, arbitrary: one },
-    { weight: 1, arbitrary: outage },
-    { weight: 1, arbitrary: longRun },
-    { weight: 2, arbitrary: ledger },
-    { weight: 2, arbitrary: overtakenRetry },
-    { weight: 2, arbitrary: hotThread },
-    { weight: 1, arbitrary: backlogOfRetries },
-  );
-  return fc.array(parts, { minLength: 1, maxLength: 40, size: 'max' }).map((history) => history.flat());
-};
-
-/** Random sequences of commands. */
-export const randomHistory = historyOf(
-  ...usualCommands,
-  { weight: 4, arbitrary: openJoin },
-  { weight: 1, arbitrary: deleteJoin },
-  { weight: 3, arbitrary: enqueueExpiring },
-);
-
-/** The same without joins and expiry, in between which the database's clock is stepped. */
-export const steppedHistory = historyOf(...usualCommands, { weight: 5, arbitrary: clockStep });

@@ -11,7 +11,6 @@ import {
   scheduleConfiguration,
 } from '@spool/contracts';
 import { pino } from 'pino';
-import { z } from 'zod';
 import { setUpStore } from '@spool/test-bed/support/bare-store.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { until } from '@spool/test-bed/support/eventually.js';
@@ -23,13 +22,10 @@ import { WorkerCalls } from '../../src/core/claim/worker-calls.js';
 import { RefusedLeases } from '../../src/core/claim/refused-leases.js';
 import { LongPollQueues } from '../../src/core/claim/long-poll-queues.js';
 import { ErrorGroupFolding } from '../../src/core/error-groups.js';
-import { loadLockedTasks, lockOrder } from '../../src/core/transaction/locked-tasks.js';
+import { loadLockedTasks } from '../../src/core/transaction/locked-tasks.js';
 import { Notifier } from '../../src/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '../../src/core/transaction/stats-recorder.js';
 import { TaskTransactions } from '../../src/core/transaction/task-transactions.js';
-import { Database } from '../../src/database/database.js';
-import { PipelinedSession, type Sql } from '../../src/database/pipelined-session.js';
-import { HexBytes } from '../../src/database/statement-text.js';
 import { DeadTasksService } from '../../src/features/dead-tasks/dead-tasks.service.js';
 import { ErrorGroupsService } from '../../src/features/dead-tasks/error-groups.service.js';
 import { DequeueService } from '../../src/features/leases/dequeue.service.js';
@@ -60,159 +56,13 @@ import { transactionKinds, type TransactionPurpose } from '../../src/telemetry/t
 import { testAuditContext } from '../support/test-caller.js';
 import { CloseJoins } from '../../src/features/joins/close-joins.job.js';
 import { ExpireTasks } from '../../src/features/tasks/expire-tasks.job.js';
-
-type LockedTable = (typeof lockOrder)[number];
-
-const isOrdered = (table: string): table is LockedTable => lockOrder.some((name) => name === table);
-
-/** A plain INSERT into these tables adds rows that no other transaction can lock: see {@link lockOrder}. */
-const tablesOfNewRows = [
-  'joins',
-  'operations',
-  'schedules',
-  'queues',
-  'dead_tasks',
-  'tasks',
-  'finished_tasks',
-  'operation_tasks',
-];
-
-/** The tables that the order leaves out, each with the reason why its locks close no cycle. */
-const unorderedTables: Readonly<Record<string, string>> = {
-  audit_log: 'each row is new',
-  awaited_endings: 'the lock of the task guards the row',
-  deleted_tasks: 'the lock of the task guards the row',
-  expiry_checks: 'the lock of the task guards the row',
-  failed_attempts: 'the lock of the task guards the row',
-  join_tasks: 'each row is new, or its join has ended',
-  task_logs: 'the lock of the task guards the row',
-  thread_holds: 'the lock of the thread guards the row, or that of a queue without live tasks',
-  operation_queues: 'the lock of the operation guards the row',
-  schedule_runs: 'the lock of the schedule guards the row',
-  error_group_changes: 'the lock of the dead task guards the row, and a fold skips locked rows',
-  error_group_hours: 'the lock of the fold guards the row',
-  error_group_threads: 'the lock of the fold guards the row',
-  id_spans: 'its transaction locks no other table',
-  shard_blocks: 'its transaction locks no other table',
-  transaction_marks: 'each row is new, with a random key',
-};
-
-interface RecordedStatement {
-  readonly text: string;
-  /** The ids, keys and names in its parameters. */
-  readonly keys: readonly string[];
-  /** The current members of the threads that it returned. */
-  readonly currentIds: string[];
-}
-
-const keysOf = (parameter: unknown): string[] => {
-  if (Array.isArray(parameter)) return parameter.flatMap(keysOf);
-  if (parameter instanceof HexBytes) return [parameter.digits];
-  if (Buffer.isBuffer(parameter)) return [parameter.toString('hex')];
-  return String(parameter).match(/\b\w+\b(?!":)/g) ?? [];
-};
-
-const statementOf = (text: string, parameters: readonly unknown[] = []): RecordedStatement => ({
-  text: text.replaceAll('`', '').replaceAll(/\s+/g, ' ').trim(),
-  keys: keysOf(parameters),
-  currentIds: [],
-});
-
-const lockingRead = /FOR UPDATE|FOR SHARE|LOCK IN SHARE MODE/;
-const lockingInsert = /ON DUPLICATE KEY UPDATE (\w+) = \1$/;
-
-/** The tables whose rows a statement locks. */
-const tablesLockedBy = ({ text }: RecordedStatement): string[] => {
-  const [, insertedInto] = /^INSERT INTO (\w+)/.exec(text) ?? [];
-  const locksInserted =
-    insertedInto !== undefined &&
-    (!tablesOfNewRows.includes(insertedInto) || text.includes('ON DUPLICATE KEY UPDATE'));
-  const read =
-    /^(UPDATE|DELETE)/.test(text) || lockingRead.test(text)
-      ? [...text.matchAll(/(?:FROM|JOIN|^UPDATE(?: \/\*.*?\*\/)?) ([a-z_]+)/g)].map(([, table = '']) => table)
-      : [];
-  return [...(locksInserted ? [insertedInto] : []), ...read];
-};
-
-/**
- * The locks of a transaction that break the order. A statement may return to a table that the transaction has locked
- * before: to write, or to lock again by keys that it holds. The lock of a thread counts for its current member.
- */
-const violationsOf = (statements: readonly RecordedStatement[]): string[] => {
-  const violations: string[] = [];
-  const heldTables = new Set<LockedTable>();
-  const heldKeys = new Set<string>();
-  for (const statement of statements) {
-    const { text, keys, currentIds } = statement;
-    const isLock = lockingRead.test(text) || lockingInsert.test(text);
-    const isElection = text.includes('tasks_line') && heldTables.has('threads');
-    const locksNewRows = isLock && !isElection && !keys.every((key) => heldKeys.has(key));
-    const isWaitFree = text.endsWith('SKIP LOCKED');
-    for (const table of tablesLockedBy(statement)) {
-      if (!isOrdered(table)) {
-        if (!(table in unorderedTables)) violations.push(`${table} has no place in the order: ${text}`);
-        continue;
-      }
-      const later = lockOrder.slice(lockOrder.indexOf(table) + 1).find((other) => heldTables.has(other));
-      if (later !== undefined && !isWaitFree && (locksNewRows || !heldTables.has(table)))
-        violations.push(`${table} after ${later}: ${text}`);
-      heldTables.add(table);
-    }
-    // Nobody else sees a new operation, so its creation may write it again.
-    if (text.startsWith('INSERT INTO operations ')) heldTables.add('operations');
-    // A claim inserts the leases of the tasks that it has locked.
-    if (isWaitFree && heldTables.has('tasks')) heldTables.add('leases');
-    if (isLock) for (const key of [...keys, ...currentIds]) heldKeys.add(key);
-  }
-  return violations;
-};
-
-interface RecordedTransaction {
-  readonly kind: TransactionPurpose['kind'];
-  readonly statements: RecordedStatement[];
-}
-
-/** A database that records the statements of each transaction, in the order in which they run. */
-class RecordingDatabase extends Database {
-  readonly recorded: RecordedTransaction[] = [];
-
-  override write<Result>(
-    work: (sql: Sql) => Promise<Result>,
-    purpose: TransactionPurpose = { kind: 'other' },
-  ): Promise<Result> {
-    return super.write((sql) => {
-      const statements: RecordedStatement[] = [];
-      this.recorded.push({ kind: purpose.kind, statements });
-      recordStatements(sql, statements);
-      return work(sql);
-    }, purpose);
-  }
-}
-
-const threadRows = z.array(z.object({ front_task_id: z.string() })).catch([]);
-
-/** Records what a session sends: statements that return rows, deferred ones, and those of its repositories. */
-const recordStatements = (session: Sql, statements: RecordedStatement[]): void => {
-  if (!(session instanceof PipelinedSession)) throw new Error('The session is of another class.');
-  const send = session.send.bind(session);
-  const defer = session.defer.bind(session);
-  session.send = async (statement, parameters) => {
-    const recorded = statementOf(statement, parameters);
-    statements.push(recorded);
-    const response = await send(statement, parameters);
-    recorded.currentIds.push(...threadRows.parse(response).map((row) => row.front_task_id));
-    return response;
-  };
-  const changeAtEnd = session.changeAtEnd.bind(session);
-  session.changeAtEnd = (statement, parameters) => {
-    statements.push(statementOf(statement, parameters));
-    return changeAtEnd(statement, parameters);
-  };
-  session.defer = (statement, parameters) => {
-    statements.push(statementOf(statement, parameters));
-    defer(statement, parameters);
-  };
-};
+import {
+  type LockedTable,
+  RecordingDatabase,
+  statementOf,
+  tablesLockedBy,
+  violationsOf,
+} from '../support/recorded-locks.js';
 
 const store = setUpStore();
 
