@@ -130,6 +130,16 @@ const printResult = ({ stage, server, seconds, result }: StageRun): void => {
   if (verdict === 'undecided') print(`  it shows nothing: ${reasonUndecided(stage, result)}`);
 };
 
+const shownFindings = 3;
+
+/** `.ci/run` quotes the lines from `FAIL` on, and the end of its output may be all that is kept of a run. */
+const printFailure = ({ stage, server, seed, result }: StageRun): void => {
+  print(`FAIL prove ${stage.name} on ${server}`);
+  print(`To repeat it: npm run prove -- --only ${stage.name} --seed ${seed}`);
+  if (result.findings.length === 0) print(`  ${reasonUndecided(stage, result)}`);
+  for (const { rule, text } of result.findings.slice(0, shownFindings)) print(`  ${rule}: ${text}`);
+};
+
 /** Runs the prover. Returns 0 if every stage held or could not run here, 1 otherwise. */
 const main = async (): Promise<number> => {
   const options = readOptions(process.argv.slice(2));
@@ -142,8 +152,7 @@ const main = async (): Promise<number> => {
   const verdicts = runs.map(({ stage, result }) => verdictOf(stage, result));
   const isGreen = (verdict: Verdict | undefined): boolean => verdict === 'held' || verdict === 'skipped';
   const failed = runs.filter((_, index) => !isGreen(verdicts[index]));
-  for (const { stage, seed: stageSeed } of failed)
-    print(`To repeat it: npm run prove -- --only ${stage.name} --seed ${stageSeed}`);
+  for (const one of failed) printFailure(one);
   const isPublished = options.only.length === 0 && durationMs >= minPublishedMinutes * minuteMs;
   if (isPublished) await writeDocument(runs, (performance.now() - startedAtMs) / minuteMs);
   const count = (verdict: Verdict): number => verdicts.filter((one) => one === verdict).length;
