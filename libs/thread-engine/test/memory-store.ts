@@ -1,6 +1,7 @@
 import type { Accepted, Command, ItemResult, NewTask } from '@spool/oracle/commands.js';
 import { newInstallation, type QueueSettings } from '@spool/oracle/installation.js';
 import type { Observation } from '@spool/oracle/invariants.js';
+import * as threadEngine from '../src/index.js';
 import {
   type EndedRow,
   type Engine,
