@@ -1,3 +1,9 @@
+/**
+ * This folder compares each open form with its saved values, and asks before a navigation or a dialog
+ * discards the form. The layout component renders every dialog that has a form, so a live update of the page
+ * cannot remove the dialog. When a session ends during an edit, `layout/session-lock.tsx` keeps the console
+ * mounted and hidden.
+ */
 import { Button, getDefaultZIndex, Group, Modal } from '@mantine/core';
 import { useRouter } from '@tanstack/react-router';
 import { useEffect } from 'react';

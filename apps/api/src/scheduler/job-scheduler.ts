@@ -1,3 +1,20 @@
+/**
+ * Every job (`*.job.ts`) runs on every replica. Jobs can safely run at the same time, because they change
+ * tasks through the same code and locks as API calls. The jobs expire leases and holds, run schedules and
+ * bulk operations, sort dead tasks into error groups, delete old rows, and repair inconsistencies. Each step
+ * of an operation or a schedule saves its progress in the same transaction as its work, so no step is
+ * repeated after a crash.
+ *
+ * Queues take turns within a job (`scheduler/turns.ts`), so the backlog of one queue does not delay another.
+ * Some jobs find their work in an index that is ordered by time. These jobs read all due items, and give each
+ * queue an equal share of each transaction. The retention job instead gives each queue one transaction per
+ * round. Both kinds of job look for new work while they run.
+ *
+ * The replicas divide a job's backlog among themselves. Jobs that delete old rows read the keys first, and
+ * then lock the rows by key with `SKIP LOCKED`, because OceanBase applies a `LIMIT` before it skips. Other
+ * jobs must first lock threads or queues. Before each batch, those jobs check which items are still due and
+ * not locked (`store/sql/untaken-work.ts`).
+ */
 import {
   type BeforeApplicationShutdown,
   Inject,
