@@ -121,7 +121,7 @@ export default {
       '<rootDir>/apps/api/test/oceanbase/*.spec.ts',
       // Plain Jest starts seekdb only for the files that need it.
       ...(eachServer.includes('oceanbase')
-        ? [`<rootDir>/apps/api/test/integration/!(${ofInnodb.join('|')}).spec.ts`]
+        ? [`<rootDir>/apps/api/test/integration/*/!(${ofInnodb.join('|')}).spec.ts`]
         : []),
     ]),
     ...onServers('plans', { kinds: eachServer, setup: 'plans' }, [

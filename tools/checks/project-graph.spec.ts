@@ -141,8 +141,8 @@ describe('A test', () => {
   });
 
   it.each([
-    ['apps/api/test/integration/queues.spec.ts', []],
-    ['apps/api/test/integration/crashes.spec.ts', ['@spool/api']],
+    ['apps/api/test/integration/queues/queues.spec.ts', []],
+    ['apps/api/test/integration/database/crashes.spec.ts', ['@spool/api']],
     ['apps/admin/test/tasks.spec.ts', ['@spool/admin']],
   ])('%s builds only %j', (file, projects) => {
     expect(buildsOf([inRoot(file)])).toEqual(projects);

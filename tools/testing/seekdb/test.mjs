@@ -9,7 +9,7 @@ export const oceanBaseParts = ['oceanbase', 'oceanbase-short'];
 const short = {
   files: [
     'test/oceanbase/',
-    'integration/(schema-file|single-flight|threads|leases|lookahead|restart|deduplication)\\.',
+    'integration/[a-z-]+/(schema-file|single-flight|threads|leases|lookahead|restart|deduplication)\\.',
   ],
   minutes: 1,
   stages: ['short-faults'],
