@@ -278,7 +278,7 @@ const withGoNames = (schemas: Record<string, JsonSchema>): Record<string, JsonSc
 };
 
 /** The OpenAPI 3.1 document of the catalogue of routes, from the schemas that validate requests. */
-const openApiDocument = (): Section => {
+export const openApiDocument = (): Section => {
   const schemas = new SchemaComponents();
   const responses = problemResponses(schemas);
   const paths = pathsOf(schemas);
