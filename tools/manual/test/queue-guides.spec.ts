@@ -126,7 +126,7 @@ describe('The guides on queues', () => {
 
   it('push.md shows the request that the endpoint gets, signed with the secret of its first command', async () => {
     const { path, headers, body } = await eventually('a delivery', () => endpoint().deliveries[0] ?? null);
-    const [head = '', shownBody = ''] = codeOf(pushPage, 'http').split('\n\n');
+    const [head = '', shownBody = ''] = codeOf('docs/specification/push.md', 'http').split('\n\n');
     const [requestLine, ...shownHeaders] = head.split('\n');
     const formOf = (header: string) =>
       header.replace(/v1,[\w+/]{43}=$/, '(a signature)').replaceAll(/\d+/g, '(a number)');

@@ -47,7 +47,10 @@ describe('On OceanBase', () => {
   });
 
   it('the manual names the tables that have partitions', async () => {
-    const page = readFileSync(new URL('../../../../docs/running/oceanbase.md', import.meta.url), 'utf8');
+    const page = readFileSync(
+      new URL('../../../../docs/specification/databases.md', import.meta.url),
+      'utf8',
+    );
     const named = /These tables have 16 partitions.*/.exec(page)?.[0].match(/(?<=`)\w+(?=`)/g);
     const rows = await readRows<{ name: string }>(
       spool,
