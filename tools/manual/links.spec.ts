@@ -5,13 +5,28 @@ import { describe, expect, it } from '@jest/globals';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (page: string): string => readFileSync(path.join(root, page), 'utf8');
-const generated = /^(node_modules|dist|coverage|\.(?!github$).*)$/;
+const generated = /^(node_modules|dist|coverage|__pycache__|\.(?!github$).*)$/;
 
-const pagesIn = (folder: string): string[] =>
+/** What users get: its messages, alerts and doc comments name pages of the manual. */
+const sourceFolders = [
+  'apps/admin/src',
+  'apps/api/src',
+  'apps/cli/src',
+  'docker',
+  'libs/client/src',
+  'libs/contracts/src',
+  'libs/nestjs/src',
+  'sdks/java/spool-client/src/main',
+  'sdks/java/spool-spring-boot-starter/src/main',
+  'sdks/python/src',
+  'tools/launcher',
+];
+
+const filesIn = (folder: string): string[] =>
   readdirSync(path.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const file = path.join(folder, entry.name);
-    if (entry.isDirectory()) return generated.test(entry.name) ? [] : pagesIn(file);
-    return file.endsWith('.md') ? [file] : [];
+    if (entry.isDirectory()) return generated.test(entry.name) ? [] : filesIn(file);
+    return [file];
   });
 
 const withoutCodeBlocks = (text: string): string => text.replaceAll(/^ *```.*?^ *```$/gms, '');
@@ -62,7 +77,7 @@ describe('The check of links', () => {
 });
 
 describe('The manual', () => {
-  const pages = pagesIn('.');
+  const pages = filesIn('.').filter((file) => file.endsWith('.md'));
 
   it('has only links that resolve', () => {
     const broken = pages.flatMap((page) =>
@@ -73,12 +88,17 @@ describe('The manual', () => {
     expect(broken).toEqual([]);
   });
 
-  it("has every page and heading that the client's comments refer to", () => {
-    const source = 'libs/client/src';
-    const links = readdirSync(path.join(root, source), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
-      .flatMap((file) => read(path.join(source, file)).match(/(?<=@see `)docs[^`]+/g) ?? []);
+  it('has every page and heading that a source file refers to', () => {
+    const links = sourceFolders
+      .flatMap(filesIn)
+      .filter((file) => !/\.(md|spec\.tsx?)$/.test(file))
+      .flatMap((file) => read(file).match(/\bdocs\/[a-z/-]+\.md(#[a-z0-9-]+)?/g) ?? []);
     expect(links).not.toEqual([]);
+    expect(links.filter((link) => !resolves('README.md', link))).toEqual([]);
+  });
+
+  it('has every page and heading that a release has referred to', () => {
+    const links = read('tools/manual/released-links.txt').trim().split('\n');
     expect(links.filter((link) => !resolves('README.md', link))).toEqual([]);
   });
 });
