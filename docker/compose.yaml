@@ -1,8 +1,8 @@
 # MySQL and one Spool on http://localhost:3000:
 #   docker compose -f docker/compose.yaml up --build
-# The first credentials are in the log of the service `spool`. The database is reached from inside only; outside of a
-# trial, give it a password of your own in SPOOL_DATABASE_PASSWORD before the first start. In a file .env, put it in
-# single quotes when it contains $ or #.
+# The first credentials are in the log of the service `spool`. Only other containers reach the database.
+# Unless this is a trial, set SPOOL_DATABASE_PASSWORD before the first start, because MySQL creates Spool's
+# account with that password. In a file .env, put the password in single quotes if it contains $ or #.
 name: spool
 
 services:
@@ -65,7 +65,11 @@ services:
     restart: unless-stopped
 
   # docker compose -f docker/compose.yaml --profile relay up: moves the tasks of an application's outbox to Spool.
-  # First set SPOOL_OUTBOX_DATABASE_URL, and SPOOL_RELAY_API_KEY to a key with the scope `enqueue`.
+  # First set SPOOL_OUTBOX_DATABASE_URL to your application's database, and SPOOL_RELAY_API_KEY to a key with
+  # the scope `enqueue`. You can also set SPOOL_OUTBOX_DATABASE_PASSWORD, SPOOL_OUTBOX_DATABASE_TLS and
+  # SPOOL_OUTBOX_TABLE.
+  # Inside the container, your own machine has the name host.docker.internal. On Linux, the relay cannot reach
+  # a database on your machine if the database listens only on 127.0.0.1.
   relay:
     profiles: [relay]
     image: spool
@@ -88,7 +92,7 @@ services:
     restart: unless-stopped
 
   # docker compose -f docker/compose.yaml --profile monitoring up: Prometheus on http://localhost:9090 and Grafana on
-  # http://localhost:3001. First put a key with the permission `read` into the file docker/metrics-key, readable by all.
+  # http://localhost:3001. First put a key with the scope `read` into the file docker/metrics-key, readable by all.
   prometheus:
     profiles: [monitoring]
     image: prom/prometheus:v3.5.0

@@ -1,5 +1,5 @@
-# docs/running/kubernetes.md has examples.
-# The database is not part of this chart: DATABASE_URL in the secret names it.
+# docs/running/kubernetes.md has examples. Helm refuses a value that the chart does not have.
+# The chart runs no database. DATABASE_URL in the secret names your database.
 image:
   repository: spool
   tag: '0.6.0'
@@ -8,37 +8,48 @@ image:
 # Secrets for a private registry, such as [{ name: registry }].
 imagePullSecrets: []
 
-# The name of the chart's objects, which is the name of the release unless set.
+# The name of the chart's objects. The default is the name of the Helm release.
 fullnameOverride: ''
 
 replicas: 3
 
-# A secret of yours, there before the chart is installed. Its entries become settings (docs/reference/settings.md): DATABASE_URL;
-# for the first start SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY, or both are random and printed in the log of one pod.
-# SPOOL_ENCRYPTION_KEY in it encrypts the stored secrets of pushes and alerts (docs/running/encryption.md).
-# A value below overrides the secret when it is set. An empty or null one leaves the setting to the secret.
+# A secret that you create before you install the chart. Each entry becomes a setting
+# (docs/reference/settings.md).
+# DATABASE_URL is required. SPOOL_ADMIN_PASSWORD and SPOOL_API_KEY are for the first start. Without them,
+# Spool generates both and prints them in the log of one pod. SPOOL_ENCRYPTION_KEY encrypts the stored secrets
+# of pushes and alerts (docs/running/encryption.md).
+# If a value below and the secret both define a setting, the value is used. An empty or null value leaves the
+# setting to the secret. Restart the pods after you change the secret.
 existingSecret: spool
 
-# The address in the browser, such as https://spool.example, and the network of the ingress whose X-Forwarded-* are trusted.
+# The address that operators type into their browsers, such as https://spool.example.
 publicUrl: ''
+# The network of the ingress controller's pods, such as 10.0.0.0/8. Spool trusts their X-Forwarded-* headers.
 trustedProxies: ''
 
 # The hosts and networks that pushes and alerts may reach (docs/guides/push.md), such as [hooks.shop.example, 10.20.0.0/16].
 pushAllow: []
 
-# The time that a pod serves after it is not ready, and the limit of its stop after that (15000 unless set). The grace
-# period must exceed the sum of both. Unless set, it is the sum of these values plus 10 seconds, and at least 30.
+# How long a stopping pod keeps serving after its readiness check has begun to fail.
 drainDelayMs: 5000
+# How long the pod may take to stop after the drain delay. The default is 15000.
 shutdownTimeoutMs: null
+# Must exceed drainDelayMs plus shutdownTimeoutMs. The default is their sum plus 10 seconds, and at least 30.
+# The chart does not look at the secret. If you set a longer SPOOL_SHUTDOWN_TIMEOUT_MS there, also set this
+# value.
 terminationGracePeriodSeconds: null
 
+# The setting SPOOL_DATABASE_POOL_SIZE of each replica.
 databasePoolSize: null
 
-# TLS to the database (docs/running/connecting.md): off, required, verify-ca or verify-identity. The secret is one of yours: ca.pem
-# in it is the authority of the database's certificate; with clientCertificate, client.pem and client.key are Spool's own.
+# Encrypts the database connections of the replicas and the migration job (docs/running/connecting.md).
 databaseTls:
+  # off, required, verify-ca or verify-identity.
   mode: ''
+  # A secret of yours. Its entry ca.pem is the certificate of the authority that signed the database's
+  # certificate.
   secret: ''
+  # Set this if the database requires a client certificate, and add client.pem and client.key to that secret.
   clientCertificate: false
 
 resources:
@@ -54,7 +65,9 @@ service:
   type: ''
   annotations: {}
 
-# Also set publicUrl and trustedProxies.
+# Also set publicUrl and trustedProxies. If you enable networkPolicy, set its fromNamespace to the
+# controller's namespace.
+# You can configure the controller with ingress.annotations, service.annotations and service.type.
 ingress:
   enabled: false
   className: ''
@@ -64,57 +77,85 @@ ingress:
   # Such as [{ secretName: spool-tls, hosts: [spool.example] }].
   tls: []
 
-# With create, the chart makes this account, and <name>-migrate for the migration job. Without create, the name is that
-# of an account of yours. Spool never calls Kubernetes, so only a sidecar needs automount.
+# By default, the pods use the namespace's default service account.
 serviceAccount:
+  # Lets the chart create the account. The migration job runs before that, so the job gets a temporary account
+  # <name>-migrate with the same annotations. Your cloud role or Vault role must trust both accounts.
   create: false
+  # Without create, this is the name of an existing account of yours.
   name: ''
   annotations: {}
+  # Spool never calls Kubernetes, so the pods get no service account token. Set this if a sidecar needs the
+  # token.
   automount: false
 
+# Labels and annotations for the replicas, the migration job and the relays. You cannot set the labels
+# app.kubernetes.io/name, app.kubernetes.io/instance and app.kubernetes.io/component, because the chart
+# selects its pods by them. The chart does not evaluate templates in any value.
 podLabels: {}
 podAnnotations: {}
 
-# Changes to the defaults, in which '' removes a member. Pods have runAsNonRoot, the seccomp profile RuntimeDefault, and
-# 1000 as runAsUser, runAsGroup and fsGroup. On OpenShift, set these three to ''.
+# In both security contexts, you override individual fields, while the other fields keep their defaults. Set a
+# field to '' to remove it.
+# By default, pods have runAsNonRoot, the seccomp profile RuntimeDefault, and 1000 as runAsUser, runAsGroup
+# and fsGroup. On OpenShift, set these three to ''.
 podSecurityContext: {}
 # Spool's containers have a read-only root file system, no capabilities and no privilege escalation.
 securityContext: {}
 
+# Of the following four values, the migration job and the relays get only nodeSelector, tolerations and
+# affinity.nodeAffinity.
 nodeSelector: {}
 tolerations: []
-# The migration job gets only the nodeAffinity.
+# An upgrade starts a new replica before it stops an old one, so a required podAntiAffinity needs one spare
+# node.
 affinity: {}
 # Unless set, the replicas prefer different nodes. A constraint without a labelSelector selects the replicas.
 topologySpreadConstraints: []
 
-# Certificate authorities to trust besides the public ones: the PEM entry of either a config map or a secret of yours.
+# Certificate authorities that Spool trusts in addition to the public ones. Name either a config map or a
+# secret, and the key of its PEM file. Restart the pods after you change the file.
 extraCaCerts:
   configMap: ''
   secret: ''
   key: ca.crt
 
-# For the replicas and the migration job, as Kubernetes writes them. extraEnv overrides other values and the secret.
+# The following five values apply to the replicas and the migration job, and are written as in a pod.
+# extraEnv takes any setting. It overrides the other values and the secret.
 extraEnv: []
+# More secrets or config maps of settings. They override the secret.
 extraEnvFrom: []
+# Files for Spool or for your containers. A file that is mounted with subPath never changes.
 extraVolumes: []
 extraVolumeMounts: []
+# Containers that start before Spool. With restartPolicy: Always, Kubernetes 1.29 and later keep such a
+# container running beside Spool, and stop it after Spool has ended. Use that for a database proxy.
+# In a restricted namespace, each container that you add needs this securityContext:
+# { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 extraInitContainers: []
-# For the replicas alone, because the job would never end.
+# Containers that run beside Spool. Only the replicas get them, because the migration job would never end.
 extraContainers: []
 
-# Migrations run as a job before each install and upgrade; pods refuse to start without.
+# A job runs the migrations before each install and upgrade, and its log shows their progress. A replica
+# refuses to start while a migration is missing.
 migrations:
   backoffLimit: 3
+  # Kubernetes ends the job after this time. The next `helm upgrade` then continues the migration.
+  # Helm itself waits only 5 minutes for the job, unless you pass --timeout.
   activeDeadlineSeconds: 3600
-  # These override the entries above, for example to keep out the sidecar of a service mesh, with which the job would never end.
+  # These override podLabels and podAnnotations for the job only. Use them to keep out a service mesh's
+  # sidecar, with which the job would never end.
   podLabels: {}
   podAnnotations: {}
 
-# One deployment of `spool relay` per outbox table (docs/guides/outbox.md), by a name of your choice.
+# One deployment of `spool relay` for each entry, under a name of your choice (docs/guides/outbox.md).
+# A relay uses the same image, nodes, security contexts, pod labels, pod annotations and extraCaCerts as the
+# replicas. It gets neither their secret nor their service account. With serviceMonitor, Prometheus scrapes
+# the relays too.
 relays: {}
 #  shop:
 #    # A secret of yours with SPOOL_OUTBOX_DATABASE_URL, and a SPOOL_API_KEY with the scope enqueue.
+#    # It can contain any other setting of the relay.
 #    existingSecret: shop-relay
 #    replicas: 1
 #    # Options of the command, such as [--table, shop_outbox].
@@ -125,7 +166,8 @@ relays: {}
 #    # These are added to the labels and annotations above.
 #    podLabels: {}
 #    podAnnotations: {}
-#    # A relay does not get the values above that have these names.
+#    # A relay does not get the values above that have these names. If it needs certificates or a database
+#    # proxy, set them here. A relay has no extraContainers.
 #    serviceAccount: { name: '', automount: false }
 #    extraEnv: []
 #    extraEnvFrom: []
@@ -137,15 +179,20 @@ relays: {}
 disruptionBudget:
   minAvailable: null
 
+# Scales Spool's replicas by their CPU use. To scale your workers, see docs/running/kubernetes.md.
 autoscaling:
   enabled: false
   minReplicas: 3
   maxReplicas: 6
   cpuPercent: 70
 
-# Lets in these namespaces alone, and lets pods out to DNS and to these ports alone.
+# Accepts connections only from the namespaces below, and lets the pods connect only to DNS and to the ports
+# below.
+# List the namespaces of your producers, your workers and Prometheus. Also list the ports of your identity
+# provider, your trace collector, and the endpoints that receive pushes and alerts.
 networkPolicy:
   enabled: false
+  # The namespace of the ingress controller.
   fromNamespace: ingress
   # The namespace of Prometheus.
   monitoringNamespace: ''
@@ -161,7 +208,8 @@ networkPolicy:
   # More egress rules, as Kubernetes writes them.
   extraEgress: []
 
-# For the operator of Prometheus: the entry of a secret that holds a key with the permission read.
+# Lets the Prometheus operator scrape Spool. The entry keyName of the secret keySecret must hold an API key
+# with the scope read.
 serviceMonitor:
   enabled: false
   keySecret: spool-metrics
