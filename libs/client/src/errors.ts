@@ -109,7 +109,10 @@ export class SpoolTimeoutError extends Error {
   }
 }
 
-/** A payload, result or progress contains a value that JSON cannot represent. The client has sent nothing. */
+/**
+ * A payload, result or progress contains a value that JSON cannot represent, such as a `Map`, a `bigint`, `NaN` or a
+ * cycle. The client has sent nothing.
+ */
 export class NotSerializableError extends TypeError {
   static {
     brand(this, 'NotSerializableError');

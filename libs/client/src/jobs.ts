@@ -97,13 +97,13 @@ export type TaskOf<Of extends Defined, Type extends keyof Of['definitions']> = J
   Of['definitions'],
   ValueOf<Of['definitions'][Type], 'payload', 'output'>
 >;
-/** The value that the handler of a job returns. */
+/** The value that the handler of a job must return: `ResultOf<typeof jobs, 'order.charge'>`. */
 export type ResultOf<Of extends Defined, Type extends keyof Of['definitions']> = ValueOf<
   Of['definitions'][Type],
   'result',
   'input'
 >;
-/** The producer of jobs: `QueueOf<typeof jobs>`. */
+/** The producer that `jobs.queue()` returns: `QueueOf<typeof jobs>`. */
 export type QueueOf<Of extends Defined> = JobQueue<Of['definitions']>;
 
 const issueText = ({ path = [], message }: StandardSchemaV1.Issue): string => {
@@ -198,7 +198,10 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return Object.fromEntries(validating);
   }
 
-  /** Validates a new task, for an outbox or a schedule. Rejects with a JobValidationError. */
+  /**
+   * Validates a new task and returns it, for an outbox or a schedule. Rejects with a JobValidationError.
+   * `examples/src/place-order.ts` in Spool's repository writes such a task to an outbox.
+   */
   async task(job: NewJob<Definitions>): Promise<NewTask> {
     if (this.#validatesInProducer) await this.#parse(job.type, 'payload', asStored(job.payload, 'payload'));
     return job;
@@ -304,6 +307,16 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
 /**
  * Defines task types with schemas for their payloads and results. Share the returned object between producers and
  * workers, so that both get the same types and validation.
+ *
+ * Spool stores the payload as the producer passed it. The handler gets the payload after the schema has applied its
+ * defaults and transformations. For example, JSON turns a `Date` into a string, and `z.coerce.date()` turns that
+ * string back into a `Date` for the handler. Without typed jobs, a payload has the type `unknown`.
+ *
+ * In a worker, an invalid payload or result makes the task die at once, because a retry would fail in the same way.
+ * If the schema itself throws an error, the mistake is in your program and not in the task, so the task is retried.
+ *
+ * To declare handlers or producers in other files, use the types {@link TaskOf}, {@link ResultOf} and
+ * {@link QueueOf}.
  *
  * @see `docs/guides/workers.md#typed-jobs`
  */

@@ -21,7 +21,12 @@ const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefi
 /** A text that no input contains. Browsers have `randomUUID` only with HTTPS. */
 const randomMark = (): string => globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-');
 
-/** A payload, result or progress as JSON text, or a part of one. Spool keeps the characters of its numbers. */
+/**
+ * A payload, result or progress as JSON text, or any part of such a value. Spool keeps its numbers exactly as they
+ * are written.
+ *
+ * @see `docs/specification/node.md#exact-numbers`
+ */
 export class JsonText {
   static {
     brand(this, 'JsonText');
@@ -35,7 +40,10 @@ export class JsonText {
     JSON.parse(text);
   }
 
-  /** What `JSON.stringify` writes for a value, but with each JsonText in it unchanged. */
+  /**
+   * Returns a value as a JsonText. Any JsonText inside the value keeps its exact numbers. `JSON.stringify` does not
+   * keep them, because it writes the result of {@link parse}.
+   */
   static from(value: unknown): JsonText {
     return new JsonText(serialize(value).text);
   }
@@ -57,7 +65,7 @@ export class JsonText {
     );
   }
 
-  /** The text with so many spaces per level; by default without white space. */
+  /** The text, indented by `indent` spaces per level. Without `indent`, the text has no white space. */
   format(indent = 0): string {
     return layOut(this.text, indent);
   }

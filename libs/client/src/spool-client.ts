@@ -51,6 +51,7 @@ export class SpoolClient {
   readonly alerts: Alerts;
   readonly workers: Workers;
   readonly statistics: Statistics;
+  /** Reports changes in Spool as they happen: `events.follow({ signal })` yields an event for each change. */
   readonly events: Events;
   readonly health: Health;
   readonly #options: SpoolClientOptions;

@@ -151,11 +151,12 @@ export class Tasks {
   }
 
   /**
-   * Waits until a task has ended, and returns the task. Check its `state`: a COMPLETED task has the `result`, but
-   * the call also resolves for a task that died or was cancelled.
+   * Waits until a task has ended, and returns the task. Check its `state`: a COMPLETED task has the `result`, but the
+   * call also resolves for a task that died or was cancelled. If the queue does not keep finished tasks, enqueue the
+   * task with `awaited: true`, so that its outcome is kept for you.
    *
-   * The wait continues through outages, and has no time limit unless you set `timeoutMs`. Every error has the
-   * `taskId`, except the reason of your own signal.
+   * The wait continues through outages, even with `retry: false`. It has no time limit unless you pass `timeoutMs` to
+   * this call. Every error has the `taskId`, except the reason of your own signal.
    *
    * @throws {SpoolProblem} `task_not_found` if the task was deleted.
    */

@@ -88,9 +88,12 @@ export type CallMiddleware = <Result>(call: Call, next: () => Promise<Result>) =
 
 /** The address of Spool, and the defaults of calls. */
 export interface SpoolClientOptions {
-  /** The installation's address, such as `https://spool.example`; empty for the page's own origin. */
+  /** The address of Spool, such as `https://spool.example`. In a browser, `''` means the origin of the page. */
   readonly url: string;
-  /** Sent as a bearer token. Without it, calls carry the browser's session cookie. */
+  /**
+   * Your API key, which is sent as a bearer token. In a browser, a client without a key uses the session cookie of
+   * the console.
+   */
   readonly apiKey?: string | undefined;
   /** Your own `fetch` for all requests. By default, the client uses the global `fetch`, or its connections on Node. */
   readonly fetch?: typeof fetch;
@@ -99,29 +102,49 @@ export interface SpoolClientOptions {
    * 30,000 ms. The `waitMs` of a dequeue is added to it.
    */
   readonly timeoutMs?: number;
-  /** How the client retries calls that are safe to repeat. Retries are on by default, and `false` turns them off. */
+  /**
+   * How the client retries calls that are safe to repeat. Retries are on by default, and `false` turns them off.
+   *
+   * @see `docs/specification/node.md#retries-and-connections`
+   */
   readonly retry?: RetryOptions | false;
   /** Further headers of every request. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** Wraps every call except the stream of events and exports. The first is the outermost. */
+  /**
+   * Functions of the form `(call, next) => next()` that wrap each call. The first is the outermost. Exports and the
+   * stream of events bypass them.
+   */
   readonly middleware?: readonly CallMiddleware[];
   /**
-   * Whether concurrent calls of `tasks.enqueue` for one queue share requests. By default they do on Node, unless
-   * middleware, another `fetch` or tracing sees each request.
+   * Whether concurrent calls of `tasks.enqueue` for one queue share a request.
+   *
+   * - By default, the client merges calls on Node. It does not merge them if your code watches each request, through
+   *   `middleware`, a custom `fetch` or dispatcher, or tracing such as OpenTelemetry.
+   * - With `false`, every call is a separate request. Use this value if a gateway blocks the route `/tasks/batch`.
+   * - With `true`, the client merges calls even in a browser or with middleware, and your middleware then sees
+   *   batches. Give each task its own `traceparent`, or else the task gets the trace of the batch.
+   *
+   * @see `docs/specification/node.md#merged-enqueues`
    */
   readonly mergeEnqueues?: boolean | undefined;
   /**
    * The form of each payload, result and progress in a response. `values`, the default, parses it, with a string for
    * each number that a double cannot hold. `text` gives a `JsonText`.
+   *
+   * If you give a client with `json: 'text'` to a `Worker` or to the NestJS module, `task.payload` is a `JsonText`.
+   * The handlers of typed jobs always get parsed values.
    */
   readonly json?: 'values' | 'text' | undefined;
-  /** Receives a warning for each retry, and when a call has another effect than it asks for. */
+  /**
+   * Receives a warning for each retry, and when a call has another effect than it asks for. Without a logger, retries
+   * are not logged, and the other warnings become Node process warnings.
+   */
   readonly logger?: Logger;
 }
 
 /** Options of a single call. */
 export interface CallOptions {
-  /** Aborts the call, which then rejects with the signal's reason. */
+  /** Aborts the call, which then rejects with the signal's reason. Any number of calls can share one signal. */
   readonly signal?: AbortSignal;
   /** Overrides the client's timeout, in milliseconds. */
   readonly timeoutMs?: number;

@@ -6,7 +6,14 @@ import { SpoolWorkers } from './workers.js';
 /** The result of a health check, in the form of `@nestjs/terminus`. */
 export type SpoolHealth = Record<string, { status: 'up' } | { status: 'down'; message: string }>;
 
-/** Checks that Spool and its database respond, and that the workers of the processors can start tasks. */
+/**
+ * Checks that Spool and its database respond, and that the workers of the processors can start tasks. Neither check
+ * covers the outbox.
+ *
+ * Both methods return their result, and do not throw. With `@nestjs/terminus` 11 or later, write
+ * `health.check([() => spool.isHealthy()])`, where `spool` is this indicator. Without Terminus, respond with the
+ * status 503 yourself, as `examples/src/nest-shop.ts` in Spool's repository does.
+ */
 @Injectable()
 export class SpoolHealthIndicator {
   readonly #client: SpoolClient;
@@ -28,7 +35,13 @@ export class SpoolHealthIndicator {
     return this.#healthOf(key, ({ problem }) => problem);
   }
 
-  /** Makes one request, and includes {@link isAlive}, the declarations and the last dequeue of each worker. Never rejects. */
+  /**
+   * Makes one request to check that Spool and its database respond. The check is also down while {@link isAlive} is
+   * down, while the declarations are not applied, and while the last dequeue of a worker has failed. A dequeue fails,
+   * for example, if the API key was revoked or the queue is missing.
+   *
+   * An idle worker notices a revoked key when its waiting dequeue ends, which can take 20 seconds.
+   */
   async isHealthy(key = 'spool', { timeoutMs = 1_000 } = {}): Promise<SpoolHealth> {
     try {
       await this.#client.health.ready({ timeoutMs });

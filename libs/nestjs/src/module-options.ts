@@ -17,18 +17,35 @@ export interface SpoolOutboxOptions extends OutboxOptions {
   readonly driver: OutboxDriver<object>;
   /** Creates the table at the start, unless it exists. By default, your own migration creates it. */
   readonly createTable?: boolean;
-  /** Runs a relay in this process. The API key then needs the scope `enqueue`. By default, none runs. */
+  /**
+   * `true`, or the options of a relay, runs a relay in this process. The relay sends the committed tasks to Spool,
+   * and every replica of your application can run one. The API key then needs the scope `enqueue`. By default, no
+   * relay runs.
+   */
   readonly relay?: boolean | Omit<RelayOptions, 'client'>;
 }
 
-/** The options of a client, or a client; and the behaviour of the application's workers. */
+/**
+ * The options of the module. Pass `url`, `apiKey` and the other options of a `SpoolClient`, or pass an existing
+ * client as `client`. `graceMs` is how long running handlers can continue during a shutdown.
+ */
 export type SpoolModuleOptions = (SpoolClientOptions | { readonly client: SpoolClient }) &
   StopOptions & {
-    /** The defaults of every processor; `false` starts none, for a process that only enqueues. */
+    /**
+     * The default worker options of every processor, such as `middleware`. `false` starts no workers, for a process
+     * that only enqueues.
+     */
     readonly workers?: WorkerDefaults | false;
     /**
-     * The queues and schedules that `SpoolClient.declare` applies at the start. A declaration that Spool refuses fails
-     * the start. If Spool is down for 5 seconds, the application starts, and applies them when Spool is back.
+     * The queues and schedules that `SpoolClient.declare` applies at each start. An operator's pause or rate limit
+     * survives a restart. If Spool refuses a declaration, the application does not start. If Spool is down, the
+     * application starts after 5 seconds, and applies the declarations when Spool is back.
+     *
+     * The API key needs the scopes `admin` and `read`. To keep `admin` away from your replicas, leave this option
+     * out, and call `client.declare(declarations)` as a step of your deployment.
+     *
+     * A schedule that you remove from the code keeps running. To retire it, deploy the code without the schedule, and
+     * then run `spool schedules delete` with its name. Remove the handler only after that.
      */
     readonly declare?: Declarations | undefined;
     /** Provides `SpoolOutbox`. A test can pass an existing outbox, such as that of a `MemorySpool`. */

@@ -11,7 +11,7 @@ import { SpoolWorkers } from './workers.js';
 /** A queue to inject. */
 export interface QueueRegistration {
   readonly name: string;
-  /** The result of `defineJobs`. Without it, the queue takes any type and payload. */
+  /** The result of `defineJobs`. Without it, the queue is a `JobQueue` that accepts any type and payload. */
   readonly jobs?: { queue(client: SpoolClient, name: string): object };
   /**
    * Creates the queue at each start, or replaces all its settings, also those that an operator has made. The module's
@@ -41,7 +41,14 @@ const clientProvider: Provider = {
 @Module({})
 class SpoolQueuesModule {}
 
-/** Connects an application to Spool. Import `forRoot` or `forRootAsync` once, and `registerQueue` where tasks are enqueued. */
+/**
+ * Connects an application to Spool, and starts and stops the workers with the application.
+ *
+ * Import `forRoot` once, or `forRootAsync` if the options need another provider. The module is global, so every
+ * provider can inject `SpoolClient`, `SpoolOutbox` and `SpoolHealthIndicator`.
+ *
+ * @see `docs/specification/node.md#nestjs`
+ */
 @Module({
   imports: [DiscoveryModule],
   providers: [
@@ -55,7 +62,10 @@ class SpoolQueuesModule {}
   exports: [SpoolClient, SpoolOutbox, SpoolWorkers, SpoolHealthIndicator],
 })
 export class SpoolModule extends ConfigurableModule {
-  /** Provides queues to `@InjectQueue`. */
+  /**
+   * Provides queues to `@InjectQueue`. Import it in each module that enqueues directly. It creates a queue only if
+   * you pass `configuration`, and the module's option `declare` is the better way to do that.
+   */
   static registerQueue(...queues: readonly QueueRegistration[]): DynamicModule {
     const providers = queues.map(queueProvider);
     return { module: SpoolQueuesModule, providers, exports: providers };

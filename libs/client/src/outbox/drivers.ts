@@ -3,10 +3,17 @@ export type Dialect = 'mysql' | 'postgres';
 
 type Values = (string | null)[];
 
-/** Runs the statements of an outbox through the application's own database library. */
+/**
+ * Runs the statements of an outbox through the application's own database library. Implement this interface for a
+ * library other than mysql2, pg, TypeORM and Prisma.
+ */
 export interface OutboxDriver<Transaction> {
   readonly dialect: Dialect;
-  /** True if the library keeps a prepared statement for each text. Only then does `read` get values. */
+  /**
+   * Set this to true if your library keeps a prepared statement for each SQL text, as `execute` of mysql2 does. The
+   * outbox then sends changing values as parameters, so that the SQL text stays the same. Your `read` method must
+   * pass its `values` on to the library. Without this option, `read` gets no values.
+   */
   readonly prepares?: boolean;
   /** Returns the rows of a query, outside any transaction. */
   read(statement: string, values?: Values): Promise<unknown>;
@@ -29,15 +36,22 @@ const driverOf = <Result>(
   write: (statement, values, transaction = pool) => transaction.query(statement, values),
 });
 
-/** For a pool of `mysql2/promise`. A transaction is one of its connections. */
+/**
+ * The driver for a pool of `mysql2/promise`. Pass `outbox.enqueue` the connection on which you began the transaction.
+ */
 export const mysql2Driver = (pool: Queryable<readonly unknown[]>) =>
   driverOf('mysql', pool, ([rows]) => rows);
 
-/** For a pool of `pg`. A transaction is one of its clients. */
+/** The driver for a pool of `pg`. Pass `outbox.enqueue` the pool client on which you began the transaction. */
 export const pgDriver = (pool: Queryable<{ readonly rows: unknown }>) =>
   driverOf('postgres', pool, ({ rows }) => rows);
 
-/** For a DataSource of TypeORM. A transaction is an EntityManager or a QueryRunner. Throws a RangeError for other databases. */
+/**
+ * The driver for a `DataSource` of TypeORM. Pass `outbox.enqueue` the `EntityManager` or the `QueryRunner` of the
+ * transaction.
+ *
+ * @throws {RangeError} If the database is not MySQL, MariaDB or PostgreSQL.
+ */
 export const typeOrmDriver = (
   dataSource: Queryable<unknown> & { readonly options: { readonly type: string } },
 ) => {
@@ -53,7 +67,10 @@ export interface PrismaQueryable {
   $executeRawUnsafe(statement: string, ...values: Values): Promise<unknown>;
 }
 
-/** For a PrismaClient. A transaction is the parameter of the callback of `$transaction`. */
+/**
+ * The driver for a `PrismaClient`, such as `prismaDriver(prisma, 'postgres')` or `prismaDriver(prisma, 'mysql')`.
+ * Pass `outbox.enqueue` the client that `$transaction` gives to your callback.
+ */
 export const prismaDriver = (prisma: PrismaQueryable, dialect: Dialect): OutboxDriver<PrismaQueryable> => ({
   dialect,
   prepares: true,

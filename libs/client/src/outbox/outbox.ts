@@ -64,6 +64,8 @@ export class Outbox<Transaction> {
    * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an invalid
    * task, while the transaction can still roll back. A `dedupWindowMs` below that of the outbox is raised to it, with a
    * warning of the process.
+   *
+   * To write a typed job, create the task with `await jobs.task({ type, payload })`, which validates the payload.
    */
   async enqueue<Payload>(transaction: Transaction, queue: string, task: NewTask<Payload>): Promise<void> {
     if (!isRecord(transaction))

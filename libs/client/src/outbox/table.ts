@@ -23,7 +23,7 @@ export interface StoredRow {
   readonly bytes: Uint8Array | null;
 }
 
-/** A refused row, with the reason. If its text is no task, `task` has only a payload of null. */
+/** A refused row, with the reason. If its text cannot be parsed as a task, `task` is `{ payload: null }`. */
 export interface RefusedTask extends OutboxRow {
   readonly refusal: string;
   /** The column `thread_id`. */
@@ -34,11 +34,11 @@ export interface RefusedTask extends OutboxRow {
 
 /** The backlog of an outbox. */
 export interface OutboxStatus {
-  /** The tasks that have not reached Spool. */
+  /** The number of tasks that have not reached Spool yet. */
   readonly pending: number;
-  /** Those of them that are refused. */
+  /** The number of pending tasks that were refused. */
   readonly refused: number;
-  /** The age of the oldest, in milliseconds; 0 without one. */
+  /** How long the oldest pending task has been in the outbox, or 0 if there is none. */
   readonly oldestAgeMs: number;
 }
 
@@ -53,6 +53,7 @@ export interface BlockedThread {
 
 /** The threads that wait behind refused rows. */
 export interface BlockedThreads {
+  /** How many threads wait. */
   readonly count: number;
   /** The ten with the oldest refused rows. */
   readonly threads: readonly BlockedThread[];

@@ -43,14 +43,19 @@ const untakenMs = 2_000;
 const maxRunsPerAdvance = 100_000;
 
 /**
- * A Spool in memory, for tests. The service's contracts validate its requests, and the service's engine decides order,
- * retries, holds and limits. Its clock stands still until {@link advance}. A call or an option that it lacks rejects
- * with a SpoolProblem of status 501 that names it.
+ * A Spool in memory, for tests. It uses the same code as the real service to validate requests, and to decide on
+ * order, retries, holds and limits. Its clock stands still until {@link advance}. If you use a feature that it lacks,
+ * the call rejects with a SpoolProblem of status 501 that names the feature.
+ *
+ * @see `docs/specification/node.md#memoryspool`
  */
 export class MemorySpool {
   /** A client of this Spool, for producers and for workers. */
   readonly client: SpoolClient;
-  /** Serves the REST API at any address, for code that creates its own client. */
+  /**
+   * Pass this function as the `fetch` option if your code creates its own client. It serves the REST API at any
+   * address.
+   */
   readonly fetch: typeof fetch;
   /**
    * An outbox that needs no database. It validates a task as any outbox does, and enqueues it at once, so no rollback
@@ -92,7 +97,10 @@ export class MemorySpool {
     return new Date(this.#store.nowMs);
   }
 
-  /** The tasks of a queue, or all, in every state and with their payloads, oldest first. */
+  /**
+   * Returns the tasks of a queue, or of all queues, oldest first. It includes tasks in every state, with their
+   * payloads and results.
+   */
   tasks(queue?: string): TaskDetail[] {
     const store = this.#store;
     return store
@@ -107,8 +115,13 @@ export class MemorySpool {
   }
 
   /**
-   * Moves the clock by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds end, and leases
-   * lapse, also those of running handlers. Throws a RangeError after 100,000 times of schedules.
+   * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds end,
+   * and leases lapse, also those of running handlers.
+   *
+   * No handler runs during the call, so a schedule with the default `overlap` skips its further times within one
+   * call. Advance one period at a time, and call {@link drain} after each period.
+   *
+   * @throws {RangeError} If the call passes more than 100,000 times of schedules.
    */
   advance(durationMs: number): void {
     const store = this.#store;
@@ -127,7 +140,14 @@ export class MemorySpool {
     store.notify();
   }
 
-  /** Waits until workers have settled every task that can run now. Rejects after the timeout, naming one that is left. */
+  /**
+   * Waits until your workers have finished every task that can run now. It does not move the clock, so it does not
+   * wait for tasks that are due later.
+   *
+   * The call rejects after 30 seconds of real time if tasks are still unfinished. It rejects after only 2 seconds if
+   * a task is ready but no task is running, which usually means that you have not started a worker. Your own
+   * `timeoutMs` replaces both limits.
+   */
   async drain({ queue, timeoutMs: given }: DrainOptions = {}): Promise<void> {
     const store = this.#store;
     const timeoutMs = duration('timeoutMs', fromDigits(given ?? 30_000));

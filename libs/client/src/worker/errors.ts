@@ -16,8 +16,8 @@ export class NonRetryableError extends Error {
 }
 
 /**
- * Throw this in a handler to choose the delay before the next attempt, in place of the backoff. The attempt still
- * counts as failed.
+ * Throw this in a handler to choose the delay before the next attempt, in place of the backoff. The worker runs other
+ * tasks during the wait. The failed attempt still counts towards `maxAttempts`.
  *
  * @see `docs/reference/guarantees.md#r5-retry`
  */
@@ -69,7 +69,11 @@ export class WorkerStoppedError extends Error {
   }
 }
 
-/** How a lease was lost before its task was settled. */
+/**
+ * How a lease was lost before its task was settled.
+ *
+ * @see `docs/specification/node.md#events`
+ */
 export type LeaseLoss = 'refused' | 'lapsed' | 'stopped';
 
 const lossTexts: Record<LeaseLoss, string> = {

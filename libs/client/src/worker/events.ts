@@ -53,7 +53,14 @@ export interface AllWorkerEvents extends WorkerEvents {
   readonly died: TaskDeath;
 }
 
-/** A measurement of a worker. */
+/**
+ * One measurement of a worker. `durationMs` is the measured time, and `name` says what was measured:
+ *
+ * - `run`: one run of a handler.
+ * - `exchange`: a request that reports outcomes and can also dequeue more tasks.
+ * - `poll`: a request that waits for new tasks.
+ * - `keepalive`: a request that extends the worker's leases.
+ */
 export type WorkerMetric = { readonly durationMs: number } & (
   | { readonly name: 'run'; readonly type: string | null; readonly ending: RunEndingName }
   | { readonly name: 'exchange'; readonly settled: number; readonly asked: number; readonly taken: number }

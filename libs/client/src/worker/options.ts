@@ -13,8 +13,11 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
   /** The worker's logger, with the id, type, thread and attempt of this task. Silent if the worker has none. */
   readonly logger: Logger;
   /**
-   * Fires when the handler must stop. Pass it to calls that can take long. Its reason is a `LeaseLostError`, a
-   * `HandlerTimeoutError` or a `WorkerStoppedError`.
+   * Fires when the handler must stop. Pass it to calls that can take long. Its reason says why it fired:
+   *
+   * - `LeaseLostError`: the worker has lost the lease, or the lease is at most a second away from expiring.
+   * - `HandlerTimeoutError`: the handler has exceeded its `timeoutMs`.
+   * - `WorkerStoppedError`: the grace period of `worker.stop()` has ended.
    *
    * The handler then has half a second to end. If its work is unfinished, it must throw, because a handler that
    * returns can complete its task. A handler that keeps running still counts towards `concurrency`, and this process
@@ -24,10 +27,17 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
   /**
    * Reports the task's progress as any JSON value, which replaces the previous value.
    *
+   * Spool returns the latest value as `lease.progress`, and the command `spool tasks show` prints it.
+   *
    * @throws {TypeError} If the value is larger than 8 KiB.
    */
   progress(value: unknown): void;
-  /** Adds a line to the task's log. Spool keeps the latest 1,000 lines, up to 64 KiB. The default level is `info`. */
+  /**
+   * Adds a line to the task's log. Spool keeps the latest 1,000 lines, up to 64 KiB. The default level is `info`.
+   *
+   * Before the worker reports the outcome of the task, it waits up to 5 seconds for the last lines to be sent. If
+   * {@link signal} has fired, it waits only up to half a second.
+   */
   log(message: string, level?: LogLevel): void;
   /**
    * Adds a task that Spool enqueues in the same transaction as the completion of this task. If this attempt does
@@ -42,8 +52,13 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
 }
 
 /**
- * Processes a task. Its return value is the task's result; an exception fails the attempt. A task runs at least once:
- * pass `task.leaseToken` to the systems it writes to, so that they can refuse a run that has lost its lease.
+ * Processes a task. Its return value is the task's result, and an exception fails the attempt.
+ *
+ * A task runs at least once. Send `task.id` to other systems, so that they can recognise a repeated request. A dead
+ * task that you restart gets a new id, so use an id from your payload if they must recognise restarts too. Also send
+ * `task.leaseToken`, so that they can refuse a run that has lost its lease.
+ *
+ * @see `docs/specification/node.md#results-and-errors`
  */
 export type Handler = (task: WorkerTask) => unknown;
 
@@ -72,7 +87,10 @@ export type HandlersByType = Readonly<Record<string, Handler | TimedHandler>>;
 /** A handler for every task, or handlers by type. */
 export type Handlers = Handler | HandlersByType;
 
-/** The connection of a worker: a client, or an address and a key with the scope `work`. */
+/**
+ * The connection of a worker: a client, or an address and a key. The key needs the scope `work`. Several workers can
+ * share a client.
+ */
 export type WorkerConnection =
   | { readonly client: SpoolClient }
   | { readonly url: string; readonly apiKey?: string | undefined };
@@ -91,7 +109,12 @@ export type HandlerMiddleware = <Result>(task: WorkerTask, next: () => Promise<R
 export interface WorkerBehaviour {
   /** The queue from which the worker takes tasks. */
   readonly queue: string;
-  /** A handler for every task, or one for each type. */
+  /**
+   * One function that gets every task, or an object with a handler for each type. The handler named `*` gets every
+   * task that has no handler of its own, including tasks without a type.
+   *
+   * @see `docs/specification/node.md#which-tasks-a-worker-takes`
+   */
   readonly handlers: Handlers;
   /** How many tasks the worker runs at once, from 1 to 10,000. The default is 10. */
   readonly concurrency?: number;
@@ -101,8 +124,9 @@ export interface WorkerBehaviour {
    */
   readonly prefetch?: number;
   /**
-   * How many further tasks of a thread the worker may reserve with each task, from 0 to 250. The default is 250.
-   * This applies only if the queue has `lookahead`. The worker reserves fewer tasks when its handlers are slow.
+   * How many further tasks of a thread the worker may reserve with each task, from 0 to 250. The default is 250, and
+   * 0 turns lookahead off. This applies only if the queue has `lookahead`. The worker reserves fewer tasks when its
+   * handlers are slow.
    *
    * @see `docs/guides/hot-threads.md`
    */
@@ -120,8 +144,9 @@ export interface WorkerBehaviour {
   /** How long one dequeue waits for tasks, from 1,000 to 30,000 ms. The default is 20,000 ms. */
   readonly waitMs?: number;
   /**
-   * A name that no other process has, which the console and each task's history show. The default has the process
-   * id and a random part. Workers of one process share it, except that a further worker of a queue adds a number.
+   * A name that no other process has, which the console and each task's history show. The default has the process id
+   * and a random part. The workers of one process share the default name, except that a second worker of the same
+   * queue adds `-2`, and so on.
    */
   readonly workerId?: string;
   /**
@@ -130,11 +155,16 @@ export interface WorkerBehaviour {
    * @see `docs/guides/workers.md#metrics`
    */
   readonly onMetric?: (metric: WorkerMetric) => void;
-  /** Wraps every run, for example in a span of a trace. An exception fails the attempt. */
+  /**
+   * Wraps every run together with its middleware, for example in a span of a trace. An exception fails the attempt.
+   */
   readonly onRun?: AroundRun;
   /** Wraps every handler, inside `onRun`. The first is the outermost. */
   readonly middleware?: readonly HandlerMiddleware[];
-  /** Receives failures, lost leases and errors, and is the parent of each `task.logger`. */
+  /**
+   * A pino logger or `console`. The worker logs failed attempts, deaths, lost leases and its own errors there. It is
+   * also the parent of each `task.logger`. By default, the worker has no logger.
+   */
   readonly logger?: Logger;
   /** Whether `start` waits for a queue that does not exist yet, instead of rejecting. The default is false. */
   readonly waitForQueue?: boolean;

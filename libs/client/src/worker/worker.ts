@@ -39,7 +39,9 @@ export interface StopOptions {
 
 /** The number of tasks that a worker holds. */
 export interface WorkerCounts {
+  /** Tasks that the worker has dequeued but not started. */
   readonly waiting: number;
+  /** Tasks whose handlers are running. */
   readonly running: number;
   /** Finished tasks whose settlement Spool has not confirmed. */
   readonly unsettled: number;
@@ -51,8 +53,11 @@ const defaultGraceMs = 25_000;
 const defaultKeepaliveTimeoutMs = 30_000;
 
 /**
- * Dequeues tasks and runs handlers on them, until it is stopped. During an outage of Spool it keeps its results and
- * sends them afterwards, while the leases last.
+ * Dequeues the tasks of one queue and runs handlers on them, until it is stopped. During an outage of Spool, the
+ * worker keeps its results and sends them afterwards.
+ *
+ * @see `docs/guides/workers.md`
+ * @see `docs/specification/node.md#the-worker`
  */
 export class Worker {
   readonly #settings: WorkerSettings;
@@ -178,7 +183,12 @@ export class Worker {
     return new Error(message, { cause });
   }
 
-  /** Adds a listener; returns a function that removes it. */
+  /**
+   * Adds a listener, which gets one object with the fields of the event. Returns a function that removes the
+   * listener.
+   *
+   * @see `docs/specification/node.md#events`
+   */
   on<Name extends keyof AllWorkerEvents>(name: Name, listener: Listener<AllWorkerEvents[Name]>): () => void {
     return this.#events.on(name, listener);
   }
@@ -187,8 +197,11 @@ export class Worker {
    * Starts the worker, and resolves when Spool has accepted its first dequeue or when you call {@link stop}. While
    * Spool is unreachable, the call keeps waiting. A second call waits for the same start.
    *
+   * Once the promise has resolved, no error stops the worker. The worker keeps trying, and shows the error in
+   * {@link dequeueProblem}.
+   *
    * @throws {SpoolProblem} If the API key, its scope or the queue is wrong. The worker then stops. If nothing
-   *   awaits the start, the worker reports the error and tries again instead.
+   *   awaits the start, the worker emits an `error` event and tries again instead.
    * @throws {Error} If the worker has been stopped.
    * @see `docs/guides/workers.md#start-and-stop`
    */
@@ -215,6 +228,7 @@ export class Worker {
    *
    * @throws {RangeError} If `graceMs` is not a duration. The worker then keeps running.
    * @see `docs/guides/workers.md#start-and-stop`
+   * @see `docs/specification/node.md#shutdown`
    */
   async stop({ graceMs = defaultGraceMs }: StopOptions = {}): Promise<void> {
     const { queue, workerId } = this.#settings;
