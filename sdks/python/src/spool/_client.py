@@ -64,6 +64,8 @@ class Client(BaseClient):
         """Creates a queue, or replaces all its settings.
 
         Pass a `QueueSettings`, so that a type checker sees a wrong setting.
+
+        The key needs the scope `admin`.
         """
         run_blocking(self._producer.put_queue(queue, settings))
 
@@ -109,6 +111,8 @@ class Client(BaseClient):
     def wait_for(self, task_id: str, result_type: type[T] | None = None, *, timeout: Duration) -> T:
         """Waits for the result of a task, also through an outage. The key needs the scope `read`.
 
+        To wait again after a timeout, pass the `task_id` of the error to this method.
+
         Raises:
             TaskFailedError: The task died or was cancelled.
             SpoolError: With the code `wait_timeout`, the time is up. The task goes on.
@@ -119,6 +123,8 @@ class Client(BaseClient):
         """Reads a task with its state, progress and result.
 
         Raises `task_not_found` if the task was deleted or has passed its retention.
+
+        The key needs the scope `read`.
         """
         return run_blocking(_calls.get_task(self._producer, task_id, result_type))
 
@@ -134,6 +140,9 @@ class Client(BaseClient):
         """Returns the tasks with a tag or of a thread, newest first.
 
         Without `state` and `limit`, that includes every finished task that Spool still keeps.
+
+        The tasks come without their payloads and results. Narrow the list with `queue`, `state` and
+        `limit`. The key needs the scope `read`.
         """
         return run_blocking(
             _calls.find_tasks(
@@ -142,26 +151,40 @@ class Client(BaseClient):
         )
 
     def delete_task(self, task_id: str) -> bool:
-        """Deletes a task in any state. Returns False if there is no such task."""
+        """Deletes a task in any state. Returns False if there is no such task.
+
+        The key needs the scope `enqueue`.
+        """
         return run_blocking(_calls.delete_task(self._producer, task_id))
 
     def reschedule_task(self, task_id: str, scheduled_at: datetime) -> None:
-        """Changes when a task is due. Raises `task_not_enqueued` if it is running or has ended."""
+        """Changes when a task is due. Raises `task_not_enqueued` if it is running or has ended.
+
+        The key needs the scope `enqueue`.
+        """
         run_blocking(_calls.reschedule_task(self._producer, task_id, scheduled_at))
 
     def restart_dead_task(self, task_id: str) -> str:
         """Restarts a dead task once, and returns the new id.
 
         A second call returns the same id. Raises `task_not_found` if the task is not dead.
+
+        The key needs the scope `operate`.
         """
         return run_blocking(_calls.restart_dead_task(self._producer, task_id))
 
     def put_schedule(self, schedule: Schedule) -> None:
-        """Creates a schedule, or replaces all its settings. A paused schedule stays paused."""
+        """Creates a schedule, or replaces all its settings. A paused schedule stays paused.
+
+        The key needs the scope `admin`.
+        """
         run_blocking(_calls.put_schedule(self._producer, schedule))
 
     def delete_schedule(self, name: str) -> bool:
-        """Deletes a schedule, but not its tasks. Returns False if there is no such schedule."""
+        """Deletes a schedule, but not its tasks. Returns False if there is no such schedule.
+
+        The key needs the scope `admin`.
+        """
         return run_blocking(_calls.delete_schedule(self._producer, name))
 
     def declare(self, declarations: Declarations) -> None:
@@ -183,6 +206,9 @@ class Client(BaseClient):
         Returns the JSON of the response, or the text of an export. The codec is not used. A POST,
         a PATCH or a conditional PUT that may have taken effect is repeated only if it has the
         header `Idempotency-Key`.
+
+        Pass an `Idempotency-Key` only to routes that accept it. Encode each value in the path with
+        `urllib.parse.quote(value, safe="")`.
         """
         return run_blocking(
             _calls.request(

@@ -16,7 +16,12 @@ _decoder = json.JSONDecoder(parse_float=Decimal)
 
 
 class Codec(Protocol):
-    """Writes and reads payloads, results and progress values. Several threads call it at once."""
+    """Writes and reads payloads, results and progress values. Several threads call it at once.
+
+    Implement the two methods to use another format, or to encrypt the values. Pass an instance as
+    `codec` to your clients, outboxes and fake clients. The encoded value must still be JSON, such
+    as a string in quotes.
+    """
 
     def encode(self, value: object, /) -> str:
         """Returns the text of one JSON value."""

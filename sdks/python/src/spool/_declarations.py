@@ -16,7 +16,14 @@ from ._schedule import Schedule, encode_schedule
 
 @dataclass(frozen=True, kw_only=True)
 class Declarations:
-    """What must exist in Spool. Pass it to a worker as `declare`, or to `Client.declare`."""
+    """What must exist in Spool. Pass it to a worker as `declare`, or to `Client.declare`.
+
+    If a queue forwards its dead tasks, name the target queue in the same declarations. To leave the
+    target queue's settings unchanged, declare it with `{}`.
+
+    A declaration must be complete enough to create the queue, even if the queue already exists. For
+    example, a rate limit needs `tasks` and `perMs`, even if you only want to change its `burst`.
+    """
 
     queues: Mapping[str, QueueSettings] = field(default_factory=dict)
     schedules: Sequence[Schedule] = ()

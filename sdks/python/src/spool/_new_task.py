@@ -22,6 +22,7 @@ class Backoff:
         initial: The delay before the first retry, up to a day.
         factor: Each delay is 1 to 10 times as long as the previous one.
         max: The longest delay. The default is an hour, or `initial` if that is longer.
+            `math.inf` and `timedelta.max` mean the longest delay that Spool allows.
         jitter: The share of each delay that is random, from 0 to 1.
     """
 

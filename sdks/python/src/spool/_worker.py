@@ -54,7 +54,8 @@ class Worker:
         client: Gives the address, the key and the codec. Without it, the worker reads SPOOL_URL
             and SPOOL_API_KEY when it starts. With a fake, starting does nothing.
         concurrency: How many handlers may run at once, up to 10,000.
-        worker_id: The name that the console shows. By default, that of the process.
+        worker_id: The name that the console shows. By default, a generated name identifies
+            the process.
         keepalive_timeout: How long a lease lasts without a keepalive. The default is the queue's.
         stop_timeout: How long handlers may go on when the worker stops.
         declare: Queues and schedules that the worker applies before it starts. If Spool refuses
@@ -139,6 +140,15 @@ class Worker:
 
         The `yield` raises what the handler raises. If the generator swallows that exception, the
         task completes. The first middleware is the outermost.
+
+        If the payload is invalid, the `yield` raises `InvalidPayloadError`. If the middleware
+        itself raises an exception, the attempt fails.
+
+        A plain generator works with both plain and async handlers, and runs in the same thread as
+        the handler. An async generator needs a worker whose handlers are all async.
+
+        Each attempt has its own context variables and its own Sentry scope. A `threading.local`
+        outlasts the attempt, so reset it in a `finally` block.
         """
         self._check_not_running()
         self._settings.routes.middleware.append(Middleware(function))

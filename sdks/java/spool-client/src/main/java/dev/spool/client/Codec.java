@@ -3,7 +3,12 @@ package dev.spool.client;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Converts payloads, results and progress values to and from JSON. A codec must be thread-safe. */
+/**
+ * Converts payloads, results and progress values to and from JSON. A codec must be thread-safe.
+ *
+ * <p>Implement this interface to use another JSON library, or to encrypt the values. A codec must
+ * produce valid JSON, so write encrypted data as a JSON string, in quotes.
+ */
 public interface Codec {
   /** Returns one JSON value. */
   String encode(@Nullable Object value);

@@ -41,7 +41,8 @@ public final class FakeAttempt {
 
   /**
    * Cancels the handler as the stop of a worker does. Call it before the run, or during the run
-   * from any thread, such as from a mock that the handler uses.
+   * from any thread, such as from a mock that the handler uses. After the run, {@link
+   * FakeSpool.Run#error} is empty only if a real worker would have completed the task.
    */
   public synchronized FakeAttempt cancel() {
     cancelled = true;

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * handlers, and waiting for a task runs the registered handler once.
  *
  * <p>If you interrupt your thread before a run, the handler is cancelled as by a worker's stop.
+ *
+ * <p>The calls that read and change tasks work on the recorded tasks, but {@link #request} throws.
  */
 public final class FakeSpool extends SpoolClient {
   final FakeTasks tasks = new FakeTasks();
@@ -112,7 +114,10 @@ public final class FakeSpool extends SpoolClient {
     return new FakeAttempt(this, tasks.getEnqueued(taskId));
   }
 
-  /** Of the settings of a queue, only {@code maxAttempts} has an effect. */
+  /**
+   * Of the settings of a queue, only {@code maxAttempts} has an effect. The fake does not check the
+   * values of the settings.
+   */
   @Override
   public void declare(Declarations declarations) {
     declarations.queues.forEach(

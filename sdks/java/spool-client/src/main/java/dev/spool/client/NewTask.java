@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task to enqueue. It is immutable: each {@code with} method returns a copy, or throws {@link
- * IllegalArgumentException} for a value that Spool would refuse.
+ * IllegalArgumentException} for a value that Spool would refuse. A getter such as {@link #delay()}
+ * reads an option.
  */
 public final class NewTask {
   /** What a repeated dedup key does to a task that has not started. */

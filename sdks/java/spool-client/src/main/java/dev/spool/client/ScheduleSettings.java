@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a schedule enqueues, and when. Each {@code with} method returns a copy. */
+/**
+ * What a schedule enqueues, and when. Each {@code with} method returns a copy. Each setting of a
+ * schedule has a method, whose name follows the setting without the suffix {@code Ms}.
+ */
 public final class ScheduleSettings {
   /** What Spool does if the previous task has not finished. */
   public enum Overlap {
@@ -63,7 +66,10 @@ public final class ScheduleSettings {
         new Json().put("queue", Checks.queue(queue)).put("specs", List.of()));
   }
 
-  /** Adds the times of a cron expression. */
+  /**
+   * Adds the times of a cron expression. The zone must be UTC or have an IANA name. Spool refuses
+   * an offset such as {@code +02:00}.
+   */
   public ScheduleSettings withCron(String cron, ZoneId zone) {
     // Java calls that zone "Z".
     String name = zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();

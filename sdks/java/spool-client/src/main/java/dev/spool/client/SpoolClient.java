@@ -36,20 +36,30 @@ public abstract class SpoolClient {
   /**
    * Creates a queue, or replaces all its settings. Pass {@link QueueSettings}, or a map with the
    * names of the REST API. Use a map for a nested setting, and a {@link Duration} or a number for
-   * milliseconds.
+   * milliseconds. The key needs the scope {@code admin}.
    */
   public abstract void putQueue(String queue, Map<String, ?> settings);
 
   /**
    * Creates the queues and schedules that are missing. In the others, it changes only the settings
    * that are named. The key needs the scopes {@code admin} and {@code read}.
+   *
+   * <p>If the key lacks a scope or a setting is wrong, the call throws a {@link SpoolException}
+   * that names the mistake. The declarations that were applied before the error stay in effect. If
+   * Spool is down, the call throws after the timeout of the client.
    */
   public abstract void declare(Declarations declarations);
 
-  /** Creates a schedule, or replaces all its settings. A paused schedule stays paused. */
+  /**
+   * Creates a schedule, or replaces all its settings. A paused schedule stays paused. The key needs
+   * the scope {@code admin}.
+   */
   public abstract void putSchedule(String name, ScheduleSettings settings);
 
-  /** Returns false if there is no such schedule. The tasks that it has enqueued stay. */
+  /**
+   * Returns false if there is no such schedule. The tasks that it has enqueued stay. The key needs
+   * the scope {@code admin}.
+   */
   public abstract boolean deleteSchedule(String name);
 
   /** Enqueues a task of a {@link TaskDefinition}. */
@@ -104,6 +114,9 @@ public abstract class SpoolClient {
   /**
    * Waits until a task has ended, also through an outage. The key needs the scope {@code read}.
    *
+   * <p>To wait again after a timeout, pass the {@link SpoolException#taskId()} of the exception to
+   * this method.
+   *
    * @return the result, or null if the task has none
    * @throws TaskFailedException if the task died or was cancelled
    * @throws SpoolException with the code {@code wait_timeout} if the time is up. The task goes on.
@@ -122,17 +135,26 @@ public abstract class SpoolClient {
     }
   }
 
-  /** Reads a task in any state. Empty if the task is deleted, or has passed its retention. */
+  /**
+   * Reads a task in any state. Empty if the task is deleted, or has passed its retention. The key
+   * needs the scope {@code read}.
+   */
   public abstract Optional<StoredTask> getTask(String id);
 
-  /** Finds tasks, newest first. The stream reads further pages as you consume it. */
+  /**
+   * Finds tasks, newest first. The stream reads further pages as you consume it. The tasks come
+   * without their payloads and results. The key needs the scope {@code read}.
+   */
   public abstract Stream<TaskSummary> findTasks(TaskQuery query);
 
-  /** Deletes a task in any state. Returns false if there is no such task. */
+  /**
+   * Deletes a task in any state. Returns false if there is no such task. The key needs the scope
+   * {@code enqueue}.
+   */
   public abstract boolean deleteTask(String id);
 
   /**
-   * Gives a waiting task another time.
+   * Gives a waiting task another time. The key needs the scope {@code enqueue}.
    *
    * @throws SpoolException with the code {@code task_not_enqueued} if the task has started or ended
    */
@@ -140,7 +162,7 @@ public abstract class SpoolClient {
 
   /**
    * Enqueues a dead task again, and returns the id of the new task. A second call returns the same
-   * id.
+   * id. The key needs the scope {@code operate}.
    *
    * @throws SpoolException with the code {@code task_not_found} if the task is not dead
    */
@@ -148,7 +170,8 @@ public abstract class SpoolClient {
 
   /**
    * Calls any other route, with the key, retries and errors of this client. A PATCH, or a POST to a
-   * route without idempotency keys, is not repeated if it may have taken effect.
+   * route without idempotency keys, is not repeated if it may have taken effect. The client throws
+   * instead. A GET, PUT or DELETE is repeated if its response is lost.
    *
    * @param path such as <code>/v1/threads/{id}/hold</code>, also with a query
    * @param body a map, a record or null. In a map, a {@link Duration} becomes milliseconds, and a
@@ -269,7 +292,7 @@ public abstract class SpoolClient {
     /**
      * For a proxy or your own certificates. Set its version to HTTP/1.1 for an http address, and
      * give it no executor that handlers can block. Before Java 24, give it no {@code
-     * Authenticator}, with which the JDK does not send the API key.
+     * Authenticator}, with which the JDK does not send the API key (JDK-8326949).
      */
     public Builder httpClient(HttpClient http) {
       this.http = requireNonNull(http, "httpClient");

@@ -37,6 +37,9 @@ public final class SpoolFixture {
    * retry. It also waits for the final task of a join whose tasks have ended. Dead tasks do not
    * count, nor do tasks whose first attempt is in the future.
    *
+   * <p>A due task in a held thread or a paused queue keeps its queue from draining. To keep the
+   * wait for retries short, give the queue a short backoff.
+   *
    * @throws AssertionError after the timeout, with what is left
    */
   public void awaitDrained(Duration timeout, String... queues) {

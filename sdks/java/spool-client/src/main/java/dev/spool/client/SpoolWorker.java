@@ -158,7 +158,10 @@ public abstract class SpoolWorker implements AutoCloseable {
       return this;
     }
 
-    /** The name that the console shows for this worker. The default is that of the process. */
+    /**
+     * The name that the console shows for this worker. By default, a generated name identifies the
+     * JVM.
+     */
     public Builder workerId(String workerId) {
       this.workerId = Checks.label("workerId", workerId);
       return this;
@@ -183,7 +186,10 @@ public abstract class SpoolWorker implements AutoCloseable {
       return this;
     }
 
-    /** Creates the threads of the handlers, for example virtual threads. */
+    /**
+     * Creates the threads of the handlers, for example virtual threads. By default, handlers run on
+     * daemon threads.
+     */
     public Builder threadFactory(ThreadFactory threads) {
       this.threads = requireNonNull(threads);
       return this;
@@ -195,7 +201,7 @@ public abstract class SpoolWorker implements AutoCloseable {
       return this;
     }
 
-    /** Adds a listener. */
+    /** Adds a listener. The worker calls it when a handler starts or ends. */
     public Builder listener(WorkerListener listener) {
       listeners.add(requireNonNull(listener));
       return this;

@@ -8,6 +8,18 @@ public interface SpoolOutbox {
   /**
    * Writes a task, which reaches Spool exactly if the transaction commits.
    *
+   * <p>The call needs a writable JDBC or JPA transaction on the outbox's data source. JTA and R2DBC
+   * are not supported.
+   *
+   * <p>If a {@code @TransactionalEventListener} enqueues a task, set the listener's phase to {@code
+   * BEFORE_COMMIT}. In the default phase the outbox refuses the call, and Spring only logs the
+   * exception.
+   *
+   * <p>To enqueue in {@code TransactionSynchronization.afterCommit}, begin a new transaction with
+   * {@code REQUIRES_NEW}. The old transaction has committed, so the outbox refuses to write in it.
+   * The outbox can tell that the transaction has committed only if your transaction manager is a
+   * bean.
+   *
    * @throws IllegalArgumentException if the task is invalid
    * @throws org.springframework.transaction.IllegalTransactionStateException outside a writable
    *     transaction on the outbox's data source

@@ -12,7 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param url Address of Spool.
  * @param apiKey API key of the application.
  * @param timeout Longest time of a call to Spool, including its retries.
- * @param declare Whether to apply the declared queues and schedules at the start.
+ * @param declare Whether to apply the declared queues and schedules at the start. The application
+ *     then does not start if a declaration is wrong, or if Spool is down for longer than the
+ *     timeout.
  */
 @ConfigurationProperties("spool")
 record SpoolProperties(
@@ -28,7 +30,7 @@ record SpoolProperties(
   /**
    * The connection to Spool.
    *
-   * @param bundle Name of the SSL bundle with the certificates.
+   * @param bundle Name of the SSL bundle with the certificates for Spool. It is read at the start.
    */
   record Ssl(@Nullable String bundle) {}
 
@@ -48,11 +50,13 @@ record SpoolProperties(
    * One worker runs for each queue that has a handler.
    *
    * @param enabled Whether this process runs its handlers.
-   * @param concurrency Number of tasks of each queue that run at once.
+   * @param concurrency Number of tasks of each queue that run at once. Size your connection pool
+   *     for them.
    * @param queueConcurrency Concurrency of single queues, by name.
    * @param id Name of this process in the console and in the history of tasks.
    * @param keepaliveTimeout Length of a lease. By default, that of the queue.
-   * @param stopTimeout Time that running handlers get to finish when the application stops.
+   * @param stopTimeout Time that running handlers get to finish when the application stops. They
+   *     are interrupted after that time.
    */
   record Workers(
       @DefaultValue("true") boolean enabled,
@@ -67,7 +71,8 @@ record SpoolProperties(
    *
    * @param enabled Whether the application has an outbox.
    * @param table Name of the table.
-   * @param createTable Whether to create a missing table at the start.
+   * @param createTable Whether to create a missing table at the start. Leave it off if a migration
+   *     creates the table.
    * @param dataSource Name of the DataSource bean. By default, the primary one.
    * @param dedupWindow Time for which Spool keeps the key of each task, from 1 minute to 30 days.
    */
@@ -83,7 +88,7 @@ record SpoolProperties(
    * The relay of the outbox.
    *
    * @param enabled Whether this process sends the rows of the outbox to Spool.
-   * @param pollInterval Pause after the backlog is sent.
+   * @param pollInterval Time that the relay waits to look for new rows after it has sent all rows.
    * @param refusedRetryDelay Delay before a refused row is sent again.
    */
   record Relay(

@@ -22,6 +22,13 @@ public final class TaskHandler<P> {
   /**
    * Refer to the method of an injected bean, and not of {@code this}, so that
    * {@code @Transactional} applies.
+   *
+   * <p>When the application starts, the starter warns if the function directly calls a
+   * transactional method that could commit after an interrupt.
+   *
+   * <p>The function must not leave its work to a {@code void} method with {@code @Async}. The
+   * starter warns of such a call, and the application does not start if that method takes the
+   * {@code Task}.
    */
   public static <P> TaskHandler<P> of(TaskDefinition<P> definition, Handler<P> handler) {
     return new TaskHandler<>(definition, handler);

@@ -137,12 +137,18 @@ public final class Outbox {
     return table.readBlocked();
   }
 
-  /** Starts a relay that polls every 200 ms, and sends a refused row again after 30 seconds. */
+  /**
+   * Starts a relay that polls every 200 ms, and sends a refused row again after 30 seconds. Close
+   * the relay before you close the data source.
+   */
   public OutboxRelay startRelay() {
     return startRelay(Duration.ofMillis(200), Duration.ofSeconds(30));
   }
 
-  /** Starts a relay. Both durations are from 1 millisecond to 30 days. */
+  /**
+   * Starts a relay. Both durations are from 1 millisecond to 30 days. Close the relay before you
+   * close the data source.
+   */
   public OutboxRelay startRelay(Duration pollInterval, Duration refusedRetryDelay) {
     var pages =
         new PageRelay(
