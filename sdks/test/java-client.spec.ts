@@ -9,6 +9,7 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { buildTimeoutMs, builtJava, classpathOf, quickStart, run } from './java/maven.js';
 
 const guide = 'docs/guides/java.md';
+const specification = 'docs/specification/java.md';
 const { version } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8')) as { version: string };
 
 beforeAll(builtJava, buildTimeoutMs);
@@ -60,7 +61,10 @@ describe('The Java library', () => {
   it(
     'runs the code of its guide in a new project',
     async () => {
-      const blocks = codeBlocksOf(guide);
+      // The classes of the package shop need Spring, and spring-guide.spec.ts runs them.
+      const blocks = [guide, specification]
+        .flatMap(codeBlocksOf)
+        .filter(({ code }) => !code.startsWith('package shop;'));
       const [shop = '', ...others] = blocks
         .filter(({ language }) => language === 'java')
         .map(({ code }) => code);

@@ -25,7 +25,7 @@ const database = forAllTests(
   () => startShopServer(shopKinds[0]),
   (server) => server.close(),
 );
-const guide = 'docs/guides/spring-boot.md';
+const pages = ['docs/guides/spring-boot.md', 'docs/specification/java.md'];
 const read = (file: string) => readFileSync(inRepository(file), 'utf8');
 
 const pomOf = (version: string) => {
@@ -57,7 +57,8 @@ const writeProject = (folder: string, version: string) => {
     writeFileSync(path.join(folder, file), content);
   };
   const classes = [
-    ...codeBlocksOf(guide).flatMap(({ language, code }) => (language === 'java' ? code : [])),
+    // java-client.spec.ts runs the other Java blocks of the specification.
+    ...pages.flatMap(codeBlocksOf).flatMap(({ code }) => (code.startsWith('package shop;') ? code : [])),
     ...readdirSync(inRepository('sdks/test/java/shop')).map((file) => read(`sdks/test/java/shop/${file}`)),
   ];
   for (const code of classes)
@@ -68,7 +69,10 @@ const writeProject = (folder: string, version: string) => {
         : code,
     );
   for (const file of ['application.properties', 'application.yaml', 'schema.sql'])
-    save(`src/main/resources/${file}`, codeOf(guide, path.extname(file).slice(1)));
+    save(
+      `src/main/resources/${file}`,
+      pages.map((page) => codeOf(page, path.extname(file).slice(1))).join('\n'),
+    );
   save('pom.xml', pomOf(version));
 };
 

@@ -39,9 +39,9 @@ describe('The guide to Spring Boot', () => {
     const { properties } = JSON.parse(
       read('sdks/java/spool-spring-boot-starter/target/classes/META-INF/spring-configuration-metadata.json'),
     );
-    const rows = read(guide)
-      .split('## Properties')[1]
-      .split('\n## ')[0]
+    const rows = read('docs/specification/java.md')
+      .split('### Properties')[1]
+      .split('\n#')[0]
       .matchAll(/^\| `(.+?)` +\| (?:`(.+?)`)?/gm);
 
     expect(Object.fromEntries([...rows].map(([, name, value]) => [name, value]))).toStrictEqual(
