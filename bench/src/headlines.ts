@@ -1,4 +1,4 @@
-/** The few figures that docs/performance.md shows. All others go to bench/results.md. */
+/** The few figures that docs/performance.md shows. bench/results.md does not repeat them. */
 import { figuresOf, formatValue, type RunResult } from './figures.js';
 import type { Unit } from './readings.js';
 import type { SideName } from './sides/catalogue.js';
@@ -117,11 +117,17 @@ const medianOf = ([workload, metric, side = production]: Source, results: readon
       sides.filter((one) => one.side === side).map(({ median }) => ({ value: median, unit, side })),
     );
 
-/** The tables whose figures were all measured, by their names, and the results without those figures. */
+interface HeadlineTable {
+  readonly name: string;
+  readonly text: string;
+  readonly sides: readonly SideName[];
+}
+
+/** The tables whose figures were all measured, and the results without those figures. */
 export const takeHeadlines = (
   results: readonly RunResult[],
-): { readonly tables: ReadonlyMap<string, string>; readonly rest: readonly RunResult[] } => {
-  const tables = new Map<string, string>();
+): { readonly tables: readonly HeadlineTable[]; readonly rest: readonly RunResult[] } => {
+  const tables: HeadlineTable[] = [];
   const taken: Source[] = [];
   for (const [name, headline] of Object.entries(headlines)) {
     const needed = headline.rows.flatMap(({ sources }) => sources);
@@ -130,7 +136,8 @@ export const takeHeadlines = (
       title,
       ...headline.cells(sources.flatMap((source) => medianOf(source, results))),
     ]);
-    tables.set(name, markdownTable(headline.heads, rows, 1));
+    const sides = needed.map(([, , side = production]) => side);
+    tables.push({ name, text: markdownTable(headline.heads, rows, 1), sides });
     taken.push(...needed);
   }
   const rest = results.map((result) => {

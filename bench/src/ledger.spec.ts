@@ -42,12 +42,12 @@ describe('Ledger', () => {
     expect(loose.violations(3)).toEqual([]);
   });
 
-  it('counts a start after completion as a repeat, but not a retry', () => {
+  it('counts a start after completion as a repeat, but not a start after a release', () => {
     const [task] = membersOf('a', 1);
     if (task === undefined) throw new Error('The task is missing.');
     const ledger = new Ledger({ isOrdered: true });
     ledger.begin(task);
-    ledger.end(task, 'retry');
+    ledger.end(task, 'released');
     run(ledger, [task]);
     expect(ledger.violations(1)).toEqual([]);
     ledger.begin(task);

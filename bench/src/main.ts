@@ -16,7 +16,7 @@ import { isSideName, sides, unavailableReason, type SideName } from './sides/cat
 import { isWorkloadName, type WorkloadName, workloads } from './workloads/catalogue.js';
 import { workloadsByNumber } from './workloads/numbers.js';
 
-const usage = `Use: npm run bench -- [--workload push,join] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
+const usage = `Use: npm run bench -- [--workload backlog,lapses] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
                       [--variant exchange,64] [--seconds 5] [--profile] [--keep folder] [--save]
 Without options, the default workloads are measured and saved. bench/README.md lists the workloads.`;
 
@@ -142,18 +142,19 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
     reason === null ? [] : [`${sides[side].title} was not measured: ${reason}.`],
   );
   const reported = plan.map(({ workload }) => ({ workload, ...workloads[workload] }));
+  const versionsOf = (some: readonly SideName[]) => versionsText(servers.versions, some, options.against);
   const header = {
     date: new Date().toISOString().slice(0, 10),
     command: commandText(options),
     machine: machineText(),
-    versions: versionsText(servers.versions, measured, options.against),
+    versions: versionsOf(measured),
     absent,
   };
   mkdirSync(path.dirname(detailsFile), { recursive: true });
   writeFileSync(detailsFile, reportResults(reported, results, header));
   if (!options.isSaved) return [detailsFile];
   const before = { performance: readFileSync(page, 'utf8'), results: readFileSync(resultsPage, 'utf8') };
-  const after = withResults(before, reported, results, { ...header, command: scriptOf(options) });
+  const after = withResults(before, reported, results, { ...header, command: scriptOf(options), versionsOf });
   writeFileSync(page, after.performance);
   writeFileSync(resultsPage, after.results);
   return [page, resultsPage, detailsFile];

@@ -28,6 +28,12 @@ export const sized = (size: string, readings: readonly Reading[]): SizedReading[
 
 export const tasksText = (count: number): string => `${count.toLocaleString('en')} tasks`;
 
+export const secondsText = (seconds: number): string => `${Number(seconds.toPrecision(3))} s`;
+
+/** No reading where the system does not tell the memory. */
+export const memoryReading = (metric: string, megabytes: number | null): Reading[] =>
+  megabytes === null ? [] : [{ metric, unit: 'MB', value: megabytes }];
+
 export const ratioReading = (metric: string, dividend: Reading, divisor: Reading): Reading => ({
   metric,
   unit: 'ratio',

@@ -4,8 +4,8 @@ import type { SizedReading } from './readings.js';
 import { reportResults } from './report.js';
 
 const workloads = [
-  { workload: 'batches-in-threads', title: 'threads', purpose: 'Keyed work.' },
-  { workload: 'batches-without-threads', title: 'free', purpose: 'Free work.' },
+  { workload: 'batches-in-threads', question: 'How fast is keyed work?' },
+  { workload: 'batches-without-threads', question: 'How fast is free work?' },
 ] as const;
 const header = {
   date: '2031-02-03',

@@ -7,7 +7,6 @@ import { figuresOf, type RunResult } from './figures.js';
 import { type ServerName, type SideName, sides } from './sides/catalogue.js';
 import { tableOf } from './tables.js';
 import type { WorkloadName } from './workloads/catalogue.js';
-import type { Workload } from './workloads/workload.js';
 
 /** What a reader needs to repeat a run. */
 export interface ReportHeader {
@@ -19,12 +18,14 @@ export interface ReportHeader {
   readonly absent: readonly string[];
 }
 
-export interface Reported extends Pick<Workload, 'title' | 'purpose'> {
+export interface Reported {
   readonly workload: WorkloadName;
+  readonly question: string;
+  readonly answer?: RegExp | undefined;
 }
 
-export const sectionOf = ({ workload, title, purpose }: Reported, results: readonly RunResult[]): string =>
-  [`## ${workload}`, `${title}. ${purpose}`, tableOf(figuresOf(workload, results))].join('\n\n');
+const sectionOf = ({ workload, question }: Reported, results: readonly RunResult[]): string =>
+  [`## ${workload}`, question, tableOf(figuresOf(workload, results))].join('\n\n');
 
 /** Every figure of a run, and what was wrong. */
 export const reportResults = (
@@ -90,7 +91,8 @@ export const versionsText = (
   const peers = [...packages].map(
     (name) => `${name} ${packageVersion(`bench/node_modules/${name}/package.json`)}`,
   );
-  const named = new Set([...servers].map(([server, version]) => `${serverTitles[server]} ${version}`));
+  const used = [...servers].filter(([server]) => measured.some((name) => sides[name].server === server));
+  const named = new Set(used.map(([server, version]) => `${serverTitles[server]} ${version}`));
   return [
     ...[undefined, ...against].map((checkout) =>
       titleAt(`Spool ${packageVersion('package.json', checkout)}${commitText(checkout)}`, checkout),

@@ -5,13 +5,12 @@ const header = {
   date: '2031-02-03',
   command: 'npm run bench',
   machine: '2 cores',
-  versions: 'Spool 1',
-  absent: [],
+  versionsOf: (sides) => `Spool 1 for ${[...new Set(sides)].join(' and ')}`,
 };
-const reported = ['steady-load', 'backlog', 'backlog-of-threads'].map((workload) => ({
+const reported = ['steady-load', 'backlog', 'long-thread'].map((workload) => ({
   workload,
-  title: 'A title',
-  purpose: 'It costs $&.',
+  question: 'It costs $&.',
+  answer: /memory|commits|drained/,
 }));
 const pages = {
   performance: 'Before\n\n<!-- loads -->\nold\n<!-- end of loads -->\n\nAfter\n',
@@ -31,6 +30,7 @@ const loads = ['30 per second', '100 per second', '300 per second', 'the peak'].
   [`at ${load}: time to the start, median`, 'ms', 21],
   [`at ${load}: time to the start, p99`, 'ms', 95],
   [`at ${load}: commits`, 'per task', 2.75],
+  [`at ${load}: statements`, 'per task', 30.7],
 ]);
 
 describe('Saved results', () => {
@@ -41,6 +41,24 @@ describe('Saved results', () => {
     expect(performance).not.toMatch(/old|2\.75|rates/);
     expect(results).toMatch(/It costs \$&.*2\.75.*Spool 1/s);
     expect(results).not.toContain('287');
+  });
+
+  it('have only the figures that answer the question, and link to the headline figures', () => {
+    const { results } = withResults(pages, reported, [run('steady-load', loads)], header);
+    expect(results).toMatch(/performance\.md.*commits/s);
+    expect(results).not.toContain('statements');
+  });
+
+  it('have no section for a workload that names no answer', () => {
+    const soak = [{ workload: 'soak', question: 'Does it grow?' }];
+    expect(withResults(pages, soak, [run('soak', loads)], header)).toEqual(pages);
+  });
+
+  it('name the versions of the sides of each table', () => {
+    const rounds = [run('steady-load', loads), run('backlog', [['drained', 'tasks/s', 1]], 'spool-mariadb')];
+    const { performance, results } = withResults(pages, reported, rounds, header);
+    expect(performance).toContain('for spool-mysql-binlog.');
+    expect(results).toMatch(/for spool-mysql-binlog\..*for spool-mariadb\./s);
   });
 
   it.each([run('steady-load', loads.slice(1)), run('steady-load', loads, 'spool-mariadb')])(
@@ -59,12 +77,7 @@ describe('Saved results', () => {
 
   it('replace only the measured workloads', () => {
     const rate = (workload, value) => run(workload, [['drained', 'tasks/s', value]]);
-    const first = withResults(
-      pages,
-      reported,
-      [rate('backlog', 111), rate('backlog-of-threads', 222)],
-      header,
-    );
+    const first = withResults(pages, reported, [rate('backlog', 111), rate('long-thread', 222)], header);
     const { results } = withResults(first, reported, [rate('backlog', 333)], header);
     expect(results.match(/111|222|333/g)).toEqual(['333', '222']);
   });

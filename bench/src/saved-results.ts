@@ -1,6 +1,8 @@
-import type { RunResult } from './figures.js';
+import { figuresOf, type RunResult } from './figures.js';
 import { takeHeadlines } from './headlines.js';
-import { type Reported, type ReportHeader, runText, sectionOf } from './report.js';
+import { type Reported, type ReportHeader, runText } from './report.js';
+import type { SideName } from './sides/catalogue.js';
+import { tableOf } from './tables.js';
 
 /** The texts of docs/performance.md and bench/results.md. */
 export interface Pages {
@@ -17,27 +19,46 @@ const place = (page: string, name: string, text: string): string => {
   return page.slice(0, from) + marked + page.slice(to + end.length);
 };
 
-/** Replaces the figures of the workloads whose rounds were all correct, and keeps all others. */
+/** A saved table names only the versions of its own sides. */
+interface Method extends Pick<ReportHeader, 'date' | 'command' | 'machine'> {
+  readonly versionsOf: (sides: readonly SideName[]) => string;
+}
+
+const methodText = (method: Method, sides: readonly SideName[]): string =>
+  runText({ ...method, versions: method.versionsOf(sides), absent: [] });
+
+const readingCount = (results: readonly RunResult[]): number =>
+  results.flatMap(({ readings }) => readings).length;
+
+const headlineNote = '[Performance](../docs/performance.md) has the headline figures of this workload.';
+
+/** Replaces the answers of the workloads whose rounds were all correct, and keeps all others. */
 export const withResults = (
   pages: Pages,
   reported: readonly Reported[],
   measured: readonly RunResult[],
-  header: ReportHeader,
+  method: Method,
 ): Pages => {
   const wrong = new Set(measured.filter(({ errors }) => errors.length > 0).map(({ workload }) => workload));
   const { tables, rest } = takeHeadlines(measured.filter(({ workload }) => !wrong.has(workload)));
   let { performance, results } = pages;
-  for (const [name, table] of tables)
-    performance = place(performance, name, `${table}\n\n${runText({ ...header, absent: [] })}`);
-  for (const one of reported) {
-    const own = rest.filter(({ workload }) => workload === one.workload);
-    if (own.length === 0) continue;
-    const command = `${header.command} -- --workload ${one.workload} --side ${[...new Set(own.map(({ side }) => side))].join(',')}`;
-    results = place(
-      results,
-      one.workload,
-      `${sectionOf(one, own)}\n\n${runText({ ...header, command, absent: [] })}`,
-    );
+  for (const { name, text, sides } of tables)
+    performance = place(performance, name, `${text}\n\n${methodText(method, sides)}`);
+  for (const { workload, question, answer } of reported) {
+    const figures = figuresOf(workload, rest).filter(({ metric }) => answer?.test(metric));
+    if (figures.length === 0) continue;
+    const isOwn = (result: RunResult): boolean => result.workload === workload;
+    const own = rest.filter(isOwn);
+    const hasHeadlines = readingCount(own) < readingCount(measured.filter(isOwn));
+    const sides = [...new Set(own.map(({ side }) => side))];
+    const command = `${method.command} -- --workload ${workload} --side ${sides.join(',')}`;
+    const section = [
+      `## ${workload}`,
+      hasHeadlines ? `${question} ${headlineNote}` : question,
+      tableOf(figures),
+      methodText({ ...method, command }, sides),
+    ];
+    results = place(results, workload, section.join('\n\n'));
   }
   return { performance, results };
 };

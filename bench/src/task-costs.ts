@@ -102,7 +102,10 @@ const readPackets = (url: string): Map<string, number> => {
   return new Map(sockets.map(([, client = '', packets]) => [client, Number(packets)]));
 };
 
-/** A transaction that changed no row is not logged. A write outside a transaction is logged, but is no `COMMIT`. */
+/**
+ * The server's own counters, so they include the background jobs. A transaction that changed no row is not logged. A
+ * write outside a transaction is logged, but is no `COMMIT`.
+ */
 const counters = {
   statements: 'Questions',
   commits: 'Com_commit',

@@ -12,7 +12,7 @@ export interface BenchTask {
 }
 
 /** How a worker ends a task; a `released` task was claimed but not started. */
-export type Outcome = 'completed' | 'retry' | 'dead' | 'released';
+export type Outcome = 'completed' | 'released';
 
 const note = 'Every payload of the benchmark is about as long as this sentence, like a small order.';
 

@@ -1,4 +1,20 @@
-/** What a day's database contains. The day repeats one period, in which a task's place decides what became of it. */
+/**
+ * What a day's database contains. The day repeats one period, in which a task's place decides what became of it.
+ *
+ * At full size, the database has these tasks:
+ * - 8,520,000 completed tasks, 12 per customer's thread, spread over 24 hours. Of 19 queues, one has half of them, and
+ *   one has `threadScope: "queue"`.
+ * - 100,000 completed tasks in one hot thread.
+ * - 20,000 completed tasks in the twentieth queue, which all arrived at once.
+ * - 10,000 restarted and 10,000 cancelled tasks, spread over the day.
+ * - 500,000 dead tasks with two failed attempts each, in three error groups per queue.
+ * - 2,000,000 waiting tasks, four per thread. A fifth of them is scheduled for later, and the others are due.
+ *
+ * For the searches, one task type, one word and one tag each occur in only three tasks. Task ids rise with the time of
+ * the enqueue. The retention is 400 days, so Spool deletes no tasks from a database that `--keep` keeps. The database
+ * has no statistics, idempotency keys or dedup keys. It is filled with `INSERT … SELECT`, and measurements begin when
+ * the service has filled `id_spans`.
+ */
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;

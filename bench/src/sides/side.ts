@@ -13,8 +13,8 @@ export interface Consumer {
   readonly load: Load;
   /** Aborts when no more tasks are to be claimed. */
   readonly finished: AbortSignal;
-  /** Called for each task that a worker receives; returns the outcome that the worker must report. */
-  readonly begin: (task: BenchTask) => Outcome;
+  /** Called for each task that a worker receives. */
+  readonly begin: (task: BenchTask) => void;
   /** Called right before the outcome is reported. */
   readonly end: (task: BenchTask, outcome: Outcome) => void;
 }
@@ -78,9 +78,9 @@ export const concurrencyOf = ({ batchSize, inFlight }: Load): number =>
 /** Runs one job for a library that claims one job at a time; the handler itself does nothing. */
 export const handleJob = async (payload: unknown, { begin, end }: Consumer): Promise<void> => {
   const task = readTask(payload);
-  const outcome = begin(task);
+  begin(task);
   await nextTurn();
-  end(task, outcome);
+  end(task, 'completed');
 };
 
 /** Resolves when the signal aborts. */

@@ -6,7 +6,7 @@ import type { SpoolClient, Worker, WorkerTask } from '@spool/client';
 import { findFreePort } from '@spool/test-bed/machine.js';
 import { apiProgramOf, type ClientLibrary, loadClient } from '../checkouts.js';
 import { residentMemoryMb } from '../task-costs.js';
-import { type BenchTask, type Outcome, readTask } from '../task.js';
+import { type BenchTask, readTask } from '../task.js';
 import {
   type Consumer,
   type Endpoint,
@@ -22,18 +22,13 @@ export type QueueSettings = NonNullable<Parameters<SpoolClient['queues']['put']>
 /** The queue of every workload. */
 export const queue = 'bench';
 const retryAfterMs = 100;
-const deadPageSize = 200;
-const pollWaitMs = 20_000;
 
 /** Spool as its users run it: a process of its own over HTTP, through the client and its worker. */
 export class SpoolSide implements OrdinarySide {
   readonly keepsOrder = true;
   readonly replicas: ApiProcess[];
-  /** The clients that producers and workers take in turn. */
-  private readonly balanced: SpoolClient[];
   private readonly ordinary: SpoolClient;
   private readonly repeating: SpoolClient;
-  private turn = 0;
 
   private constructor(
     readonly endpoint: Endpoint,
@@ -42,7 +37,6 @@ export class SpoolSide implements OrdinarySide {
     readonly library: ClientLibrary,
   ) {
     this.replicas = [api];
-    this.balanced = [client];
     this.ordinary = new library.SpoolClient({ url: api.url, apiKey: api.apiKey });
     this.repeating = new library.SpoolClient({
       url: api.url,
@@ -72,11 +66,6 @@ export class SpoolSide implements OrdinarySide {
     return unmergedClientOf(this.library, replica);
   }
 
-  /** Starts another replica, which shares the producers and workers from now on. */
-  async scaleOut(): Promise<void> {
-    this.balanced.push(await this.openReplica());
-  }
-
   /** Creates queues, and starts replicas until there are so many. */
   async prepare(queues: readonly string[], replicas: number, settings: QueueSettings = {}): Promise<void> {
     for (const name of queues) await this.client.queues.put(name, settings);
@@ -90,9 +79,8 @@ export class SpoolSide implements OrdinarySide {
   async enqueue(tasks: readonly BenchTask[], load: Load): Promise<void> {
     await sendBatches(tasks, load, async (batch) => {
       const [only] = batch;
-      if (batch.length === 1 && only !== undefined)
-        await this.nextClient().tasks.enqueue(queue, taskInput(only));
-      else await this.nextClient().tasks.enqueueBatch(queue, batch.map(taskInput));
+      if (batch.length === 1 && only !== undefined) await this.client.tasks.enqueue(queue, taskInput(only));
+      else await this.client.tasks.enqueueBatch(queue, batch.map(taskInput));
     });
   }
 
@@ -111,43 +99,15 @@ export class SpoolSide implements OrdinarySide {
   async drain(consumer: Consumer): Promise<void> {
     const errors: unknown[] = [];
     const workers = Array.from({ length: consumer.load.inFlight }, () =>
-      startWorker(this.library, this.nextClient(), consumer, errors),
+      startWorker(this.library, this.client, consumer, errors),
     );
     await untilAborted(consumer.finished);
     await Promise.all(workers.map((worker) => worker.stop()));
     if (errors.length > 0) throw new AggregateError(errors, `Workers had errors: ${String(errors[0])}`);
   }
 
-  /** Dequeues one task with a long poll; resolves with the time at which it arrived. */
-  async awaitOne(client: SpoolClient): Promise<{ atMs: number; complete: () => Promise<unknown> }> {
-    const request = { workerId: 'idle-worker', max: 1, waitMs: pollWaitMs };
-    const { tasks } = await client.tasks.dequeue(queue, request);
-    const atMs = performance.now();
-    const [task] = tasks;
-    if (task === undefined) throw new Error('The long poll ended without a task.');
-    return { atMs, complete: () => client.tasks.complete(task.id, { leaseToken: task.leaseToken }) };
-  }
-
-  /** Restarts all dead tasks page by page; returns their number. */
-  async restartDead(): Promise<number> {
-    let restarted = 0;
-    for (;;) {
-      const { items } = await this.client.deadTasks.list({ queue, limit: deadPageSize });
-      if (items.length === 0) return restarted;
-      const { results } = await this.client.deadTasks.restart({ ids: items.map(({ id }) => id) });
-      const refused = results.find(({ status }) => status === 'error');
-      if (refused !== undefined) throw new Error(`A dead task was not restarted: ${JSON.stringify(refused)}`);
-      restarted += results.length;
-    }
-  }
-
   async close(): Promise<void> {
     await Promise.all(this.replicas.map((replica) => replica.stop()));
-  }
-
-  private nextClient(): SpoolClient {
-    this.turn += 1;
-    return this.balanced[this.turn % this.balanced.length] ?? this.client;
   }
 }
 
@@ -170,14 +130,9 @@ const startWorker = (
   consumer: Consumer,
   errors: unknown[],
 ): Worker => {
-  const outcomes = new Map<string, Outcome>();
-  const handle = async ({ id, payload }: WorkerTask): Promise<void> => {
+  const handle = async ({ payload }: WorkerTask): Promise<void> => {
     await nextTurn();
-    const outcome = outcomes.get(id) ?? 'completed';
-    outcomes.delete(id);
-    consumer.end(readTask(payload), outcome);
-    if (outcome === 'dead') throw new library.NonRetryableError('The benchmark fails this task for good.');
-    if (outcome === 'retry') throw new Error('The benchmark fails this attempt.');
+    consumer.end(readTask(payload), 'completed');
   };
   const worker = new library.Worker({
     client,
@@ -186,7 +141,7 @@ const startWorker = (
     concurrency: consumer.load.batchSize,
   });
   worker.on('taken', ({ tasks }) => {
-    for (const { id, payload } of tasks) outcomes.set(id, consumer.begin(readTask(payload)));
+    for (const { payload } of tasks) consumer.begin(readTask(payload));
   });
   worker.on('settled', ({ task, outcome }) => {
     if (outcome === 'released') consumer.end(readTask(task.payload), 'released');

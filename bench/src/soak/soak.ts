@@ -1,3 +1,12 @@
+/**
+ * The soak. Two replicas get about 100 tasks per second for an hour, with a retention of two minutes. The
+ * calls alternate between the replicas. Thread ids, limit keys, deduplication keys, tags, worker ids and
+ * error texts are always new. The soak creates a join every second. Every five seconds, it creates, uses and
+ * deletes a queue.
+ *
+ * The latency is the time from the start of an enqueue until a worker has the task. The heap includes
+ * buffers, and is read after a full collection. `growth.ts` has the growth that each figure is allowed.
+ */
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { quantile, sized, tasksText } from '../readings.js';
@@ -60,8 +69,7 @@ const takeSamples = async (side: SpoolSide, traffic: Traffic, durationMs: number
 };
 
 export const soak: Workload<SpoolSide> = {
-  title: 'A long run on two replicas',
-  purpose: 'Whether memory, latency or a table grows while ever new names pass through.',
+  question: 'Do memory, latency or a table grow during a long run on two replicas?',
   async run(side, size) {
     const durationMs = 3_600_000 * size;
     const traffic = new Traffic([side.client, await side.openReplica()], performance.now() + durationMs);

@@ -1,15 +1,26 @@
+/**
+ * The workload `empty-queues`. Each worker renews a long poll every 20 s, and the renewals are spread evenly.
+ *
+ * The workload first measures the processor time of one replica. That takes 2 s by default, with a resolution
+ * of 0.5 % of a core. `--size 10` includes periodic work that 2 s can miss. A `--size` below 0.5 also reduces
+ * the number of queues.
+ *
+ * The workload then starts a second replica, and times the wake-ups while a worker waits in every queue. A
+ * wake-up begins when a task is enqueued on the other replica, or when a task becomes due. The wake-up ends
+ * when the worker has the task.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SpoolClient } from '@spool/client';
-import { median, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
+import { median, memoryReading, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
 import { RestCaller } from '../sides/rest-caller.js';
 import { callInAnyOrder } from '../sides/side.js';
 import { type SpoolSide, taskInput } from '../sides/spool-side.js';
 import { startProcessorShare } from '../task-costs.js';
 import { TaskGenerator } from '../task.js';
 import { Arrivals } from './arrivals.js';
-import { memoryReading } from './latency.js';
 import { batches, scaled, warmUp, type Workload } from './workload.js';
 
+const queueCounts = [0, 200, 1_000];
 const pollWaitMs = 20_000;
 const startGroup = 50;
 const dueAfterMs = 100;
@@ -22,8 +33,6 @@ const evenShare = (index: number): number => (index * 0.618_034) % 1;
 
 const queueName = (index: number): string => `idle-${index}`;
 
-type CreateQueue = (client: SpoolClient, name: string) => Promise<unknown>;
-
 /** Queues with one worker each, which waits in long polls. */
 class IdleQueues {
   readonly arrivals = new Arrivals();
@@ -32,16 +41,13 @@ class IdleQueues {
   private isClosed = false;
   count = 0;
 
-  constructor(
-    private readonly side: SpoolSide,
-    private readonly create: CreateQueue,
-  ) {
+  constructor(private readonly side: SpoolSide) {
     this.rest = new RestCaller(side.api);
   }
 
   async growTo(count: number): Promise<void> {
     const added = Array.from({ length: count - this.count }, (_, index) => this.count + index);
-    await callInAnyOrder(added, 8, (index) => this.create(this.side.client, queueName(index)));
+    await callInAnyOrder(added, 8, (index) => this.side.client.queues.put(queueName(index), {}));
     for (const index of added) {
       void this.work(index);
       // This call queues up behind the first polls, whose cost must not reach into the measurement.
@@ -100,18 +106,18 @@ const measureWakeups = async (other: SpoolClient, queues: IdleQueues, count: num
   ];
 };
 
-const atRest = (title: string, counts: readonly number[], create: CreateQueue): Workload<SpoolSide> => ({
-  title,
-  purpose:
-    'The cost of idle queues with a waiting worker each, and how soon one of those workers gets a task.',
+export const emptyQueues: Workload<SpoolSide> = {
+  question:
+    'What do idle queues with a waiting worker each cost, and how soon does such a worker get a task?',
+  answer: /: CPU of the service and database$|^1,000 queues: memory|, median$/,
   async run(side, size, endpoint) {
     await warmUp(side, new TaskGenerator(), batches);
-    const queues = new IdleQueues(side, create);
+    const queues = new IdleQueues(side);
     const durationMs = scaled(20_000, size);
     const queuesText = () => `${queues.count.toLocaleString('en')} queues`;
     const readings: SizedReading[] = [];
     try {
-      for (const count of counts) {
+      for (const count of queueCounts) {
         await queues.growTo(Math.ceil(count * Math.min(1, size / sizeWithAllQueues)));
         await pause(durationMs / 4);
         const readShares = startProcessorShare({ database: endpoint.serverId, service: side.serviceIds });
@@ -133,17 +139,4 @@ const atRest = (title: string, counts: readonly number[], create: CreateQueue): 
       queues.close();
     }
   },
-});
-
-export const emptyQueues = atRest('Empty queues', [0, 200, 1_000], (client, name) =>
-  client.queues.put(name, {}),
-);
-
-export const delayedQueues = atRest('Queues with a delayed task', [200, 1_000], async (client, name) => {
-  await client.queues.put(name, {});
-  await client.tasks.enqueue(name, { payload: 'due tomorrow', delayMs: 86_400_000 });
-});
-
-export const limitedQueues = atRest('Queues with limits', [200, 1_000], (client, name) =>
-  client.queues.put(name, { limits: { maxInProgress: 10, perKey: { maxInProgress: 1 } } }),
-);
+};

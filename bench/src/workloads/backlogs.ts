@@ -5,6 +5,7 @@ import { TaskGenerator } from '../task.js';
 import { Drain, type Loads, rateOf, scaled, warmUp, type Workload } from './workload.js';
 
 const backlogSizes = [10_000, 100_000, 1_000_000];
+const threadCount = 1_000;
 const measuredTasks = 10_000;
 const fillLoad = { batchSize: 1_000, inFlight: 4 };
 const backlogLoads: Loads = {
@@ -13,7 +14,7 @@ const backlogLoads: Loads = {
 };
 
 /** Grows a backlog; at each size enqueues and drains the same number of tasks beside it. */
-const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: number) => number) => {
+const measureBacklogs = async (side: Side, size: number) => {
   const generator = new TaskGenerator();
   await warmUp(side, generator, backlogLoads);
   const ledger = new Ledger({ isOrdered: side.keepsOrder });
@@ -24,9 +25,9 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
     if (filled > 0 && backlogSize > 1_000_000 * size) break;
     const wanted = size < 0.1 ? scaled(backlogSize, size) : backlogSize;
     const label = wanted.toLocaleString('en');
-    await side.enqueue(generator.spread(wanted - filled, threadsFor(wanted - filled), label), fillLoad);
+    await side.enqueue(generator.spread(wanted - filled, threadCount, label), fillLoad);
     filled = wanted;
-    const tasks = generator.spread(count, threadsFor(count), `${label}-measured`);
+    const tasks = generator.spread(count, threadCount, `${label}-measured`);
     const startedAtMs = performance.now();
     await side.enqueue(tasks, backlogLoads.enqueue);
     const enqueuedMs = performance.now() - startedAtMs;
@@ -44,15 +45,9 @@ const measureBacklogs = async (side: Side, size: number, threadsFor: (tasks: num
 };
 
 export const backlog: Workload = {
-  title: 'A backlog in 1,000 threads',
-  purpose: 'Whether speed depends on the number of waiting tasks: it must not.',
-  run: (side, size) => measureBacklogs(side, size, () => 1_000),
-};
-
-export const backlogOfThreads: Workload = {
-  title: 'A backlog with a thread for each task',
-  purpose: 'Whether speed depends on the number of threads: it must not.',
-  run: (side, size) => measureBacklogs(side, size, (tasks) => tasks),
+  question: 'Does a backlog in 1,000 threads slow Spool down?',
+  answer: / at a backlog of /,
+  run: measureBacklogs,
 };
 
 const manyMembers = 100_000;
@@ -86,8 +81,8 @@ const measureBesideThread = async (side: Side, generator: TaskGenerator, members
 };
 
 export const longThread: Workload = {
-  title: 'A long thread beside tasks without a thread',
-  purpose: 'Whether the size of a thread delays other tasks or its own members: it must not.',
+  question: 'Does a long thread delay its own tasks, or tasks without a thread?',
+  answer: / members$/,
   async run(side, size) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, longThreadLoads);

@@ -1,3 +1,13 @@
+/**
+ * The workload `day-completions` compares three database servers, each with a buffer pool of 64 MB. The
+ * server `without` lacks the two indexes that find finished tasks by thread and by queue. The server
+ * `shipped` has both indexes. The server `plain` has a plain index on `(thread_key, finished_at)` instead.
+ *
+ * Each server is measured in five turns, and the results are the medians. In a turn, 64 workers complete
+ * 10,000 tasks one by one, or four workers complete 20,000 in batches. Each task has a new thread. When the
+ * workers start, the retention job begins to delete the same number of old tasks. The rate "completed and
+ * deleted" is based on the time until both the workers and the job have finished.
+ */
 import { readStatus, withConnection } from '../day/connection.js';
 import type { DayWorkload, Findings } from '../day/day-workload.js';
 import { addPlainIndex, dropHistoryIndexes } from '../day/history-indexes.js';
@@ -66,8 +76,7 @@ const takeTurn = (side: SpoolSide, tasks: readonly BenchTask[], load: Load): Pro
   });
 
 export const dayCompletions: DayWorkload = {
-  title: 'Completions and retention with a small buffer pool',
-  purpose: 'What the indexes of finished tasks cost when they are much larger than the buffer pool.',
+  question: 'What do the indexes of finished tasks cost when they are much larger than the buffer pool?',
   variants: [...indexings, ...calls],
   run: (day, size, endpoint, choice) =>
     withSides(day, endpoint, chosenOf(indexings, choice), async (sides) => {

@@ -1,3 +1,7 @@
+/**
+ * The workload `day-scans` runs the traffic of `steady-load` on one replica: alone, beside three operators
+ * who search all payloads, and beside ten consoles. The three cases take three turns each.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { DayWorkload, Findings } from '../day/day-workload.js';
 import { awaitIdSpans } from '../day/id-spans.js';
@@ -65,9 +69,8 @@ const besideOperators = async (
 };
 
 export const dayScans: DayWorkload = {
-  title: 'Workers beside operators',
-  purpose:
-    'Whether three operators who search all payloads, or ten consoles that show Threads, slow down the workers of the same replica.',
+  question:
+    'Do three operators who search all payloads, or ten consoles that show Threads, slow down the workers of the same replica?',
   variants: loads,
   run: (day, size, endpoint, choice) =>
     withCopyOf(day, endpoint, [], (copy) =>

@@ -1,3 +1,16 @@
+/**
+ * The workload `day-upgrade`. The database starts with the schema of the version in `--against`, and MySQL
+ * writes a binary log. Three replicas of that version get up to 100 tasks per second, as plain requests
+ * without retries. A transaction reads `finished_tasks` and stays open. The workload kills this checkout's
+ * migration during the first index build, and then runs the migration again. Three new replicas then start to
+ * serve requests, and the old replicas stop. At the end, the workload looks up tasks by thread and by time.
+ *
+ * The round counts as wrong if one of the requests fails, or if `spool check` finds an inconsistency. If the
+ * transaction stays open for the full minute, the round also counts as wrong when a call takes over 3 s.
+ *
+ * Without `--against`, all replicas run this checkout, and the workload drops the two indexes so that the
+ * migration builds them again.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { askQuestions, defaultPatienceMs } from '../day/ask.js';
 import { withConnection } from '../day/connection.js';
@@ -62,9 +75,7 @@ const upgrade = async (
 };
 
 export const dayUpgrade: DayWorkload = {
-  title: 'An upgrade under load',
-  purpose:
-    'Whether calls fail or wait while a migration meets a long transaction, is killed, and runs again.',
+  question: 'Do calls fail or wait while a migration meets a long transaction, is killed, and runs again?',
   variants: moments,
   async run(day, size, endpoint, choice) {
     const parts: Findings[] = [];

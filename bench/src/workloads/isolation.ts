@@ -1,13 +1,25 @@
+/**
+ * The workload `isolation` measures whether trouble in one queue slows down eight other queues on the same
+ * replica. Together, those eight queues get 20 tasks per second. Each task is enqueued, taken by one exchange
+ * and completed by another, and every call is timed. If one of those calls fails, the round counts as wrong.
+ * Each kind of trouble lasts 10 s.
+ *
+ * In `locked`, another connection locks the row of one thread. Eight callers keep enqueueing into that
+ * thread. Two more callers keep trying to complete the thread's running task, one with `complete` and one
+ * with `exchange`.
+ *
+ * In the other variants, one caller or 16 callers flood a missing or a full queue. Each caller sends its next
+ * enqueue as soon as Spool has refused the previous enqueue.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { Ledger } from '../ledger.js';
-import { median, ratioReading, type Reading, sized } from '../readings.js';
+import { median, ratioReading, type Reading, secondsText, sized } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
 import { type LeasedTask, RestCaller } from '../sides/rest-caller.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { readTask, TaskGenerator } from '../task.js';
 import { chosenOf, durationMsOf } from '../variants.js';
-import { secondsText } from './latency.js';
 import { elapsedMsOf } from './plain-http.js';
 import { countText, queueNames } from './queue-names.js';
 import { rateOf, type Workload } from './workload.js';
@@ -39,7 +51,7 @@ class UninvolvedCallers {
   private readonly ledger = new Ledger({ isOrdered: true });
   private steps = 0;
 
-  constructor(private readonly rests: readonly RestCaller[]) {}
+  constructor(private readonly rest: RestCaller) {}
 
   /** Steps start on time even while earlier ones hang, so that a stall shows in the median. */
   async time(durationMs: number): Promise<Timed> {
@@ -56,34 +68,33 @@ class UninvolvedCallers {
 
   /** A dequeue skips a task that is locked, so a step may have left its task behind. */
   async violations(): Promise<string[]> {
-    for (const queue of uninvolved) await this.drain(inTurn(this.rests, 0), queue, (call) => call);
+    for (const queue of uninvolved) await this.drain(queue, (call) => call);
     return this.ledger.violations(this.steps);
   }
 
   /** An enqueue into a new thread, an exchange that takes the task, and one that completes it. */
   private async step(timesMs: number[]): Promise<void> {
     const turn = this.steps++;
-    const [rest, queue] = [inTurn(this.rests, turn), inTurn(uninvolved, turn)];
+    const queue = inTurn(uninvolved, turn);
     const timed = <Result>(call: Promise<Result>): Promise<Result> => {
       const startedAtMs = performance.now();
       return call.finally(() => timesMs.push(performance.now() - startedAtMs));
     };
-    await timed(rest.add(this.generator.next(`thread-${turn}`), queue));
-    await this.drain(rest, queue, timed);
+    await timed(this.rest.add(this.generator.next(`thread-${turn}`), queue));
+    await this.drain(queue, timed);
   }
 
   private async drain(
-    rest: RestCaller,
     queue: string,
     timed: (call: Promise<LeasedTask | undefined>) => Promise<LeasedTask | undefined>,
   ): Promise<void> {
     const dequeue = { workerId: queue, waitMs: 0 };
-    let held = await timed(rest.exchange(queue, dequeue));
+    let held = await timed(this.rest.exchange(queue, dequeue));
     while (held !== undefined) {
       const task = readTask(held.payload);
       this.ledger.begin(task);
       this.ledger.end(task, 'completed');
-      held = await timed(rest.exchange(queue, dequeue, held));
+      held = await timed(this.rest.exchange(queue, dequeue, held));
     }
   }
 }
@@ -93,33 +104,32 @@ type Trouble = (durationMs: number) => Promise<Reading[]>;
 
 /** Each caller sends its next enqueue as soon as the last one is refused. */
 const flood =
-  (rests: readonly RestCaller[], { queue, status, callers }: (typeof floods)[keyof typeof floods]): Trouble =>
+  (rest: RestCaller, { queue, status, callers }: (typeof floods)[keyof typeof floods]): Trouble =>
   async (durationMs) => {
     const generator = new TaskGenerator();
     const untilMs = performance.now() + durationMs;
     let sent = 0;
     await Promise.all(
       Array.from({ length: callers }, async () => {
-        while (performance.now() < untilMs)
-          await inTurn(rests, sent++).add(generator.next(null), queue, status);
+        for (; performance.now() < untilMs; sent += 1) await rest.add(generator.next(null), queue, status);
       }),
     );
     return [{ metric: 'refused', unit: 'calls/s', value: rateOf(sent, durationMs) }];
   };
 
 /** Locks a thread's row. Producers keep enqueueing into the thread, and its task is completed again and again. */
-const lockThread = async (url: string, rests: readonly RestCaller[]): Promise<Trouble> => {
+const lockThread = async (url: string, rest: RestCaller): Promise<Trouble> => {
   const generator = new TaskGenerator();
   const dequeue = { workerId: lockedQueue, waitMs: 0 };
-  await inTurn(rests, 0).add(generator.next(lockedThread), lockedQueue);
-  const held = await inTurn(rests, 0).exchange(lockedQueue, dequeue);
+  await rest.add(generator.next(lockedThread), lockedQueue);
+  const held = await rest.exchange(lockedQueue, dequeue);
   if (held === undefined) throw new Error('The thread that is to be locked has no task.');
   const calls = [
-    (rest: RestCaller) => rest.exchange(lockedQueue, dequeue, held),
-    (rest: RestCaller) => rest.complete(held),
+    () => rest.exchange(lockedQueue, dequeue, held),
+    () => rest.complete(held),
     ...Array.from(
       { length: lockedProducers },
-      () => (rest: RestCaller) => rest.add(generator.next(lockedThread), lockedQueue),
+      () => () => rest.add(generator.next(lockedThread), lockedQueue),
     ),
   ];
   const connection = await createConnection({ uri: url });
@@ -133,9 +143,9 @@ const lockThread = async (url: string, rests: readonly RestCaller[]): Promise<Tr
   return async (durationMs) => {
     const untilMs = performance.now() + durationMs;
     let slowestMs = 0;
-    const callers = calls.map(async (call, index) => {
-      for (let turn = index; performance.now() < untilMs; turn += 1) {
-        const elapsedMs = await elapsedMsOf(() => Promise.allSettled([call(inTurn(rests, turn))]));
+    const callers = calls.map(async (call) => {
+      while (performance.now() < untilMs) {
+        const elapsedMs = await elapsedMsOf(() => Promise.allSettled([call()]));
         slowestMs = Math.max(slowestMs, elapsedMs);
         await pause(lockedPauseMs);
       }
@@ -161,25 +171,25 @@ const readingsOf = ({ timesMs, failures }: Timed): [Reading, ...Reading[]] => [
 const named = (part: string, readings: readonly Reading[]): Reading[] =>
   readings.map((reading) => ({ ...reading, metric: `${part}: ${reading.metric}` }));
 
-export const isolation = (replicas: number): Workload<SpoolSide> => ({
-  title: `Calls of uninvolved queues, ${countText(replicas, 'replica')}`,
-  purpose: 'Whether the calls of other queues feel a locked thread, or a flood of a missing or full queue.',
+export const isolation: Workload<SpoolSide> = {
+  question:
+    'Does a locked thread, or a flood of a missing or full queue, slow down the calls of other queues?',
+  answer: /^(as usual|beside 16 callers .*|beside a locked thread): (median|slowest)$/,
   variants: troubles,
   async run(side, size, endpoint, choice) {
-    await side.prepare([...uninvolved, lockedQueue], replicas);
+    await side.prepare([...uninvolved, lockedQueue], 1);
     await side.client.queues.put(fullQueue, { limits: { maxLive: 1 } });
     await side.client.tasks.enqueue(fullQueue, { payload: null });
-    const rests = side.replicas.map((replica) => new RestCaller(replica));
+    const rest = new RestCaller(side.api);
     const durationMs = durationMsOf(fullDurationMs, size, choice);
-    const callers = new UninvolvedCallers(rests);
+    const callers = new UninvolvedCallers(rest);
     try {
       const [warm, usual] = [await callers.time(durationMs), await callers.time(durationMs)];
       const usualReadings = readingsOf(usual);
       const readings = named('as usual', usualReadings);
       const failures = [...warm.failures, ...usual.failures];
       for (const name of chosenOf(troubles, choice)) {
-        const trouble =
-          name === 'locked' ? await lockThread(endpoint.url, rests) : flood(rests, floods[name]);
+        const trouble = name === 'locked' ? await lockThread(endpoint.url, rest) : flood(rest, floods[name]);
         const [timed, troubleReadings] = await Promise.all([callers.time(durationMs), trouble(durationMs)]);
         const own = readingsOf(timed);
         const ratio = ratioReading('median ÷ usual', own[0], usualReadings[0]);
@@ -192,7 +202,7 @@ export const isolation = (replicas: number): Workload<SpoolSide> => ({
           : [`${failures.length} uninvolved calls failed. The first: ${failures[0]}`];
       return { readings: sized(secondsText(durationMs / 1_000), readings), violations };
     } finally {
-      for (const rest of rests) rest.close();
+      rest.close();
     }
   },
-});
+};

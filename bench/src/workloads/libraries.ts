@@ -1,14 +1,17 @@
+/**
+ * The workload `libraries`. Each worker drains 1,000 threads after a warm-up. Its handlers only print two
+ * lines.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { Ledger } from '../ledger.js';
-import { ratioReading, type Reading, sized, tasksText } from '../readings.js';
+import { memoryReading, ratioReading, type Reading, sized, tasksText } from '../readings.js';
 import { sendBatches } from '../sides/side.js';
 import { queue, type SpoolSide, taskInput } from '../sides/spool-side.js';
 import { buildWorkerPrograms, type Command } from '../sides/worker-programs.js';
 import { residentMemoryMb } from '../task-costs.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
-import { memoryReading } from './latency.js';
 import { batches, rateOf, scaled, stallTimeoutMs, type Workload } from './workload.js';
 
 const slots = 64;
@@ -77,9 +80,8 @@ const drain = async (side: SpoolSide, name: string, command: Command, count: num
 };
 
 export const libraries: Workload<SpoolSide> = {
-  title: `One worker of each library, ${slots} slots`,
-  purpose:
-    'What a library costs when its handlers only print two lines. Each worker drains 1,000 threads after a warm-up, and Java has a heap of at most 128 MB.',
+  question: `How fast is one worker of each library with ${slots} slots, and how much memory does it need? Java's heap is limited to 128 MB.`,
+  answer: /^drained by | at the end$/,
   async run(side, size, { checkout }) {
     const count = scaled(30_000, size);
     const readings: Reading[] = [];

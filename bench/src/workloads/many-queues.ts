@@ -1,3 +1,20 @@
+/**
+ * The workloads `requests-in-many-queues`, `push-in-many-queues` and `library-in-many-queues`, on one
+ * replica. Each of 64 callers spreads its tasks over 16 threads, whatever the number of queues. Each side
+ * warms up with the whole workload at half the size.
+ *
+ * `requests-in-many-queues` fills the queues in batches before it measures exchanges, and drains them in
+ * batches after it has measured enqueues. Those batches are not measured.
+ *
+ * In `push-in-many-queues`, the handlers of both sides run in the same process as the callers, and verify no
+ * signatures. Spool pushes at concurrency 500, its maximum, and Restate keeps its default of 1,000. Spool's
+ * handler is a `node:http` server. Restate has a virtual object for each queue, which its SDK serves over
+ * HTTP/2 and which is called through `/send`. Restate runs as one node with four partitions and syncs its log
+ * to disk. It listens on loopback only, with telemetry and the web UI off.
+ *
+ * `library-in-many-queues` first enqueues and then drains. Each queue has one worker with an even share of
+ * the 64 slots.
+ */
 import { Ledger } from '../ledger.js';
 import { ratioReading, type Reading, sized, type SizedReading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
@@ -50,31 +67,26 @@ const type = 'order';
 /** Measures one kind of plain call. Batches do the other half of the work, outside the measurement. */
 class PlainCalls {
   readonly violations: string[] = [];
-  private readonly rests: readonly RestCaller[];
+  private readonly rest: RestCaller;
   private readonly parts: Parts;
 
   constructor(private readonly side: SpoolSide) {
-    this.rests = side.replicas.map((replica) => new RestCaller(replica));
+    this.rest = new RestCaller(side.api);
     this.parts = new Parts(side, side.endpoint);
   }
 
   async measure(call: Call, metric: string, spread: Spread): Promise<Measured> {
-    const { side, rests, parts } = this;
+    const { side, rest, parts } = this;
     const { tasks, queues } = spread;
     const ledger = new Ledger({ isOrdered: true });
     let measured: Measured;
     if (call === 'enqueue' || call === 'keys') {
       const add = call === 'keys' ? 'addRepeatably' : 'add';
-      measured = await parts.enqueue(metric, tasks, callers, (task) =>
-        inTurn(rests, spread.callerOf(task))[add](task, spread.queueOf(task)),
-      );
+      measured = await parts.enqueue(metric, tasks, callers, (task) => rest[add](task, spread.queueOf(task)));
       await drainInBatches(side, spread, ledger);
     } else {
       await fillInBatches(side, spread, () => (call === 'types' ? { type } : {}));
-      const placeOf = (worker: number) => ({
-        rest: inTurn(rests, worker),
-        queueName: inTurn(queues, worker),
-      });
+      const placeOf = (worker: number) => ({ rest, queueName: inTurn(queues, worker) });
       const exchange = () => exchangeAll(ledger, placeOf, call === 'types' ? { types: [type] } : {});
       measured = await parts.measure(metric, tasks.length, async () =>
         rateOf(tasks.length, await elapsedMsOf(exchange)),
@@ -85,17 +97,17 @@ class PlainCalls {
   }
 
   close(): void {
-    for (const rest of this.rests) rest.close();
+    this.rest.close();
   }
 }
 
-export const requestsInManyQueues = (replicas: number): Workload<SpoolSide> => ({
-  title: `${callers} plain callers, ${countText(replicas, 'replica')}`,
-  purpose: 'Whether callers that are spread over many queues get the rate that they get in one queue.',
+export const requestsInManyQueues: Workload<SpoolSide> = {
+  question: `Do ${callers} callers with one request per task get the same rate in many queues as in one queue?`,
+  answer: /^(enqueued|exchanged)( in (1 queue|64 queues)|: 64 queues ÷ 1 queue)$/,
   variants: [...calls, ...requestQueueCounts],
   async run(side, fullSize, _endpoint, choice) {
     const queueCounts = chosenOf(requestQueueCounts, choice);
-    await side.prepare(queueCounts.flatMap(queueNames), replicas);
+    await side.prepare(queueCounts.flatMap(queueNames), 1);
     const plain = new PlainCalls(side);
     try {
       return await measureWarm(side, fullSize, async (size) => {
@@ -111,13 +123,13 @@ export const requestsInManyQueues = (replicas: number): Workload<SpoolSide> => (
       plain.close();
     }
   },
-});
+};
 
 const pushQueueCounts = [1, 50];
 
 export const pushInManyQueues: Workload<PushingSide> = {
-  title: 'From a POST to a pushed handler',
-  purpose: 'The whole way of a task in one queue and in many. Restate has a virtual object for each queue.',
+  question: 'How fast do tasks get from a POST to a pushed handler, in one queue and in 50 queues?',
+  answer: /^delivered( in \d+ queues?|: 50 queues ÷ 1 queue)$/,
   variants: pushQueueCounts,
   async run(side, fullSize, endpoint, choice) {
     const queueCounts = chosenOf(pushQueueCounts, choice);
@@ -140,8 +152,8 @@ export const pushInManyQueues: Workload<PushingSide> = {
 const libraryQueueCounts = [1, 8, 64];
 
 export const libraryInManyQueues: Workload<QueuesSide> = {
-  title: `Each product's Node library, ${callers} callers and ${callers} slots`,
-  purpose: 'Enqueues, and then a drain. Each queue has one worker with an even share of the slots.',
+  question: `How fast is each product's Node library with ${callers} callers and ${callers} slots, in one queue and in many queues?`,
+  answer: /^(enqueued|drained)( in (1 queue|64 queues)|: 64 queues ÷ 1 queue)$/,
   variants: libraryQueueCounts,
   async run(side, fullSize, endpoint, choice) {
     const queueCounts = chosenOf(libraryQueueCounts, choice);

@@ -1,3 +1,8 @@
+/**
+ * The workloads `calls-in-threads` and `calls-without-threads` use each product as its README shows it, with
+ * its default settings. For the rows with idempotency keys, Spool's client has `idempotencyKeys` turned on,
+ * and a peer gets a job id with each task.
+ */
 import { Ledger } from '../ledger.js';
 import type { OrdinarySide } from '../sides/side.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
@@ -39,9 +44,9 @@ const measureCalls = async (
   };
 };
 
-const ordinaryCalls = (title: string, threads: number): Workload<OrdinarySide> => ({
-  title,
-  purpose: 'Each product as its README shows it: one task per call, and its own worker.',
+const ordinaryCalls = (where: string, threads: number): Workload<OrdinarySide> => ({
+  question: `How fast is each product ${where}, with one task per call and its own worker?`,
+  answer: /^(enqueued|drained) by [^:]*$/,
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     const measure = (count: number) =>
@@ -53,6 +58,6 @@ const ordinaryCalls = (title: string, threads: number): Workload<OrdinarySide> =
   },
 });
 
-export const callsInThreads = ordinaryCalls('In 1,000 threads', threadCount);
+export const callsInThreads = ordinaryCalls('in 1,000 threads', threadCount);
 
-export const callsWithoutThreads = ordinaryCalls('Without threads', 0);
+export const callsWithoutThreads = ordinaryCalls('without threads', 0);

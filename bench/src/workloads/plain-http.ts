@@ -1,18 +1,13 @@
 import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
 import { Ledger } from '../ledger.js';
-import { median, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
+import { median, memoryReading, type Reading, sized, type SizedReading, tasksText } from '../readings.js';
 import type { RestCaller } from '../sides/rest-caller.js';
-import { callOneByOne, callInAnyOrder, type OpenSide, type PushingSide } from '../sides/side.js';
-import { queue } from '../sides/spool-side.js';
+import type { OpenSide } from '../sides/side.js';
 import { residentMemoryMb } from '../task-costs.js';
-import { type BenchTask, readTask, TaskGenerator } from '../task.js';
-import { Arrivals } from './arrivals.js';
-import { memoryReading } from './latency.js';
-import { Parts } from './parts.js';
-import { rateOf, scaled, type Workload, type WorkloadRun } from './workload.js';
+import { type BenchTask, readTask } from '../task.js';
+import type { WorkloadRun } from './workload.js';
 
 export const callers = 64;
-const threadCount = 1_000;
 /** Lets a side finish the task before, so that the next one is alone. */
 const lonePauseMs = 10;
 
@@ -75,34 +70,3 @@ export const exchangeAll = (
       }
     }),
   );
-
-export const postToHandler: Workload<PushingSide> = {
-  title: 'From a POST to a pushed handler',
-  purpose:
-    'The whole way of a task, with enqueues and pushes at once. Restate has its database inside its service.',
-  async run(side, fullSize, endpoint) {
-    const generator = new TaskGenerator();
-    const parts = new Parts(side, endpoint);
-    const arrivals = new Arrivals();
-    const add = (task: BenchTask) => side.add(task, queue);
-    const deliver = (metric: string, tasks: readonly BenchTask[], send: typeof callOneByOne) =>
-      parts.measure(metric, tasks.length, async () =>
-        rateOf(tasks.length, await arrivals.time(tasks.length, () => send(tasks, callers, add))),
-      );
-    await side.pushTo(arrivals.handle, [queue]);
-    return measureWarm(side, fullSize, async (size) => {
-      const many = generator.spread(scaled(15_000, size), threadCount);
-      const spread = await deliver('in 1,000 threads', many, callOneByOne);
-      // Concurrent callers give a thread no defined order, so its tasks share one position.
-      const hot = generator
-        .spread(scaled(1_250, size, 10), 1, 'hot')
-        .map((task) => ({ ...task, sequence: 0 }));
-      const single = await deliver('in a single thread', hot, callInAnyOrder);
-      const few = generator.spread(scaled(250, size, 5), threadCount, 'lone');
-      const lone = await measureAlone('a lone task, median', few, (task) =>
-        arrivals.time(1, () => add(task)),
-      );
-      return { readings: [...spread.readings, ...single.readings, lone], violations: arrivals.violations() };
-    });
-  },
-};

@@ -1,3 +1,10 @@
+/**
+ * The workload `plain-requests`. In one queue, 64 callers enqueue with and without an `Idempotency-Key`, and
+ * then make one exchange per task. No client merges these requests.
+ *
+ * Every server has its own process and is called by the same code. Each side warms up with the whole workload
+ * at half the size. Fastify gets four times as many requests, so that it runs for about as long as Spool.
+ */
 import { Ledger } from '../ledger.js';
 import { ratioReading, sized, tasksText } from '../readings.js';
 import type { RestSide } from '../sides/http-sides.js';
@@ -62,9 +69,9 @@ const withoutHttp = async (
 };
 
 export const plainRequests: Workload<RestSide | Side> = {
-  title: 'One request per task, in 1,000 threads and without threads',
-  purpose:
-    'The cost of a request that no client merges. Fastify stores nothing, so it shows the cost of HTTP alone.',
+  question:
+    'What does a task in a thread cost with one request per call? Fastify stores nothing, so it shows the cost of HTTP alone.',
+  answer: /^(enqueued by 64 callers|drained by 64 workers)(: CPU of the (database|service))?, threads$/,
   variants,
   run(side, fullSize, endpoint, choice) {
     const generator = new TaskGenerator();

@@ -1,3 +1,9 @@
+/**
+ * The workloads `settings-in-many-queues` and `settings-on-three-replicas`. Callers are spread evenly over
+ * the replicas. No limit is ever reached, except in the variant `saturated`. There, each queue begins with
+ * 100 tasks of a key whose only slot is taken. In the variants `keys` and `saturated`, each thread has its
+ * own limit key.
+ */
 import { Ledger } from '../ledger.js';
 import { ratioReading, type Reading, sized, type SizedReading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
@@ -43,8 +49,8 @@ interface Shape {
 }
 
 export const queueSettings = ({ queueCount, replicas }: Shape): Workload<SpoolSide> => ({
-  title: `Queue settings: ${callers} callers in ${queueCount} queues, ${countText(replicas, 'replica')}`,
-  purpose: 'What a limit, a rate or a breaker costs exchanges while it holds no task back.',
+  question: `What does a limit, a rate or a breaker cost while it holds no task back? ${callers} callers make exchanges in ${queueCount} queues on ${countText(replicas, 'replica')}.`,
+  answer: /^exchanged without settings$|÷/,
   variants: names,
   async run(side, fullSize, endpoint, choice) {
     const chosen = chosenOf(names, choice);

@@ -1,17 +1,16 @@
+/**
+ * The workload `snapshot-in-threads`. An open snapshot keeps InnoDB from purging deleted index entries. The
+ * workload measures batches and single steps, first without a snapshot, and then after many tasks have run
+ * under a snapshot. Those are 50,000 tasks by default, 200,000 with `--size 4`, and 1,000,000 in the full
+ * benchmark.
+ */
 import { createConnection } from 'mysql2/promise';
-import { ratioReading, type Reading, sized, tasksText } from '../readings.js';
+import { memoryReading, ratioReading, type Reading, sized, tasksText } from '../readings.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { readTask, TaskGenerator } from '../task.js';
-import { memoryReading } from './latency.js';
-import { batches, fillAndDrain, type Loads, oneByOne, rateOf, scaled, type Workload } from './workload.js';
+import { batches, fillAndDrain, rateOf, scaled, type Workload } from './workload.js';
 
-interface Shape {
-  readonly threads: number;
-  readonly loads: Loads;
-  /** The queue's `lookahead` during batches. Steps run without it. */
-  readonly lookahead: number;
-}
-
+const threadCount = 1_000;
 /** Batches fill the queue with at most this many tasks, and then drain it. */
 const maxBacklog = 10_000;
 const stepWaitMs = 20_000;
@@ -20,29 +19,23 @@ class Traffic {
   readonly violations: string[] = [];
   private readonly generator = new TaskGenerator();
 
-  constructor(
-    private readonly side: SpoolSide,
-    private readonly shape: Shape,
-  ) {}
+  constructor(private readonly side: SpoolSide) {}
 
   /** Returns the tasks per second, over the time of both their enqueue and their drain. */
   async passBatches(count: number): Promise<number> {
-    const { threads, loads, lookahead } = this.shape;
-    await this.side.client.queues.patch(queue, { lookahead });
     const startedAtMs = performance.now();
     for (let left = count; left > 0; left -= maxBacklog) {
-      const tasks = this.generator.spread(Math.min(left, maxBacklog), threads);
-      this.violations.push(...(await fillAndDrain(this.side, tasks, loads)).violations);
+      const tasks = this.generator.spread(Math.min(left, maxBacklog), threadCount);
+      this.violations.push(...(await fillAndDrain(this.side, tasks, batches)).violations);
     }
     return rateOf(count, performance.now() - startedAtMs);
   }
 
   /** Returns the mean time of a step, because a median would hide a rare slow read. */
   async passSteps(count: number): Promise<number> {
-    const { tasks, queues } = this.side.client;
-    await queues.patch(queue, { lookahead: 0 });
+    const { tasks } = this.side.client;
     const startedAtMs = performance.now();
-    for (const task of this.generator.spread(count, this.shape.threads)) {
+    for (const task of this.generator.spread(count, threadCount)) {
       await this.side.add(task);
       const [taken] = (await tasks.dequeue(queue, { workerId: 'stepper', max: 1, waitMs: stepWaitMs })).tasks;
       if (taken === undefined || readTask(taken.payload).number !== task.number)
@@ -69,14 +62,15 @@ const underSnapshot = async <Result>(url: string, work: () => Promise<Result>): 
   }
 };
 
-const snapshotWorkload = (title: string, shape: Shape): Workload<SpoolSide> => ({
-  title,
-  purpose: 'Whether Spool slows down while a snapshot keeps InnoDB from purging deleted index entries.',
+export const snapshotInThreads: Workload<SpoolSide> = {
+  question:
+    'Does an open snapshot, such as that of a backup, slow Spool down in 1,000 threads? A step is one enqueue, one dequeue and one completion.',
+  answer: /^(a step|batches)/,
   async run(side, size, endpoint) {
     const passed = scaled(1_000_000, size);
     const batchCount = Math.min(50_000, Math.ceil(passed / 5));
     const stepCount = Math.min(1_000, Math.max(10, Math.ceil(passed / 250)));
-    const traffic = new Traffic(side, shape);
+    const traffic = new Traffic(side);
     const measure = async (when: string) => {
       const perSecond = await traffic.passBatches(batchCount);
       const stepMs = await traffic.passSteps(stepCount);
@@ -113,23 +107,4 @@ const snapshotWorkload = (title: string, shape: Shape): Workload<SpoolSide> => (
       violations: traffic.violations,
     };
   },
-});
-
-export const snapshotInThreads = snapshotWorkload('In 1,000 threads', {
-  threads: 1_000,
-  loads: batches,
-  lookahead: 0,
-});
-
-export const snapshotWithoutThreads = snapshotWorkload('Without threads', {
-  threads: 0,
-  loads: batches,
-  lookahead: 0,
-});
-
-/** Without lookahead, a million members of one thread would take hours. */
-export const snapshotInOneThread = snapshotWorkload('In one thread, batches with lookahead 100', {
-  threads: 1,
-  loads: oneByOne,
-  lookahead: 100,
-});
+};

@@ -25,10 +25,6 @@ export class Spread {
     this.tasks = Spread.generator.spread(taskCount, threadCount, `spread-${++Spread.count}`);
   }
 
-  callerOf(task: BenchTask): number {
-    return this.threadOf(task) % callers;
-  }
-
   queueOf(task: BenchTask): string {
     return inTurn(this.queues, this.threadOf(task));
   }

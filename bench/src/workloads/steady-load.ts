@@ -1,18 +1,22 @@
+/**
+ * The workload `steady-load`. Tasks arrive at random times in random queues, each in a new thread.
+ * `SPOOL_TEST_SEED` sets the seed. Each queue has two Node workers with 8 slots, and a handler takes 20 ms.
+ * Callers and workers are spread evenly over the replicas. At the peak, the producers keep 640 tasks
+ * unfinished, which is twice the number of slots. The warm-up runs at 300 tasks per second. The full
+ * benchmark also runs groupmq under these loads.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { startProfiles } from '../profiles.js';
-import { ratioReading, type Reading, sized } from '../readings.js';
+import { type Reading, secondsText, sized } from '../readings.js';
 import type { Endpoint, QueuesSide } from '../sides/side.js';
-import { SpoolQueues } from '../sides/spool-queues.js';
-import type { SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorShare, startProcessorTime } from '../task-costs.js';
 import { chosenOf, durationMsOf } from '../variants.js';
-import { secondsText } from './latency.js';
 import { serviceMemory } from './plain-http.js';
-import { countText } from './queue-names.js';
 import { delayReadings, loadText, queues, Traffic } from './steady-traffic.js';
 import type { Workload } from './workload.js';
 
 const loads = [30, 100, 300, 'peak'] as const;
+const replicas = 3;
 const fullDurationMs = 60_000;
 const warmUpRate = 300;
 /** Lets the last completions of one load end before the next is counted. */
@@ -42,9 +46,9 @@ const measure = async (
   return readings.map((reading) => ({ ...reading, metric: `${part}: ${reading.metric}` }));
 };
 
-export const steadyLoad = (replicas: number): Workload<QueuesSide> => ({
-  title: `A steady load in ${queues.length} queues, ${countText(replicas, 'replica')}`,
-  purpose: 'What a task costs, and how long it waits, when tasks arrive one by one and at the peak.',
+export const steadyLoad: Workload<QueuesSide> = {
+  question: `What does a task cost, and how long does it wait, under a steady load in ${queues.length} queues on ${replicas} replicas?`,
+  answer: /: (time to the start, median|CPU of the service and database|commits)$/,
   variants: loads,
   async run(side, size, endpoint, choice) {
     await side.prepare(queues, replicas);
@@ -63,35 +67,5 @@ export const steadyLoad = (replicas: number): Workload<QueuesSide> => ({
       readings: sized(secondsText(durationMs / 1_000), readings),
       violations: [...traffic.violations(), ...errors],
     };
-  },
-});
-
-const limitedLoad = 100;
-
-export const steadyLoadWithLimits: Workload<SpoolSide> = {
-  title: `${limitedLoad} tasks per second in ${queues.length} limited queues, 3 replicas`,
-  purpose: 'How much longer a task waits when its queue has a `maxInProgress` that is never reached.',
-  async run(spool, size, endpoint, choice) {
-    const side = new SpoolQueues(spool);
-    await side.prepare([], 3);
-    const durationMs = durationMsOf(fullDurationMs, size, choice);
-    const [readings, violations]: [Reading[], string[]] = [[], []];
-    for (const [part, limits] of [
-      ['without a limit', {}],
-      ['with a limit', { maxInProgress: 1_000 }],
-    ] as const) {
-      const names = queues.map((name) => `${name}-${Object.keys(limits).length}`);
-      await spool.prepare(names, 3, { limits });
-      const traffic = new Traffic(side, names);
-      const stopWorkers = traffic.startWorkers();
-      await traffic.run(limitedLoad, durationMs);
-      await pause(restMs);
-      readings.push(...(await measure(side, endpoint, part, () => traffic.run(limitedLoad, durationMs))));
-      violations.push(...(await stopWorkers()), ...traffic.violations());
-    }
-    const [plain, limited] = readings.filter(({ metric }) => metric.endsWith('median'));
-    if (plain !== undefined && limited !== undefined)
-      readings.push(ratioReading('time to the start: with a limit ÷ without', limited, plain));
-    return { readings: sized(secondsText(durationMs / 1_000), readings), violations };
   },
 };

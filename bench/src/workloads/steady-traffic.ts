@@ -44,10 +44,7 @@ export class Traffic {
   private delaysMs: number[] = [];
   private sent = 0;
 
-  constructor(
-    private readonly side: QueuesSide,
-    private readonly names = queues,
-  ) {}
+  constructor(private readonly side: QueuesSide) {}
 
   private readonly handle = async (payload: unknown): Promise<void> => {
     const task = readTask(payload);
@@ -62,7 +59,7 @@ export class Traffic {
 
   /** Returns the function that stops the workers, and resolves with their errors. */
   startWorkers(): () => Promise<string[]> {
-    const stops = this.names.flatMap((queue) =>
+    const stops = queues.flatMap((queue) =>
       Array.from({ length: workersPerQueue }, () => this.side.startWorker(queue, slots, this.handle)),
     );
     return async () => {
@@ -125,11 +122,11 @@ export class Traffic {
   }
 
   private async runTask(drawn: number): Promise<void> {
-    const task = this.generator.next(`${this.names[0]}-${++this.sent}`);
+    const task = this.generator.next(`${queues[0]}-${++this.sent}`);
     const finished = new Promise<void>((finish) => {
       this.unfinished.set(task.number, { sentAtMs: performance.now(), finish });
     });
-    await this.side.add(task, inTurn(this.names, Math.floor(drawn * this.names.length)));
+    await this.side.add(task, inTurn(queues, Math.floor(drawn * queues.length)));
     await finished;
   }
 }

@@ -1,23 +1,18 @@
+/**
+ * The workloads `batches-in-threads`, `batches-without-threads`, `single-thread` and `lapses`.
+ *
+ * The first three fill a queue and then drain it with handlers that do nothing. A batch has 500 tasks, and
+ * four workers run at concurrency 250. groupmq has `autoBatch` turned on. In `single-thread`, groupmq and the
+ * sides with lookahead always get the full size. The sides `plain-sql-*` run Spool's statements without HTTP,
+ * on ten connections, with a transaction for each call.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
-import { Ledger } from '../ledger.js';
 import { type Reading, sized, tasksText } from '../readings.js';
-import { PushSide } from '../sides/push-side.js';
 import type { Endpoint, Side } from '../sides/side.js';
 import { queue, type SpoolSide } from '../sides/spool-side.js';
 import { startDatabaseTraffic, startProcessorTime } from '../task-costs.js';
-import { type BenchTask, type Outcome, TaskGenerator } from '../task.js';
-import {
-  batches,
-  Drain,
-  fillAndDrain,
-  type Loads,
-  oneByOne,
-  rateOf,
-  scaled,
-  sideBySide,
-  warmUp,
-  type Workload,
-} from './workload.js';
+import { type BenchTask, TaskGenerator } from '../task.js';
+import { batches, fillAndDrain, type Loads, oneByOne, scaled, warmUp, type Workload } from './workload.js';
 
 const threadCount = 1_000;
 
@@ -40,9 +35,9 @@ const measure = async ({ side, tasks, loads, endpoint }: Run) => {
   return { readings: sized(tasksText(tasks.length), [drained, enqueued, ...costs]), violations };
 };
 
-const bulkWorkload = (title: string, purpose: string, threads: number): Workload => ({
-  title,
-  purpose,
+const bulkWorkload = (question: string, threads: number): Workload => ({
+  question,
+  answer: /^(drained|enqueued|CPU of the (database|service))$/,
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, batches, Math.min(threads, 20));
@@ -52,36 +47,15 @@ const bulkWorkload = (title: string, purpose: string, threads: number): Workload
 });
 
 export const threads = bulkWorkload(
-  'Batches in 1,000 threads',
-  'Keyed work, enqueued and then drained by handlers that do nothing.',
+  'How fast are batches in 1,000 threads, and what does a task cost?',
   threadCount,
 );
 
-export const freeTasks = bulkWorkload(
-  'Batches without threads',
-  'The same without keys, so that queues without groups can be compared.',
-  0,
-);
-
-const pushConcurrency = 500;
-
-export const pushed: Workload<SpoolSide> = {
-  title: `Push in 1,000 threads at concurrency ${pushConcurrency}`,
-  purpose: 'Push delivery: one signed request per task, to a receiver that responds at once.',
-  async run(spool, size, endpoint, choice) {
-    const side = await PushSide.open(spool, pushConcurrency);
-    try {
-      const { readings, violations } = await threads.run(side, size, endpoint, choice);
-      return { readings: readings.filter(({ metric }) => metric !== 'enqueued'), violations };
-    } finally {
-      await side.close();
-    }
-  },
-};
+export const freeTasks = bulkWorkload('How fast are batches without threads, and what does a task cost?', 0);
 
 export const hotThread: Workload = {
-  title: 'A single thread',
-  purpose: 'The speed of single file: no task runs beside another.',
+  question: 'How fast does a single thread run, and how many commits does lookahead save?',
+  answer: /^(drained|commits)$/,
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     await warmUp(side, generator, oneByOne);
@@ -91,117 +65,9 @@ export const hotThread: Workload = {
   },
 };
 
-/** One attempt in ten fails and is retried, one task in a hundred dies; the same tasks in every run. */
-class FailureSchedule {
-  private readonly attempts = new Map<number, number>();
-  private readonly dead = new Set<number>();
-
-  decide({ number }: BenchTask): Outcome {
-    const attempt = (this.attempts.get(number) ?? 0) + 1;
-    this.attempts.set(number, attempt);
-    if (number % 100 === 50 && !this.dead.has(number)) {
-      this.dead.add(number);
-      return 'dead';
-    }
-    return attempt <= 2 && number % 10 ** attempt === 1 ? 'retry' : 'completed';
-  }
-
-  get deadCount(): number {
-    return this.dead.size;
-  }
-}
-
-export const failures: Workload<SpoolSide> = {
-  title: '10 % of the attempts fail, 1 % die',
-  purpose: 'The cost of failures, and the rate at which dead tasks are restarted in bulk and run again.',
-  async run(side, size) {
-    const generator = new TaskGenerator();
-    await warmUp(side, generator, batches);
-    const tasks = generator.spread(scaled(20_000, size, 1_000), threadCount);
-    await side.enqueue(tasks, batches.enqueue);
-    // A failed task becomes due again after its backoff: later members of its thread may run first.
-    const ledger = new Ledger({ isOrdered: false });
-    const schedule = new FailureSchedule();
-    const decide = (task: BenchTask) => schedule.decide(task);
-    const options = { side, ledger, load: batches.dequeue, decide };
-    const drained = await new Drain({ ...options, target: tasks.length }).run();
-    const startedAtMs = performance.now();
-    const restarted = await side.restartDead();
-    const restartMs = performance.now() - startedAtMs;
-    await new Drain({ ...options, target: restarted }).run();
-    const lost =
-      restarted === schedule.deadCount ? [] : [`${schedule.deadCount} died, ${restarted} restarted`];
-    return {
-      readings: [
-        {
-          metric: 'drained',
-          unit: 'tasks/s',
-          value: rateOf(drained.ended, drained.elapsedMs),
-          size: tasksText(tasks.length),
-        },
-        {
-          metric: 'restarted',
-          unit: 'tasks/s',
-          value: rateOf(restarted, restartMs),
-          size: tasksText(restarted),
-        },
-      ],
-      violations: [...ledger.violations(tasks.length), ...lost],
-    };
-  },
-};
-
-export const saturatedKey: Workload<SpoolSide> = {
-  title: '1,000 limited keys beside a saturated key',
-  purpose: 'Whether a saturated key delays the others: it must not.',
-  async run(side, size, endpoint) {
-    const generator = new TaskGenerator();
-    const keyed = (count: number, keyOf: (index: number) => string): BenchTask[] =>
-      generator.spread(count, 0).map((task, index) => ({ ...task, limitKey: keyOf(index) }));
-    const measureOthers = () =>
-      measure({
-        side,
-        tasks: keyed(scaled(10_000, size), (index) => `key-${index % 1_000}`),
-        loads: batches,
-        endpoint,
-      });
-    await side.client.queues.patch(queue, { limits: { perKey: { maxInProgress: 1 } } });
-    await measureOthers();
-    const alone = await measureOthers();
-    const saturated = scaled(100_000, size);
-    await side.enqueue(
-      keyed(saturated, () => 'saturated'),
-      batches.enqueue,
-    );
-    await side.client.tasks.dequeue(queue, { workerId: 'holder', keepaliveTimeoutMs: 3_600_000 });
-    return sideBySide({ alone, [`behind ${tasksText(saturated)}`]: await measureOthers() });
-  },
-};
-
-export const replicas: Workload<SpoolSide> = {
-  title: 'Batches in 1,000 threads on several replicas',
-  purpose: 'The gain and the cost of further replicas on one database.',
-  async run(side, size, endpoint) {
-    const generator = new TaskGenerator();
-    const measureOnce = async () => {
-      await fillAndDrain(
-        side,
-        generator.spread(scaled(15_000, size), threadCount, `warm-up-${side.serviceIds.length}`),
-        batches,
-      );
-      const tasks = generator.spread(scaled(50_000, size), threadCount, `of-${side.serviceIds.length}`);
-      return await measure({ side, tasks, loads: batches, endpoint });
-    };
-    const one = await measureOnce();
-    await side.scaleOut();
-    await side.scaleOut();
-    return sideBySide({ 'one replica': one, 'three replicas': await measureOnce() });
-  },
-};
-
 export const lapses: Workload<SpoolSide> = {
-  title: 'Leases that lapse at one instant',
-  purpose: 'How soon the threads of a fleet that has died move on.',
+  question: 'How soon does Spool end thousands of leases that lapse at one instant?',
+  answer: /^until/,
   async run(side, size) {
     const { tasks, queues } = side.client;
     const count = scaled(10_000, size);

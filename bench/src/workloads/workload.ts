@@ -16,10 +16,10 @@ export interface WorkloadRun {
  * side's database.
  */
 export interface Workload<Needed extends OpenSide = Side> {
-  /** In words and without a size, which each reading states. */
-  readonly title: string;
-  /** The meaning of the figures, in a sentence. */
-  readonly purpose: string;
+  /** What the workload asks, without a size, which each reading states. */
+  readonly question: string;
+  /** Matches the few metrics that `--save` writes to bench/results.md. Without it, the workload has no saved section. */
+  readonly answer?: RegExp;
   /** What `--variant` can name. */
   readonly variants?: readonly (string | number)[];
   run(side: Needed, size: number, endpoint: Endpoint, choice: Choice): Promise<WorkloadRun>;
@@ -63,12 +63,8 @@ export interface DrainOptions {
   readonly side: Side;
   readonly ledger: Ledger;
   readonly load: Load;
-  /** The number of tasks that must end, completed or dead; retries and releases do not count. */
+  /** The number of tasks that must be completed. */
   readonly target: number;
-  /** Decides the outcome of a task; default: `completed`. */
-  readonly decide?: (task: BenchTask) => Outcome;
-  /** Called for each task that a worker receives. */
-  readonly onBegin?: (task: BenchTask) => void;
   /** Whether a task counts towards the target; default: all do. */
   readonly counts?: (task: BenchTask) => boolean;
 }
@@ -84,11 +80,6 @@ export class Drain {
   private ended = 0;
 
   constructor(private readonly options: DrainOptions) {}
-
-  /** The number of tasks that have ended so far. */
-  get endedCount(): number {
-    return this.ended;
-  }
 
   /** Stops claiming tasks. */
   stop(): void {
@@ -109,23 +100,20 @@ export class Drain {
   }
 
   private consumer(): Consumer {
-    const { ledger, load, decide, onBegin } = this.options;
+    const { ledger, load } = this.options;
     return {
       load,
       finished: this.finished.signal,
-      begin: (task) => {
-        ledger.begin(task);
-        onBegin?.(task);
-        return decide?.(task) ?? 'completed';
-      },
+      begin: (task) => ledger.begin(task),
       end: (task, outcome) => this.end(task, outcome),
     };
   }
 
   private end(task: BenchTask, outcome: Outcome): void {
     this.options.ledger.end(task, outcome);
-    if (outcome !== 'released') this.lastEndMs = performance.now();
-    if (outcome === 'retry' || outcome === 'released' || this.options.counts?.(task) === false) return;
+    if (outcome === 'released') return;
+    this.lastEndMs = performance.now();
+    if (this.options.counts?.(task) === false) return;
     this.ended += 1;
     if (this.ended >= this.options.target) this.stop();
   }

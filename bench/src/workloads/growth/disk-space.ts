@@ -70,8 +70,7 @@ class SpaceRun {
 }
 
 export const diskSpace: Workload<SpoolSide> = {
-  title: 'Disk space',
-  purpose: 'What a task and its keys take in the tables and in the binary log.',
+  question: 'How many bytes do a task and its keys take in the tables and in the binary log?',
   variants,
   run: (side, size, { url, serverId }, choice) =>
     DatabaseGauge.use(url, async (gauge) => {

@@ -91,8 +91,7 @@ const enqueueEachKind = async (
 };
 
 export const largeKeyTables: Workload<SpoolSide> = {
-  title: `Enqueues of ${callers} callers when the keys outgrow the buffer pool`,
-  purpose: 'The cost of each kind of key when most pages of its table are on disk.',
+  question: `What does each kind of key cost ${callers} callers when its table is far larger than the buffer pool?`,
   run: (side, size, { url }) =>
     DatabaseGauge.use(url, async (gauge) => {
       const count = scaled(5_000, size);
