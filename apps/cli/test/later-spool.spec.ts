@@ -145,8 +145,9 @@ describe.each([
       ran.push(`${command} `);
     }
     expect(wrong).toEqual([]);
-    const manual = readFileSync(inRepository('docs/reference/command-line.md'), 'utf8');
-    const commands = [...manual.matchAll(/^\| `spool ([a-z -]*[a-z])/gm)].map(([, name]) => name);
+    const manual = readFileSync(inRepository('docs/reference/commands.md'), 'utf8');
+    const commands = [...manual.matchAll(/^- \[`spool ([a-z -]*[a-z])/gm)].map(([, name]) => name);
+    expect(commands.length).toBeGreaterThan(100);
     const missing = commands.filter((name) => !ran.some((line) => line.startsWith(`${name} `)));
     expect(missing.filter((name) => !otherwise.test(name))).toEqual([]);
   }, 120_000);

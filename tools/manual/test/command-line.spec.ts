@@ -11,7 +11,7 @@ import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { setUpTerminal } from './support/terminal.js';
 
-const page = 'docs/reference/command-line.md';
+const pages = ['docs/reference/command-line.md', 'docs/specification/command-line.md'];
 const spool = setUpSpool({ environment: { SPOOL_PUSH_ALLOW: '127.0.0.1' } });
 const tasks = new TaskCalls(spool.call);
 const cli = commandLineOf(spool);
@@ -20,7 +20,7 @@ const receiver = setUpRecordingReceiver();
 const signingSecret = `whsec_${'a'.repeat(32)}`;
 const outage = { error: { type: 'HTTP_503', message: 'The bank answered 503' }, retryable: false };
 
-const blocks = codeBlocksOf(page).map(({ code }) => code);
+const blocks = pages.flatMap((page) => codeBlocksOf(page)).map(({ code }) => code);
 const usedBlocks = new Set<string>();
 
 /** The only block that has a text. Tests name their blocks while they are declared, so that none is left out. */
@@ -50,7 +50,7 @@ const repeatUntil = async (running: Promise<string>, step: () => Promise<unknown
   return await running;
 };
 
-describe('The examples of the page on the command line', () => {
+describe('The examples of the pages on the command line', () => {
   beforeAll(async () => {
     for (const queue of ['mail', 'invoices', 'shipping']) await tasks.putQueue(queue);
   });
@@ -225,9 +225,9 @@ describe('The examples of the page on the command line', () => {
     });
   });
 
-  const [take, complete] = [block('work take'), block('work complete')];
-
   it('take and complete a task by hand', async () => {
+    const { stdout: help } = await cli.run(['work', 'take', '--help']);
+    const [take = '', complete = ''] = help.match(/(?<=^ {2})spool .*/gm) ?? [];
     await tasks.enqueue('shipping');
     const [, id = '', token = ''] = /^task +(\d+)\ntoken +(\d+)/.exec(await run(take)) ?? [];
     await run(complete.replace('4812 90210', `${id} ${token}`));
@@ -268,9 +268,11 @@ const commandsOf = async (words: readonly string[] = []): Promise<string[][]> =>
   return [[['spool', ...words, ...values].join(' '), `${description.replaceAll(/\s+/g, ' ').trim()}.`]];
 };
 
-describe('The page on the command line', () => {
+describe('docs/reference/commands.md', () => {
   it('lists every command as its help describes it', async () => {
-    const rows = readFileSync(inRepository(page), 'utf8').matchAll(/^\| `(spool .*?)` +\| (.*?) +\|$/gm);
+    const rows = readFileSync(inRepository('docs/reference/commands.md'), 'utf8').matchAll(
+      /^- \[`(spool .*?)`\]\S+: (.*)$/gm,
+    );
     const listed = [...rows].map(([, usage, description = '']) => [usage, description.replaceAll('`', '')]);
     expect(listed).toEqual(await commandsOf());
     expect(listed.length).toBeGreaterThan(100);

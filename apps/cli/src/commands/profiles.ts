@@ -41,6 +41,11 @@ const use: Change = (profiles, name) => {
 const remove: Change = (profiles, name) =>
   profiles.toSpliced(profiles.indexOf(profileNamed(profiles, name)), 1);
 
+const help = `
+A profile stores the address of an installation and the path of a key file.
+Profiles are in ~/.config/spool/profiles.json. If XDG_CONFIG_HOME is set, that
+folder replaces ~/.config.`;
+
 /** Adds `spool profiles`. Its commands need no service. */
 export const addProfiles = (program: Program): void => {
   const { terminal } = program;
@@ -62,7 +67,9 @@ export const addProfiles = (program: Program): void => {
     program,
     'profiles',
     'Store the addresses and keys of installations, for --profile',
-  ).alias('profile');
+  )
+    .alias('profile')
+    .addHelpText('after', help);
   profiles.command('list', { isDefault: true }).description('List the profiles').action(print);
   subcommand(profiles, 'set <profile>', 'Store --url and --api-key-file under a name').action(changing(set));
   subcommand(profiles, 'use <profile>', 'Make a profile the default').action(changing(use));

@@ -75,14 +75,60 @@ const leaseOption = (): Option =>
     .default(600_000, '10m');
 
 const runHelp = `
-The command gets the payload as JSON on standard input, and SPOOL_TASK_ID, SPOOL_TASK_QUEUE, SPOOL_TASK_TYPE,
-SPOOL_TASK_THREAD_ID, SPOOL_TASK_ATTEMPT and SPOOL_TASK_LEASE_TOKEN. Its standard error is the log of the task.
-Exit code 0 completes the task with its standard output, ${finalFailureCode} fails it for good, any other fails the attempt.
-Each line that it writes to the file $SPOOL_FOLLOW_UPS_FILE is a task, which is enqueued with the completion.
+Input:
+  Your command gets the payload as JSON on standard input, with each number as
+  it is stored. These variables describe the task: SPOOL_TASK_ID,
+  SPOOL_TASK_QUEUE, SPOOL_TASK_TYPE, SPOOL_TASK_THREAD_ID, SPOOL_TASK_ATTEMPT
+  and SPOOL_TASK_LEASE_TOKEN.
+
+Outcome:
+  Exit code 0 completes the task. Exit code ${finalFailureCode} makes the task dead at once. Any
+  other exit code fails the attempt. Failed tasks do not change the exit code of
+  spool work.
+
+Result and log:
+  Standard output becomes the result of the task. Output is stored as a string
+  if it is not valid JSON, or if it has a number that would lose digits. Output
+  that exceeds the size limit of a result is not stored. Standard error goes to
+  the log of the task, and its last line goes into the error message of a failed
+  attempt. If a line is too long for the log or the message, its middle is
+  replaced with [... cut ...].
+
+Follow-ups:
+  Each line that your command writes to the file $SPOOL_FOLLOW_UPS_FILE is a
+  task. Spool enqueues these tasks only if your command exits with 0. If a line
+  is invalid, the task dies with the error type FOLLOW_UP_REFUSED. The variable
+  is not set if the worker cannot write to the system's temporary folder.
+
+Stopping the worker:
+  After Ctrl-C, running commands get 25 s to finish. A second Ctrl-C kills them,
+  and returns their tasks to the queue. --until-empty keeps waiting while ready
+  tasks are delayed by a limit or a breaker. To see those tasks, the API key
+  needs the scope read. Without that scope, the worker stops once it has
+  received no task for 5 s.
+
+How commands are killed:
+  When your command exceeds --timeout, or its task loses the lease, the worker
+  sends SIGTERM to the command and to all processes that the command started.
+  Processes that still run 400 ms later get SIGKILL. The worker ends background
+  processes that a finished command leaves behind in the same way.
+
+  If the worker itself is killed, or is suspended until its leases expire, a
+  separate watchdog process kills the running commands. A process that detaches
+  itself as a daemon is not killed. On systems other than Linux, a process also
+  survives if it leaves the process group of the command.
 
 Examples:
   spool work orders --exec ./ship.sh --concurrency 4
   spool work orders --exec './charge.sh && cat next-tasks.ndjson > "$SPOOL_FOLLOW_UPS_FILE"'`;
+
+const takeHelp = `
+The command prints the id, the lease token and the payload of the task. Pass the
+id and the token to spool work complete, fail or release.
+
+Example:
+  spool work take shipping
+  spool work complete 4812 90210 --result '{"sent":true}' --follow-up '{"queue":"mail","payload":{"order":2}}'`;
 
 /** Makes the action of a command on one lease. `send` returns the response, and a word for people. */
 const onLease = <Options>(
@@ -155,6 +201,7 @@ export const addWork = (program: Program): void => {
   )
     .option('--wait <duration>', 'wait this long for a task, up to 30s', durationArgument)
     .addOption(leaseOption())
+    .addHelpText('after', takeHelp)
     .action(withContext(take));
   subcommand(work, 'complete <id> <token>', 'Complete a task that you took')
     .option('--result <json>', 'its result', jsonArgument)

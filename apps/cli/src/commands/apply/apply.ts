@@ -98,10 +98,25 @@ const scheduleExample = [
   "      specs: [{ cron: '30 2 * * *', timeZone: Europe/Berlin }]",
 ];
 
+const help = `
+The command first asks Spool to validate every change. It then prints the
+differences, and asks for confirmation. For a new queue or schedule, it prints
+the settings that differ from the defaults. Secrets and the payload of a new
+schedule appear as (given). A dry run needs only the scope read.
+
+A setting that the file leaves out is reset to its default. However, a paused
+schedule stays paused, and a push queue keeps its secrets. If someone else
+changes a queue or schedule while the command runs, Spool refuses your change.
+
+--prune applies to every queue that your API key may access, including the
+queues of other teams. It deletes queues only if the file has a queues section,
+and schedules only if the file has a schedules section.`;
+
 const withOptions = (command: Command, example: readonly string[]): Command =>
   command
     .option('--dry-run', 'show the differences, and change nothing')
     .option('-y, --yes', 'do not ask for confirmation')
+    .addHelpText('after', help)
     .addHelpText('after', ['\nExample of a file, with the settings of the REST API:', ...example].join('\n'));
 
 /** `spool apply` */

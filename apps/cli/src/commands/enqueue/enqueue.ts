@@ -16,6 +16,7 @@ import { taskArgument } from '../../input/task-text.js';
 import { formatCounted } from '../../terminal.js';
 import { checkInput, describeIssue, type Input, type Pass } from './enqueue-check.js';
 import { readTasks } from './enqueue-csv.js';
+import { enqueueHelp } from './enqueue-help.js';
 import { openSource, readElements, readLines, type Source } from './enqueue-input.js';
 import { JoinBatch, type JoinRequest } from './enqueue-join.js';
 import { readRowsAsPayloads } from './enqueue-rows.js';
@@ -196,20 +197,6 @@ const enqueueAll = async (
   await printSummary(context, queue, enqueue);
 };
 
-const examples = `
-Examples:
-  spool enqueue orders '{"step":"charge"}' --thread customer-42
-  spool enqueue orders '{"id":1541815603606036481,"price":19.90}' --exact-numbers
-  spool enqueue orders --file orders.ndjson --dedup-prefix import-7-
-  psql … | spool enqueue orders --tasks          each line: { "payload": …, "threadId": …, "dedupKey": … }
-  spool enqueue orders --tasks --file dead.csv   a file of spool dead export
-  spool enqueue orders --array < orders.json
-  spool enqueue orders --rows --thread-from customer --file orders.csv
-  spool enqueue invoices --file march.ndjson --join '{"queue":"mail","payload":{"month":3}}'
-
-The whole file is checked before anything is sent; a pipe is sent up to its first invalid line.
-After a failure, --skip continues after the last accepted line.`;
-
 /** `spool enqueue …` */
 export const addEnqueue = (program: Command): void => {
   subcommand(
@@ -271,6 +258,6 @@ export const addEnqueue = (program: Command): void => {
     .option('--skip <number>', 'skip this many lines at the start of the input', wholeNumberArgument, 0)
     .option('--keep-going', 'report invalid lines and enqueue the others')
     .option('--dry-run', 'validate everything and send nothing')
-    .addHelpText('after', examples)
+    .addHelpText('after', enqueueHelp)
     .action(withContext(enqueueAll));
 };

@@ -186,6 +186,20 @@ const follow = async (
   }
 };
 
+const help = `
+The command reports the deaths of tasks of any age, and other changes only for
+the newest 200 tasks. Two changes of a task within a second may be printed as
+one line. With --json, each line is a JSON document.
+
+The command reads deaths from the records that Spool keeps, about once a second.
+So it cannot report a dead task that is discarded or deleted at once, and it
+warns of queues that discard. It finds forwarded and restarted tasks among the
+newest 200 of each state, and reads further back while those are new. Of the
+tasks that die and are restarted between two readings, it reports up to 50.
+
+Example:
+  spool tail orders --only died retrying`;
+
 /** `spool tail` */
 export const addTail = (program: Command): void => {
   subcommand(
@@ -196,10 +210,7 @@ export const addTail = (program: Command): void => {
     .option('--thread <id>', 'only in this thread')
     .option('--type <type>', 'only tasks of this type')
     .addOption(new Option('--only <kinds...>', 'only these changes').choices(tailEventKinds))
-    .addHelpText(
-      'after',
-      '\nExample:\n  spool tail orders --only died retrying\n\nTwo changes of a task within a second may be printed as one. --json prints one JSON document a line.',
-    )
+    .addHelpText('after', help)
     .action(
       withContext(async (context, queue: string | undefined, options: TailOptions) => {
         try {

@@ -227,6 +227,15 @@ interface TaskListOptions extends PagingOptions {
   readonly endedTo?: string;
 }
 
+const listHelp = `
+Among millions of tasks, a search with a filter such as --type can be slow. In a
+terminal, the command shows how far back it has searched. Add --queue, --thread,
+--from or --to to shorten the search.
+
+Examples:
+  spool tasks --queue orders --state ENQUEUED --from -1h
+  spool tasks --state COMPLETED --ended-from -1h`;
+
 const addListCommand = (tasks: Command): void => {
   listCommand(tasks, 'list', 'List tasks, newest first')
     .option('-q, --queue <queue>', 'only in this queue')
@@ -244,10 +253,7 @@ const addListCommand = (tasks: Command): void => {
     .option('--to <time>', 'enqueued before this time', timeArgument)
     .option('--ended-from <time>', 'ended at this time or later', timeArgument)
     .option('--ended-to <time>', 'ended before this time', timeArgument)
-    .addHelpText(
-      'after',
-      '\nExamples:\n  spool tasks --queue orders --state ENQUEUED --from -1h\n  spool tasks --state COMPLETED --ended-from -1h',
-    )
+    .addHelpText('after', listHelp)
     .action(
       withContext((context, options: TaskListOptions) => {
         const { queue, state, phase, thread, type, tag, worker, priority, limitKey, from, to } = options;
@@ -321,6 +327,11 @@ const waitForTask = async (
   if (task.state !== 'COMPLETED') throw new CommandError(`Task ${id} is ${task.state}.`, exitCodes.refused);
 };
 
+const waitHelp = `
+The command goes on waiting while Spool restarts. However, if Spool is
+unreachable when the command starts and you have not passed --timeout, the
+command exits with 3.`;
+
 const addReadCommands = (tasks: Command): void => {
   subcommand(tasks, 'show <id>', 'Show a task in any state, with its payload and its attempts').action(
     withContext(async (context, id: string) => showTask(context, await context.client.tasks.get(id))),
@@ -339,6 +350,7 @@ const addReadCommands = (tasks: Command): void => {
     'Wait until a task has ended, and show the task; exit with 1 unless it completed',
   )
     .option('--timeout <duration>', 'exit with 3 after this time', durationArgument)
+    .addHelpText('after', waitHelp)
     .action(withContext(waitForTask));
   subcommand(
     tasks,

@@ -1,0 +1,62 @@
+/** The text below the options of `spool enqueue --help`. */
+export const enqueueHelp = `
+Examples:
+  spool enqueue orders '{"step":"charge"}' --thread customer-42
+  spool enqueue orders '{"id":1541815603606036481,"price":19.90}' --exact-numbers
+  spool enqueue orders --file orders.ndjson --dedup-prefix import-7-
+  psql … | spool enqueue orders --tasks          each line: { "payload": …, "threadId": …, "dedupKey": … }
+  spool enqueue orders --tasks --file dead.csv   a file of spool dead export
+  spool enqueue orders --array < orders.json
+  spool enqueue orders --rows --thread-from customer --file orders.csv
+  spool enqueue invoices --file march.ndjson --join '{"queue":"mail","payload":{"month":3}}'
+
+Batches:
+  By default, each line of the input is the JSON payload of one task. The
+  command sends the tasks in batches of up to 1,000, and Spool accepts or
+  refuses each batch as a whole. Only one batch is in memory, so a file can have
+  any size. At Spool's rate limit, the command waits and then continues.
+
+Invalid lines:
+  The command checks the whole file before it sends anything. A pipe can be read
+  only once, so the command enqueues its lines up to the first invalid line, and
+  then stops. With --keep-going, the command still exits with 2 if any line was
+  invalid.
+
+Repeating an import:
+  If an import stops early, the command prints the --skip with which to
+  continue. Skipped lines are neither checked nor sent. With --dedup-prefix,
+  Spool skips the tasks that it already has, within the queue's dedup window. If
+  you edited a line between two runs, Spool keeps the task from the first run,
+  and the command prints a warning.
+
+Whole tasks (--tasks):
+  A whole task is an object with a payload and options such as threadId. With
+  --tasks, the input is JSON Lines, an export of dead tasks, or CSV with a
+  payload column. With --array as well, the input is one array of whole tasks.
+  If a task has its own ttlMs or expiresAt, neither --ttl nor --expires-at
+  applies to that task. The command suggests --tasks if a payload looks like a
+  whole task, and --array if the only line of the input is an array.
+
+CSV with --rows:
+  The first row is the header. Every other row becomes a task, so remove any row
+  of totals first. Every cell becomes a string, even if it looks like a number.
+  In all CSV files, cells can be separated by commas, semicolons, tabs or |.
+
+CSV with --tasks:
+  Each column is a field of the task, such as payload, threadId (or thread),
+  scheduledAt or dedupKey. The command ignores other columns, and warns about
+  them. A tags cell contains one tag or a JSON array of tags. A payload cell
+  contains JSON or plain text. The command refuses a cell that is not valid JSON
+  but looks like an object, a number or a boolean, such as {a:1}, 007 or TRUE.
+
+Numbers as thread ids and keys:
+  Spool compares thread ids as text, so 1042, 1042.0 and 1,042 are three
+  threads. The command warns if the input spells one number in several ways in
+  its thread ids, limit keys or dedup keys. Use --dry-run to see the warnings
+  before anything is enqueued. The command compares each number with at least
+  the last 100,000 distinct numbers, and reports up to 10 cases.
+
+Joins (--join):
+  The command prints the id of the join. The whole input must fit into one batch
+  of at most 1,000 tasks and 8 MiB. If any line is invalid, the command sends
+  nothing, even when the input is a pipe.`;
