@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url';
 export const root = fileURLToPath(new URL('..', import.meta.url));
 export const pagesFolder = path.join(root, 'site/dist/pages');
 export const htmlFolder = path.join(root, 'site/dist/html');
+/** The groups of generated pages, which `collectPages` writes for the sidebar. */
+export const generatedContentsFile = 'site/dist/generated-contents.json';
 
 /** @param {string} file a path in the repository */
 export const read = (file) => readFileSync(path.join(root, file), 'utf8');
@@ -19,7 +21,7 @@ export const contents = read('docs/README.md')
   .slice(1)
   .map((group) => ({
     text: group.slice(0, group.indexOf('\n')),
-    items: [...group.matchAll(/^- \[(.+?)\]\((.+?)\): (.+)/gm)].map(
+    items: [...group.matchAll(/^(?:-|\d+\.) \[(.+?)\]\((.+?)\): (.+)/gm)].map(
       ([, text = '', file = '', description = '']) => ({
         text,
         link: `/${pageOf(path.join('docs', file))}`,

@@ -1,14 +1,14 @@
 // Use: node tools/site.mjs serve | test
 // Installs the packages of the manual's site, builds it, and then serves or tests it.
 import { fileURLToPath } from 'node:url';
-import { preparePackages } from './build/prepare.mjs';
+import { prepareBuild, preparePackages } from './build/prepare.mjs';
 
 const site = new URL('../site/', import.meta.url);
 const isTest = process.argv[2] === 'test';
 const { signal } = new AbortController();
 
-// The linter, the compiler and the browser's driver are packages of the repository.
-if (isTest) await preparePackages(fileURLToPath(new URL('..', site)), { signal });
+// The pages of the routes come from the built service, and TypeDoc reads the types of the repository's packages.
+await prepareBuild(fileURLToPath(new URL('..', site)), { signal, projects: ['@spool/api'] });
 await preparePackages(fileURLToPath(site), { signal });
 // VitePress looks for Vue in the package of the current folder.
 process.chdir(fileURLToPath(site));

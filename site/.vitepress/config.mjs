@@ -1,6 +1,14 @@
 import path from 'node:path';
 import { defineConfig } from 'vitepress';
-import { contents, htmlFolder, pageOf, pagesFolder, root } from '../contents.mjs';
+import {
+  contents,
+  generatedContentsFile,
+  htmlFolder,
+  pageOf,
+  pagesFolder,
+  read,
+  root,
+} from '../contents.mjs';
 import { keywords } from '../search/keywords.mjs';
 import { fields } from '../search/ranking.mjs';
 import { processTerm, tokenize } from '../search/words.mjs';
@@ -20,6 +28,14 @@ const pageFields = new Map([
     'keywords',
     new Map(Object.entries(keywords).map(([file, words]) => [addressOf(`/${pageOf(file)}`), words])),
   ],
+]);
+
+const generatedContents = /** @type {import('vitepress').DefaultTheme.SidebarItem[]} */ (
+  JSON.parse(read(generatedContentsFile))
+);
+const sidebar = contents.flatMap((group) => [
+  group,
+  ...(group.text === 'Reference' ? generatedContents : []),
 ]);
 
 const indexOptions = {
@@ -58,7 +74,7 @@ export default defineConfig({
   },
   themeConfig: {
     nav: [{ text: 'All pages', link: '/docs/' }],
-    sidebar: contents.map((group) => ({ collapsed: false, ...group })),
+    sidebar: sidebar.map((group) => ({ collapsed: false, ...group })),
     outline: [2, 3],
     search: {
       provider: 'local',
@@ -71,7 +87,7 @@ export default defineConfig({
   },
   vite: {
     // The search index is one large file, which loads only when the search opens.
-    build: { chunkSizeWarningLimit: 1500 },
+    build: { chunkSizeWarningLimit: 2500 },
     plugins: [
       {
         // VitePress sends search options to the browser as text, so they cannot import a stemmer or reorder hits.

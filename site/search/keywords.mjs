@@ -107,6 +107,7 @@ export const keywords = {
   'docs/reference/limits.md': 'payload message size too large 413 quota length biggest file attachment',
   'docs/reference/command-line.md':
     'cli terminal shell script csv import infrastructure as code terraform gitops',
+  'docs/reference/library-apis.md': 'api reference javadoc typedoc pdoc tsdoc docstrings classes methods',
   'docs/reference/console.md': 'dashboard admin ui browser flower bull board view inspect search',
   'docs/reference/metrics-and-traces.md':
     'monitor observability grafana datadog otel tracing queue depth length lag',

@@ -13,7 +13,10 @@ const supportWeight = 0.3;
 
 /** These pages are for contributors, and mention nearly every subject in passing. */
 const projectPages = /^\/(ARCHITECTURE|CHANGELOG|CONTRIBUTING|docs\/writing|(bench|prove|tools)\/)/;
-const projectWeight = 0.5;
+/** These pages name nearly every subject too, but a question is better answered by a guide. */
+const generatedPages = /^\/docs\/reference\/(commands|routes\/|library-apis\/)/;
+const weightOf = (/** @type {string} */ address) =>
+  projectPages.test(address) || generatedPages.test(address) ? 0.5 : 1;
 
 /**
  * The terms to look for. A name that the manual lacks, such as `max_retries`, is replaced by its parts.
@@ -91,7 +94,7 @@ function search(index, question) {
       });
     }
   for (const hit of sections.values())
-    hit.score *= Math.sqrt(hit.queryTerms.length) * (projectPages.test(String(hit.id)) ? projectWeight : 1);
+    hit.score *= Math.sqrt(hit.queryTerms.length) * weightOf(String(hit.id));
   return spreadOverPages([...sections.values()].sort((a, b) => b.score - a.score));
 }
 

@@ -4,7 +4,44 @@ import { findBrowser } from '../../tools/system/find-program.mjs';
 import { root } from '../contents.mjs';
 import { startServer } from '../server.mjs';
 
-/** @param {(title: string, action: () => unknown) => Promise<void>} check */
+/** @typedef {(title: string, action: () => unknown) => Promise<void>} Check */
+
+/** @param {Check} check @param {import('playwright-core').Page} page @param {string} url */
+async function checkReferences(check, page, url) {
+  /** @type {string[]} */
+  const foreign = [];
+  await page.route(
+    ({ href }) => !href.startsWith(url),
+    (route) => {
+      foreign.push(route.request().url());
+      return route.abort();
+    },
+  );
+  for (const [language, name] of Object.entries({
+    TypeScript: 'SpoolClient',
+    Java: 'SpoolClient',
+    Python: 'Client',
+  }))
+    await check(`leads from the sidebar to a class of ${language}`, async () => {
+      await page.goto(`${url}docs/`);
+      await page
+        .locator('.VPSidebar')
+        .getByRole('link', { name: `${language} API`, exact: true })
+        .click();
+      await page.locator('.vp-doc').getByRole('link', { name, exact: true }).first().click();
+      await page.waitForURL(`${url}api/${language.toLowerCase()}/**`);
+      assert.match(await page.title(), /spool/i);
+      assert.equal(await page.locator('.VPContent').count(), 0);
+    });
+  await check('leads from the sidebar to a route', async () => {
+    await page.goto(`${url}docs/`);
+    await page.locator('.VPSidebar a[href$="/routes/tasks.html"]').click();
+    await page.getByRole('heading', { name: 'GET /v1/tasks/{id}' }).first().waitFor();
+  });
+  await check('asks no other host on the way', () => assert.deepEqual(foreign, []));
+}
+
+/** @param {Check} check */
 export async function checkInBrowser(check) {
   const browser = await chromium.launch({ executablePath: await findBrowser(root, console.log) });
   const { url, close } = await startServer(0);
@@ -23,6 +60,7 @@ export async function checkInBrowser(check) {
       await page.locator('a.result').first().click();
       await page.locator('#stop-a-running-task').waitFor();
     });
+    await checkReferences(check, await browser.newPage(), url);
     for (const address of ['', 'docs/first-program.html', 'docs/reference/rest.html'])
       await check(`fits /${address} on a phone`, async () => {
         assert.ok((await page.goto(url + address))?.ok());

@@ -8,6 +8,7 @@ import { contents, htmlFolder, root } from '../contents.mjs';
 import { keywords } from '../search/keywords.mjs';
 import ranking from '../search/ranking.mjs';
 import { checkInBrowser } from './browser.mjs';
+import { checkGeneratedPages, names } from './generated-pages.mjs';
 import { questions } from './questions.mjs';
 
 let passed = 0;
@@ -35,6 +36,9 @@ const run = (program, ...options) =>
 const filesIn = (folder, pattern) =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => pattern.test(file));
 
+/** The anchor of a Java constructor is `<init>`. */
+const idOf = (/** @type {string} */ hash) => decodeURI(hash.slice(1)).replace('<init>', '&lt;init&gt;');
+
 /** VitePress itself checks neither anchors nor the sidebar. */
 function findDeadLinks() {
   const pages = new Map(
@@ -43,11 +47,13 @@ function findDeadLinks() {
       readFileSync(path.join(htmlFolder, file), 'utf8'),
     ]),
   );
-  return [...pages].flatMap(([page, html]) =>
+  // The links within a library's reference are the work of its tool.
+  const ownPages = [...pages].filter(([page]) => !page.startsWith('/api/'));
+  return ownPages.flatMap(([page, html]) =>
     [...html.matchAll(/<a [^>]*href="([^":]+)"/g)].flatMap(([, link = '']) => {
       const { pathname, hash } = new URL(link, `file://${page}`);
       const target = pages.get(pathname.replace(/\/$/, '/index.html'));
-      return target?.includes(hash && `id="${decodeURI(hash.slice(1))}"`) ? [] : [`${page}: ${link}`];
+      return target?.includes(hash && `id="${idOf(hash)}"`) ? [] : [`${page}: ${link}`];
     }),
   );
 }
@@ -59,6 +65,11 @@ async function checkSearch() {
   await check('leaves the decision records out of the search', () =>
     assert.ok(!json.includes('"/docs/adr/')),
   );
+  for (const [name, page] of names)
+    await check(`finds ${name} in ${page}`, () => {
+      const hits = index.search(name).slice(0, 16);
+      assert.match(hits.map(({ id }) => String(id)).join(' '), new RegExp(`/${page}(\\.html)?#`));
+    });
   for (const [question, ...pages] of questions)
     await check(`answers "${question}"`, () => {
       const hits = index
@@ -80,14 +91,18 @@ await check('has keywords only for pages that exist', () =>
 await check('lists every page in docs/README.md', () => {
   const listed = new Set(contents.flatMap(({ items }) => items.map(({ link }) => link)));
   const pages = filesIn(path.join(root, 'docs'), /^(?!adr\/|README).*\.md$/);
+  // These pages only forward the links of earlier releases.
+  for (const name of ['cli', 'galera', 'metrics', 'operations', 'runbooks']) listed.add(`/docs/${name}.md`);
   assert.deepEqual(
     pages.filter((page) => !listed.has(`/docs/${page}`)),
     [],
   );
 });
 await check('builds', async () => {
-  collectPages();
+  const leftOut = await collectPages();
+  await check('has the reference of every language', () => assert.deepEqual(leftOut, []));
   await build();
+  await checkGeneratedPages(check);
   await check('has no dead link', () => assert.deepEqual(findDeadLinks(), []));
   await checkSearch();
   await checkInBrowser(check);
