@@ -46,10 +46,7 @@ export class CommitWatch {
   ) {}
 
   reportTo(metrics: Metrics): this {
-    metrics.gauge(
-      { name: 'spool_database_stalled', help: 'Whether writes are refused because commits hang: 1 or 0.' },
-      () => [{ labels: {}, value: this.sinceMs === null ? 0 : 1 }],
-    );
+    metrics.gauge('spool_database_stalled', () => [{ labels: {}, value: this.sinceMs === null ? 0 : 1 }]);
     return this;
   }
 

@@ -282,32 +282,16 @@ export const registerPoolMetrics = (
     read: (pool: string, usage: PoolUsage, size: number) => Sample<Label>[],
   ): Sample<Label>[] =>
     Object.entries(pools).flatMap(([name, { pool, size }]) => read(name, pool.usage, size));
-  metrics.gauge(
-    {
-      name: 'spool_database_connections',
-      help: 'Open connections to the database, by pool and state.',
-      labels: ['pool', 'state'],
-    },
-    () =>
-      samples((pool, { inUse, idle }) => [
-        { labels: { pool, state: 'in_use' }, value: inUse },
-        { labels: { pool, state: 'idle' }, value: idle },
-      ]),
+  metrics.gauge('spool_database_connections', () =>
+    samples((pool, { inUse, idle }) => [
+      { labels: { pool, state: 'in_use' }, value: inUse },
+      { labels: { pool, state: 'idle' }, value: idle },
+    ]),
   );
-  metrics.gauge(
-    {
-      name: 'spool_database_connections_waited_for',
-      help: 'Transactions and reads that wait for a connection, by pool.',
-      labels: ['pool'],
-    },
-    () => samples((pool, { waiting }) => [{ labels: { pool }, value: waiting }]),
+  metrics.gauge('spool_database_connections_waited_for', () =>
+    samples((pool, { waiting }) => [{ labels: { pool }, value: waiting }]),
   );
-  metrics.gauge(
-    {
-      name: 'spool_database_connections_limit',
-      help: 'How many connections a pool may hold.',
-      labels: ['pool'],
-    },
-    () => samples((pool, _, size) => [{ labels: { pool }, value: size }]),
+  metrics.gauge('spool_database_connections_limit', () =>
+    samples((pool, _, size) => [{ labels: { pool }, value: size }]),
   );
 };

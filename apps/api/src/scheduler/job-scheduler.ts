@@ -60,16 +60,8 @@ export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationSh
     @Inject(LOGGER) private readonly logger: Logger,
     metrics: Metrics,
   ) {
-    this.failures = metrics.counter({
-      name: 'spool_job_failures_total',
-      help: 'Runs of scheduled jobs that failed, by job.',
-      labels: ['name'],
-    });
-    this.seconds = metrics.seconds({
-      name: 'spool_job_duration_seconds',
-      help: 'Time that a run of a scheduled job took, by job; their number is the number of runs.',
-      labels: ['name'],
-    });
+    this.failures = metrics.counter('spool_job_failures_total');
+    this.seconds = metrics.seconds('spool_job_duration_seconds');
     for (const { name } of jobs) this.failures.inc({ name }, 0);
   }
 

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { spoolVersion } from '../config/version.js';
+import { declaredMetrics, type LabelOf, type MetricName } from './declared-metrics.js';
 import {
   type DatabaseObserver,
   transactionKinds,
@@ -11,12 +12,10 @@ import {
 const secondsBuckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30];
 const callersBuckets = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512];
 
-/** The name and meaning of a metric. Names begin with `spool_` and end with their unit. */
-export interface MetricDescription<Label extends string> {
-  readonly name: string;
-  readonly help: string;
-  readonly labels?: readonly Label[];
-}
+const optionsOf = <Name extends MetricName>(name: Name, registry: Registry) => {
+  const labelNames: readonly LabelOf<Name>[] = declaredMetrics[name].labels;
+  return { name, help: declaredMetrics[name].help, labelNames: [...labelNames], registers: [registry] };
+};
 
 /** A value with its labels. */
 export interface Sample<Label extends string> {
@@ -25,39 +24,16 @@ export interface Sample<Label extends string> {
 }
 
 /**
- * The metrics of this replica, except those of queues. Features add their own. No metric waits for the database.
+ * The metrics of this replica, except those of queues. Features add their own, by a name in `declaredMetrics`. No metric waits for the database.
  */
 @Injectable()
 export class Metrics implements DatabaseObserver {
   readonly registry = new Registry();
-  private readonly requests = this.seconds({
-    name: 'spool_request_duration_seconds',
-    help: 'Time from a request to its response, by route and status; that of a dequeue includes its wait.',
-    labels: ['method', 'route', 'status'],
-  });
-  private readonly transactions = this.seconds({
-    name: 'spool_transaction_duration_seconds',
-    help: 'Time that a transaction took, its retries included, by what it was for.',
-    labels: ['kind'],
-  });
-  private readonly callers = this.histogram(
-    {
-      name: 'spool_transaction_callers',
-      help: 'How many callers one transaction served, by what it was for.',
-      labels: ['kind'],
-    },
-    callersBuckets,
-  );
-  private readonly retries = this.counter({
-    name: 'spool_transaction_retries_total',
-    help: 'Transactions that were tried again, by what the database said.',
-    labels: ['trouble'],
-  });
-  private readonly givenUp = this.counter({
-    name: 'spool_transactions_given_up_total',
-    help: 'Transactions and reads that were given up, by kind of error.',
-    labels: ['trouble'],
-  });
+  private readonly requests = this.seconds('spool_request_duration_seconds');
+  private readonly transactions = this.seconds('spool_transaction_duration_seconds');
+  private readonly callers = this.histogram('spool_transaction_callers', callersBuckets);
+  private readonly retries = this.counter('spool_transaction_retries_total');
+  private readonly givenUp = this.counter('spool_transactions_given_up_total');
 
   constructor() {
     for (const kind of transactionKinds) this.transactions.zero({ kind });
@@ -73,53 +49,32 @@ export class Metrics implements DatabaseObserver {
   collectProcessMetrics(): void {
     collectDefaultMetrics({ register: this.registry });
     const labels = { version: spoolVersion, node: process.versions.node };
-    this.gauge(
-      {
-        name: 'spool_build_info',
-        help: 'Always 1; its labels say which Spool runs, on which Node.',
-        labels: ['version', 'node'],
-      },
-      () => [{ labels, value: 1 }],
-    );
+    this.gauge('spool_build_info', () => [{ labels, value: 1 }]);
   }
 
-  counter<Label extends string>(description: MetricDescription<Label>): Counter<Label> {
-    return new Counter({
-      name: description.name,
-      help: description.help,
-      labelNames: [...(description.labels ?? [])],
-      registers: [this.registry],
-    });
+  counter<Name extends MetricName<'counter'>>(name: Name): Counter<LabelOf<Name>> {
+    return new Counter(optionsOf(name, this.registry));
   }
 
-  histogram<Label extends string>(
-    description: MetricDescription<Label>,
+  histogram<Name extends MetricName<'histogram'>>(
+    name: Name,
     buckets: readonly number[],
-  ): Histogram<Label> {
-    return new Histogram({
-      name: description.name,
-      help: description.help,
-      labelNames: [...(description.labels ?? [])],
-      buckets: [...buckets],
-      registers: [this.registry],
-    });
+  ): Histogram<LabelOf<Name>> {
+    return new Histogram({ ...optionsOf(name, this.registry), buckets: [...buckets] });
   }
 
   /** A histogram of durations, from a millisecond to half a minute. */
-  seconds<Label extends string>(description: MetricDescription<Label>): Histogram<Label> {
-    return this.histogram(description, secondsBuckets);
+  seconds<Name extends MetricName<'histogram'>>(name: Name): Histogram<LabelOf<Name>> {
+    return this.histogram(name, secondsBuckets);
   }
 
   /** A gauge whose values are read from memory at each scrape. */
-  gauge<Label extends string>(
-    description: MetricDescription<Label>,
-    read: () => readonly Sample<Label>[],
-  ): Gauge<Label> {
-    return new Gauge<Label>({
-      name: description.name,
-      help: description.help,
-      labelNames: [...(description.labels ?? [])],
-      registers: [this.registry],
+  gauge<Name extends MetricName<'gauge'>>(
+    name: Name,
+    read: () => readonly Sample<LabelOf<Name>>[],
+  ): Gauge<LabelOf<Name>> {
+    return new Gauge<LabelOf<Name>>({
+      ...optionsOf(name, this.registry),
       collect() {
         this.reset();
         for (const { labels, value } of read()) this.set(labels, value);

@@ -1,5 +1,4 @@
 // @nightly It waits for real timeouts.
-import { readFile } from 'node:fs/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
@@ -8,10 +7,10 @@ import { type FaultyReplica, startFaultyReplica } from '@spool/test-bed/support/
 import { freshName, setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { Database } from '../../src/database/database.js';
+import { declaredMetrics } from '../../src/telemetry/declared-metrics.js';
 import { type Scrape, scrapeWith } from '../support/prometheus.js';
 import { timeInTicks } from '../support/timing.js';
 
-const guide = new URL('../../../../docs/reference/metrics-and-traces.md', import.meta.url);
 const hourMs = 3_600_000;
 
 const spool = setUpSpool();
@@ -87,10 +86,10 @@ describe('Metrics', () => {
     await Promise.all(holding);
   });
 
-  it('are exactly those of the guide', async () => {
-    const documented = (await readFile(guide, 'utf8')).matchAll(/^\| `(spool_\w+)` *\| (\w+)/gm);
+  it('are exactly those that are declared', async () => {
+    const declared = Object.entries(declaredMetrics).map(([name, { type }]) => [name, type]);
     const types = (await scrapeWith(spool.call)).types();
-    expect(Object.fromEntries([...documented].map(([, name, type]) => [name, type]))).toEqual(
+    expect(Object.fromEntries(declared)).toEqual(
       Object.fromEntries([...types].filter(([name]) => name.startsWith('spool_'))),
     );
   });

@@ -34,10 +34,9 @@ export class LongPollQueues implements OnApplicationShutdown {
     metrics: Metrics,
   ) {
     this.poller = new Poller(database, transactions.bookmarks, notifier);
-    metrics.gauge(
-      { name: 'spool_dequeue_callers', help: 'Callers of dequeue that are waiting or being served.' },
-      () => [{ labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) }],
-    );
+    metrics.gauge('spool_dequeue_callers', () => [
+      { labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) },
+    ]);
     notifier.onReady((queueId, ready) => {
       for (const callers of this.byKey.values())
         if (callers.queue?.id === queueId && includesFor(ready, callers.types)) callers.noteReady();

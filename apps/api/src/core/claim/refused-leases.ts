@@ -16,10 +16,7 @@ export class RefusedLeases {
     @Inject(LOGGER) private readonly logger: Logger,
     metrics: Metrics,
   ) {
-    this.refusals = metrics.counter({
-      name: 'spool_refused_leases_total',
-      help: 'Dequeues that the database refused because a lease already existed. Each means a bug, or a change to the database from outside Spool.',
-    });
+    this.refusals = metrics.counter('spool_refused_leases_total');
   }
 
   /**

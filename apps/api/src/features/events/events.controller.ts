@@ -19,9 +19,7 @@ export class EventsController {
     private readonly events: EventsService,
     metrics: Metrics,
   ) {
-    metrics.gauge({ name: 'spool_event_streams', help: 'Open event streams.' }, () => [
-      { labels: {}, value: events.openStreams },
-    ]);
+    metrics.gauge('spool_event_streams', () => [{ labels: {}, value: events.openStreams }]);
   }
 
   @Serves(routes.streamEvents)

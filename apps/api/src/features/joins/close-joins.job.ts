@@ -58,10 +58,7 @@ export class CloseJoins implements Job {
     @Inject(LOGGER) logger: Logger,
     metrics: Metrics,
   ) {
-    this.closed = metrics.counter({
-      name: 'spool_joins_closed_total',
-      help: 'Joins whose final task this replica has enqueued.',
-    });
+    this.closed = metrics.counter('spool_joins_closed_total');
     this.batches = new JobBatches(transactions, {
       keyOf: ({ id }) => id,
       run: async (joins, patience) => {

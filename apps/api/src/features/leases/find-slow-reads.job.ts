@@ -54,14 +54,8 @@ export class FindSlowReads implements Job {
     metrics: Metrics,
   ) {
     const { bookmarks } = transactions;
-    metrics.gauge(
-      { name: 'spool_bookmarked_queues', help: 'Queues that this replica reads from a bookmark.' },
-      () => [{ labels: {}, value: bookmarks.byQueue.size }],
-    );
-    this.reads = metrics.counter({
-      name: 'spool_bookmarked_reads_total',
-      help: 'Reads of ready tasks that began at a bookmark.',
-    });
+    metrics.gauge('spool_bookmarked_queues', () => [{ labels: {}, value: bookmarks.byQueue.size }]);
+    this.reads = metrics.counter('spool_bookmarked_reads_total');
   }
 
   async run(): Promise<void> {

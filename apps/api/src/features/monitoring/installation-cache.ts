@@ -44,13 +44,7 @@ export class InstallationCache {
     private readonly problems: ProblemsService,
     metrics: Metrics,
   ) {
-    metrics.gauge(
-      {
-        name: 'spool_database_reachable',
-        help: 'Whether the last read of the database for these metrics succeeded: 1 or 0.',
-      },
-      () => [{ labels: {}, value: this.isReachable ? 1 : 0 }],
-    );
+    metrics.gauge('spool_database_reachable', () => [{ labels: {}, value: this.isReachable ? 1 : 0 }]);
   }
 
   /**

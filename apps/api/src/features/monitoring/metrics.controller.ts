@@ -31,20 +31,10 @@ export class MetricsController {
     const groups = groupQueues(queues, limit);
     return [
       await this.metrics.registry.metrics(),
-      metricText(
-        'gauge',
-        'spool_queues_folded',
-        'Queues without series of their own, beyond SPOOL_METRICS_QUEUES: they are in queue="(other)".',
-        [{ labels: {}, value: Math.max(0, queues.length - limit) }],
-      ),
+      metricText('spool_queues_folded', [{ labels: {}, value: Math.max(0, queues.length - limit) }]),
       installationMetrics(numbers, numbers === null ? [] : groups),
       problemMetrics(problems),
-      metricText(
-        'counter',
-        'spool_follow_ups_total',
-        'Tasks that completions on this replica have enqueued.',
-        [{ labels: {}, value: this.statistics.followUps }],
-      ),
+      metricText('spool_follow_ups_total', [{ labels: {}, value: this.statistics.followUps }]),
       replicaMetrics(this.statistics.sinceStart, groups),
     ].join('\n');
   }

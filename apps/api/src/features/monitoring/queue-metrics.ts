@@ -2,6 +2,7 @@ import { type HealthProblem, healthProblemKind, healthProblemSeverity } from '@s
 import type { Measured } from '../../store/monitoring/duration-sketches.js';
 import type { InstallationNumbers, QueueNumbers } from '../../store/monitoring/installation-numbers.js';
 import { type QueueStats, type StatsOfQueue, upperBoundsMs } from '../../store/monitoring/queue-stats.js';
+import type { MetricName } from '../../telemetry/declared-metrics.js';
 import { metricText, type Sample } from './metric-text.js';
 
 /** Queues that share a series: one queue, or all beyond the limit. */
@@ -47,11 +48,9 @@ export const installationMetrics = (
   numbers: InstallationNumbers | null,
   groups: readonly QueueGroup[],
 ): string => {
-  const gauge = (name: string, help: string, read: (queues: readonly QueueNumbers[]) => number): string =>
+  const gauge = (name: MetricName<'gauge'>, read: (queues: readonly QueueNumbers[]) => number): string =>
     metricText(
-      'gauge',
       name,
-      help,
       groups.map(({ queue, queues }) => ({ labels: { queue }, value: read(queues) })),
     );
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -64,48 +63,24 @@ export const installationMetrics = (
     })),
   );
   return [
-    metricText('gauge', 'spool_schema_version', 'The last migration of the database.', version),
-    metricText('gauge', 'spool_schedules_late', 'Schedules that are more than ten seconds late.', late),
-    metricText('gauge', 'spool_queue_tasks', 'Tasks of a queue, by where they are.', tasks),
-    metricText(
-      'gauge',
-      'spool_queue_limit',
-      'The limits of a queue and of each of its keys: tasks in progress, tasks a second, and live tasks.',
-      groups.flatMap(limitSamples),
-    ),
+    metricText('spool_schema_version', version),
+    metricText('spool_schedules_late', late),
+    metricText('spool_queue_tasks', tasks),
+    metricText('spool_queue_limit', groups.flatMap(limitSamples)),
     gauge(
       'spool_queue_oldest_ready_age_seconds',
-      'For how long the oldest ready task has waited since it was enqueued and due; 0 while nothing is ready.',
       (queues) => Math.max(...queues.map(({ oldestReadyAgeMs }) => oldestReadyAgeMs)) / 1_000,
     ),
     gauge(
       'spool_queue_held_thread_age_seconds',
-      'The longest time that a running task has run, among tasks that block others of their thread; 0 if there is none.',
       (queues) => Math.max(...queues.map(({ heldThreadMs }) => heldThreadMs)) / 1_000,
     ),
-    gauge(
-      'spool_queue_thread_holds',
-      'Threads that are held, by an operator or because a task died.',
-      (queues) => sum(queues.map(({ holds }) => holds.threads)),
-    ),
-    gauge(
-      'spool_queue_workers',
-      'Workers that asked for tasks of a queue in the last five minutes.',
-      (queues) => sum(queues.map(({ workers }) => workers)),
-    ),
-    gauge(
-      'spool_queue_unhandled_tasks',
-      'Ready tasks whose type no worker asked for in the last five minutes, among the first 2,000 ready tasks.',
-      (queues) => sum(queues.map(({ unhandledTasks }) => unhandledTasks)),
-    ),
-    gauge(
-      'spool_queue_paused',
-      'Whether a queue is paused: 1 or 0.',
-      (queues) => queues.filter(({ isPaused }) => isPaused).length,
-    ),
+    gauge('spool_queue_thread_holds', (queues) => sum(queues.map(({ holds }) => holds.threads))),
+    gauge('spool_queue_workers', (queues) => sum(queues.map(({ workers }) => workers))),
+    gauge('spool_queue_unhandled_tasks', (queues) => sum(queues.map(({ unhandledTasks }) => unhandledTasks))),
+    gauge('spool_queue_paused', (queues) => queues.filter(({ isPaused }) => isPaused).length),
     gauge(
       'spool_queue_breaker_open',
-      'Whether the breaker of a queue is open: 1 or 0.',
       (queues) => queues.filter(({ openBreaker }) => openBreaker !== null).length,
     ),
   ].join('\n');
@@ -114,9 +89,7 @@ export const installationMetrics = (
 /** The problems of the queues, by kind and severity; no samples when they are unknown. */
 export const problemMetrics = (problems: readonly HealthProblem[] | null): string =>
   metricText(
-    'gauge',
     'spool_problems',
-    'Problems that need an operator, as GET /v1/problems lists them.',
     healthProblemKind.options.flatMap((kind) =>
       healthProblemSeverity.options.flatMap((severity) =>
         problems === null
@@ -151,57 +124,27 @@ export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGro
     queue,
     stats: sinceStart.total(queues.map(({ id }) => id)),
   }));
-  const counter = (name: string, help: string, read: (stats: StatsOfQueue) => number): string =>
+  const counter = (name: MetricName<'counter'>, read: (stats: StatsOfQueue) => number): string =>
     metricText(
-      'counter',
       name,
-      help,
       series.map(({ queue, stats }) => ({ labels: { queue }, value: read(stats) })),
     );
-  const histogram = (name: string, help: string, measured: Measured): string =>
+  const histogram = (name: MetricName<'histogram'>, measured: Measured): string =>
     metricText(
-      'histogram',
       name,
-      help,
       series.flatMap(({ queue, stats }) => histogramSamples(queue, stats, measured)),
     );
   return [
-    counter('spool_tasks_enqueued_total', 'Tasks that were enqueued.', ({ counts }) => counts.enqueued),
-    counter('spool_tasks_dequeued_total', 'Tasks given to workers.', ({ wait }) =>
-      wait.reduce((sum, count) => sum + count, 0),
-    ),
-    counter('spool_tasks_completed_total', 'Tasks completed.', ({ counts }) => counts.completed),
-    counter(
-      'spool_tasks_retried_total',
-      'Attempts that failed and are tried again.',
-      ({ counts }) => counts.retried,
-    ),
-    counter('spool_tasks_died_total', 'Tasks whose last attempt failed.', ({ counts }) => counts.died),
-    counter(
-      'spool_tasks_expired_total',
-      'Tasks that died or were cancelled because they expired.',
-      ({ counts }) => counts.expired,
-    ),
-    counter(
-      'spool_lease_lapses_total',
-      'Attempts that failed since their worker fell silent.',
-      ({ counts }) => counts.lapsed,
-    ),
-    counter(
-      'spool_attempts_refunded_total',
-      'Failed attempts that a breaker refunded.',
-      ({ counts }) => counts.refunded,
-    ),
-    counter(
-      'spool_thread_overtakes_total',
-      'Attempts that ended with an earlier arrival of their thread next in line.',
-      ({ counts }) => counts.overtook,
-    ),
-    histogram(
-      'spool_task_wait_seconds',
-      'Time from when a task was enqueued and due (for a retry, from the end of its backoff) until a worker got it.',
-      'wait',
-    ),
-    histogram('spool_task_run_seconds', 'Time that a worker spent on an attempt.', 'run'),
+    counter('spool_tasks_enqueued_total', ({ counts }) => counts.enqueued),
+    counter('spool_tasks_dequeued_total', ({ wait }) => wait.reduce((sum, count) => sum + count, 0)),
+    counter('spool_tasks_completed_total', ({ counts }) => counts.completed),
+    counter('spool_tasks_retried_total', ({ counts }) => counts.retried),
+    counter('spool_tasks_died_total', ({ counts }) => counts.died),
+    counter('spool_tasks_expired_total', ({ counts }) => counts.expired),
+    counter('spool_lease_lapses_total', ({ counts }) => counts.lapsed),
+    counter('spool_attempts_refunded_total', ({ counts }) => counts.refunded),
+    counter('spool_thread_overtakes_total', ({ counts }) => counts.overtook),
+    histogram('spool_task_wait_seconds', 'wait'),
+    histogram('spool_task_run_seconds', 'run'),
   ].join('\n');
 };

@@ -45,11 +45,7 @@ export class OperationStepper {
     @Inject(LOGGER) private readonly logger: Logger,
     metrics: Metrics,
   ) {
-    this.processed = metrics.counter({
-      name: 'spool_operation_subjects_total',
-      help: 'Tasks and threads that operations processed on this replica, by action and result.',
-      labels: ['action', 'result'],
-    });
+    this.processed = metrics.counter('spool_operation_subjects_total');
     for (const action of operationAction.options) this.count(action, {});
   }
 

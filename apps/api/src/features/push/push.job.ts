@@ -71,11 +71,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
   constructor(private readonly service: PushDependencies) {
     const { database, shutdown, exchanges, logger, transactions, guard, keyring, metrics, recorder } =
       service;
-    const seconds = metrics.seconds({
-      name: 'spool_push_duration_seconds',
-      help: 'Time that a delivery took, by outcome; their number is the number of deliveries.',
-      labels: ['outcome'],
-    });
+    const seconds = metrics.seconds('spool_push_duration_seconds');
     this.parts = {
       workerId: `${pushWorkerPrefix}${hostname().slice(0, 64)}:${process.pid}`,
       logger,

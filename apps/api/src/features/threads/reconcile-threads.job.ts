@@ -35,11 +35,7 @@ export class ReconcileThreads implements Job {
     @Inject(LOGGER) private readonly logger: Logger,
     metrics: Metrics,
   ) {
-    this.repairs = metrics.counter({
-      name: 'spool_reconciliation_repairs_total',
-      help: 'Contradictions between rows that the reconciliation repaired, by kind. Each means a bug, or a change to the database from outside Spool.',
-      labels: ['kind'],
-    });
+    this.repairs = metrics.counter('spool_reconciliation_repairs_total');
     for (const kind of repairKinds) this.repairs.inc({ kind }, 0);
   }
 
