@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { pageOf, paging } from './paging.js';
 import { auditAction, route } from './route.js';
 import { decimalId, queueName } from './scalars.js';
@@ -111,6 +112,11 @@ export const auditRoutes = {
   listAudit: route('GET', '/v1/audit', {
     permission: ['admin'],
     summary: 'List the audit log, newest first',
+    description: paragraphs(
+      'To see what somebody did, filter by `actor`. If several keys have the name that you give, the filter matches the 20 newest of these keys, including revoked keys.',
+      'To see what happened to something, filter by `target`. If you filter by a task, the results include the bulk operations that selected the task, and recent calls that listed the task among several ids. If the task’s death caused a hold, the results also include the recent calls that resolved or released that hold.',
+      'A call that acts on several tasks writes a single entry, with the number of tasks and the first ids.',
+    ),
     query: auditQuery,
     responses: { 200: pageOf(auditEntry) },
   }),

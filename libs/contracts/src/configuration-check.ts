@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { problemCode } from './problem.js';
 import { queueConfiguration, queueParams } from './queue.js';
@@ -44,12 +45,23 @@ export const configurationCheck = z.object({
 });
 export type ConfigurationCheck = z.infer<typeof configurationCheck>;
 
+const howToCheck =
+  'Send the body of the `PUT` as `configuration`. The response lists the `issues` for which Spool would refuse the change. A check stores nothing, and does not appear in the audit log. `spool apply` uses this call.';
+const howSecretsAreChecked =
+  'Responses never show secret values, so you cannot compare them yourself. Instead, Spool compares the hidden and redacted values in your configuration with the stored values, and lists the equal values in `unchangedSecrets`.';
+
 /** They have paths of their own, so that a service which does not know them cannot take a check for a change. */
 export const configurationCheckRoutes = {
   checkQueue: route('POST', '/v1/queues/:queue/check', {
     permission: ['read'],
     action: null,
     summary: 'Check whether Spool would accept the configuration or the deletion of a queue',
+    description: paragraphs(
+      howToCheck,
+      'The check of a deletion ignores the schedules of the queue, because you may plan to delete them first. If your change depends on queues that you will create or change first, describe those queues in `assumedQueues`.',
+      howSecretsAreChecked,
+      'Unless you are an admin of every queue, Spool does not check whether a push URL is allowed.',
+    ),
     params: queueParams,
     query: noMembers,
     body: queueCheckRequest,
@@ -60,6 +72,12 @@ export const configurationCheckRoutes = {
     permission: ['read'],
     action: null,
     summary: 'Check whether Spool would accept the configuration of a schedule',
+    description: paragraphs(
+      howToCheck,
+      'If you will create or change the queue of the schedule first, send its `threadScope` as `assumedThreadScope`.',
+      howSecretsAreChecked,
+      'Spool checks the redacted values of a payload only if your key has the scope `admin`.',
+    ),
     params: z.object({ name: scheduleName }),
     query: noMembers,
     body: scheduleCheckRequest,

@@ -1,20 +1,21 @@
 import { z } from 'zod';
+import { describedEnum } from './descriptions.js';
 import { queueName, taskId } from './scalars.js';
 import { taskState, taskPhase, deadTaskGone } from './task.js';
 import { timestampOut } from './time.js';
 
 /** The next event that lets a task or a thread run; `taskId` and `at` where they are known. */
 export const nextStep = z.object({
-  code: z.enum([
-    'ready',
-    'at_time',
-    'after_task',
-    'after_resume',
-    'after_release',
-    'after_slot',
-    'after_probe',
-    'none',
-  ]),
+  code: describedEnum('What has to happen before the task can run.', {
+    ready: 'A worker only has to dequeue the task.',
+    at_time: 'The task must wait until the time `next.at`.',
+    after_task: 'The task `next.taskId` must end.',
+    after_resume: 'Somebody must resume the queue.',
+    after_release: 'The hold of the thread must end.',
+    after_slot: 'A running task must end, so that the limit allows another task.',
+    after_probe: 'A trial task must complete, so that the breaker closes.',
+    none: 'The task is not waiting, because it is already running or has ended.',
+  }),
   taskId: taskId.optional(),
   at: timestampOut.optional(),
 });
@@ -22,22 +23,27 @@ export type NextStep = z.infer<typeof nextStep>;
 
 /** One reason why a task is not running; `hidden` stands for a task that the caller may not read. */
 export const cause = z.object({
-  code: z.enum([
-    'not_due',
-    'backoff',
-    'behind_in_thread',
-    'blocking_retry',
-    'thread_held',
-    'in_progress',
-    'queue_paused',
-    'no_worker_seen',
-    'no_worker_for_type',
-    'in_progress_limit',
-    'rate_limit',
-    'breaker_open',
-    'breaker_ramp',
-    'less_urgent_head',
-  ]),
+  code: describedEnum('Why the task is not running.', {
+    not_due: 'The `scheduledAt` of the task is in the future.',
+    backoff: 'The task has failed, and is waiting for its retry.',
+    behind_in_thread: 'Another task of the thread runs first. `taskId` is the id of that task.',
+    blocking_retry:
+      'The first task of the thread is waiting for its retry, and `retryOrder: "block"` makes the other tasks wait too.',
+    thread_held: 'The thread is on hold.',
+    in_progress: 'A worker is running the task `taskId`.',
+    queue_paused: 'The queue is paused.',
+    no_worker_seen: 'No worker has recently asked for tasks of this queue.',
+    no_worker_for_type: 'Workers ask for tasks of this queue, but not for tasks of this type.',
+    in_progress_limit:
+      'The queue runs as many tasks as `maxInProgress` allows. `holders` lists some of the running tasks. If the cause has `suspect: true`, it means something else: the task is a suspect, and waits for other suspects to end.',
+    rate_limit: 'The rate limit allows the next task to start at the time `until`.',
+    breaker_open:
+      'The breaker of the queue is open. It lets the next trial task through at the time `until`.',
+    breaker_ramp:
+      'The breaker has just closed, and allows only a few tasks at once. The queue is back at full speed at the time `until`.',
+    less_urgent_head:
+      'The first task of the thread has a less urgent `priority` than your task, and your task cannot pass it.',
+  }),
   taskId: taskId.optional(),
   workerId: z.string().optional(),
   queue: queueName.optional(),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { operationFilter, refuseOtherFilters } from './operation.js';
 import { paging } from './paging.js';
@@ -129,6 +130,10 @@ export const forecastRoutes = {
     permission: ['read'],
     action: null,
     summary: 'Preview how a change would affect the order in which tasks run',
+    description: paragraphs(
+      'The call takes no locks and writes nothing. `before` gives the order in which the tasks would run without the change, and `after` gives the order with the change. Both assume that no task fails.',
+      `A forecast covers up to ${limits.lookAheadTasks} tasks, and lists them in \`taskIds\`. If more tasks match, or if the search for them takes too long, the response has \`complete: false\` and shows the effect of changing only the listed tasks. For more tasks, preview a bulk operation with \`dryRun\`.`,
+    ),
     query: noMembers,
     body: forecastRequest,
     responses: { 200: forecast },

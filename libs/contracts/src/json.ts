@@ -106,7 +106,7 @@ export const isTooLarge = (issue: z.core.$ZodIssue): boolean =>
 
 /**
  * Any JSON value, as its compact text. Refuses an absent value, a text over `maxBytes` bytes of UTF-8, more than 100
- * levels, and a number that JSON consumers would change (docs/reference/rest.md).
+ * levels, and a number that JSON consumers would change (docs/specification/rest.md).
  */
 export const jsonText = (maxBytes: number, name: string) =>
   z

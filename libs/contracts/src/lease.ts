@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { jsonText } from './json.js';
 import { limits } from './limits.js';
 import { queueParams } from './queue.js';
@@ -380,6 +381,10 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.exchange',
     summary: 'Complete or fail tasks, and dequeue new tasks, in one transaction',
+    description: paragraphs(
+      'An exchange can complete and fail tasks of any queue, not only of the queue in its path. An exchange does not wait for new tasks if it completes or fails a task, or lists a task as `running`.',
+      'You need the list `running`, and the `lookahead` of the dequeue, only to speed up busy threads.',
+    ),
     params: queueParams,
     query: noMembers,
     body: exchangeRequest,
@@ -390,6 +395,9 @@ export const leaseRoutes = {
     permission: ['work'],
     action: 'task.release',
     summary: 'Cancel dequeues by their `Spool-Dequeue-Id`, and release their tasks',
+    description: paragraphs(
+      'Use this call when the response to a dequeue or an exchange is lost. Spool releases the tasks of that call without using up an attempt. Cancelling an exchange does not undo the completions and failures that the exchange reported.',
+    ),
     params: queueParams,
     query: noMembers,
     body: z.strictObject({ dequeueIds: z.array(dequeueId).min(1).max(maxCancelledDequeues) }),
@@ -408,6 +416,9 @@ export const leaseRoutes = {
     permission: ['work'],
     action: null,
     summary: 'Check which leases are lost, without extending them',
+    description: paragraphs(
+      'Use this call to find out before the next keepalive that a task was deleted or taken back. The call writes nothing to the database, so a worker can send it more often than keepalives.',
+    ),
     query: noMembers,
     body: leaseCheck,
     bodyBytes: limits.taskBodyBytes,
@@ -482,6 +493,10 @@ export const leaseRoutes = {
     permission: ['operate'],
     action: 'task.take-back',
     summary: 'Take one running task away from its worker, or preview the effect',
+    description: paragraphs(
+      'Taking a task back ends its lease, but does not stop code that is already running. The worker normally finds out at its next keepalive.',
+      'Pass `leaseStartedAt` to end only the lease that you saw. If the task has a newer lease, Spool changes nothing and returns `lease_lost`.',
+    ),
     params: taskParams,
     query: noMembers,
     body: takeBackOne,

@@ -1,4 +1,4 @@
-/** Every limit of the REST API. */
+/** Every limit of the REST API. `npm run docs:reference` writes the numbers into docs/reference/limits.md. */
 export const limits = {
   /** Of a batch. */
   requestBodyBytes: 16 * 1024 * 1024,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { meaningsOf, paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf } from './paging.js';
 import { listQuery, noMembers, route } from './route.js';
@@ -137,6 +138,9 @@ export const healthProblemRoutes = {
   listProblems: route('GET', '/v1/problems', {
     permission: ['read'],
     summary: 'List the problems that need an operator, most urgent first',
+    description: paragraphs(
+      'A problem is a condition that needs the attention of an operator, such as a queue without workers. The list is up to 5 seconds old. The section "Problems" of docs/specification/monitoring.md says when Spool reports each kind.',
+    ),
     query: healthProblemQuery,
     responses: { 200: healthProblems },
   }),
@@ -290,6 +294,10 @@ export const monitoringRoutes = {
   getStatistics: route('GET', '/v1/statistics', {
     permission: ['read'],
     summary: 'Get rates, latencies and queue depth over time',
+    description: paragraphs(
+      'Spool keeps the points for a limited time, and older points cover longer intervals.',
+      'A reported percentile is always a duration that really occurred, and is at most 8% above the exact percentile. Each replica writes its counts every five seconds, so a replica that is killed loses the counts of its last seconds.',
+    ),
     query: statisticsQuery,
     responses: { 200: statistics },
   }),
@@ -303,6 +311,9 @@ export const monitoringRoutes = {
     permission: ['operate'],
     action: 'deploy.create',
     summary: 'Record a deploy of your application, so that the charts mark it',
+    description: paragraphs(
+      'Send this call when you deploy your workers. If you send no `queue`, the mark applies to every queue, and your key must have access to all queues.',
+    ),
     query: noMembers,
     body: newDeploy,
     takesIdempotencyKey: true,
@@ -312,6 +323,18 @@ export const monitoringRoutes = {
   streamEvents: route('GET', '/v1/events', {
     permission: ['read'],
     summary: 'Stream changes as server-sent events',
+    description: paragraphs(
+      'The stream tells you when to read data again. It reports the changes of all replicas, at most once per second. An event says what kind of data has changed, but does not contain that data. Keepalives and progress reports cause no event. The stream has these events:',
+      meaningsOf({
+        ready: 'The stream has started. Read the data that you need.',
+        change:
+          'Data has changed, so read it again. Each change has the `kind` `queues`, `tasks`, `dead-tasks` or `operations`.',
+        reset: 'Spool cannot say what you have missed, so read everything again.',
+        alive: 'The connection works. Spool sends this event every two seconds.',
+        end: 'Spool is closing the stream. The `reason` is `unauthenticated`, `stopping` or `too-slow`.',
+      }),
+      'When you reconnect, send the header `Last-Event-ID`. If you reach the same replica, it replays what you missed, up to five minutes back. A different replica sends `reset`. Spool disconnects a client that stops reading for 30 seconds.',
+    ),
     query: noMembers,
     responses: { 200: z.string() },
   }),

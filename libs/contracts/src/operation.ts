@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { deadTaskFilter, errorGroupId } from './dead-task.js';
+import { describedEnum, paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
@@ -125,7 +126,11 @@ export const unitOf = (action: OperationAction): 'task' | 'thread' =>
  * The state of an operation. `canary`: the first tasks are restarted, and the operation waits for their outcomes.
  * `failed`: it has ended without processing a single task.
  */
-export const operationState = z.enum(['running', 'paused', 'canary', 'completed', 'cancelled', 'failed']);
+export const operationState = z
+  .enum(['running', 'paused', 'canary', 'completed', 'cancelled', 'failed'])
+  .describe(
+    'In the state `canary`, the operation is waiting for the outcomes of its first few restarts. The state `failed` means that the operation could not process a single task.',
+  );
 export type OperationState = z.infer<typeof operationState>;
 
 const liveTaskSelection = liveTaskFilter.extend({ joinId: joinId.optional() });
@@ -242,7 +247,9 @@ const count = z.int().min(0);
  * The outcomes of the restarted tasks: `passed` completed, `failedAgain` died, `deleted` were deleted before they ended,
  * `waiting` have not ended. Their sum is `done` of a restart.
  */
-export const verification = z.object({ passed: count, failedAgain: count, deleted: count, waiting: count });
+export const verification = z
+  .object({ passed: count, failedAgain: count, deleted: count, waiting: count })
+  .describe('How many restarted tasks have completed, have died again, were deleted, or have not ended yet.');
 
 /**
  * A durable bulk action. `total` is fixed at its creation; `done` subjects were processed (and not undone), `failed`
@@ -260,9 +267,13 @@ export const operation = z.object({
   first: z.int().optional(),
   queues: z.array(queueName),
   state: operationState,
-  total: count,
+  total: count.describe(
+    'The number of tasks that the operation selected. It is the sum of `done`, `failed`, `undone` and the tasks that have not been processed.',
+  ),
   done: count,
-  failed: count,
+  failed: count.describe(
+    'The number of tasks that the operation could not change when it reached them. When you get one operation, `failures` counts these tasks by code.',
+  ),
   undone: count,
   verified: verification,
   undo: z.enum(['running', 'completed']).nullable(),
@@ -273,7 +284,11 @@ export const operation = z.object({
   createdAt: timestampOut,
   createdBy: z.string(),
   finishedAt: timestampOut.nullable(),
-  verifiedAt: timestampOut.nullable(),
+  verifiedAt: timestampOut
+    .nullable()
+    .describe(
+      'When the last restarted task ended. Until then, `verified` keeps changing, even if the `state` is `completed`.',
+    ),
   sideEffects: sideEffects
     .optional()
     .describe('What the operation does to expiries, joins and holds, as counted at its creation.'),
@@ -284,16 +299,21 @@ export const operation = z.object({
 export type Operation = z.infer<typeof operation>;
 
 /** The reason why an operation could not process a task. */
-export const operationFailureCode = z.enum([
-  'task_not_found',
-  'already_restarted',
-  'task_not_enqueued',
-  'task_cancelled',
-  'queue_not_found',
-  'thread_bound_to_queue',
-  'hold_changed',
-  'internal_error',
-]);
+export const operationFailureCode = describedEnum(
+  'Why the operation could not process a task or thread. Usually it has changed since the operation was created.',
+  {
+    task_not_found: 'The task was deleted, or has passed its retention.',
+    already_restarted: 'Somebody else has already restarted the dead task.',
+    task_not_enqueued: 'The task has started, ended or left its queue.',
+    task_cancelled: 'The operation restarted the task, and the new task was then cancelled.',
+    queue_not_found: 'The queue to which the operation should move the task was deleted.',
+    thread_bound_to_queue:
+      'The task cannot move, because it has a thread and the two queues do not share their threads.',
+    hold_changed:
+      'Somebody added, replaced or ended the hold of the thread before the operation reached that thread.',
+    internal_error: 'Spool failed while it processed the item. The log of the service has the error.',
+  },
+);
 export type OperationFailureCode = z.infer<typeof operationFailureCode>;
 
 /** Restarted tasks that failed again with one error; `isNew` if they had died of another error before. */
@@ -461,7 +481,14 @@ export const previewedGroup = z.object({
 export type PreviewedGroup = z.infer<typeof previewedGroup>;
 
 /** Why a subject would be left out: another operation has the dead task, or a release would skip a death. */
-export const ineligibility = z.object({ code: z.enum(['in_another_operation', 'held_by_death']), count });
+export const ineligibility = z.object({
+  code: describedEnum('Why the operation would leave these tasks or threads out.', {
+    in_another_operation: 'Another operation has selected the task and has not processed it yet.',
+    held_by_death:
+      'A dead task holds the thread, and the action `release` does not end such holds. Use `retry`, `skip` or `drop`.',
+  }),
+  count,
+});
 
 /**
  * The effect that an operation would have. `takenAt` is the database's time: as `filter.to` it keeps later subjects out
@@ -532,6 +559,8 @@ export type OperationPreview = z.infer<typeof operationPreview>;
 /** The path parameters of an operation's routes. */
 export const operationParams = z.object({ id: operationId });
 
+const inEffectAtOnce = 'The command is in effect on every replica by the time you get the response.';
+
 /** The routes of bulk operations. */
 export const operationRoutes = {
   createOperation: route('POST', '/v1/operations', {
@@ -570,6 +599,9 @@ export const operationRoutes = {
   listOperationTasks: route('GET', '/v1/operations/:id/tasks', {
     permission: ['read'],
     summary: 'List the tasks of a bulk operation with their outcomes',
+    description: paragraphs(
+      'A restarted task has the outcome `restarted` until the task ends. The outcome then becomes `passed`, `failed_again` or `removed`.',
+    ),
     params: operationParams,
     query: operationTaskQuery,
     responses: { 200: pageOf(operationTask) },
@@ -578,6 +610,7 @@ export const operationRoutes = {
     permission: ['operate'],
     action: 'operation.pause',
     summary: 'Pause a bulk operation',
+    description: paragraphs(inEffectAtOnce),
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -587,6 +620,7 @@ export const operationRoutes = {
     permission: ['operate'],
     action: 'operation.resume',
     summary: 'Resume a bulk operation, even if its trial tasks (the canary) have not passed',
+    description: paragraphs(inEffectAtOnce),
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -605,6 +639,7 @@ export const operationRoutes = {
     permission: ['operate'],
     action: 'operation.cancel',
     summary: 'Stop a bulk operation, and keep the changes that it has made',
+    description: paragraphs(inEffectAtOnce),
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),
@@ -614,6 +649,9 @@ export const operationRoutes = {
     permission: ['operate'],
     action: 'operation.undo',
     summary: 'Stop a bulk operation, and revert its changes as far as possible',
+    description: paragraphs(
+      'If the operation changed a task’s time or priority and somebody has changed that value again since, the undo keeps the newer value.',
+    ),
     params: operationParams,
     query: noMembers,
     body: noMembers.default({}),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
@@ -57,17 +58,31 @@ export const pushResponses = z.object({
 });
 export type PushResponses = z.infer<typeof pushResponses>;
 
+const aboutEntries = paragraphs(
+  'Each replica saves its entries together with its statistics, so an attempt that ran on another replica can take five seconds to appear. The list shortens each error message to one line, and the task itself has the whole message.',
+  'The retention of the queue does not apply to this list. Deleting a task removes its entries.',
+);
+
 /** The routes that show how the latest attempts ended. */
 export const recentErrorRoutes = {
   listRecentErrors: route('GET', '/v1/recent-errors', {
     permission: ['read'],
     summary: 'List the errors of recent failed attempts, newest first',
+    description: paragraphs(
+      'Shows why attempts have failed in the last day, so you can see an error before any task has died of it. Pass `queue` to see one queue. Without that parameter, you see all queues that your key can access.',
+      'Errors with the same type, the same codes and the same words in their message appear as one item with a `count`, whatever their stack traces.',
+      aboutEntries,
+    ),
     query: recentErrorQuery,
     responses: { 200: recentErrors },
   }),
   listPushResponses: route('GET', '/v1/queues/:queue/push/responses', {
     permission: ['read'],
     summary: 'List the latest responses of a queue’s push endpoint, newest first',
+    description: paragraphs(
+      'Lists the status, the duration and the error of each request. The list does not include the body of a successful response.',
+      aboutEntries,
+    ),
     params: z.object({ queue: queueName }),
     query: noMembers,
     responses: { 200: pushResponses },

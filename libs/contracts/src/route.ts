@@ -83,6 +83,8 @@ interface AnyRoute {
   /** With `:name` for each parameter, such as `/v1/tasks/:id`. */
   readonly path: string;
   readonly summary: string;
+  /** What a caller must know beyond the summary and the fields, in Markdown. Build it with `paragraphs`. */
+  readonly description?: string;
   /** The caller needs one of these permissions; `public` needs no credentials. */
   readonly permission: readonly Permission[] | 'public' | 'signed-in';
   readonly params?: z.ZodType;

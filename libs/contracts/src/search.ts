@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { paging, searchedPageOf } from './paging.js';
 import { noMembers, route } from './route.js';
@@ -297,7 +298,14 @@ export const payloadMatch = z.object({ before: z.string(), text: z.string(), aft
 export type PayloadMatch = z.infer<typeof payloadMatch>;
 
 /** A task that a search has found. */
-export const foundTask = z.object({ ...taskSummary.shape, payloadMatch: payloadMatch.optional() });
+export const foundTask = z.object({
+  ...taskSummary.shape,
+  payloadMatch: payloadMatch
+    .optional()
+    .describe(
+      'Present in a search with `payload:`. It has the `text` that matched, and up to 40 bytes of the payload `before` and `after` that text.',
+    ),
+});
 export type FoundTask = z.infer<typeof foundTask>;
 
 /**
@@ -333,6 +341,9 @@ export const searchRoutes = {
   searchTasks: route('GET', '/v1/search', {
     permission: ['read'],
     summary: 'Search tasks by words and filters, newest first',
+    description: paragraphs(
+      'Finds the tasks that match every part of the query `q`. For example, `state:dead error:"no answer" order-47` finds dead tasks that failed with "no answer" and that mention `order-47`. The section "Search" of docs/specification/rest.md lists the parts of a query.',
+    ),
     query: searchQuery,
     responses: { 200: searchedPageOf(foundTask) },
   }),
@@ -366,11 +377,15 @@ export const savedView = z.object({
 });
 export type SavedView = z.infer<typeof savedView>;
 
+const aboutViews =
+  'A saved view is a search that an operator has stored under a name. Views belong to operators, so an API key gets 403.';
+
 /** The routes of saved views. They belong to operators: an API key has none. */
 export const savedViewRoutes = {
   listViews: route('GET', '/v1/views', {
     permission: 'signed-in',
     summary: 'List your saved views, and the views that other operators share',
+    description: paragraphs(aboutViews),
     query: noMembers,
     responses: { 200: z.object({ items: z.array(savedView) }) },
   }),
@@ -378,6 +393,10 @@ export const savedViewRoutes = {
     permission: 'signed-in',
     action: 'view.save',
     summary: 'Save a view, or replace your view of the same name',
+    description: paragraphs(
+      aboutViews,
+      'If you share a view, other operators see its filter, but they do not gain access to any task. Only the owner can change a view.',
+    ),
     query: noMembers,
     body: newView,
     responses: { 200: savedView },
@@ -386,6 +405,10 @@ export const savedViewRoutes = {
     permission: 'signed-in',
     action: 'view.delete',
     summary: 'Delete a saved view',
+    description: paragraphs(
+      aboutViews,
+      'The owner can delete a view. An admin of every queue can also delete a shared view.',
+    ),
     params: z.object({ id: viewId }),
     query: noMembers,
     responses: { 204: null },

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { leaseToken } from './scalars.js';
@@ -40,6 +41,10 @@ export const taskLogRoutes = {
     permission: ['work'],
     action: 'task.log',
     summary: 'Add lines to the log of a running task',
+    description: paragraphs(
+      'The call needs the current lease token, so send your last lines before you complete, fail or release the task.',
+      'Spool does not redact log lines, so keep secrets out of them. Spool deletes the log together with the task.',
+    ),
     params: taskParams,
     query: noMembers,
     body: newLogLines,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { resultsOf, taskIds, deleteResult } from './batch-results.js';
+import { paragraphs } from './descriptions.js';
 import { explanation } from './explanation.js';
 import { limits } from './limits.js';
 import { newTask, newTaskBatch, acceptedTask, enqueuedTask } from './new-task.js';
@@ -31,6 +32,9 @@ export const taskRoutes = {
     permission: ['enqueue'],
     action: 'task.enqueue',
     summary: 'Enqueue a task',
+    description: paragraphs(
+      'Spool responds with 201 after it has committed a new task. If the `dedupKey` matches an earlier task, Spool responds with 200 and returns that task.',
+    ),
     params: queueParams,
     query: noMembers,
     body: newTask,
@@ -60,6 +64,11 @@ export const taskRoutes = {
   getTask: route('GET', '/v1/tasks/:id', {
     permission: ['read'],
     summary: 'Get a task with its attempts, or wait until it ends',
+    description: paragraphs(
+      'With `waitMs`, Spool responds as soon as the task has ended, no matter which replica the worker reported to. You get the task as COMPLETED with its `result`, or as DEAD with its `error`. A failed attempt does not end the wait if the task will be retried.',
+      'If `waitMs` passes first, or if the replica stops, you get the unfinished task. Repeat the call to keep waiting. If somebody deletes the task, the wait ends with `task_not_found`.',
+      'You can wait for a task even if its queue does not keep finished tasks, provided that your first waiting call arrives before the task ends. If the task could end sooner than that, enqueue it with `"awaited": true`. You also get the outcome if the queue stops keeping finished tasks during your wait.',
+    ),
     params: taskParams,
     query: z.strictObject({
       waitMs: wholeNumberText('waitMs', 0, limits.waitMs)
@@ -71,6 +80,9 @@ export const taskRoutes = {
   explainTask: route('GET', '/v1/tasks/:id/explain', {
     permission: ['read'],
     summary: 'Explain why a task is not running',
+    description: paragraphs(
+      'The list `causes` starts with the immediate cause and ends with the root cause. For example, a task waits behind another task of its thread, and that other task waits for its retry.',
+    ),
     params: taskParams,
     query: noMembers,
     responses: { 200: explanation },
@@ -95,6 +107,9 @@ export const taskRoutes = {
     permission: ['operate', 'enqueue'],
     action: 'task.delete',
     summary: 'Delete a task in any state',
+    description: paragraphs(
+      'Deleting a running task ends its lease, but does not stop code that is already running. The worker normally finds out at its next keepalive.',
+    ),
     params: taskParams,
     query: noMembers,
     responses: { 204: null },

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { errorGroupId } from './dead-task.js';
+import { paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
@@ -164,6 +165,9 @@ export const threadRoutes = {
   listThreadHistory: route('GET', '/v1/threads/:threadId/history', {
     permission: ['read'],
     summary: 'List the attempts that ran in a thread, newest first',
+    description: paragraphs(
+      'You can still read the history after the thread has ended, for as long as Spool keeps its tasks. The history leaves out deleted tasks, and attempts that a worker released.',
+    ),
     params: threadParams,
     query: historyQuery,
     responses: { 200: threadHistory },

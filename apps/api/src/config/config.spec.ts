@@ -1,8 +1,6 @@
-import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { ConfigError, readConfig, readDatabaseConfig, serviceUrl } from './config.js';
-import { settingsTable } from './settings-table.js';
 import { unknownSettings } from './unknown-settings.js';
 
 const databaseUrl = 'mysql://root@127.0.0.1:3306/spool';
@@ -186,17 +184,6 @@ describe('The settings', () => {
     expect(problemOf({ DATABASE_URL: `mysql://root:${secret}@`, SPOOL_API_KEY: secret })).not.toContain(
       secret,
     );
-  });
-
-  it('are in the table of docs/reference/settings.md as "npm run docs:settings" writes it', async () => {
-    const page = await readFile(new URL('../../../../docs/reference/settings.md', import.meta.url), 'utf8');
-    const [, table = ''] = /<!-- settings -->\n([^]*?)<!-- \/settings -->/.exec(page) ?? [];
-    const cellsOf = (markdown: string): string[] =>
-      markdown
-        .trim()
-        .split('\n')
-        .map((line) => line.replaceAll(/ +/g, ' ').replaceAll(/-+/g, '-'));
-    expect(cellsOf(table)).toEqual(cellsOf(settingsTable()));
   });
 });
 

@@ -23,7 +23,7 @@ import {
 } from './setting-types.js';
 import { readTlsParameters, strictest, type TlsMode } from './tls-parameters.js';
 
-/** Every setting of the service: one environment variable each. `npm run docs:settings` writes them to docs/reference/settings.md. */
+/** Every setting of the service: one environment variable each. `npm run docs:reference` writes them to docs/reference/settings.md. */
 export const environmentSchema = z
   .object({
     PORT: wholeNumber(1, 65_535)

@@ -49,7 +49,7 @@ const levelsAroundPayload = 3;
 /** A completion has two more around the payload of a follow-up. The contract checks each payload exactly. */
 const mostLevels = limits.payloadLevels + levelsAroundPayload + 2;
 /** A value takes two bytes at least, so a payload within its limit has no more values than this. */
-const mostValues = limits.payloadBytes / 2 + 1_000;
+export const mostValues = limits.payloadBytes / 2 + 1_000;
 /** An exchange has two lists. */
 const mostItems = 2 * limits.batchItems;
 const shownKeyCharacters = 200;

@@ -10,7 +10,7 @@ export interface LoadLimits {
 }
 
 const mebibyte = 1024 * 1024;
-const defaultLimits: LoadLimits = {
+export const defaultLimits: LoadLimits = {
   requests: 10_000,
   bodyBytes: 256 * mebibyte,
   publicBodyBytes: 16 * mebibyte,

@@ -11,7 +11,8 @@ const largestInt32 = 2 ** 31 - 1;
 
 const withSentence = ({ description = '', ...schema }: JsonSchema, sentence: string): JsonSchema => ({
   ...schema,
-  description: `${description} ${sentence}`.trim(),
+  // A description of several paragraphs can end with a list.
+  description: [description, sentence].join(description.includes('\n') ? '\n\n' : ' ').trim(),
 });
 
 /** Generators make a class of "0, or 1000 to 9000", and check only one of its choices. */

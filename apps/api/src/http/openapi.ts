@@ -45,7 +45,11 @@ const requestHeaders = {
     description:
       'Spool uses this value as the id of the request, if the value is plain text of up to 64 characters.',
   },
-  'Spool-Dequeue-Id': { schema: text, description: 'A random id by which the call can be cancelled.' },
+  'Spool-Dequeue-Id': {
+    schema: text,
+    description:
+      'A new random id, by which you can cancel the call. It has 16 to 64 letters, digits, `_` or `-`.',
+  },
   'Idempotency-Key': {
     schema: { ...text, pattern: idempotencyKeyForm.source },
     description: 'For 24 hours, a repeated request with this key has no effect and gets the first response.',
@@ -253,7 +257,7 @@ const pathsOf = (schemas: SchemaComponents): Record<string, Section> => {
     methods[route.method.toLowerCase()] = {
       operationId: name,
       summary: route.summary,
-      description: permissionText(route),
+      description: [route.description ?? [], permissionText(route)].flat().join('\n\n'),
       tags: tags.filter(({ operations }) => operations.includes(name)).map((tag) => tag.name),
       security: route.permission === 'public' ? [] : [{ apiKey: [] }, { session: [] }],
       parameters: parametersOf(name, route, schemas),

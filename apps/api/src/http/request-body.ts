@@ -18,7 +18,7 @@ const tooLarge = (mostBytes: number): SpoolError =>
   );
 
 /** The minimum rate at which a body must arrive, except for its last part. */
-const arrival = { bytes: 64 * 1024, everyMs: 10_000 };
+export const arrival = { bytes: 64 * 1024, everyMs: 10_000 };
 
 const tooSlow = (): SpoolError =>
   new SpoolError(

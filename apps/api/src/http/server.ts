@@ -137,7 +137,7 @@ export const useCors = async (server: FastifyInstance, origins: readonly string[
 };
 
 /** The most open requests of one connection. HTTP responds to them in order, so more gain nothing. */
-const mostPipelined = 16;
+export const mostPipelined = 16;
 
 const tooManyPipelined = (): SpoolError =>
   new SpoolError(

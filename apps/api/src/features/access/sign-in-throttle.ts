@@ -92,7 +92,7 @@ const attemptsPerUsername = 100;
 /** Sign-ins of one address at the identity provider: high, because they guess no password and an office may share it. */
 const providerSignInsPerAddress = 100;
 /** A check of a password takes a processor and 19 MiB; a count takes a connection and the lock of one row. */
-const concurrency = { running: 2, waiting: 100, waitingOfAddress: 10 };
+export const concurrency = { running: 2, waiting: 100, waitingOfAddress: 10 };
 
 const subjectOf = (...parts: readonly string[]): string =>
   createHash('sha256').update(JSON.stringify(parts)).digest('hex');

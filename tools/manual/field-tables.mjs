@@ -1,7 +1,5 @@
 /**
- * `npm run docs:reference`: writes the tables of fields and queue settings in docs/reference from the built
- * contracts. A table stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes nothing, and prints
- * the tables that are not current.
+ * The tables of task fields and queue settings in docs/reference, from the built contracts.
  *
  * @typedef {{
  *   type?: string | string[], anyOf?: Schema[], const?: unknown, enum?: unknown[], format?: string, items?: Schema,
@@ -11,13 +9,9 @@
  * @typedef {Omit<Schema, 'type'> & { type: string | undefined }} Choice
  * @typedef {{ name: string, schema: Schema, isRequired: boolean }} Field
  */
-import { readFile, writeFile } from 'node:fs/promises';
 import * as contracts from '@spool/contracts';
 import { z } from 'zod';
-
-/** @type {(head: string[], rows: string[][]) => string} */
-const markdownTable = (head, rows) =>
-  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+import { code, listOf, markdownTable } from './markdown.mjs';
 
 /** @type {(schema: z.ZodType, io: 'input' | 'output') => Schema} */
 const jsonSchemaOf = (schema, io) =>
@@ -30,11 +24,6 @@ const jsonSchemaOf = (schema, io) =>
  */
 const choicesOf = (schema) =>
   schema.anyOf?.flatMap(choicesOf) ?? [schema.type].flat().map((type) => ({ ...schema, type }));
-
-/** @type {(value: unknown) => string} */
-const code = (value) => `\`${typeof value === 'string' && value !== '' ? value : JSON.stringify(value)}\``;
-/** @type {(words: string[]) => string} */
-const listOf = (words) => new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(words);
 
 /** @type {[ms: number, unit: string][]} */
 const units = [
@@ -158,11 +147,12 @@ const guides = {
 const guideOf = ({ name }) => {
   const [setting = ''] = name.split('.');
   const [guide] = Object.entries(guides).find(([, settings]) => settings.includes(setting)) ?? [];
-  if (guide === undefined) throw new Error(`The setting "${setting}" needs a guide in this script.`);
+  if (guide === undefined)
+    throw new Error(`The setting "${setting}" needs a guide in tools/manual/field-tables.mjs.`);
   return guide;
 };
 
-const settingsTable = () =>
+export const queueSettingsTable = () =>
   markdownTable(
     ['setting', 'type', 'default', 'meaning', 'guide'],
     fieldsOf(jsonSchemaOf(contracts.queueConfiguration, 'input'), (name) => name !== 'limits.perKey').map(
@@ -182,35 +172,11 @@ const addedByGet = z.object(
   ),
 );
 
-const pages = {
-  'task-fields.md': {
-    enqueue: requestTable(contracts.newTask),
-    task: responseTable(contracts.task, (name) => name === 'lease'),
-    detail: responseTable(addedByGet),
-    attempt: responseTable(contracts.taskAttempt),
-    dequeue: requestTable(contracts.dequeueRequest),
-    leased: responseTable(contracts.leasedTask),
-  },
-  'queue-settings.md': { settings: settingsTable() },
-};
-
-/**
- * The formatter pads the cells of a table.
- *
- * @type {(table: string) => string}
- */
-const withoutPadding = (table) => table.trim().replaceAll(/ +/g, ' ').replaceAll(/-{3,}/g, '---');
-
-for (const [page, tables] of Object.entries(pages)) {
-  const file = new URL(`../../docs/reference/${page}`, import.meta.url);
-  let text = await readFile(file, 'utf8');
-  for (const [name, table] of Object.entries(tables)) {
-    const place = new RegExp(`(?<=<!-- ${name} -->\n)[^]*?(?=<!-- /${name} -->)`);
-    const [written] = place.exec(text) ?? [];
-    if (written === undefined) throw new Error(`${page} has no place for the table "${name}".`);
-    if (withoutPadding(written) === withoutPadding(table)) continue;
-    process.stdout.write(`${page}: ${name}\n`);
-    text = text.replace(place, () => `\n${table}\n\n`);
-  }
-  if (!process.argv.includes('--check')) await writeFile(file, text);
-}
+export const taskFieldTables = () => ({
+  enqueue: requestTable(contracts.newTask),
+  task: responseTable(contracts.task, (name) => name === 'lease'),
+  detail: responseTable(addedByGet),
+  attempt: responseTable(contracts.taskAttempt),
+  dequeue: requestTable(contracts.dequeueRequest),
+  leased: responseTable(contracts.leasedTask),
+});
