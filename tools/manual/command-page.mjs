@@ -1,8 +1,5 @@
-/**
- * Writes docs/reference/commands.md from the help of each command. With `--check`, it only prints the page's name if the
- * page is out of date.
- */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+/** The page docs/reference/commands.md, from the help of each command. */
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -12,8 +9,6 @@ import { build } from 'rolldown';
 
 /** @typedef {{ runProgram: (words: string[], surroundings: object) => Promise<number> }} Program */
 /** @typedef {{ name: string, usage: string, description: string, help: string, commands: Command[] }} Command */
-
-const page = new URL('../../docs/reference/commands.md', import.meta.url);
 
 /** Loads the sources once. To start the built program for each command would take a minute. */
 async function loadProgram() {
@@ -93,17 +88,17 @@ const sectionsOf = ({ name, description, help, commands }, level) => [
   ...commands.flatMap((command) => sectionsOf(command, '###')),
 ];
 
-const program = await readCommand([]);
-const paragraphs = [
-  '# Commands',
-  '<!-- `npm run docs:reference` writes this page from the help texts in apps/cli/src. -->',
-  'This page has the `--help` of every `spool` command. The [guide](command-line.md) shows the common commands, and the [specification](../specification/command-line.md) has the rules that apply to all commands.',
-  '## All commands',
-  listOf(program).join('\n'),
-  '## Options of every command',
-  blockOf(program.help),
-  ...program.commands.flatMap((command) => sectionsOf(command, '##')),
-];
-const current = `${paragraphs.join('\n\n')}\n`;
-if (!process.argv.includes('--check')) await writeFile(page, current);
-else if ((await readFile(page, 'utf8')) !== current) process.stdout.write('commands.md\n');
+export async function commandPage() {
+  const program = await readCommand([]);
+  const paragraphs = [
+    '# Commands',
+    '<!-- `npm run docs:reference` writes this page from the help texts in apps/cli/src. -->',
+    'This page has the `--help` of every `spool` command. The [guide](command-line.md) shows the common commands, and the [specification](../specification/command-line.md) has the rules that apply to all commands.',
+    '## All commands',
+    listOf(program).join('\n'),
+    '## Options of every command',
+    blockOf(program.help),
+    ...program.commands.flatMap((command) => sectionsOf(command, '##')),
+  ];
+  return `${paragraphs.join('\n\n')}\n`;
+}

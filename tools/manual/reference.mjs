@@ -1,13 +1,14 @@
 /**
- * `npm run docs:reference`: writes the generated parts of docs/reference from the contracts, the service and the
- * client. A part stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes nothing, and prints the
- * pages that are not current.
+ * `npm run docs:reference`: writes the generated parts of docs/reference from the contracts, the service, the
+ * client and the command line. A part stands between `<!-- name -->` and `<!-- /name -->`. With `--check`, it writes
+ * nothing, and prints the pages that are not current.
  *
  * @typedef {Record<string, { type: string, labels: string[], help: string }>} DeclaredMetrics
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { problemStatus } from '@spool/contracts';
 import { importFromService } from './built-service.mjs';
+import { commandPage } from './command-page.mjs';
 import { queueSettingsTable, taskFieldTables } from './field-tables.mjs';
 import { withCurrentLimits } from './limit-numbers.mjs';
 import { code, markdownTable } from './markdown.mjs';
@@ -54,8 +55,10 @@ const withParts = (parts) => (text) =>
     return page.replace(place, () => `\n${part}\n\n`);
   }, text);
 
+const commands = await commandPage();
 const updates = {
   'client.md': withParts(routeTables()),
+  'commands.md': () => commands,
   'limits.md': withCurrentLimits,
   'metrics-and-traces.md': withParts({
     installation: metricTable(metricsOfInstallation),
