@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { ConfigError, readConfig, readDatabaseConfig, serviceUrl } from './config.js';
 import { unknownSettings } from './unknown-settings.js';
+import { settingsTable } from './settings-table.js';
 
 const databaseUrl = 'mysql://root@127.0.0.1:3306/spool';
 const key = `spool_test_${'a'.repeat(40)}`;
