@@ -20,7 +20,7 @@ const askOnce = async (side: SpoolSide, connection: Connection, question: Questi
   const answer = await question(reader, AbortSignal.timeout(patienceMs));
   const elapsedMs = performance.now() - startedAtMs;
   const rows = (await readRows()) - before;
-  return { ...answer, elapsedMs, requests: reader.requests, rows, ownRows: before - idle };
+  return { ...answer, startedAtMs, elapsedMs, requests: reader.requests, rows, ownRows: before - idle };
 };
 
 const ask = async (side: SpoolSide, connection: Connection, question: Question, patienceMs: number) => {
@@ -30,13 +30,15 @@ const ask = async (side: SpoolSide, connection: Connection, question: Question, 
   if (first.isWhole && first.elapsedMs < repeatsBelowMs)
     while (all.length <= repeats) all.push(await askOnce(side, connection, question, patienceMs));
   const least = (count: 'rows' | 'ownRows'): number => Math.min(...all.map((one) => one[count]));
-  const { found, isWhole } = first;
+  const { found, isWhole, startedAtMs, firstResponseAtMs } = first;
   const expected = await first.expected(connection);
   const readings: Reading[] = [
     { metric: isWhole ? 'time' : 'given up after', unit: 'ms', value: first.elapsedMs },
     { metric: 'requests', unit: 'calls', value: first.requests },
     { metric: 'read', unit: 'rows', value: least('rows') - least('ownRows') },
   ];
+  if (firstResponseAtMs !== undefined)
+    readings.unshift({ metric: 'first response', unit: 'ms', value: firstResponseAtMs - startedAtMs });
   const isRight = isDeepStrictEqual(found, isWhole ? expected : expected.slice(0, found.length));
   return {
     readings,

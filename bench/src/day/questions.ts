@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Connection } from 'mysql2/promise';
 import {
   idsOfCustomer,
@@ -27,6 +28,8 @@ export interface Answer {
   readonly found: readonly unknown[];
   /** False if the operator gave up. */
   readonly isWhole: boolean;
+  /** When the first response came, if the question repeats a request until its response is complete. */
+  readonly firstResponseAtMs?: number;
   /** Called after the measurement, because it may read rows itself. */
   readonly expected: (connection: Connection) => Promise<readonly unknown[]>;
 }
@@ -140,9 +143,26 @@ const served =
   async (reader) =>
     whole((await reader.text(path, query)).length > 0, true);
 
+const stripsPauseMs = 100;
+
+/**
+ * A day has no workers, and a strip names that obstacle only when it has the facts of the problems. `isAtLeast` cannot
+ * tell: it stays true, because a day has more stuck threads than the sample.
+ */
+const completeStrips: Question = async (reader, patience) => {
+  let firstResponseAtMs: number | undefined;
+  for (;;) {
+    const { items } = await reader.json<{ items: { obstacle?: string }[] }>('/v1/thread-strips');
+    firstResponseAtMs ??= performance.now();
+    const isWhole = items.some(({ obstacle }) => obstacle !== undefined);
+    if (isWhole || patience.aborted) return { ...whole(items.length > 0, true), isWhole, firstResponseAtMs };
+    await pause(stripsPauseMs);
+  }
+};
+
 const otherPages = (shape: DayShape): Questions => ({
   // It comes first, so that it also pays for the facts of the problems.
-  'strips of threads': filled('/v1/thread-strips'),
+  'strips of threads': completeStrips,
   'strips of all threads': filled('/v1/thread-strips', { show: 'all' }),
   'strip of the hot thread': served('/v1/thread-strip', { threadId: hotThread }),
   queues: filled('/v1/queues'),

@@ -1,7 +1,8 @@
 /**
  * The workload `day`. A question is a lookup that an operator might make, such as listing the tasks of a
  * thread. The workload reads pages until it has 50 items or the list ends. It reports the duration and the
- * number of requests from the first try.
+ * number of requests from the first try. The question for the strips of threads is repeated until
+ * the response is complete, and it also reports the time of the first response.
  *
  * The number of rows read comes from the server's `Handler_read` counters, which also count the background
  * jobs. To reduce that noise, the workload reports the lowest row count of three tries if a question takes
