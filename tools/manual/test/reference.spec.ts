@@ -1,5 +1,6 @@
 // @builds @spool/api
 import { readdirSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { describe, expect, it } from '@jest/globals';
 import { healthProblemKind, problemCode } from '@spool/contracts';
 import { inRepository, runShell } from '@spool/test-bed/support/manual.js';
@@ -16,7 +17,9 @@ const namesUnder = (page: string, heading: string): Set<string> => {
 
 describe('The generated parts of the reference', () => {
   it('are current: npm run docs:reference writes them', async () => {
-    expect(await runShell('node tools/manual/reference.mjs --check', { folder: inRepository('') })).toBe('');
+    // SWC keeps a cache in the home folder, which would otherwise be the repository.
+    const options = { folder: inRepository(''), environment: { HOME: homedir() } };
+    expect(await runShell('node tools/manual/reference.mjs --check', options)).toBe('');
   });
 });
 
