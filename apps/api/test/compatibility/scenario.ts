@@ -65,6 +65,7 @@ export class Scenario {
     }
     if (this.operations.has('getJoin')) await this.writeSteps();
     if (this.operations.has('getTaskChain')) await this.writeLedger();
+    if (this.operations.has('listThreadStrips')) await this.writeGroupCanaries();
     await this.writeSuspect();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
@@ -295,6 +296,28 @@ export class Scenario {
     await bodyOf(this.call, 'POST', path, `{"payload":${exactPayload}}`, { 'spool-numbers': 'exact' });
     const { status } = await this.call('POST', path, { payload: 'refused' });
     if (status !== 409) throw new Error(`The full queue responded with ${status}.`);
+  }
+
+  /** A restart with a canary for each error group, of which one has passed and one has died. */
+  private async writeGroupCanaries(): Promise<void> {
+    await this.putQueue('deployed');
+    const fail = ({ id, leaseToken }: Secrets['leases'][number], type: string | null) =>
+      this.post(`/v1/tasks/${id}/fail`, { leaseToken, error: { type, message: text }, retryable: false });
+    for (const type of ['Fixed', 'Broken', 'Broken'])
+      await fail(await this.lease('deployed', { type }), type);
+    await this.untilRead<Page<object>>(
+      '/v1/dead-tasks/groups?queue=deployed',
+      ({ items }) => items.length === 2,
+    );
+    const restart = { action: 'restart', filter: { queue: 'deployed' }, canaryPerGroup: 1 };
+    const { id } = await this.post('/v1/operations', restart);
+    for (let canaries = 0; canaries < 2; canaries += 1) {
+      const request = { workerId: 'deployed', waitMs: 20_000 };
+      const [task] = (await this.post<{ tasks: LeasedTask[] }>('/v1/queues/deployed/dequeue', request)).tasks;
+      if (task.type === 'Broken') await fail(task, task.type);
+      else await this.post(`/v1/tasks/${task.id}/complete`, { leaseToken: task.leaseToken });
+    }
+    await this.untilRead<{ state: string }>(`/v1/operations/${id}`, ({ state }) => state === 'paused');
   }
 
   /** A task that has lapsed twice, and runs for the third time. */
