@@ -130,8 +130,10 @@ const responseTable = (schema, isOpened) =>
   );
 
 const guides = {
-  '[retries](../guides/retries-and-dead-tasks.md)': ['maxAttempts', 'backoff', 'deadLetter', 'retention'],
-  '[leases](../concepts.md#leases)': ['keepaliveTimeoutMs', 'maxRunMs'],
+  '[retries](../guides/retries-and-dead-tasks.md)': ['maxAttempts', 'backoff', 'deadLetter'],
+  '[disk space](../running/production-checklist.md#disk-space)': ['retention'],
+  '[leases](../concepts.md#leases)': ['keepaliveTimeoutMs'],
+  '[timeouts](../guides/stopping-tasks.md#set-a-timeout-for-tasks-that-run-too-long)': ['maxRunMs'],
   '[deduplication](../guides/deduplication.md)': ['dedupWindowMs'],
   '[priorities and limits](../guides/priorities-and-limits.md)': ['ordering', 'limits', 'inheritPriority'],
   '[order and holds](../guides/order-and-holds.md)': ['retryOrder', 'onDeath'],

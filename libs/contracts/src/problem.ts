@@ -65,8 +65,8 @@ export const problemStatus = {
   /** Spool has a bug, or the database has a fault that `detail` describes. */
   internal_error: 500,
   /**
-   * The replica is overloaded, is stopping, or cannot reach the database. Try again after the seconds in `Retry-
-   * After`.
+   * The replica is overloaded, is stopping, or cannot reach the database. Try again after the seconds in
+   * `Retry-After`.
    */
   unavailable: 503,
 } as const;
