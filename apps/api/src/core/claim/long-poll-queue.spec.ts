@@ -238,6 +238,35 @@ describe('After a claim has drained the queue', () => {
   });
 
   it.each([
+    { max: 1, asked: 8 },
+    { max: 40, asked: 40 },
+  ])('a new caller that wants $max does not make the claim ask for all who wait', async ({ max, asked }) => {
+    const { queue, claimAt, add } = setUp();
+    for (let index = 0; index < 500; index += 1) add(`slot-${index}`, patient);
+    await claimAt(0).give([]);
+    await claimAt(1).drain();
+    queue.noteReady();
+    const caller = add('new', { max });
+    await claimAt(2).drain(['1']);
+    expect(claimAt(3).requests).toHaveLength(asked);
+    await claimAt(3).drain();
+    expect(caller.response).toEqual([]);
+    queue.close();
+  });
+
+  it('a caller that does not wait still gets a task that a small claim has left', async () => {
+    const { queue, claimAt, add } = setUp();
+    for (let index = 0; index < 10; index += 1) add(`slot-${index}`, patient);
+    await claimAt(0).give([]);
+    await claimAt(1).drain();
+    const caller = add('new');
+    await claimAt(2).give(...claimAt(2).requests.map((_, index) => [`${index}`]));
+    await claimAt(3).drain(['8'], ['9'], ['10']);
+    expect([claimAt(2).requests.length, caller.response]).toEqual([8, ['10']]);
+    queue.close();
+  });
+
+  it.each([
     { who: 'a library continues its wait', request: ofLibrary, newClaims: 0 },
     { who: 'a library claims after a notice', request: ofLibrary, isNotified: true, newClaims: 1 },
     { who: 'a library claims if it does not wait', request: ofLibrary, next: { waitMs: 0 }, newClaims: 1 },
