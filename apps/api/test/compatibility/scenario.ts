@@ -216,6 +216,8 @@ export class Scenario {
     await this.post(`/v1/tasks/${id}/complete`, { leaseToken, result: 7 });
     this.leases.push(await this.lease('limited', { limitKey: 'tenant-1' }));
     await this.enqueue('limited', { limitKey: 'tenant-1', awaited: true });
+    // The key has no free slot, so this dequeue parks the task in a lane.
+    await this.post('/v1/queues/limited/dequeue', { workerId: 'limited' });
     await this.putQueue('strict', { onDeath: 'hold', retryOrder: 'block', breaker: {} });
     await this.die('strict', { threadId: 'failed', tags: ['eu'] });
     await this.enqueue('strict', { threadId: 'failed' });

@@ -14,6 +14,7 @@ import { connectDataSource } from '../../src/database/data-source.js';
 import { Database } from '../../src/database/database.js';
 import { migrations } from '../../src/database/migrations/index.js';
 import { migrateUp } from '../../src/database/run-migrations.js';
+import { kindOfVersion, traitsOf } from '../../src/database/server/kinds.js';
 import { type Job, JOBS } from '../../src/scheduler/job-scheduler.js';
 import { unexpected } from './exceptions.js';
 import { differences, readerOf, withoutNewProblems, withoutOrderOfExport } from './reads.js';
@@ -92,6 +93,11 @@ describe.each(readReleases())('the data of the release $name', ({ name, dump, st
   beforeAll(async () => {
     database = await StoredDatabase.create(server(), `release_${name.replaceAll(/\W/g, '_')}`);
     await database.query(dump);
+    // An upgrade stays on its server. Spool would take the test's server for a promoted standby (R34).
+    if ('primary_server' in (await database.readTables()))
+      await database.query(
+        `UPDATE primary_server SET server = ${traitsOf[kindOfVersion(server().name)].identity}`,
+      );
     recorded = await database.readTables();
   });
 
