@@ -1,10 +1,12 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 import { createConnection } from 'mysql2/promise';
 import { Notifier } from '@spool/api/core/transaction/notifier.js';
 import { QueueStatsRecorder } from '@spool/api/core/transaction/stats-recorder.js';
 import { type TaskTransaction, TaskTransactions } from '@spool/api/core/transaction/task-transactions.js';
 import type { Database } from '@spool/api/database/database.js';
+import { maxIdleMs } from '@spool/api/database/idle-watch.js';
 import type { TransactionPurpose } from '@spool/api/telemetry/transaction-kinds.js';
 import { makeSignal, until } from './eventually.js';
 import type { TestSpool } from './spool.js';
@@ -200,7 +202,10 @@ export class FrozenTransactions extends TaskTransactions {
     return super.run(purpose, async (transaction) => {
       const result = await work(transaction);
       this.freeze.send();
-      await this.thaw.received;
+      const thawed = this.thaw.received.then(() => true);
+      // Spool rolls back a transaction that sends nothing, and on a busy machine a test can take longer than that.
+      while (!(await Promise.race([thawed, pause(maxIdleMs / 4, false)])))
+        await transaction.sql.rows('SELECT 1');
       return result;
     });
   }
