@@ -12,7 +12,7 @@ import {
   mayUseCleartext,
   tlsOf,
 } from './connection-options.js';
-import { traitsOf } from './server/kinds.js';
+import { allowBigSelects, traitsOf } from './server/kinds.js';
 import { prepareSession, readServerKind, readServerType, type ServerType } from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
@@ -127,10 +127,14 @@ export const withPlainConnection = async <Result>(
   // The connection may break between two statements, or while it closes. The work learns of that from its statement.
   connection.on('error', () => undefined);
   try {
-    const result = await work(
-      async <Row>(sql: string, values: readonly unknown[] = []) =>
-        (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[],
-    );
+    const rows = async <Row>(sql: string, values: readonly unknown[] = []): Promise<Row[]> =>
+      (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[];
+    const result = await work(rows).catch(async (error: unknown) => {
+      // A small max_join_size refuses even SHOW VARIABLES. Few servers have one, so the others get no further statement.
+      if (!(error instanceof Error && 'code' in error && error.code === 'ER_TOO_BIG_SELECT')) throw error;
+      await rows(allowBigSelects);
+      return await work(rows);
+    });
     // Without this goodbye, the server would count and log an aborted connection.
     connection.end().catch(() => undefined);
     return result;

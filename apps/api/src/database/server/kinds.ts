@@ -42,6 +42,8 @@ const valuesOfInnodb = {
   innodb_lock_wait_timeout: String(lockWaitSeconds),
 };
 
+export const allowBigSelects = 'SET SESSION sql_big_selects = 1';
+
 const unchanged = (statement: string): string => statement;
 
 export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
