@@ -36,7 +36,12 @@ describe('A start closes its connections to the database', () => {
   it('when a part cannot be built', async () => {
     await (await start(0)).close();
     await observer().query("DELETE FROM installation_keys WHERE purpose = 'cursor'");
-    await expect(start(0)).rejects.toThrow('no key for cursors');
-    await expectNoConnection();
+    // A start that finds no primary server records one. A start that has failed must not go on to do that.
+    await observer().query('DELETE FROM primary_server');
+    for (let attempt = 0; attempt < 3; attempt += 1) {
+      await expect(start(0)).rejects.toThrow('no key for cursors');
+      await expectNoConnection();
+    }
+    expect((await observer().query('SELECT * FROM primary_server'))[0]).toEqual([]);
   });
 });

@@ -4,28 +4,22 @@ import { type Config, CONFIG } from '../../config/config.js';
 import { CoreModule } from '../../core/core.module.js';
 import { CommitWatch } from '../../database/commit-watch.js';
 import { serverOf, serverTypeOf } from '../../database/data-source.js';
-import { Database, UrgentDatabase } from '../../database/database.js';
+import { Database } from '../../database/database.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { FollowPrimary } from './follow-primary.job.js';
 import { PrimaryServer } from './primary-server.js';
 
 const primaryServer: Provider = {
   provide: PrimaryServer,
-  inject: [Database, UrgentDatabase, CommitWatch, CONFIG, LOGGER],
-  useFactory: async (...parts: [Database, UrgentDatabase, CommitWatch, Config, Logger]) => {
-    const [main, urgent, commits, { raisesIds }, logger] = parts;
-    const { dataSource } = main;
-    const primary = new PrimaryServer({
+  inject: [Database, CommitWatch, CONFIG, LOGGER],
+  useFactory: ({ dataSource }: Database, commits: CommitWatch, { raisesIds }: Config, logger: Logger) =>
+    new PrimaryServer({
       server: serverOf(dataSource),
       type: serverTypeOf(dataSource),
       raisesIds,
       commits,
       logger,
-    });
-    for (const database of [main, urgent]) database.guardWith(primary);
-    await primary.follow();
-    return primary;
-  },
+    }),
 };
 
 export const failoverJobs = [FollowPrimary];
