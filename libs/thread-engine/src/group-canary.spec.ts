@@ -1,5 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
-import { awaitsCanary, findBlocked, groupStateOf, pickRestarts, resumeGroup } from './group-canary.js';
+import {
+  awaitsCanary,
+  countRunningAgain,
+  deathsOf,
+  findBlocked,
+  findTriable,
+  hasDeaths,
+  groupStateOf,
+  pickRestarts,
+  resumeGroup,
+} from './group-canary.js';
 
 const size = 2;
 const tried = (outcome: string, threadKey = null, isDead = false) => ({ outcome, threadKey, isDead });
@@ -55,6 +65,7 @@ describe('The next restarts', () => {
   it('are the canary tasks that each group lacks, one in a thread', () => {
     expect(pick(['a x', 'a x', 'a -', 'a -', 'b -', 'b -'], [group('a'), group('b')])).toBe('0? 2? 4? 5?');
     expect(pick(['a -', 'a -'], [group('a', [tried('passed'), tried('removed')])])).toBe('0?');
+    expect(pick(['a -', 'a -'], [group('a', [tried('restarted')])])).toBe('0?');
   });
 
   it('follow a restarted task at once, and a canary task when it has completed', () => {
@@ -81,5 +92,46 @@ describe('The next restarts', () => {
     expect(pick(['a x other', 'a x own', 'a y other'], [group('a')])).toBe('1?');
     expect(pick(['a y other'], [group('a')], { triesHeld: true })).toBe('0?');
     expect(pick(['a y other'], [passed('a')])).toBe('0');
+  });
+});
+
+describe('A canary task that died again', () => {
+  const death = (others = {}) => ({ ...tried('failed_again', 'x'), ...others });
+
+  it.each([
+    ['in the DLQ', { isDead: true }, 0, true],
+    ['in the DLQ, before a later canary', { isDead: true }, 1, true],
+    ['discarded', {}, 0, true],
+    ['discarded, before a later canary', {}, 1, false],
+    ['restarted by hand and completed', { restart: 'completed' }, 0, false],
+  ])('and is %s decides whether its thread goes on', (_, others, superseded, keepsBack) => {
+    const groups = [group('a', [death(others), tried('passed', 'y')], { superseded }), passed('b')];
+    expect(deathsOf(groups[0])).toEqual(keepsBack ? [death(others)] : []);
+    expect(pick(['b x', 'b y'], groups)).toBe(keepsBack ? '1' : '0 1');
+    expect(hasDeaths(groups)).toBe(keepsBack || superseded === 0);
+  });
+
+  it('keeps nothing back in a forced group', () => {
+    expect(deathsOf(stopped('a', { isForced: true }))).toEqual([]);
+  });
+
+  it('is awaited while it runs again', () => {
+    const groups = [group('a', [death({ restart: 'running' }), tried('passed')]), passed('b')];
+    expect([countRunningAgain(groups), awaitsCanary(groups), pick(['b x'], groups)]).toEqual([1, true, '']);
+    const ended = [group('a', [death({ restart: 'completed' })])];
+    expect([countRunningAgain(ended), awaitsCanary(ended)]).toEqual([0, false]);
+  });
+
+  it('blocks the later tasks of its thread, except for the task that holds the thread', () => {
+    const groups = [stopped('a'), group('b', [tried('failed_again', 'y', true)]), passed('c')];
+    expect(findBlocked(pendingOf(['b x', 'c x own', 'c x other']), groups, size)).toEqual([
+      { group: 'c', behind: 'a' },
+    ]);
+  });
+
+  it('leaves the tasks of other threads to a new canary of its group', () => {
+    const tasks = pendingOf(['a x', 'b z', 'a y other', 'a y', 'a z', 'a -', 'c -']);
+    const triable = findTriable(tasks, [stopped('a'), passed('b'), group('c')], size);
+    expect(triable.map(({ index }) => index)).toEqual([2, 4]);
   });
 });

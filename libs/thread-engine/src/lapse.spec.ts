@@ -5,8 +5,10 @@ import {
   isSuspect,
   lapseMessage,
   lapsesAfter,
+  roomAfter,
   roomBeside,
   shareOut,
+  waitingSuspects,
 } from './lapse.js';
 
 /** Capital letters are suspects, and digits are isolated suspects. */
@@ -63,6 +65,11 @@ describe('A lapse', () => {
     ['TIMEOUT', 'unknown'],
     ['HTTP_502', 'unknown'],
     ['HTTP_503', 'unknown'],
+    ['HTTP_522', 'unknown'],
+    ['HTTP_599', 'unknown'],
+    ['HTTP_525', 'alive'],
+    ['LOCK_TIMEOUT', 'alive'],
+    ['TIMEOUT_OF_PAYMENT', 'alive'],
     ['HTTP_500', 'alive'],
     ['HTTP_429', 'alive'],
   ])('R33: a push that fails with %s shows that its process is %s', (type, sign) => {
@@ -79,6 +86,21 @@ describe('R33: a claim', () => {
     [[{ lapses: 4, attempt: 5, maxAttempts: 9 }], 'none'],
   ])('finds beside %j the room "%s"', (held, room) => {
     expect(roomBeside(held)).toBe(room);
+  });
+
+  it.each([
+    ['AB1C', 'any', '1C', 'shared'],
+    ['1B', 'any', 'B', 'none'],
+    ['1B', 'shared', '1B', null],
+    ['AB', 'none', 'AB', null],
+  ])('of the suspects %s with the room "%s" skips %s', (names, room, skipped, roomAfterFirst) => {
+    const suspects = tasksOf(names);
+    expect(namesOf(waitingSuspects(suspects, room))).toBe(skipped);
+    expect(roomAfter(room, suspects[0])).toBe(roomAfterFirst);
+  });
+
+  it('gives no suspect to a holder whose room is unknown', () => {
+    expect(shareOut(tasksOf('Ab'), [{ holder: 'x', max: 2 }], new Map()).map(namesOf)).toEqual(['b']);
   });
 
   it.each([

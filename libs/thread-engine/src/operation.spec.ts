@@ -78,6 +78,7 @@ describe('A canary for each error group', () => {
     const waiting = { state: 'canary', done: 9, ended: ends(1, 1, 1) } as const;
     expect(next({ ...waiting, endsSeen: 3 })).toEqual({ kind: 'wait' });
     expect(next({ ...waiting, endsSeen: 2 })).toEqual({ kind: 'continue-canary' });
+    expect(next({ ...waiting, endsSeen: 2, runningAgain: 1 })).toEqual({ kind: 'wait' });
   });
 });
 
