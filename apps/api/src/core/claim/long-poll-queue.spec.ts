@@ -238,19 +238,20 @@ describe('After a claim has drained the queue', () => {
   });
 
   it.each([
-    { max: 1, asked: 8 },
-    { max: 40, asked: 40 },
-  ])('a new caller that wants $max does not make the claim ask for all who wait', async ({ max, asked }) => {
+    { count: 1, max: 1 },
+    { count: 1, max: 40 },
+    { count: 500, max: 1 },
+  ])('$count new callers that want $max do not make the claim larger', async ({ count, max }) => {
     const { queue, claimAt, add } = setUp();
     for (let index = 0; index < 500; index += 1) add(`slot-${index}`, patient);
     await claimAt(0).give([]);
     await claimAt(1).drain();
     queue.noteReady();
-    const caller = add('new', { max });
+    const callers = Array.from({ length: count }, (_, index) => add(`new-${index}`, { max }));
     await claimAt(2).drain(['1']);
-    expect(claimAt(3).requests).toHaveLength(asked);
+    expect(claimAt(3).requests).toHaveLength(8);
     await claimAt(3).drain();
-    expect(caller.response).toEqual([]);
+    expect(callers.map(({ response }) => response)).toEqual(callers.map(() => []));
     queue.close();
   });
 

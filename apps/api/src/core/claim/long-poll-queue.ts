@@ -148,9 +148,8 @@ export class LongPollQueue {
     for (let claim = firstClaim; this.state === 'ready' && this.waiters.size > 0; claim = this.claim) {
       // A notice during the claim sets `ready` again, and so causes another claim.
       this.state = 'unknown';
-      // New callers raise the claim only by what they ask for. A claim that is too small leaves `more`, and is repeated.
-      const newlyAsked = [...this.unserved].reduce((sum, { request }) => sum + request.max, 0);
-      const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * this.expectedTasks, newlyAsked));
+      // New callers do not raise the claim, since hundreds renew their waits at once. A claim that is too small is repeated.
+      const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * this.expectedTasks));
       const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
       const present = new Set([...batch, ...this.unserved]);
       this.batch = new Set(batch);
