@@ -11,6 +11,7 @@ export class FollowPrimary implements Job, OnModuleInit {
   readonly name = 'follow-primary';
   readonly intervalMs = 2_000;
 
+  // oxlint-disable-next-line max-params -- Nest injects each of them.
   constructor(
     private readonly primary: PrimaryServer,
     private readonly main: Database,
