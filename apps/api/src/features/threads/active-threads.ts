@@ -3,7 +3,7 @@ import { longWaitMs } from '@spool/thread-engine';
 import { ProblemFactsSource, type ThreadFacts } from '../../core/problem-facts-source.js';
 import { Database } from '../../database/database.js';
 import { groupBy } from '../../shared/collections.js';
-import { SharedRead } from '../../shared/shared-read.js';
+import { type Freshness, SharedRead } from '../../shared/shared-read.js';
 import { retriesRead } from '../../store/monitoring/blocking-retries.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { listQueues } from '../../store/queues/queues.js';
@@ -41,10 +41,14 @@ const mayHaveMoreStuck = ({ queues, retries }: ThreadFacts, cutReady: ReadonlySe
   return queues.filter(isCut).map(({ id }) => id);
 };
 
+const freshness: Freshness = { factor: 50, leastMs: 250, mostMs: 5_000 };
+
 /** No index finds the threads that are stuck or running, so all consoles of a replica share a bounded sample of them. */
 @Injectable()
 export class ActiveThreads {
-  private readonly sample = new SharedRead<ActiveSample>({ factor: 50, leastMs: 250, mostMs: 5_000 });
+  private readonly sample = new SharedRead<ActiveSample>(freshness);
+  /** It is kept apart, so that it does not delay the full answer once the facts are there. */
+  private readonly sampleOfIncompleteFacts = new SharedRead<ActiveSample>(freshness);
 
   constructor(
     private readonly database: Database,
@@ -53,7 +57,8 @@ export class ActiveThreads {
 
   async read(): Promise<ActiveSample> {
     const facts = await this.problems.readPromptly();
-    return await this.sample.read(() => this.readNow(facts));
+    const sample = facts.isComplete ? this.sample : this.sampleOfIncompleteFacts;
+    return await sample.read(() => this.readNow(facts));
   }
 
   private readNow(facts: ThreadFacts): Promise<ActiveSample> {
