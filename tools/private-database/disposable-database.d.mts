@@ -43,5 +43,7 @@ export const templatesVariable: 'SPOOL_TEST_DATA_TEMPLATES';
 /** Initialises a data directory that the servers of a test run copy. */
 export function createDataTemplate(server: DatabaseServer, directory: string): Promise<void>;
 
-/** The kinds of server that this machine has. */
-export function findServerKinds(): Promise<PrivateDatabase['kind'][]>;
+/** The kinds of server that this machine has, in the `oldest` version or a later one. */
+export function findServerKinds(
+  oldest?: Partial<Record<DatabaseServer['kind'], string>>,
+): Promise<PrivateDatabase['kind'][]>;

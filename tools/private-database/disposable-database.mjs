@@ -5,6 +5,7 @@ import { startSeekdb } from '../testing/seekdb/server.mjs';
 import { createData } from './create-data.mjs';
 import { findTestServers } from './find-server.mjs';
 import { killServer, startServer, stopServer } from './server-process.mjs';
+import { compareVersions } from './server-versions.mjs';
 
 /** @typedef {import('./find-server.mjs').DatabaseServer} DatabaseServer */
 /** @typedef {import('./disposable-database.mjs').PrivateDatabase} PrivateDatabase */
@@ -79,4 +80,8 @@ export async function startPrivateDatabase({ directory, server, port, options = 
   });
 }
 
-export const findServerKinds = async () => (await findTestServers()).map(({ kind }) => kind);
+/** @param {Partial<Record<DatabaseServer['kind'], string>>} [oldest] */
+export const findServerKinds = async (oldest = {}) =>
+  (await findTestServers())
+    .filter(({ kind, version }) => compareVersions(version, oldest[kind] ?? '') >= 0)
+    .map(({ kind }) => kind);

@@ -25,7 +25,7 @@ export const nameOf = ({ kind, version }) => `${productNames[kind]} ${version}`;
  * @param {string} left
  * @param {string} right
  */
-const compareVersions = (left, right) => left.localeCompare(right, 'en', { numeric: true });
+export const compareVersions = (left, right) => left.localeCompare(right, 'en', { numeric: true });
 
 /** @param {string} version */
 export const lineOf = (version) => version.split('.', 2).join('.');

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { createConnection, type RowDataPacket } from 'mysql2/promise';
 import { NetworkProxy } from './database-proxies.js';
-import { DatabaseServer } from './database-server.js';
+import { DatabaseServer, findServerKinds } from './database-server.js';
 
 const settings = [
   '--log-bin=binlog',
@@ -14,6 +14,12 @@ const settings = [
   '--rpl-semi-sync-replica-enabled=ON',
   '--innodb-buffer-pool-size=64M',
 ];
+
+/** Older versions have other names for the plugins and the statements of replication. */
+export const oldestMysqlOfPair = '8.0.26';
+
+export const canStartPair = async (): Promise<boolean> =>
+  (await findServerKinds({ mysql: oldestMysqlOfPair })).includes('mysql');
 
 const applyTimeoutSeconds = 60;
 /** The largest value: the primary never falls back to asynchronous replication. */
@@ -60,7 +66,7 @@ export class MysqlPair {
     readonly address: NetworkProxy,
   ) {}
 
-  /** Starts both servers and the replication. Throws if this machine has no MySQL. */
+  /** Starts both servers and the replication. Throws unless {@link canStartPair}. */
   static async start(): Promise<MysqlPair> {
     const starts = await Promise.allSettled(
       [1, 2].map((id) => DatabaseServer.start('mysql', tmpdir(), [...settings, `--server-id=${id}`])),

@@ -2,7 +2,7 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'n
 import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { findServerKinds } from '@spool/test-bed/database-server.js';
+import { canStartPair } from '@spool/test-bed/mysql-pair.js';
 import { createConnection } from 'mysql2/promise';
 import { RecordingClient } from '../traffic/clients.js';
 import type { Control, Edit, Layer, Trouble } from './control.js';
@@ -421,8 +421,8 @@ export const negativeControls: Stage = {
     // A short run tries one control that shows quickly, selected by the seed.
     const quick = controls.filter(({ needsMinutes }) => needsMinutes !== true);
     const one = quick.slice(context.seed % quick.length).slice(0, 1);
-    const hasMysql = (await findServerKinds()).includes('mysql');
-    const possible = controls.filter(({ failover }) => hasMysql || failover === undefined);
+    const hasPair = await canStartPair();
+    const possible = controls.filter(({ failover }) => hasPair || failover === undefined);
     const left = isLong ? controls.filter((control) => !possible.includes(control)) : [];
     const runs = await runControls(isLong ? possible : one, isLong ? context : { ...context, deadlineMs: 0 });
     const undetected = runs.filter(({ isDetected }) => !isDetected);

@@ -1,3 +1,4 @@
+import { canStartPair, oldestMysqlOfPair } from '@spool/test-bed/mysql-pair.js';
 import { type Failover, runFailover } from './failover-run.js';
 import {
   failback,
@@ -13,8 +14,7 @@ import { skipped } from '../faults/fault-stages.js';
 import type { Stage } from '../stage.js';
 import { minuteMs } from '../time.js';
 
-export const withoutMysql =
-  "failovers are not covered without MySQL. Install it, for example conda-forge's mysql-server, and name its mysqld in SPOOL_TEST_MYSQLD";
+export const withoutMysql = `failovers are not covered without MySQL ${oldestMysqlOfPair} or later. Install it, for example conda-forge's mysql-server, and name its mysqld in SPOOL_TEST_MYSQLD`;
 
 const stageOf = (name: string, failover: Failover): Stage => ({
   name,
@@ -25,7 +25,9 @@ const stageOf = (name: string, failover: Failover): Stage => ({
   // An enqueue and a run in each thread, before and after the failover.
   minOperations: 48,
   run: async (context) =>
-    context.kind === 'mysql' ? await runFailover(failover, context) : skipped(withoutMysql),
+    context.kind === 'mysql' && (await canStartPair())
+      ? await runFailover(failover, context)
+      : skipped(withoutMysql),
 });
 
 /** The stages on a primary and a standby behind one address. */

@@ -1,7 +1,7 @@
 // @nightly it starts servers of its own, and waits for each stall to be noticed
 import { describe, it } from '@jest/globals';
 import { DatabaseServer } from '@spool/test-bed/database-server.js';
-import { MysqlPair } from '@spool/test-bed/mysql-pair.js';
+import { canStartPair, MysqlPair } from '@spool/test-bed/mysql-pair.js';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { forAllTests, startSpool } from '@spool/test-bed/support/spool.js';
 import { expectStallToBeReported, type Stall } from '../../support/commit-stalls.js';
@@ -28,7 +28,7 @@ describe('The global read lock of a backup', () => {
 });
 
 // The pair consists of MySQL servers.
-if (process.env['SPOOL_TEST_SERVER'] === 'mysql')
+if (process.env['SPOOL_TEST_SERVER'] === 'mysql' && (await canStartPair()))
   describe('A semi-synchronous standby that has stopped', () => {
     const pair = forAllTests(
       () => MysqlPair.start(),
