@@ -188,7 +188,9 @@ export class StripsService {
         period,
         tasks: limits.stripTasks,
       });
-      return { items: strips, nextCursor, stuck, running, checkedAt: isoTime(nowMs) };
+      // The sample outlives an erasure, and would show the id of the erased thread.
+      const existing = query.show === 'all' ? strips : strips.filter((strip) => !isEmpty(strip));
+      return { items: existing, nextCursor, stuck, running, checkedAt: isoTime(nowMs) };
     });
   }
 

@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { limits, oneStrip, threadStripPage } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
@@ -7,6 +7,7 @@ import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, repeat, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
+import { ActiveThreads } from '../../../src/features/threads/active-threads.js';
 
 const { spool, here } = setUpReplica();
 
@@ -149,6 +150,25 @@ describe('The strip of a thread', () => {
 });
 
 describe('A list of strips', () => {
+  it('R8: leaves out a deleted thread that the sample still has', async () => {
+    const { queue, threadId } = await makeThread();
+    const [{ id }] = await enqueue(queue, threadId, ['charge']);
+    await here.takeOne(queue);
+    const active = spool.application.app.get(ActiveThreads);
+    const sample = await eventually('the sample', async () => {
+      const read = await active.read();
+      return read.threads.some((thread) => thread.threadId === threadId) ? read : null;
+    });
+    const kept = jest.spyOn(active, 'read').mockResolvedValue(sample);
+    try {
+      expect((await list({ queue })).items).toMatchObject([{ threadId }]);
+      await here.delete([id]);
+      expect((await list({ queue })).items).toEqual([]);
+    } finally {
+      kept.mockRestore();
+    }
+  });
+
   it('has the held, the other stuck, the running and the ready threads, and no idle one', async () => {
     const queue = await here.makeQueue({ retryOrder: 'block' });
     const id = (name) => `${queue}-${name}`;
