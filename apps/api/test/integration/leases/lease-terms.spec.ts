@@ -5,6 +5,7 @@ import type { LeasedTask, LeaseTerms } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { setUpReplicas } from '@spool/test-bed/support/task-calls.js';
 import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
+import { readClock } from '../../../src/store/sql/clock.js';
 
 const { spool, here } = setUpReplicas();
 const calls = () => new SpoolClient({ url: spool.url, apiKey: spool.apiKey }).tasks;
@@ -16,7 +17,9 @@ const untilWaiting = (queue: string, count: number) =>
 const checked = async <Response extends LeaseTerms & { tasks: LeasedTask[] }>(
   call: () => Promise<Response>,
 ) => {
-  const sentAtMs = Date.now();
+  // seekdb copies the machine's clock only every 10 ms.
+  const isCoarse = process.env['SPOOL_TEST_SERVER'] === 'oceanbase';
+  const sentAtMs = isCoarse ? await spool.database.read(readClock) : Date.now();
   const response = await call();
   const { tasks, leaseMs = NaN, receivedAt = '' } = response;
   expect(tasks).not.toEqual([]);

@@ -4,6 +4,7 @@ import { describe, expect, it } from '@jest/globals';
 import { deadTaskGroup, pushResponses, recentErrors } from '@spool/contracts';
 import { byHand, readRows } from '@spool/test-bed/support/database-faults.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { loopbackAllowed, startReceiver } from '@spool/test-bed/support/push-receiver.js';
 import { freshName, setUpSibling, setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -26,9 +27,13 @@ const newMark = () => `${freshName('Lovelace')}x`;
 const errorWith = (mark: string) => ({ type: mark, message: `No card of ${mark}`, stack: `at ${mark}` });
 const discarding = { deadLetter: { mode: 'discard' } } as const;
 
-const run = async (...jobs) => {
-  for (const job of jobs) await spool.application.app.get(job).run();
-};
+/** Runs jobs while no scheduled job runs, because a job skips the rows that another job has locked. */
+const run = (...jobs) =>
+  withoutJobs(sibling.application, () =>
+    withoutJobs(spool.application, async () => {
+      for (const job of jobs) await spool.application.app.get(job).run();
+    }),
+  );
 
 /** Has both replicas write what they hold in memory. */
 const flush = async () => {

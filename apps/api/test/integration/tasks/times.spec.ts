@@ -7,6 +7,7 @@ import { eventually } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { hourMs, okOf, setUpReplica, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { readClock } from '../../../src/store/sql/clock.js';
 import { generousMs } from '../../support/timing.js';
 
 const { spool, here } = setUpReplica();
@@ -15,8 +16,7 @@ const second = 1_000;
 const day = 86_400 * second;
 
 /** seekdb copies the machine's clock only every 10 ms. */
-const readDatabaseClock = async () =>
-  Number((await readRows(spool, 'SELECT UNIX_TIMESTAMP(NOW(3)) * 1000 AS ms'))[0].ms);
+const readDatabaseClock = () => spool.database.read(readClock);
 
 /** Expects a time that lies `offsetMs` after a moment between `sinceMs` and now. The database has this machine's clock. */
 const expectSince = (sinceMs: number, time: string | undefined, offsetMs = 0): void => {
