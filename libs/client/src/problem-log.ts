@@ -1,0 +1,60 @@
+import { SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
+import type { LogFields, Logger } from './logger.js';
+import { isError, textOf } from './worker/error-text.js';
+
+const minuteMs = 60_000;
+/** A problem that comes and goes with every other request would otherwise log two lines for each failure. */
+const startsPerMinute = 3;
+
+/** The stack of these errors shows only the client's own code, and would add dozens of lines to the log. */
+const isFromRequest = (error: unknown): boolean =>
+  [SpoolProblem, SpoolConnectionError, SpoolTimeoutError].some((type) => error instanceof type);
+
+const causeOf = (error: unknown): string =>
+  (isError(error) ? error.message || error.name : textOf(error)).replaceAll(/\s+/g, ' ');
+
+/** Logs the start and the end of a problem, and a reminder once a minute, however many attempts fail meanwhile. */
+export class ProblemLog {
+  #problem: { readonly startedAtMs: number; loggedAtMs: number } | null = null;
+  #recentStartsMs: number[] = [];
+
+  /** `subject` begins each line, as in "The worker of queue mail". Each line has the `fields`. */
+  constructor(
+    private readonly logger: Pick<Logger, 'warn' | 'error'>,
+    private readonly subject: string,
+    private readonly fields: LogFields = {},
+  ) {}
+
+  /** `during` names the activity that has failed, as in "taking". */
+  noteFailure(error: unknown, during: string): void {
+    const nowMs = performance.now();
+    const problem = this.#problem;
+    if (problem === null) {
+      this.#recentStartsMs = this.#recentStartsMs.filter((atMs) => nowMs - atMs < minuteMs);
+      if (this.#recentStartsMs.length >= startsPerMinute) return;
+      this.#recentStartsMs.push(nowMs);
+      this.#problem = { startedAtMs: nowMs, loggedAtMs: nowMs };
+      this.#logFailure(`failed while ${during}, and keeps trying`, error);
+    } else if (nowMs - problem.loggedAtMs >= minuteMs) {
+      problem.loggedAtMs = nowMs;
+      this.#logFailure(`still fails while ${during}, after ${this.#secondsSince(problem)} s`, error);
+    }
+  }
+
+  /** The end is a warning, so that a log which shows the start also shows the end. */
+  noteSuccess(): void {
+    const problem = this.#problem;
+    if (problem === null) return;
+    this.#problem = null;
+    this.logger.warn(this.fields, `${this.subject} works again after ${this.#secondsSince(problem)} s.`);
+  }
+
+  #logFailure(what: string, error: unknown): void {
+    const fields = isFromRequest(error) ? this.fields : { err: error, ...this.fields };
+    this.logger.error(fields, `${this.subject} ${what}: ${causeOf(error)}`);
+  }
+
+  #secondsSince({ startedAtMs }: { readonly startedAtMs: number }): number {
+    return Math.round((performance.now() - startedAtMs) / 1_000);
+  }
+}
