@@ -13,3 +13,29 @@ export const captureContext = (): InContext => {
   const copy = () => new AsyncResource('Spool');
   return (work) => captured.runInAsyncScope(copy).runInAsyncScope(work);
 };
+
+interface TraceContext {
+  deleteValue(key: symbol): TraceContext;
+}
+
+/** What OpenTelemetry's API registers on `globalThis`, so that all copies of the API share one context. */
+interface OpenTelemetry {
+  readonly context?: {
+    active(): TraceContext;
+    with<Result>(context: TraceContext, work: () => Result): Result;
+  };
+}
+
+const openTelemetryKey = Symbol.for('opentelemetry.js.api.1');
+const spanKey = Symbol.for('OpenTelemetry Context Key SPAN');
+
+/**
+ * Like {@link captureContext}, but without OpenTelemetry's current span. A loop that outlives that span must not add
+ * its requests to the span's trace. The other stores stay, because a client's middleware may read them.
+ */
+export const captureContextWithoutSpan = (): InContext => {
+  const { context } = (Reflect.get(globalThis, openTelemetryKey) ?? {}) as OpenTelemetry;
+  return context === undefined
+    ? captureContext()
+    : context.with(context.active().deleteValue(spanKey), captureContext);
+};

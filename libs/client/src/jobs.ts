@@ -8,6 +8,8 @@ import type { FinalTask, FollowUp, NewJoin, NewTask } from './tasks.js';
 import type { CallOptions } from './transport.js';
 import { namingTask } from './waiting.js';
 import { NonRetryableError, UnusableResultError } from './worker/errors.js';
+import { watchingGenerator } from './worker/generator-handlers.js';
+import { isObservable, lastValueOf } from './worker/observables.js';
 import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worker/options.js';
 import { storedResultOf } from './worker/stored-values.js';
 import { declareResultNeed } from './worker/worker-task.js';
@@ -192,7 +194,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
       const { handle, ...limits } = typeof handler === 'function' ? { handle: handler } : handler;
       return [
         type,
-        { ...limits, handle: this.#validating(type, this.#validatingFollowUps(handle)) },
+        { ...limits, handle: this.#validating(type, this.#validatingFollowUps(watchingGenerator(handle))) },
       ] as const;
     });
     return Object.fromEntries(validating);
@@ -240,10 +242,14 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return async (task) => {
       if (hasResult) declareResultNeed(task, needsResult);
       // A copy would read `signal`, and the worker would check a lease that no handler watches.
-      const result = await handle(
+      const returned = await handle(
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
       );
-      if (hasResult) await this.#validateResult(type, result);
+      if (!hasResult) return returned;
+      // A required result must be known here. Any other Observable is left to the middleware and the worker.
+      const isAwaited = isObservable(returned) && (await needsResult());
+      const result = isAwaited ? await lastValueOf(returned, task.signal) : returned;
+      await this.#validateResult(type, result);
       return result;
     };
   }

@@ -10,8 +10,18 @@ const startsPerMinute = 3;
 const isFromRequest = (error: unknown): boolean =>
   [SpoolProblem, SpoolConnectionError, SpoolTimeoutError].some((type) => error instanceof type);
 
-const causeOf = (error: unknown): string =>
-  (isError(error) ? error.message || error.name : textOf(error)).replaceAll(/\s+/g, ' ');
+const maxCauses = 3;
+
+/** The AggregateError of a host with several addresses has no message, but has a code. */
+const messageOf = (error: unknown): string =>
+  isError(error) ? error.message || textOf('code' in error ? error.code : error.name) : textOf(error);
+
+/** The messages of an error and its causes, in one line. */
+const lineOf = (error: unknown, causes = maxCauses): string => {
+  const cause = isError(error) && causes > 0 ? error.cause : undefined;
+  const message = messageOf(error).replaceAll(/\s+/g, ' ');
+  return cause === undefined ? message : `${message} (${lineOf(cause, causes - 1)})`;
+};
 
 /** Logs the start and the end of a problem, and a reminder once a minute, however many attempts fail meanwhile. */
 export class ProblemLog {
@@ -51,7 +61,7 @@ export class ProblemLog {
 
   #logFailure(what: string, error: unknown): void {
     const fields = isFromRequest(error) ? this.fields : { err: error, ...this.fields };
-    this.logger.error(fields, `${this.subject} ${what}: ${causeOf(error)}`);
+    this.logger.error(fields, `${this.subject} ${what}: ${lineOf(error)}`);
   }
 
   #secondsSince({ startedAtMs }: { readonly startedAtMs: number }): number {

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate as turn } from 'node:timers/promises';
-import { describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { context, ROOT_CONTEXT, trace, type Context } from '@opentelemetry/api';
 import { silentLogger } from '../src/logger.js';
 import { Worker, type WorkerOptions } from '../src/index.js';
 import { OutboxRelay } from '../src/outbox/relay.js';
@@ -83,4 +84,62 @@ it('each round of a relay begins in the context of its start()', async () => {
   await new Promise<void>((resolve) => (onThird = resolve));
   await relay.stop();
   expect(seen).toEqual(['start', 'start', 'start']);
+});
+
+describe('A start inside a span', () => {
+  const contexts = new AsyncLocalStorage<Context>();
+  const span = trace.wrapSpanContext({ traceId: '1'.repeat(32), spanId: '1'.repeat(16), traceFlags: 1 });
+  const startInSpan = (start: () => unknown) =>
+    tenant.run('start', () => context.with(trace.setSpan(ROOT_CONTEXT, span), start));
+  const current = () => `${tenant.getStore()} ${trace.getActiveSpan() === span ? 'in' : 'outside'} the span`;
+
+  beforeEach(() => {
+    context.setGlobalContextManager({
+      active: () => contexts.getStore() ?? ROOT_CONTEXT,
+      with: (entered, call) => contexts.run(entered, call),
+      disable: () => undefined,
+    });
+  });
+  afterEach(() => context.disable());
+
+  it("keeps a worker's requests out of the span, but leaves them the other stores", async () => {
+    const memory = new MemorySpool({ queues: { orders: {} } });
+    await memory.client.tasks.enqueue('orders', { payload: 1 });
+    const [ofRequests, ofHandlers] = [new Set<string>(), new Set<string>()];
+    const client = memory.client.child({
+      fetch: (url: string, init) => {
+        ofRequests.add(current());
+        return memory.fetch(url, init);
+      },
+    });
+    const worker = new Worker({
+      client,
+      queue: 'orders',
+      handlers: (task) => {
+        task.progress(1);
+        ofHandlers.add(current());
+      },
+    });
+    await startInSpan(() => worker.start());
+    await memory.drain();
+    expect([[...ofRequests], [...ofHandlers]]).toEqual([['start outside the span'], ['start in the span']]);
+    await worker.stop();
+  });
+
+  it("keeps a relay's rounds out of the span", async () => {
+    let onRound = (_seen: string): void => undefined;
+    const round = new Promise<string>((resolve) => (onRound = resolve));
+    const table = {
+      readDue: async () => {
+        onRound(current());
+        return [];
+      },
+      markRefused: async () => undefined,
+      delete: async () => undefined,
+    };
+    const relay = new OutboxRelay(table, { client: new MemorySpool().client, logger: silentLogger });
+    startInSpan(() => relay.start());
+    expect(await round).toBe('start outside the span');
+    await relay.stop();
+  });
 });

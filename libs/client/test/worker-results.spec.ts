@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { PassThrough, Readable, Writable } from 'node:stream';
 import { describe, expect, it, jest } from '@jest/globals';
-import { defer, map, of, Subject } from 'rxjs';
+import { connectable, defer, delay, lastValueFrom, Observable, of, Subject, throwError } from 'rxjs';
 import { z } from 'zod';
 import { defineJobs, NonRetryableError, type Handler, type WorkerBehaviour } from '../src/index.js';
 import { silentLogger } from '../src/logger.js';
@@ -22,45 +22,168 @@ const run = async (options: Pick<WorkerBehaviour, 'handlers'> & Partial<WorkerBe
 // oxlint-disable-next-line unicorn/no-thenable -- It stands for the query of a database library.
 const query = (value: unknown) => ({ then: (resolve: (value: unknown) => void) => resolve(value) });
 
-describe('A result whose work has not run', () => {
+const jobs = defineJobs({ job: { payload: z.unknown() } });
+
+const formsOf = (handle: Handler): Parameters<typeof run>[0][] => [
+  { handlers: handle },
+  { handlers: { job: { handle, timeoutMs: 1_000 } } },
+  { handlers: jobs.handlers({ job: handle }) },
+  { handlers: handle, middleware: [(_task, next) => next()] },
+];
+
+const recordingLogger = () => {
+  const lines: string[] = [];
+  return { lines, logger: { ...silentLogger, warn: (_: unknown, line: string) => void lines.push(line) } };
+};
+
+describe('A handler that is a generator function', () => {
+  const generators: Record<string, Handler> = {
+    *plain() {
+      yield 1;
+    },
+    async *asynchronous() {
+      yield 1;
+    },
+  };
+
+  it.each(Object.entries(generators))('fails its attempt: %s', async (_, handle) => {
+    const dropping = { handlers: handle, onRun: async (_task, next) => void (await next()) };
+    for (const form of [...formsOf(handle), { handlers: handle.bind(null) }, dropping])
+      expect(await run(form)).toMatchObject({ state: 'DEAD', error: { type: 'LAZY_RESULT' } });
+  });
+
+  it.each(Object.entries(generators))('completes if middleware iterates it: %s', async (_, handle) => {
+    const onRun = async (_task, next) => {
+      const steps: unknown[] = [];
+      for await (const step of await next()) steps.push(step);
+      return steps;
+    };
+    for (const form of formsOf(handle))
+      expect(await run({ ...form, onRun })).toMatchObject({ state: 'COMPLETED', result: [1] });
+  });
+});
+
+describe('An Observable that a handler returns', () => {
+  it('runs once, and its last value is the result', async () => {
+    let runs = 0;
+    const forms = formsOf(() => defer(() => of('first', ++runs)).pipe(delay(10)));
+    for (const [index, form] of forms.entries())
+      expect(await run(form)).toMatchObject({ state: 'COMPLETED', result: index + 1 });
+  });
+
+  it('may be empty, as a late subscriber finds the event that NestJS has sent', async () => {
+    let sent = 0;
+    const handlers = () => {
+      const source = defer(() => of(++sent));
+      const event = connectable(source, { connector: () => new Subject(), resetOnDisconnect: false });
+      event.connect();
+      return event;
+    };
+    expect([(await run({ handlers }))?.state, sent]).toEqual(['COMPLETED', 1]);
+  });
+
+  it('fails the attempt with its error', async () => {
+    const handlers = () => throwError(() => new RangeError('Declined.'));
+    expect(await run({ handlers })).toMatchObject({ state: 'DEAD', error: { type: 'RangeError' } });
+  });
+
+  it('gives a typed job its required result', async () => {
+    const typed = defineJobs({ job: { payload: z.unknown(), result: z.number() } });
+    const ending = (value: unknown) => run({ handlers: typed.handlers({ job: () => of(value) }) });
+    expect(await ending(7)).toMatchObject({ state: 'COMPLETED', result: 7 });
+    expect(await ending('seven')).toMatchObject({ state: 'DEAD' });
+  });
+
+  it('is left to middleware that subscribes', async () => {
+    let runs = 0;
+    const onRun = async (_task, next) => lastValueFrom(await next());
+    expect(await run({ handlers: () => defer(() => of(++runs)), onRun })).toMatchObject({ result: 1 });
+    expect(runs).toBe(1);
+  });
+
+  it('causes a warning if middleware returns nothing in its place', async () => {
+    const { lines, logger } = recordingLogger();
+    const task = await run({ handlers: () => of(1), onRun: async (_, next) => void (await next()), logger });
+    expect([task?.state, lines]).toEqual(['COMPLETED', [expect.stringContaining('middleware')]]);
+  });
+
+  it.each([
+    ['a timeout', 'DEAD'],
+    ['a stop', 'ENQUEUED'],
+  ])('is unsubscribed at %s, and does not complete its task', async (cause, state) => {
+    const { work, enqueue, states } = behind(undefined, { maxAttempts: 1 });
+    await enqueue(1);
+    let ends = 0;
+    const handle: Handler = ({ signal }) =>
+      new Observable((subscriber) => {
+        subscriber.next('partial');
+        signal.addEventListener('abort', () => subscriber.complete());
+        return () => (ends += 1);
+      });
+    const worker = work(handle, cause === 'a timeout' ? { timeoutMs: 500 } : {});
+    await pass(100);
+    if (cause === 'a stop') void worker.stop({ graceMs: 0 });
+    await pass(2_000);
+    expect([states(), ends]).toEqual([[state], 1]);
+  });
+});
+
+describe('A result that may be unstarted work', () => {
+  const store = { subscribe: () => undefined, '@@observable': () => ({ subscribe: () => undefined }) };
   const lazy: Record<string, () => unknown> = {
-    'an Observable': () => defer(() => of(1)).pipe(map(String)),
     'a Subject': () => new Subject(),
     'a subscribable': () => ({ subscribe: () => undefined }),
-    *'a generator'() {
-      yield 1;
-    },
-    async *'an async generator'() {
-      yield 1;
-    },
+    'a store': () => store,
+    'an iterator': () => [1].values(),
+    'the generator of another function': () =>
+      (async function* () {
+        yield 1;
+      })(),
     'an async iterable': () => ({ [Symbol.asyncIterator]: () => undefined }),
     'a function': () => () => 1,
     'a readable stream': () => Readable.from([1]),
-    'a duplex stream': () => new PassThrough(),
+    'a logger that is a stream': () => new PassThrough(),
     'a writable stream': () => new Writable(),
     'a web stream': () => new ReadableStream(),
-    'a thenable of an Observable': () => query(of(1)),
+    'Observables in an array': () => [of(1), of(2)],
+    'queries in an array': () => [query(1)],
+    'an Observable in an object': () => ({ sent: of(1) }),
   };
-  const failed = { state: 'DEAD', error: { type: 'LAZY_RESULT' } };
-  const jobs = defineJobs({ job: { payload: z.unknown() } });
 
-  it.each(Object.entries(lazy))('fails the attempt in every form of handler: %s', async (_, handle) => {
-    const forms: Parameters<typeof run>[0][] = [
-      { handlers: handle },
-      { handlers: { job: { handle: async () => handle(), timeoutMs: 1_000 } } },
-      { handlers: jobs.handlers({ job: handle }) },
-      { handlers: handle, onRun: async (_task, next) => void (await next()) },
-      { handlers: () => 1, onRun: async () => handle() },
-    ];
-    for (const form of forms) expect(await run(form)).toMatchObject(failed);
+  it.each(Object.entries(lazy))('is dropped, and its task completes: %s', async (_, handle) => {
+    for (const form of formsOf(handle)) {
+      const task = await run({ ...form, logger: silentLogger });
+      expect([task?.state, task?.attempt, task?.result ?? null]).toEqual(['COMPLETED', 1, null]);
+    }
   });
 
-  it.each<[string, Handler]>([
-    ['Observables in an array', () => [of(1), of(2)]],
-    ['queries in an array', () => [query(1)]],
-    ['an Observable in an object', () => ({ sent: of(1) })],
-  ])('fails the attempt: %s', async (_, handlers) => {
-    expect(await run({ handlers })).toMatchObject(failed);
+  it('is an event for each task, and a warning for each type', async () => {
+    const { work, enqueue, events } = behind();
+    const { lines, logger } = recordingLogger();
+    await enqueue(3, { type: 'mail' });
+    await enqueue(3, { type: 'sms' });
+    work(() => new PassThrough(), { logger });
+    await pass(100);
+    expect(events.filter((event) => event.startsWith('resultDropped'))).toHaveLength(6);
+    expect(lines).toEqual([expect.stringContaining('type mail'), expect.stringContaining('type sms')]);
+  });
+
+  it('does not count if middleware replaces it', async () => {
+    const onRun = async (_task, next) => (await next())();
+    expect(await run({ handlers: () => () => 7, onRun })).toMatchObject({ state: 'COMPLETED', result: 7 });
+  });
+
+  it('is not data that refuses unknown members', async () => {
+    const strict = new Proxy(
+      { id: 1 },
+      {
+        get: (target, name) => {
+          if (name === 'subscribe' || name === 'pipe') throw new Error('There is no such member.');
+          return Reflect.get(target, name);
+        },
+      },
+    );
+    expect(await run({ handlers: () => strict })).toMatchObject({ state: 'COMPLETED', result: { id: 1 } });
   });
 
   class Newsletter {

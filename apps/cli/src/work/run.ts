@@ -1,5 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { SpoolProblem, Worker, type SpoolClient, type WorkerMetric } from '@spool/client';
+import {
+  SpoolProblem,
+  Worker,
+  type LogFields,
+  type Logger,
+  type SpoolClient,
+  type WorkerMetric,
+} from '@spool/client';
 import type { CommandContext } from '../context.js';
 import { CommandError, errorReportOf, exitCodes, isForeignAnswer, messageOf, usageError } from '../errors.js';
 import type { NumberOptions } from '../exact-numbers.js';
@@ -103,6 +110,7 @@ class WorkRun {
         prefetch: 0,
         handlers: types === undefined ? handle : Object.fromEntries(types.map((type) => [type, handle])),
         onMetric: (metric) => this.#measure(metric),
+        logger: this.#loggerOfProblems(),
         ...(untilEmpty === true ? { waitMs: untilEmptyWaitMs } : {}),
         ...(lookahead === undefined ? {} : { lookahead }),
         ...(timeout === undefined ? {} : { timeoutMs: timeout }),
@@ -117,6 +125,14 @@ class WorkRun {
     if (metric.name === 'keepalive') this.#watchdog.extend();
     if ((metric.name === 'poll' || metric.name === 'exchange') && metric.asked > 0 && metric.taken === 0)
       this.#waitedInVainMs = (this.#waitedInVainMs ?? 0) + metric.durationMs;
+  }
+
+  /** Prints the start and the end of an outage. The listeners print the lines about single tasks. */
+  #loggerOfProblems(): Logger {
+    const print = (fields: LogFields, message: string): void => {
+      if (!('taskId' in fields) && this.#startFailure === null) this.context.output.problem(message);
+    };
+    return { debug: print, info: print, warn: print, error: print };
   }
 
   #listen(): void {
@@ -142,9 +158,12 @@ class WorkRun {
       return print(task.id, 'lost');
     });
     worker.on('failed', ({ task, error }) => output.problem(`Task ${task.id}: ${error.message}`));
-    worker.on('error', ({ error, during }) => {
-      if (this.#isStarted || !isForeignAnswer(error))
-        return output.problem(`While ${during}: ${error.message}`);
+    worker.on('resultDropped', ({ task, error }) =>
+      output.problem(`Task ${task.id} completes without its result: ${error.message}`),
+    );
+    worker.on('overdue', ({ task }) => output.problem(`The command of task ${task.id} has not stopped yet.`));
+    worker.on('error', ({ error }) => {
+      if (this.#isStarted || !isForeignAnswer(error)) return;
       // At the start this is a wrong address, and no outage to wait for.
       this.#startFailure = error;
       this.#end.abort();

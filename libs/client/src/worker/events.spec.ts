@@ -4,7 +4,7 @@ import { WorkerEmitter } from './events.js';
 describe('The events of a worker', () => {
   afterEach(() => void jest.restoreAllMocks());
 
-  const emitter = () => new WorkerEmitter(null, (work) => work());
+  const emitter = () => new WorkerEmitter({ queue: 'mail', logger: null, onMetric: null }, (work) => work());
 
   it('reach every listener until it is removed', () => {
     const events = emitter();
@@ -21,7 +21,9 @@ describe('The events of a worker', () => {
     const warn = jest.spyOn(process, 'emitWarning').mockReturnValue();
     emitter().reportError(new RangeError('Too far.'), 'taking');
     const options = expect.objectContaining({ type: 'SpoolWorker' });
-    expect(warn.mock.calls).toEqual([['RangeError while taking: Too far.', options]]);
+    expect(warn.mock.calls).toEqual([
+      ['The worker of queue mail failed while taking, and keeps trying: Too far.', options],
+    ]);
   });
 
   it('reach the other listeners when one throws, and its error becomes a process warning', () => {

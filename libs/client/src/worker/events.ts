@@ -1,6 +1,8 @@
 import type { LeasedTask, SettledOutcome } from '@spool/contracts';
 import type { InContext } from '../async-context.js';
+import type { Logger } from '../logger.js';
 import { errorOf, failureOf, type LeaseLoss } from './errors.js';
+import { WorkerLog } from './logging.js';
 
 /** The activity of a worker during which an error happened. */
 export type WorkerActivity =
@@ -76,14 +78,23 @@ type Listeners<Names extends keyof AllWorkerEvents> = {
   [Name in Names]?: Set<Listener<AllWorkerEvents[Name]>>;
 };
 
+interface EmitterSettings {
+  readonly queue: string;
+  readonly logger: Logger | null;
+  readonly onMetric: ((metric: WorkerMetric) => void) | null;
+}
+
 /** Emits the events and measurements of a worker. An exception of a listener is reported and stops nothing. */
 export class WorkerEmitter {
   readonly #listeners: Listeners<keyof AllWorkerEvents> = {};
+  readonly #log: WorkerLog;
 
   constructor(
-    private readonly onMetric: ((metric: WorkerMetric) => void) | null,
+    private readonly settings: EmitterSettings,
     private readonly inContext: InContext,
-  ) {}
+  ) {
+    this.#log = new WorkerLog(settings.queue, settings.logger);
+  }
 
   /** Adds a listener; returns a function that removes it. */
   on<Name extends keyof AllWorkerEvents>(name: Name, listener: Listener<AllWorkerEvents[Name]>): () => void {
@@ -113,12 +124,15 @@ export class WorkerEmitter {
     return true;
   }
 
-  /** Emits an `error` event, or a process warning if it has no listener or comes from one. */
+  /** Emits an `error` event, and notes the problem in the log. The error of a listener only becomes a process warning. */
   reportError(error: unknown, during: WorkerActivity): void {
-    if (during !== 'listening' && this.emit('error', { error: errorOf(error), during })) return;
-    const { type, message, stack } = failureOf(error).error;
-    const detail = stack === undefined ? {} : { detail: stack };
-    process.emitWarning(`${type} while ${during}: ${message}`, { type: 'SpoolWorker', ...detail });
+    if (during === 'listening') {
+      const { type, message, stack } = failureOf(error).error;
+      const detail = stack === undefined ? {} : { detail: stack };
+      return process.emitWarning(`${type} while ${during}: ${message}`, { type: 'SpoolWorker', ...detail });
+    }
+    const event = { error: errorOf(error), during };
+    this.#logUnlessHeard(this.emit('error', event), () => this.#log.noteFailure(event.error, during));
   }
 
   /** Emits an `overdue` event, or a process warning if it has no listener. */
@@ -128,20 +142,33 @@ export class WorkerEmitter {
     process.emitWarning(message, { type: 'SpoolWorker' });
   }
 
-  /** Emits a `resultDropped` event, or a process warning if it has no listener. */
+  /** Emits a `resultDropped` event, and notes it in the log. */
   reportDroppedResult(task: LeasedTask, error: Error): void {
-    if (this.emit('resultDropped', { task, error })) return;
-    process.emitWarning(`Task ${task.id} completes without its result: ${error.message}`, {
-      type: 'SpoolWorker',
-    });
+    const isHeard = this.emit('resultDropped', { task, error });
+    this.#logUnlessHeard(isHeard, () => this.#log.noteDroppedResult(task, error));
   }
 
-  /** Passes a measurement on. */
+  /** Warns that middleware has returned nothing in place of its handler's Observable. */
+  reportIgnoredObservable(task: LeasedTask): void {
+    this.#guarded(() => this.#log.noteIgnoredObservable(task));
+  }
+
+  /** Passes a measurement on. Only a request that has succeeded is measured, so it also ends a problem in the log. */
   measure(metric: WorkerMetric): void {
-    const { onMetric } = this;
-    if (onMetric === null) return;
+    const { onMetric } = this.settings;
+    if (metric.name !== 'run' && this.#log.endsProblem(metric.name))
+      this.#guarded(() => this.#log.endProblem());
+    if (onMetric !== null) this.#guarded(() => onMetric(metric));
+  }
+
+  /** Without a logger, the log consists of process warnings, which a listener replaces. */
+  #logUnlessHeard(isHeard: boolean, log: () => void): void {
+    if (!isHeard || this.settings.logger !== null) this.#guarded(log);
+  }
+
+  #guarded(callProgram: () => void): void {
     try {
-      this.inContext(() => onMetric(metric));
+      this.inContext(callProgram);
     } catch (error) {
       this.reportError(error, 'listening');
     }

@@ -1,19 +1,23 @@
-/** Recognises results that stand for work which runs only when something calls, reads or subscribes to them. */
+/**
+ * Recognises results that may stand for work which runs only when something calls, reads or subscribes to them. That
+ * is a guess: winston's logger is a stream too. So the worker only drops such a result, and completes the task.
+ */
+import { NotSerializableError } from '../errors.js';
 import { assertSerializable, builtInClassOf, isRecord } from '../json.js';
+import { interopOf } from './observables.js';
 
 type Members = Readonly<Record<PropertyKey, unknown>>;
 
-class LazyResultError extends TypeError {
-  override readonly name: string = 'LAZY_RESULT';
-
+/** Why a result that may be unstarted work is not stored. */
+export class LazyResultError extends NotSerializableError {
   constructor(what: string) {
-    super(`The result is ${what}`);
+    super('/result', `is ${what}. If that is unfinished work, finish it before the handler returns`);
   }
 }
 
-const observable = 'an Observable, to which nothing subscribes. Return lastValueFrom(observable) instead.';
-const generator = 'a generator, which nothing iterates. Do the work in an async function instead.';
-const stream = 'a stream that has not ended. Await its end, for example with pipeline().';
+const observable = 'an Observable or a Subject, to which the worker does not subscribe';
+const generator = 'a generator, which the worker does not iterate';
+const stream = 'a stream that has not ended';
 const byBuiltInClass: ReadonlyMap<string, string> = new Map([
   ['Generator', generator],
   ['AsyncGenerator', generator],
@@ -41,11 +45,7 @@ const isSerializable = (value: unknown): boolean => {
 /** A name of a method proves little: an entity can have `subscribe`, and a page of an API can iterate over later pages. */
 const lazinessOfObject = (value: Members): string | undefined => {
   if (has(value, 'toJSON')) return undefined;
-  if (has(value, 'subscribe')) {
-    const mark: unknown = Reflect.get(Symbol, 'observable');
-    if (has(value, '@@observable') || (typeof mark === 'symbol' && has(value, mark)) || !hasData(value))
-      return observable;
-  }
+  if (has(value, 'subscribe') && (interopOf(value) !== undefined || !hasData(value))) return observable;
   if (has(value, 'pipe')) {
     const hasEnded = value['readableEnded'] ?? value['writableFinished'];
     if (typeof hasEnded === 'boolean') return hasEnded ? undefined : stream;
@@ -57,43 +57,42 @@ const lazinessOfObject = (value: Members): string | undefined => {
   if (!isIterator && !has(value, Symbol.asyncIterator)) return undefined;
   return hasData(value) && isSerializable(value)
     ? undefined
-    : 'an iterable, which nothing iterates. Loop over it in the handler instead.';
+    : 'an iterable, which the worker does not iterate';
 };
 
 const lazinessOf = (value: unknown): string | undefined => {
-  if (typeof value === 'function') return 'a function, which nothing calls. Call it, and return its result.';
+  if (typeof value === 'function') return 'a function, which the worker does not call';
   return isRecord(value) ? lazinessOfObject(value) : undefined;
-};
-
-/** Returns a result, or throws if its work has not run. */
-export const unlessLazy = (result: unknown): unknown => {
-  const laziness = lazinessOf(result);
-  if (laziness !== undefined) throw new LazyResultError(laziness);
-  return result;
 };
 
 /** A promise has begun its work, but the query of a database library begins only when something awaits it. */
 const lazinessOfItem = (item: unknown): string | undefined =>
   isRecord(item) && has(item, 'then') && builtInClassOf(item) !== 'Promise'
-    ? 'a thenable, which nothing awaits. Return Promise.all(items) instead.'
+    ? 'a thenable, which the worker does not await'
     : lazinessOf(item);
 
+/** Functions and streams in an object do not count, because the response of an HTTP library has them. */
+const lazinessOfMembers = (result: unknown): string | undefined => {
+  if (!isRecord(result)) return undefined;
+  const laziness = Array.isArray(result)
+    ? result.flat().map(lazinessOfItem).find(Boolean)
+    : Object.values(result)
+        .flat()
+        .map(lazinessOf)
+        .find((found) => found === observable || found === generator);
+  return laziness === undefined ? undefined : `a collection that holds ${laziness}`;
+};
+
 /**
- * The error for a result that cannot be stored because it collects work, as `ids.map(send)` does; otherwise null.
- * Functions and streams in an object do not count, because the response of an HTTP library has them.
+ * The error for a result that may be unstarted work; otherwise null. A result that cannot be stored may also collect
+ * such work, as `ids.map(send)` does.
  */
-export const lazyMemberErrorOf = (result: unknown): Error | null => {
-  if (!isRecord(result)) return null;
+export const lazyResultErrorOf = (result: unknown, isStorable: boolean): LazyResultError | null => {
   try {
-    const laziness = Array.isArray(result)
-      ? result.flat().map(lazinessOfItem).find(Boolean)
-      : Object.values(result)
-          .flat()
-          .map(lazinessOf)
-          .find((found) => found === observable || found === generator);
-    return laziness === undefined ? null : new LazyResultError(`a collection that holds ${laziness}`);
+    const laziness = lazinessOf(result) ?? (isStorable ? undefined : lazinessOfMembers(result));
+    return laziness === undefined ? null : new LazyResultError(laziness);
   } catch {
-    // A getter has thrown, which is also why the result cannot be stored.
+    // A getter or a proxy has thrown, which says nothing about the handler's work.
     return null;
   }
 };

@@ -1,29 +1,70 @@
 import type { LeasedTask } from '@spool/contracts';
-import { childLogger, type Logger } from '../logger.js';
-import { typeOf } from './error-text.js';
-import type { WorkerEmitter } from './events.js';
+import { childLogger, type LogFields, type Logger } from '../logger.js';
+import { ProblemLog } from '../problem-log.js';
+import { isError, stackOf } from './error-text.js';
+import { LazyResultError } from './lazy-results.js';
 
 /** A logger whose lines name a task. */
 export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt }: LeasedTask): Logger =>
   childLogger(logger, { taskId: id, queue, type, threadId, attempt });
 
-/** Writes the events that need attention to a log. */
-export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
-  events.on('failed', ({ task, error }) =>
-    taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
-  );
-  events.on('died', ({ task, error }) =>
-    taskLogger(logger, task).error(
-      { err: error },
-      `Task ${task.id} of queue ${task.queue} died of ${typeOf(error)}.`,
-    ),
-  );
-  events.on('resultDropped', ({ task, error }) =>
-    taskLogger(logger, task).warn({ err: error }, 'The task completes without its result.'),
-  );
-  events.on('leaseLost', ({ task, loss }) => taskLogger(logger, task).warn({ loss }, 'The lease is lost.'));
-  events.on('overdue', ({ task }) => taskLogger(logger, task).warn({}, 'The handler ignores its signal.'));
-  events.on('error', ({ error, during }) =>
-    logger.error({ err: error }, `The worker failed while ${during}.`),
-  );
-};
+const warnProcess = ({ err }: LogFields, message: string): void =>
+  process.emitWarning(message, { type: 'SpoolWorker', ...(isError(err) && { detail: stackOf(err) }) });
+
+/** A handler for all types can meet any number of them. Further types get no warning. */
+const maxWarnedTypes = 1_000;
+
+/** Logs a worker's failed requests and dropped results, without flooding the log. Without a logger, it emits process warnings. */
+export class WorkerLog {
+  readonly #logger: Logger | null;
+  readonly #problems: ProblemLog;
+  readonly #failing = new Set<string>();
+  readonly #warnedTypes = new Set<string | null>();
+
+  constructor(queue: string, logger: Logger | null) {
+    this.#logger = logger;
+    const output = logger ?? { warn: warnProcess, error: warnProcess };
+    this.#problems = new ProblemLog(output, `The worker of queue ${queue}`, { queue });
+  }
+
+  noteFailure(error: Error, during: string): void {
+    this.#failing.add(during);
+    this.#problems.noteFailure(error, during);
+  }
+
+  /** Whether the success of a request ends a problem. Keepalives can pass while a gateway refuses other requests. */
+  endsProblem(request: 'poll' | 'exchange' | 'keepalive'): boolean {
+    if (request === 'keepalive') return this.#failing.size === 1 && this.#failing.has('keeping alive');
+    return this.#failing.size > 0;
+  }
+
+  endProblem(): void {
+    this.#failing.clear();
+    this.#problems.noteSuccess();
+  }
+
+  noteDroppedResult(task: LeasedTask, error: Error): void {
+    if (error instanceof LazyResultError)
+      this.#warnOnce(task, `completes without its result: ${error.message}`);
+    else if (this.#logger === null)
+      warnProcess({}, `Task ${task.id} completes without its result: ${error.message}`);
+    else taskLogger(this.#logger, task).warn({ err: error }, 'The task completes without its result.');
+  }
+
+  noteIgnoredObservable(task: LeasedTask): void {
+    this.#warnOnce(
+      task,
+      'has a handler that returns an Observable, but its middleware returns nothing. Unless the middleware subscribes, the work does not run.',
+    );
+  }
+
+  /** A correct handler can give cause for these warnings with every task. */
+  #warnOnce(task: LeasedTask, what: string): void {
+    if (this.#warnedTypes.has(task.type) || this.#warnedTypes.size >= maxWarnedTypes) return;
+    this.#warnedTypes.add(task.type);
+    const type = task.type === null ? 'without a type' : `of the type ${task.type}`;
+    const message = `Task ${task.id} ${what} This warning is not repeated for tasks ${type}.`;
+    if (this.#logger === null) warnProcess({}, message);
+    else taskLogger(this.#logger, task).warn({}, message);
+  }
+}

@@ -5,6 +5,7 @@ import { SpoolClient } from '../spool-client.js';
 import type { FollowUp } from '../tasks.js';
 import type { SpoolClientOptions } from '../transport.js';
 import type { WorkerMetric } from './events.js';
+import { watchingGenerator } from './generator-handlers.js';
 import { takeWorkerId } from './worker-ids.js';
 
 /** A task as its handler sees it. */
@@ -52,7 +53,8 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
 }
 
 /**
- * Processes a task. Its return value is the task's result, and an exception fails the attempt.
+ * Processes a task. Its return value is the task's result, and an exception fails the attempt. If it returns an
+ * Observable, the worker subscribes once, and the last value is the result.
  *
  * A task runs at least once. Send `task.id` to other systems, so that they can recognise a repeated request. A dead
  * task that you restart gets a new id, so use an id from your payload if they must recognise restarts too. Also send
@@ -218,9 +220,10 @@ const clientOf = (connection: WorkerConnection): SpoolClient => {
 const handlerChoiceOf = (handlers: Handlers, timeoutMs: number | undefined): HandlerChoice => {
   const limit = timeoutMs === undefined ? {} : { timeoutMs: positiveDuration('timeoutMs', timeoutMs) };
   const timed = (handler: Handler | TimedHandler): TimedHandler => {
-    if (typeof handler === 'function') return { ...limit, handle: handler };
-    if (handler.timeoutMs === undefined) return { ...limit, ...handler };
-    return { ...handler, timeoutMs: positiveDuration('timeoutMs', handler.timeoutMs) };
+    if (typeof handler === 'function') return { ...limit, handle: watchingGenerator(handler) };
+    const handle = watchingGenerator(handler.handle);
+    if (handler.timeoutMs === undefined) return { ...limit, ...handler, handle };
+    return { ...handler, handle, timeoutMs: positiveDuration('timeoutMs', handler.timeoutMs) };
   };
   if (typeof handlers === 'function') {
     const handler = timed(handlers);

@@ -6,10 +6,11 @@ import type { WorkerEmitter } from './events.js';
 import type { Exclusion } from './exclusion.js';
 import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
+import { assertHandlerStarted } from './generator-handlers.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
-import { unlessLazy } from './lazy-results.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
+import { isObservable, lastValueOf } from './observables.js';
 import type { WorkerSettings } from './options.js';
 import { RunLog } from './run-log.js';
 import { settlementOf, type RunEnding } from './settlement.js';
@@ -171,18 +172,18 @@ export class Runs {
   }
 
   async #handle(held: HeldTask, log: RunLog): Promise<RunEnding> {
-    const { settings, onProgress, inContext } = this.parts;
+    const { settings, events, onProgress, inContext } = this.parts;
     const handler = settings.chooseHandler(held.task.type);
     if (handler === null) return { kind: 'threw', thrown: new NoHandlerError(held.task.type) };
     const followUps = new FollowUps(held.task.id);
     const task = workerTaskOf(held, onProgress, settings.logger, { log, followUps });
     let openHandlers = 0;
+    let returned: unknown;
     const handle = async () => {
       const { count } = followUps;
       openHandlers += 1;
       try {
-        // Middleware may replace the result, so the check at the end of the run is not enough.
-        return unlessLazy(await handler.handle(task));
+        return (returned = await handler.handle(task));
       } catch (error) {
         held.inFailureContext = captureContext();
         // Middleware may catch the exception, and complete the task.
@@ -192,7 +193,12 @@ export class Runs {
         openHandlers -= 1;
       }
     };
-    const run = async () => unlessLazy(await settings.onRun(task, handle));
+    const run = async () => {
+      const result = await settings.onRun(task, handle);
+      assertHandlerStarted(task);
+      if (result === undefined && isObservable(returned)) events.reportIgnoredObservable(held.task);
+      return isObservable(result) ? await lastValueOf(result, held.signal) : result;
+    };
     const leave = this.parts.exclusion.enter(held);
     const running = inContext(run);
     if (handler.concurrency !== undefined) this.#countRun(task, running);

@@ -8,7 +8,7 @@ import {
   type Failure,
 } from './errors.js';
 import type { StoredFollowUp } from './follow-ups.js';
-import { lazyMemberErrorOf } from './lazy-results.js';
+import { lazyResultErrorOf } from './lazy-results.js';
 import { storedResultOf } from './stored-values.js';
 
 /** What the worker tells Spool about a task; `bytes` is its approximate size in a request. */
@@ -53,9 +53,9 @@ export const fail = (thrown: unknown): Settlement => {
 };
 
 const complete = (returned: unknown, followUps: readonly StoredFollowUp[] | undefined): Settlement => {
-  const { value: result, bytes, loss } = storedResultOf(returned);
-  const lazy = loss === null ? null : lazyMemberErrorOf(returned);
-  if (lazy !== null) return fail(lazy);
+  const stored = storedResultOf(returned);
+  const lazy = lazyResultErrorOf(returned, stored.loss === null);
+  const { value: result, bytes, loss } = lazy === null ? stored : { value: undefined, bytes: 0, loss: lazy };
   if (followUps === undefined) return { kind: 'complete', result, loss, bytes: itemBytes + bytes };
   const total = followUps.reduce((sum, followUp) => sum + followUp.bytes, itemBytes + bytes);
   return { kind: 'complete', result, loss, followUps, bytes: total };

@@ -1,4 +1,4 @@
-import { captureContext, type InContext } from '../async-context.js';
+import { captureContext, captureContextWithoutSpan, type InContext } from '../async-context.js';
 import { duration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { Backoff } from './backoff.js';
@@ -10,7 +10,7 @@ import { WorkerEmitter, type Listener, type AllWorkerEvents } from './events.js'
 import { Exclusion } from './exclusion.js';
 import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
 import { Leases } from './leases.js';
-import { logEvents } from './logging.js';
+import { logEvents } from './log-events.js';
 import { DequeueSizer } from './lookahead/dequeue-sizer.js';
 import { Reservations } from './lookahead/reservations.js';
 import { LoopWatch } from './loop-watch.js';
@@ -79,8 +79,10 @@ export class Worker {
   readonly #dispatcher: Dispatcher;
   readonly #startup: Startup;
   readonly #shutdown: Shutdown;
-  /** The context of {@link start}, in which handlers, listeners and the worker's own calls begin. */
+  /** The context of {@link start}, in which handlers and listeners begin. */
   #inContext: InContext = (work) => work();
+  /** The context in which the worker's own requests begin. */
+  #inLoopContext: InContext = (work) => work();
   /** Null until the queue's setting is known. */
   #keepaliveTimeoutMs: number | null = null;
   #isReadingQueue = false;
@@ -99,7 +101,7 @@ export class Worker {
   constructor(options: WorkerOptions) {
     const settings = workerSettingsOf(options);
     const inContext: InContext = (work) => this.#inContext(work);
-    const events = new WorkerEmitter(settings.onMetric, inContext);
+    const events = new WorkerEmitter(settings, inContext);
     if (settings.logger !== null) logEvents(events, settings.logger);
     const held = this.#held;
     const backoff = this.#backoff;
@@ -126,7 +128,7 @@ export class Worker {
       ...shared,
       exclusion,
       inContext,
-      onProgress: () => inContext(() => leases.progress.send()),
+      onProgress: () => this.#inLoopContext(() => leases.progress.send()),
       onReturn: ({ settlement }) => {
         waitLimit.noteEndOfRun();
         this.#sizer.noteRun(followUpCountOf(settlement) > 0);
@@ -212,9 +214,10 @@ export class Worker {
     this.#isStarted = true;
     this.#startup.waitsForSpool = options?.waitForSpool ?? true;
     this.#inContext = captureContext();
+    this.#inLoopContext = captureContextWithoutSpan();
     this.#loopWatch.start();
     const { keepaliveTimeoutMs } = this.#settings;
-    if (keepaliveTimeoutMs !== null) this.#startLeases(keepaliveTimeoutMs);
+    if (keepaliveTimeoutMs !== null) this.#inLoopContext(() => this.#startLeases(keepaliveTimeoutMs));
     this.#schedule();
     return this.#startup.ended;
   }
@@ -285,7 +288,7 @@ export class Worker {
     this.#isScheduled = true;
     setImmediate(() => {
       this.#isScheduled = false;
-      this.#inContext(() => this.#advance());
+      this.#inLoopContext(() => this.#advance());
     });
   }
 

@@ -1,0 +1,19 @@
+import type { Logger } from '../logger.js';
+import { typeOf } from './error-text.js';
+import type { WorkerEmitter } from './events.js';
+import { taskLogger } from './logging.js';
+
+/** Logs each event of a task that needs attention. `logging.ts` has the lines that must not repeat. */
+export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
+  events.on('failed', ({ task, error }) =>
+    taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
+  );
+  events.on('died', ({ task, error }) =>
+    taskLogger(logger, task).error(
+      { err: error },
+      `Task ${task.id} of queue ${task.queue} died of ${typeOf(error)}.`,
+    ),
+  );
+  events.on('leaseLost', ({ task, loss }) => taskLogger(logger, task).warn({ loss }, 'The lease is lost.'));
+  events.on('overdue', ({ task }) => taskLogger(logger, task).warn({}, 'The handler ignores its signal.'));
+};

@@ -1,0 +1,55 @@
+/** Runs an Observable that a handler returns, without a dependency on RxJS. */
+import { isRecord } from '../json.js';
+
+interface Observer {
+  next(value: unknown): void;
+  error(error: unknown): void;
+  complete(): void;
+}
+
+interface Observable {
+  subscribe(observer: Observer): { unsubscribe(): void };
+}
+
+/** The method by which libraries of Observables recognise each other. Its key is a symbol only if a polyfill defines one. */
+export const interopOf = (value: Readonly<Record<PropertyKey, unknown>>): Function | undefined => {
+  const symbol: unknown = Reflect.get(Symbol, 'observable');
+  const method = value['@@observable'] ?? (typeof symbol === 'symbol' ? value[symbol] : undefined);
+  return typeof method === 'function' ? method : undefined;
+};
+
+/**
+ * A Subject, which has `next`, and a store, whose interop method returns another object, only report work that runs
+ * elsewhere, and may never end. An object with `toJSON` is data.
+ */
+export const isObservable = (value: unknown): value is Observable => {
+  try {
+    if (!isRecord(value) || typeof value['subscribe'] !== 'function') return false;
+    return !('next' in value) && !('toJSON' in value) && interopOf(value)?.call(value) === value;
+  } catch {
+    // A proxy has refused a member that it does not know.
+    return false;
+  }
+};
+
+/** Subscribes once, and resolves with the last value, or undefined if there is none. An abort unsubscribes and rejects. */
+export const lastValueOf = async (observable: Observable, signal: AbortSignal): Promise<unknown> => {
+  signal.throwIfAborted();
+  let onAbort = (): void => undefined;
+  let subscription: ReturnType<Observable['subscribe']> | undefined;
+  try {
+    return await new Promise((resolve, reject) => {
+      let last: unknown;
+      onAbort = () => reject(signal.reason);
+      signal.addEventListener('abort', onAbort);
+      subscription = observable.subscribe({
+        next: (value) => void (last = value),
+        error: reject,
+        complete: () => (signal.aborted ? onAbort() : resolve(last)),
+      });
+    });
+  } finally {
+    signal.removeEventListener('abort', onAbort);
+    if (signal.aborted) subscription?.unsubscribe();
+  }
+};
