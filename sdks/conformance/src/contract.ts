@@ -12,6 +12,7 @@ export interface Order {
   readonly fail?: string;
   readonly retryable?: boolean;
   readonly retryAfterMs?: number;
+  readonly returnFunction?: boolean;
   readonly text?: string;
   readonly serial?: unknown;
   readonly amount?: unknown;

@@ -23,6 +23,8 @@ const chunk = Buffer.alloc(65_536);
 export class Program {
   /** Null while it runs. */
   ending: string | null = null;
+  /** Its lines on standard error. */
+  readonly log: string[] = [];
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   readonly #decoder = new StringDecoder();
@@ -42,6 +44,7 @@ export class Program {
     stdin?.on('error', ({ message }) => transcript.add('stdin', message));
     if (stderr !== null)
       createInterface(stderr).on('line', (line) => {
+        this.log.push(line);
         // The frames of a few stack traces would fill the whole transcript.
         if (!/^\s+at /.test(line)) transcript.add('stderr', line);
       });

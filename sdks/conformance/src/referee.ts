@@ -26,6 +26,8 @@ export class Referee {
 
   onLine(process: number, line: string): void {
     if (/^(enqueued|result|error) /.test(line)) this.answers.push(line);
+    if (line.startsWith('called '))
+      this.violation ??= 'The worker called the function that a handler returned.';
     const [, word, id = '', token = ''] = /^(start|stop|end) (\d+) (\d+)$/.exec(line) ?? [];
     if (word === 'start') this.#start({ id, token, process, isStopped: false, hasEnded: false });
     const run = this.runs.get(token);

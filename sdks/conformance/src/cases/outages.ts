@@ -10,6 +10,9 @@ const waveSize = 200;
 const threads = 50;
 /** Longer than a default lease, by which a worker may measure its patience. */
 const longOutageMs = 33_000;
+const maxOutageLines = 10;
+/** A worker that logs a line for each failed request then has too many. */
+const loggedFailures = maxOutageLines + 2;
 
 const enqueueWave = async (stage: Stage, from: number): Promise<string[]> => {
   const wave = Array.from({ length: waveSize }, (_, index) => ({
@@ -151,6 +154,30 @@ export const outageCases: readonly Case[] = [
       stage.proxy.heal();
       await stage.completed(finished.id);
       await stage.completed(unseen);
+    },
+  },
+  {
+    name: 'outage-log',
+    rule: 'Log the start and the end of an outage with the name of the queue, and not every failed request.',
+    source: 'worker-protocol.md#the-log-in-an-outage',
+    async run(stage) {
+      const { log } = stage.program;
+      const namesQueue = (line: string) => line.includes(stage.queue);
+      const start = log.length;
+      let failures = 0;
+      stage.proxy.before = () => {
+        failures += 1;
+        return 'drop';
+      };
+      // The task ends a dequeue that was already waiting.
+      const id = await stage.enqueue({}, { maxAttempts: 10 });
+      await stage.until(`${loggedFailures} requests`, () => failures >= loggedFailures, longPatienceMs);
+      const end = log.length;
+      stage.proxy.heal();
+      check(end - start <= maxOutageLines, `The worker logged ${end - start} lines in one outage.`);
+      check(log.slice(start).some(namesQueue), 'No line about the outage names the queue.');
+      await stage.completed(id, longPatienceMs);
+      await stage.until('a line about the end of the outage', () => log.slice(end).some(namesQueue));
     },
   },
   {

@@ -63,6 +63,14 @@ export const outcomeCases: readonly Case[] = [
     },
   },
   {
+    name: 'returned-function',
+    rule: 'If a result only may be unstarted work, complete the task without it.',
+    source: 'worker-protocol.md#a-result-that-may-be-unstarted-work',
+    async run(stage) {
+      await stage.completed(await stage.enqueue({ returnFunction: true }));
+    },
+  },
+  {
     name: 'oversized-result',
     rule: 'If a result is too large, complete the task without it, or fail the task for good.',
     source: 'worker-protocol.md#when-an-outcome-is-refused',

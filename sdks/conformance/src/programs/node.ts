@@ -34,6 +34,7 @@ const handle = async (task: WorkerTask) => {
     if (order.followUpQueue !== undefined)
       task.followUp({ queue: order.followUpQueue, type: 'next', payload });
     if (order.fail !== undefined) throw errorOf(order.fail, order);
+    if (order.returnFunction === true) return () => print('called', id, leaseToken);
     return { text: order.text, serial: order.serial, amount: order.amount };
   } finally {
     print('end', id, leaseToken);

@@ -43,6 +43,7 @@ const post = async (path: string, sent: object): Promise<Body & { readonly statu
   const tryOnce = () => call<Body>('POST', `/v1/${path}`, sent, headers).catch(() => null);
   const response = (await tryOnce()) ?? (repeatsId ? await tryOnce() : null);
   const body = { ...response?.body, status: response?.status ?? 0 };
+  if (body.status !== 200 && isIn('outage-log')) process.stderr.write(`A call for ${queue} has failed.\n`);
   if ('addedLater' in body) throw new Error('The response has an unknown field.');
   return body;
 };
@@ -93,6 +94,7 @@ const run = async (task: Task, keepaliveEveryMs: number): Promise<void> => {
   print('end', id, leaseToken);
   running.delete(task);
   if (payload.fail !== undefined) await send(task, 'fail', { error: { message: payload.fail } });
+  else if (payload.returnFunction === true) await send(task, 'fail', { error: { message: 'No JSON.' } });
   else if (!stop.signal.aborted) await complete(task);
 };
 
