@@ -12,6 +12,7 @@ import type { z } from 'zod';
 import { localProblem, problemFrom, SpoolConnectionError, unexpectedAnswer } from './errors.js';
 import { Deadline } from './deadline.js';
 import { fromDigits, positiveDuration } from './durations.js';
+import { endsPrerendering, uncachedFetch } from './http/caching.js';
 import { Connections } from './http/connections.js';
 import { areRequestsWatched, isNodeFetch } from './http/dispatcher.js';
 import { sendOnNode } from './http/node.js';
@@ -95,7 +96,10 @@ export interface SpoolClientOptions {
    * the console.
    */
   readonly apiKey?: string | undefined;
-  /** Your own `fetch` for all requests. By default, the client uses the global `fetch`, or its connections on Node. */
+  /**
+   * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or its connections on Node. The
+   * client passes `cache: 'no-store'`, so that no framework caches a response.
+   */
   readonly fetch?: typeof fetch;
   /**
    * How long a call may take with all its retries, before it rejects with a `SpoolTimeoutError`. The default is
@@ -275,7 +279,7 @@ export class Transport {
   constructor(options: SpoolClientOptions) {
     this.#url = options.url.replace(/\/+$/, '');
     this.#apiKey = options.apiKey;
-    this.#fetch = options.fetch ?? globalThis.fetch.bind(globalThis);
+    this.#fetch = uncachedFetch(options.fetch);
     const viaFetch = sendWithFetch(this.#fetch);
     const usesNodeFetch = options.fetch === undefined && isNodeFetch(globalThis.fetch);
     this.#connections =
@@ -493,6 +497,7 @@ export class Transport {
       return await (this.#connections?.use(send) ?? send());
     } catch (cause) {
       if (signal?.aborted === true) throw signal.reason;
+      if (endsPrerendering(cause)) throw cause;
       throw new SpoolConnectionError('The connection to Spool failed.', { cause });
     }
   }
