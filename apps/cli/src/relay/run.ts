@@ -15,8 +15,9 @@ export interface RunOptions extends OutboxPlace {
 
 const loggerOf = (output: Output): Logger => {
   const problem: Logger['error'] = ({ err, outboxId }, message) => {
-    const row = typeof outboxId === 'string' ? ` Row ${outboxId}:` : '';
-    output.problem(`${message}${row} ${errorReportOf(err)?.message ?? messageOf(err)}`);
+    // Only the messages about a single row leave their cause to the fields.
+    if (typeof outboxId !== 'string') return output.problem(message);
+    output.problem(`${message} Row ${outboxId}: ${errorReportOf(err)?.message ?? messageOf(err)}`);
   };
   return {
     debug: () => undefined,

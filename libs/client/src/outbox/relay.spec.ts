@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { installClock, pass } from '../../test/fake-clock.js';
 import { silentLogger } from '../logger.js';
 import { MemorySpool } from '../testing/memory-spool.js';
 import { Outbox } from './outbox.js';
@@ -57,4 +58,30 @@ it('warns once for each queue when a writer raises the window of a given key', a
   expect(warning.mock.calls).toEqual([
     [expect.stringContaining('queue loud to 60000 ms'), expect.anything()],
   ]);
+});
+
+it('logs the start of an outage, a reminder each minute, and the end', async () => {
+  installClock();
+  let isDown = true;
+  const table = {
+    readDue: async () => (isDown ? Promise.reject(new Error('The database is away.')) : []),
+    markRefused: async () => undefined,
+    delete: async () => undefined,
+  };
+  const lines: string[] = [];
+  const write = (_fields: unknown, message: string) => void lines.push(message);
+  const logger = { ...silentLogger, warn: write, error: write };
+  const relay = new OutboxRelay(table, { client: new MemorySpool().client, logger });
+  relay.start();
+  await pass(90_000);
+  isDown = false;
+  await pass(10_000);
+  await relay.stop();
+
+  expect(relay.activity.failures).toBeGreaterThan(10);
+  expect(lines).toEqual(
+    [/failed .* The database is away/, /still fails/, /works again/].map((line) =>
+      expect.stringMatching(line),
+    ),
+  );
 });

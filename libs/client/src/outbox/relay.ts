@@ -1,8 +1,9 @@
 import { limits } from '@spool/contracts';
-import { captureContext } from '../async-context.js';
+import { captureContextWithoutSpan } from '../async-context.js';
 import { positiveDuration } from '../durations.js';
 import { SpoolProblem } from '../errors.js';
 import { warningsTo, type Logger, type Warn } from '../logger.js';
+import { ProblemLog } from '../problem-log.js';
 import { mayBeFromGateway } from '../refusals.js';
 import { boundedRetryAfterMs, jitteredDelayMs, wait } from '../retry.js';
 import type { SpoolClient } from '../spool-client.js';
@@ -127,11 +128,12 @@ export class OutboxRelay {
 
   async #run(): Promise<void> {
     const { signal } = this.#stopping;
-    const inContext = captureContext();
+    const inContext = captureContextWithoutSpan();
+    const log = new ProblemLog(this.#options.logger, 'The outbox relay');
     for (let failures = 0; !signal.aborted;) {
       try {
         await inContext(() => this.flush());
-        if (failures > 0) inContext(() => this.#options.logger.info({}, 'The outbox relay works again.'));
+        inContext(() => log.noteSuccess());
         failures = 0;
         await wait(this.#options.pollMs, signal);
       } catch (error) {
@@ -139,9 +141,7 @@ export class OutboxRelay {
         failures += 1;
         this.#activity.failures += 1;
         this.#activity.isWorking = false;
-        inContext(() =>
-          this.#options.logger.error({ err: error }, 'The outbox relay failed, and tries again.'),
-        );
+        inContext(() => log.noteFailure(error, 'sending its rows'));
         const retryAfterMs = boundedRetryAfterMs(error);
         await wait(jitteredDelayMs(failures, failureDelays, { random: Math.random(), retryAfterMs }), signal);
       }
