@@ -1,37 +1,7 @@
-import { applyDecorators, Inject, Injectable, type ScopeOptions } from '@nestjs/common';
-import type { HandlerLimits, HandlersByType, AllWorkerEvents } from '@spool/client';
-import type { WorkerDefaults } from './module-options.js';
-
-/**
- * The options of a processor: `jobs`, `scope` and the options of a worker.
- *
- * With `scope: Scope.REQUEST`, Nest creates a new instance of the processor for each task. That instance and its
- * dependencies can get the task with `@Inject(REQUEST)`.
- */
-export interface ProcessorOptions extends WorkerDefaults, Pick<ScopeOptions, 'scope'> {
-  /**
-   * The result of `defineJobs`. Its schemas validate payloads, results and follow-ups. Declare a handler's task as
-   * `TaskOf`, so that the compiler checks `task.followUp` too. Without `jobs`, a handler gets a `WorkerTask`, whose
-   * payload is not validated.
-   */
-  readonly jobs?: { handlers(handlers: object): HandlersByType };
-}
-
-/** The metadata of the decorators by key. */
-export interface Metadata {
-  readonly 'spool:processor': ProcessorOptions & { readonly queue: string };
-  readonly 'spool:task': HandlerLimits & { readonly type: string };
-  readonly 'spool:event': keyof AllWorkerEvents;
-}
-
-/** Adds to a list, so that a class or a method can have a decorator several times. */
-const mark =
-  <Key extends keyof Metadata>(key: Key, value: Metadata[Key]) =>
-  (target: object, _name?: string | symbol, descriptor?: { readonly value?: unknown }): void => {
-    const marked = descriptor?.value ?? target;
-    const others = (Reflect.getOwnMetadata(key, marked) ?? []) as Metadata[Key][];
-    Reflect.defineMetadata(key, [value, ...others], marked);
-  };
+import { applyDecorators, Inject, Injectable } from '@nestjs/common';
+import type { HandlerLimits, AllWorkerEvents } from '@spool/client';
+import { mark } from './marks.js';
+import type { ProcessorOptions } from './module-options.js';
 
 /**
  * Marks a class whose {@link OnTask} methods handle the tasks of a queue. List the class in the `providers` of a
@@ -52,7 +22,8 @@ export const Processor = (queue: string, { scope, ...options }: ProcessorOptions
  * handler. A method with two `@OnTask` decorators handles two types. `limits` sets the handler's own `timeoutMs` and
  * `concurrency`.
  *
- * A handler that returns an Observable fails its attempt, so return `lastValueFrom(observable)`.
+ * Other decorators can stand above or below this one. If the handler returns an Observable, the worker subscribes to
+ * it and waits for its end.
  */
 export const OnTask = (type = '*', limits: HandlerLimits = {}): MethodDecorator =>
   mark('spool:task', { ...limits, type });

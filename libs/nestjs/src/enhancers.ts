@@ -1,4 +1,5 @@
 /** Nest applies guards, interceptors, pipes and filters only to its own kinds of handler, such as routes. */
+import { listAt, memberOf } from './marks.js';
 
 /** The keys under which Nest's decorators keep their arguments. */
 const decoratorsByKey = {
@@ -10,9 +11,9 @@ const decoratorsByKey = {
 
 type Parameters = Readonly<Record<string, { readonly pipes?: readonly unknown[] }>>;
 
-const decoratorsOf = (target: object): string[] =>
+const decoratorsOf = (target: unknown): string[] =>
   Object.entries(decoratorsByKey)
-    .filter(([key]) => ((Reflect.getMetadata(key, target) ?? []) as unknown[]).length > 0)
+    .filter(([key]) => listAt(key, target).length > 0)
     .map(([, decorator]) => decorator);
 
 const hasParameterPipe = (type: object, method: string): boolean =>
@@ -22,7 +23,7 @@ const hasParameterPipe = (type: object, method: string): boolean =>
 
 /** A warning for a processor's class, and for each of these methods, that has a decorator without effect. */
 export const enhancerWarningsOf = (
-  type: { readonly name: string; readonly prototype: Readonly<Record<string, object>> },
+  type: { readonly name: string; readonly prototype: object },
   methods: readonly string[],
 ): string[] =>
   [
@@ -30,7 +31,7 @@ export const enhancerWarningsOf = (
     ...[...new Set(methods)].map((method) => ({
       place: `${type.name}.${method}`,
       ignored: [
-        ...decoratorsOf(type.prototype[method] ?? {}),
+        ...decoratorsOf(memberOf(type.prototype, method)),
         ...(hasParameterPipe(type, method) ? ['the pipe of a parameter'] : []),
       ],
     })),

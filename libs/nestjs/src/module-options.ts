@@ -1,6 +1,7 @@
-import { ConfigurableModuleBuilder } from '@nestjs/common';
+import { ConfigurableModuleBuilder, type ScopeOptions } from '@nestjs/common';
 import type {
   Declarations,
+  HandlersByType,
   SpoolClient,
   SpoolClientOptions,
   StopOptions,
@@ -11,6 +12,21 @@ import type { Outbox, OutboxDriver, OutboxOptions, RelayOptions } from '@spool/c
 /** The options of a worker, beside its queue and its handlers. */
 export type WorkerDefaults = Omit<WorkerBehaviour, 'queue' | 'handlers'>;
 
+/**
+ * The options of a processor: `jobs`, `scope` and the options of a worker.
+ *
+ * With `scope: Scope.REQUEST`, Nest creates a new instance of the processor for each task. That instance and its
+ * dependencies can get the task with `@Inject(REQUEST)`.
+ */
+export interface ProcessorOptions extends WorkerDefaults, Pick<ScopeOptions, 'scope'> {
+  /**
+   * The result of `defineJobs`. Its schemas validate payloads, results and follow-ups. Declare a handler's task as
+   * `TaskOf`, so that the compiler checks `task.followUp` too. Without `jobs`, a handler gets a `WorkerTask`, whose
+   * payload is not validated.
+   */
+  readonly jobs?: { handlers(handlers: object): HandlersByType };
+}
+
 /** The outbox in the application's own database. */
 export interface SpoolOutboxOptions extends OutboxOptions {
   /** Connects the outbox to the database, such as `typeOrmDriver(dataSource)`. */
@@ -19,8 +35,8 @@ export interface SpoolOutboxOptions extends OutboxOptions {
   readonly createTable?: boolean;
   /**
    * `true`, or the options of a relay, runs a relay in this process. The relay sends the committed tasks to Spool,
-   * and every replica of your application can run one. The API key then needs the scope `enqueue`. By default, no
-   * relay runs.
+   * and every replica of your application can run one. The API key then needs the scope `enqueue`, and the relay
+   * warns at the start if the key lacks it. By default, no relay runs.
    */
   readonly relay?: boolean | Omit<RelayOptions, 'client'>;
 }
@@ -33,7 +49,8 @@ export type SpoolModuleOptions = (SpoolClientOptions | { readonly client: SpoolC
   StopOptions & {
     /**
      * The default worker options of every processor, such as `middleware`. `false` starts no workers, for a process
-     * that only enqueues.
+     * that only enqueues. Each processor has its own `concurrency`, so 20 processors with `concurrency: 10` run up to
+     * 200 handlers at once.
      */
     readonly workers?: WorkerDefaults | false;
     /**

@@ -6,10 +6,11 @@ import {
   type Provider,
 } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { SpoolClient } from '@spool/client';
+import { SpoolClient, type Logger } from '@spool/client';
 import { Outbox, type OutboxDriver, type OutboxRelay } from '@spool/client/outbox';
 import { afterBootstrap } from './bootstrap.js';
 import { SpoolDeclarations } from './declarations.js';
+import { refusalOfKey } from './key-check.js';
 import { loggerOf } from './logger.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 
@@ -45,34 +46,50 @@ export const outboxProvider: Provider = {
 @Injectable()
 export class SpoolRelay implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #relay: OutboxRelay | undefined;
+  readonly #logger: Logger;
+  readonly #stopping = new AbortController();
 
   constructor(
     @Inject(optionsToken) { outbox: options }: SpoolModuleOptions,
     @Inject(SpoolOutbox) outbox: SpoolOutbox,
-    @Inject(SpoolClient) client: SpoolClient,
+    @Inject(SpoolClient) private readonly client: SpoolClient,
     @Inject(ModuleRef) private readonly moduleRef: ModuleRef,
   ) {
     const relay = options === undefined || 'enqueue' in options ? false : (options.relay ?? false);
-    if (relay !== false)
-      this.#relay = outbox.relay({
-        logger: loggerOf('SpoolRelay'),
-        ...(relay === true ? {} : relay),
-        client,
-      });
+    const relayOptions = typeof relay === 'boolean' ? {} : relay;
+    this.#logger = relayOptions.logger ?? loggerOf('SpoolRelay');
+    if (relay !== false) this.#relay = outbox.relay({ ...relayOptions, logger: this.#logger, client });
   }
 
   async onApplicationBootstrap(): Promise<void> {
     const relay = this.#relay;
     if (relay === undefined) return;
     // Spool would refuse the rows of a queue that is not declared yet, and their threads would wait.
-    const start = async () => this.moduleRef.get(SpoolDeclarations).whenApplied(() => relay.start());
+    const start = async () =>
+      this.moduleRef.get(SpoolDeclarations).whenApplied(() => {
+        relay.start();
+        void this.#checkKey();
+      });
     const modules = this.moduleRef.get(ModulesContainer, { strict: false });
-    if (!afterBootstrap(modules, { start, onFailure: () => relay.stop() })) await start();
+    if (!afterBootstrap(modules, { start, onFailure: () => this.#stop() })) await start();
   }
 
   async onModuleDestroy(): Promise<void> {
     // Otherwise declarations that succeed during the shutdown would start the stopped relay.
     await this.moduleRef.get(SpoolDeclarations).onModuleDestroy();
+    await this.#stop();
+  }
+
+  async #stop(): Promise<void> {
+    this.#stopping.abort();
     await this.#relay?.stop();
+  }
+
+  /** Without this check, a wrong key would show only with the first row. */
+  async #checkKey(): Promise<void> {
+    const refusal = await refusalOfKey(this.client, this.#stopping.signal);
+    if (refusal === null) return;
+    const message = `The outbox relay needs an API key with the scope "enqueue", so its tasks will wait in the outbox. ${refusal.detail}`;
+    this.#logger.warn({ code: refusal.code }, message);
   }
 }

@@ -1,19 +1,12 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
-import {
-  ContextIdFactory,
-  DiscoveryService,
-  MetadataScanner,
-  ModuleRef,
-  ModulesContainer,
-  Reflector,
-} from '@nestjs/core';
+import { ContextIdFactory, DiscoveryService, ModuleRef, ModulesContainer } from '@nestjs/core';
 import { SpoolClient, Worker, type HandlersByType, type Logger, type TimedHandler } from '@spool/client';
-import { afterBootstrap, beforeWaits } from './bootstrap.js';
+import { afterBootstrap, beforeShutdown, beforeWaits } from './bootstrap.js';
 import { SpoolDeclarations } from './declarations.js';
-import type { Metadata } from './decorators.js';
 import { enhancerWarningsOf } from './enhancers.js';
 import { loggerOf } from './logger.js';
+import { markedMethodsOf, marksOf, memberOf, type Metadata } from './marks.js';
 import { optionsToken, type SpoolModuleOptions } from './module-options.js';
 
 type Method = (this: unknown, argument: unknown) => unknown;
@@ -34,19 +27,31 @@ interface FoundProcessor {
   readonly bind: (method: string) => (argument: unknown) => unknown;
 }
 
-const metadataOf = <Key extends keyof Metadata>(key: Key, target: ProviderClass | Method | undefined) =>
-  (target === undefined ? undefined : new Reflector().get<Metadata[Key][] | undefined>(key, target)) ?? [];
+/** Undefined if each task gets an instance of its own. */
+const singleInstanceOf = (provider: Discovered): ProviderClass['prototype'] | undefined =>
+  provider.isDependencyTreeStatic() && !provider.isTransient
+    ? (provider.instance as ProviderClass['prototype'])
+    : undefined;
 
 /** The methods of a class that have a decorator, with its metadata. */
 const methodsWith = <Key extends keyof Metadata>(key: Key, { prototype }: ProviderClass) =>
-  new MetadataScanner()
-    .getAllMethodNames(prototype)
-    .flatMap((method) => metadataOf(key, prototype[method]).map((metadata) => ({ method, metadata })));
+  markedMethodsOf(key, prototype);
 
-const handlersOf = ({ type: processor, options, bind }: FoundProcessor): HandlersByType => {
+const handlersOf = (
+  { type: processor, options, bind }: FoundProcessor,
+  warn: (message: string) => void,
+): HandlersByType => {
   const handlers = new Map<string, TimedHandler>();
-  for (const { method, metadata } of methodsWith('spool:task', processor)) {
+  const marked = methodsWith('spool:task', processor);
+  for (const { method, metadata, isReplaced } of marked) {
     const { type, ...limits } = metadata;
+    // A processor of 0.6.0 may have got a second handler because the module did not see the first.
+    const preferred = marked.find((other) => !other.isReplaced && other.metadata.type === type);
+    if (isReplaced && preferred !== undefined) {
+      if (preferred.method !== method)
+        warn(`${processor.name} has two handlers of "${type}", and uses ${preferred.method}: remove one.`);
+      continue;
+    }
     if (handlers.has(type)) throw new Error(`${processor.name} has two handlers of "${type}": remove one.`);
     handlers.set(type, { ...limits, handle: bind(method) });
   }
@@ -66,7 +71,9 @@ const start = (worker: Worker, logger: Logger): Promise<void> =>
 @Injectable()
 export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #workers = new Map<Worker, Logger>();
+  readonly #waitingForQueue = new Set<Worker>();
   #starting: Promise<void> | null = null;
+  #isShuttingDown = false;
   #isStopped = false;
   #restoreClient: (() => void) | null = null;
 
@@ -89,6 +96,16 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     return [...this.#workers.keys()];
   }
 
+  /** Whether the application has begun its shutdown. */
+  get isShuttingDown(): boolean {
+    return this.#isShuttingDown;
+  }
+
+  /** Whether the processor of a worker has the option `waitForQueue`. */
+  waitsForQueue(worker: Worker): boolean {
+    return this.#waitingForQueue.has(worker);
+  }
+
   async onApplicationBootstrap(): Promise<void> {
     if (this.options.workers === false) return;
     const processors = this.discovery.getProviders().flatMap((provider) => this.#processorsOf(provider));
@@ -97,16 +114,13 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     // Another hook may cause the start, and the handlers must not inherit its AsyncLocalStorage.
     const startAll = AsyncResource.bind(() => (this.#starting ??= this.#startAll()));
     this.#restoreClient = beforeWaits(this.client, startAll);
-    if (
-      !afterBootstrap(this.moduleRef.get(ModulesContainer, { strict: false }), {
-        start: startAll,
-        onFailure: () => this.stop(),
-      })
-    )
-      await startAll();
+    const modules = this.moduleRef.get(ModulesContainer, { strict: false });
+    beforeShutdown(modules, () => void (this.#isShuttingDown = true));
+    if (!afterBootstrap(modules, { start: startAll, onFailure: () => this.stop() })) await startAll();
   }
 
   onModuleDestroy(): Promise<void> {
+    this.#isShuttingDown = true;
     return this.stop();
   }
 
@@ -130,13 +144,14 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   #add(processor: FoundProcessor): void {
     const { type, bind } = processor;
     const options = { logger: loggerOf(type.name), ...this.options.workers, ...processor.options };
+    const warn = (message: string): void => options.logger.warn({ queue: options.queue }, message);
     // Spool may be back before the declarations have created the queue.
     const waiting = this.moduleRef.get(SpoolDeclarations).problem === null ? {} : { waitForQueue: true };
     const worker = new Worker({
       ...options,
       ...waiting,
       client: this.client,
-      handlers: handlersOf(processor),
+      handlers: handlersOf(processor, warn),
     });
     for (const { method, metadata } of methodsWith('spool:event', type)) worker.on(metadata, bind(method));
     const methods = [...methodsWith('spool:task', type), ...methodsWith('spool:event', type)];
@@ -144,25 +159,49 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
       type,
       methods.map(({ method }) => method),
     ))
-      options.logger.warn({ queue: options.queue }, warning);
+      warn(warning);
+    if (options.waitForQueue === true) this.#waitingForQueue.add(worker);
     this.#workers.set(worker, options.logger);
   }
 
   #processorsOf(provider: Discovered): FoundProcessor[] {
     const type: ProviderClass | undefined = provider.instance?.constructor ?? provider.metatype ?? undefined;
     if (typeof type !== 'function' || provider.isAlias) return [];
-    const bind = (method: string) => async (argument: unknown) => {
-      const instance = await this.#instanceFor(provider, argument);
+    // A class decorator below `@Processor` may have replaced the class with a proxy or with another function.
+    const marks = [type, provider.metatype]
+      .map((marked) => marksOf('spool:processor', marked))
+      .find(({ length }) => length > 0);
+    return (marks ?? []).map((options) => {
+      const { middleware = [], onRun } = { ...this.options.workers, ...options };
+      const hasMiddleware = middleware.length > 0 || onRun !== undefined;
+      return { type, options, bind: (method) => this.#bind(provider, type, method, hasMiddleware) };
+    });
+  }
+
+  /** The worker recognises a handler that has not run by its being a generator function, so such a method stays one. */
+  #bind(provider: Discovered, type: ProviderClass, method: string, hasMiddleware: boolean): Method {
+    const callOn = (instance: ProviderClass['prototype'], argument: unknown): unknown => {
       const call = instance[method];
       if (call === undefined) throw new TypeError(`The instance of ${type.name} has no method ${method}.`);
       return call.call(instance, argument);
     };
-    return metadataOf('spool:processor', type).map((options) => ({ type, options, bind }));
+    const bound = async (argument: unknown) => callOn(await this.#instanceFor(provider, argument), argument);
+    const single = singleInstanceOf(provider);
+    const member = memberOf(single ?? type.prototype, method);
+    const kind = Object.prototype.toString.call(member);
+    if (typeof member !== 'function' || !kind.endsWith('GeneratorFunction]')) return bound;
+    if (single !== undefined)
+      return new Proxy(member as Method, { apply: (_member, _this, [argument]) => callOn(single, argument) });
+    // An instance for each task arrives asynchronously, and middleware may expect a synchronous generator.
+    if (hasMiddleware && !kind.includes('Async')) return bound;
+    return async function* (argument) {
+      return yield* (await bound(argument)) as AsyncGenerator<unknown, unknown>;
+    };
   }
 
   async #instanceFor(provider: Discovered, request: unknown): Promise<ProviderClass['prototype']> {
-    if (provider.isDependencyTreeStatic() && !provider.isTransient)
-      return provider.instance as ProviderClass['prototype'];
+    const single = singleInstanceOf(provider);
+    if (single !== undefined) return single;
     const contextId = ContextIdFactory.create();
     this.moduleRef.registerRequestByContextId(request, contextId);
     return this.moduleRef.resolve(provider.token, contextId, { strict: false });

@@ -3,6 +3,7 @@ import {
   Body,
   Module,
   ParseIntPipe,
+  Scope,
   UseFilters,
   UseGuards,
   UseInterceptors,
@@ -111,8 +112,9 @@ describe('The probes, in a seeded order of faults,', () => {
     await walk(async (isFaulty) => expect(await probes()).toEqual(['up', isFaulty ? 'down' : 'up']));
     expect(states()).toEqual(new Set(['COMPLETED']));
     await Promise.all([app.get(SpoolWorkers).stop(), pass(settleMs)]);
-    expect(await probes()).toEqual(['down', 'down']);
+    expect(await probes()).toEqual(['up', 'up']);
     await app.close();
+    expect(await probes()).toEqual(['up', 'down']);
   });
 
   it.each(seeds)('are true for a plain worker whose program survives a refused start (%i)', async (seed) => {
@@ -133,13 +135,69 @@ describe('The probes, in a seeded order of faults,', () => {
 });
 
 describe('A processor', () => {
-  it('that returns an Observable fails its task, and reports the death once', async () => {
-    const deaths: string[] = [];
+  it('that returns an Observable completes its task with the last value', async () => {
     @Processor('mails')
     class Reactive {
       @OnTask()
       send() {
-        return of('sent');
+        return of('sending', 'sent');
+      }
+    }
+    const spool = newSpool();
+    const { app } = await start([Reactive], spool.client);
+    const task = await spool.client.tasks.enqueueAndWait('mails', { payload: 1 });
+    await app.close();
+    expect(task).toMatchObject({ state: 'COMPLETED', result: 'sent' });
+  });
+
+  it.each([Scope.DEFAULT, Scope.REQUEST])('lets middleware run its generators (scope %i)', async (scope) => {
+    @Processor('mails', {
+      scope,
+      middleware: [
+        async ({ type }, next) => {
+          if (type === 'sync') return [...((await next()) as Generator<string>)];
+          return [(await ((await next()) as AsyncGenerator<string>).next()).value];
+        },
+      ],
+    })
+    class Stepwise {
+      readonly step = 'sent';
+
+      @OnTask('sync')
+      *send() {
+        yield this.step;
+      }
+
+      @OnTask('async')
+      async *sendLater() {
+        yield this.step;
+      }
+    }
+    const spool = newSpool();
+    const { app } = await start([Stepwise], spool.client);
+    for (const type of ['sync', 'async'])
+      await spool.client.tasks.enqueueAndWait('mails', { type, payload: 1 });
+    await app.close();
+    expect(spool.tasks().map(({ result }) => result)).toEqual([['sent'], ['sent']]);
+  });
+
+  it.each([
+    ['sync', Scope.DEFAULT],
+    ['sync', Scope.REQUEST],
+    ['async', Scope.DEFAULT],
+    ['async', Scope.REQUEST],
+  ])('fails the task of a %s generator, and reports the death once (scope %i)', async (type, scope) => {
+    const deaths: string[] = [];
+    @Processor('mails', { scope })
+    class Stepwise {
+      @OnTask('sync')
+      *send() {
+        yield 'sent';
+      }
+
+      @OnTask('async')
+      async *sendLater() {
+        yield 'sent';
       }
 
       @OnWorkerEvent('died')
@@ -148,8 +206,8 @@ describe('A processor', () => {
       }
     }
     const spool = newSpool();
-    const { app, lines } = await start([Reactive], spool.client);
-    const { id, state } = await spool.client.tasks.enqueueAndWait('mails', { payload: 1 });
+    const { app, lines } = await start([Stepwise], spool.client);
+    const { id, state } = await spool.client.tasks.enqueueAndWait('mails', { type, payload: 1 });
     await app.close();
     expect([state, deaths]).toEqual(['DEAD', ['LAZY_RESULT']]);
     expect(lines.error).toEqual([`Task ${id} of queue mails died of LAZY_RESULT.`]);
