@@ -4,7 +4,7 @@ import asyncio
 import os
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from decimal import Decimal
@@ -48,6 +48,7 @@ class Order(Receipt):
     fail: str | None = None
     retryable: bool | None = None
     retryAfterMs: int | None = None
+    returnFunction: bool | None = None
 
 
 def say(line: str) -> None:
@@ -73,7 +74,7 @@ def begin(task: Task[Order]) -> Iterator[Order]:
         say(f"end {lease}")
 
 
-def finish(task: Task[Order]) -> Receipt:
+def finish(task: Task[Order]) -> Receipt | Callable[[], None]:
     order = task.payload
     while is_missing(order.blockUntil):
         time.sleep(0.02)
@@ -81,6 +82,8 @@ def finish(task: Task[Order]) -> Receipt:
         os._exit(1)
     if order.followUpQueue is not None:
         task.follow_up(NewTask(order, type="next"), queue=order.followUpQueue)
+    if order.fail is None and order.returnFunction:
+        return lambda: say(f"called {task.id} {task.lease_token}")
     if order.fail is None:
         return Receipt(order.text, order.serial, order.amount)
     if order.retryable is False:
@@ -90,7 +93,7 @@ def finish(task: Task[Order]) -> Receipt:
     raise RuntimeError(order.fail)
 
 
-def obey(task: Task[Order]) -> Receipt | None:
+def obey(task: Task[Order]) -> object:
     with begin(task) as order:
         if order.sleepMs:
             task.sleep(order.sleepMs / 1000)
@@ -107,7 +110,7 @@ def obey(task: Task[Order]) -> Receipt | None:
         return finish(task)
 
 
-async def obey_async(task: Task[Order]) -> Receipt | None:
+async def obey_async(task: Task[Order]) -> object:
     with begin(task) as order:
         if order.sleepMs:
             await asyncio.sleep(order.sleepMs / 1000)

@@ -1,15 +1,16 @@
-"""A task is completed only when its work has run."""
+"""A result never repeats finished work, and a handler that has not run completes no task."""
 
 import asyncio
 import itertools
 import sqlite3
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import closing, contextmanager
-from functools import partial
+from contextlib import ContextDecorator, asynccontextmanager, closing, contextmanager
+from dataclasses import dataclass
+from functools import partial, wraps
 
 import pytest
 
-from spool import NewTask
+from spool import NewTask, Worker
 from spool.testing import FakeClient
 
 
@@ -36,6 +37,12 @@ def decorated(make):
     return lambda task: asynchronous(make)(task)
 
 
+def failed_future():
+    future = Future()
+    future.set_exception(RuntimeError("The audit has failed."))
+    return future
+
+
 def run(handler):
     return FakeClient().run(handler, NewTask(None)).result
 
@@ -56,11 +63,118 @@ forms = pytest.mark.parametrize("form", [plain, asynchronous, decorated])
         lambda: steps,
         lambda: [Future()],
         lambda: {"sent": [steps()]},
+        lambda: [failed_future()],
+        lambda: (line for line in ["sent"]),
     ],
 )
-def test_fails_an_attempt_that_returns_unfinished_work(form, make):
-    with pytest.raises(TypeError, match="unfinished work"):
-        run(form(make))
+def test_completes_a_task_that_may_return_unfinished_work(form, make, caplog):
+    worker = Worker("q")
+    worker.default_handler(form(make))
+    for kind in "aab":
+        assert FakeClient().run(worker, NewTask(None, type=kind)).result is None
+    first, second = caplog.messages
+    assert "type a in queue q has returned what may be unfinished work" in first
+    assert "type b" in second
+
+
+@forms
+def test_stores_data_that_also_looks_like_work(form, caplog):
+    @dataclass
+    class Timing(ContextDecorator):
+        seconds: int
+
+    assert run(form(lambda: Timing(3))) == Timing(3)
+    assert not caplog.messages
+
+
+@forms
+def test_completes_a_task_whose_result_cannot_be_inspected(form):
+    class Proxy:
+        @property
+        def __class__(self):
+            raise RuntimeError("There is no request.")
+
+    assert run(form(Proxy)) is None
+    assert run(form(lambda: [Proxy()])) is None
+
+
+@forms
+def test_awaits_a_result_that_gives_itself_once(form):
+    @dataclass
+    class Row:
+        waits: int = 0
+
+        def __await__(self):
+            self.waits += 1
+            assert self.waits == 1
+            yield from ()
+            return self
+
+    assert run(form(Row)) == Row(1)
+
+
+def test_completes_a_task_that_leaves_work_on_another_loop():
+    with closing(asyncio.new_event_loop()) as loop, ThreadPoolExecutor() as pool:
+        assert run(lambda task: pool.submit(loop.create_future)) is None
+
+
+def sends(task, to="ann"):
+    yield lambda: (task, to)
+
+
+async def sends_async(task, to="ann"):
+    yield lambda: (task, to)
+
+
+def traced(function):
+    return wraps(function)(lambda *arguments, **named: function(*arguments, **named))
+
+
+def traced_async(function):
+    @wraps(function)
+    async def wrapper(task):
+        return function(task)
+
+    return wrapper
+
+
+def as_object(function):
+    return type("Handler", (), {"__call__": staticmethod(function)})()
+
+
+@pytest.mark.parametrize("function", [sends, sends_async])
+@pytest.mark.parametrize(
+    "wrap",
+    [
+        lambda function: function,
+        partial,
+        traced,
+        traced_async,
+        as_object,
+        lambda function: traced(traced(function)),
+        lambda function: partial(traced(function), to="bob"),
+        lambda function: traced(partial(function, to="bob")),
+        lambda function: (contextmanager if function is sends else asynccontextmanager)(function),
+    ],
+)
+def test_refuses_a_handler_that_is_a_generator_function(wrap, function):
+    with pytest.raises(TypeError, match="generator"):
+        run(wrap(function))
+
+
+def test_completes_a_generator_that_a_decorator_has_advanced():
+    @wraps(sends)
+    def primed(task):
+        next(generator := sends(task))
+        return generator
+
+    @wraps(sends_async)
+    async def primed_async(task):
+        await anext(generator := sends_async(task))
+        return generator
+
+    assert run(primed) is None
+    assert run(primed_async) is None
 
 
 @forms

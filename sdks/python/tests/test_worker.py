@@ -9,9 +9,12 @@ import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import ContextVar
 
+import httpx
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.trace import get_current_span
 
 from spool import Client, EndedJoin, JsonCodec, NewTask, Task, TaskFailedError, Worker
 from spool._json import Fields
@@ -349,3 +352,24 @@ def test_a_handler_stops_at_most_three_seconds_before_max_run(limit, stop):
     terms = {"leaseMs": limit * 1000, "maxLeaseMs": limit * 1000}
     lease = Lease(Fields({"id": "1", "leaseToken": "1"}), Fields(terms), now, 3600)
     assert (lease.is_ending(now + stop - 0.1), lease.is_ending(now + stop + 0.5)) == (False, True)
+
+
+def test_a_worker_leaves_the_span_in_which_it_starts(worker, result_of, monkeypatch):
+    tenant, in_span = ContextVar("tenant"), []
+    send = httpx.AsyncHTTPTransport.handle_async_request
+
+    def observed(transport, request):
+        in_span.append(get_current_span().get_span_context().is_valid)
+        return send(transport, request)
+
+    @worker.default_handler
+    def look(task):
+        return [tenant.get(), get_current_span().get_span_context().is_valid]
+
+    monkeypatch.setattr(httpx.AsyncHTTPTransport, "handle_async_request", observed)
+    tenant.set("ann")
+    with TracerProvider().get_tracer("test").start_as_current_span("start") as span:
+        worker.start()
+        assert get_current_span() is span
+    assert result_of() == ["ann", False]
+    assert set(in_span) == {False}

@@ -10,7 +10,7 @@ from typing import Protocol
 from uuid import UUID
 
 from . import _checks, _durations, _json, _pydantic
-from ._convert import check_readable, convert
+from ._convert import MismatchError, Mode, UnsupportedError, check_readable, convert, has_paired
 
 _decoder = json.JSONDecoder(parse_float=Decimal)
 
@@ -41,7 +41,25 @@ class JsonCodec:
     Literal, Enum, UUID, datetime, date, time and timedelta, and writes Django's lazy strings. It
     ignores fields that a class does not have. A fraction without an annotation becomes a Decimal.
     In a field of the type Any, it becomes a float if its value survives that.
+
+    Outside pydantic's models, the codec calls no serializer in `Annotated`. So it skips the
+    validators of an annotation that has a serializer, and checks only the constraints.
+
+    Args:
+        expect_serialized: Pass True to apply those validators, if your producers write the
+            serialized form, such as cents. False skips them, without the worker's warning.
     """
+
+    # A subclass need not call `__init__`.
+    expect_serialized: bool | None = None
+
+    def __init__(
+        self, *args: object, expect_serialized: bool | None = None, **named: object
+    ) -> None:
+        # The other arguments are for any further base of a subclass.
+        super().__init__(*args, **named)
+        if expect_serialized is not None:
+            self.expect_serialized = _checks.instance("expect_serialized", expect_serialized, bool)
 
     def encode(self, value: object, /) -> str:
         """Raises TypeError for an unknown class, and ValueError for a value such as NaN."""
@@ -53,12 +71,25 @@ class JsonCodec:
         Raises TypeError if the fault is in the annotation.
         """
         try:
-            return convert(_decoder.decode(text), annotation, "$")
+            return _read(_decoder.decode(text), annotation, bool(self.expect_serialized))
         except ArithmeticError as error:
             raise ValueError("A number is out of range.") from error
         except ValueError:
             check_readable(annotation)
             raise
+
+
+def _read(value: object, annotation: object, expects_serialized: bool) -> object:
+    try:
+        return convert(value, annotation, "$", Mode(expects_serialized))
+    except (MismatchError, UnsupportedError) as misfit:
+        if expects_serialized or not has_paired(annotation):
+            raise
+        # The encoder writes no such JSON, so it can only be the serialized form.
+        try:
+            return convert(value, annotation, "$", Mode(expects_serialized=True))
+        except (TypeError, AttributeError):
+            raise misfit from None
 
 
 def _simplify(value: object) -> object:

@@ -2,6 +2,7 @@
 
 import dataclasses
 import inspect
+import logging
 import math
 import typing
 from collections import abc
@@ -11,7 +12,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import lru_cache
 from types import NoneType, UnionType
-from typing import Annotated, Literal, TypeVar, get_args, get_origin, get_type_hints
+from typing import Annotated, Literal, NamedTuple, TypeVar, get_args, get_origin, get_type_hints
 from uuid import UUID
 
 from . import _constraints, _durations, _pydantic
@@ -32,6 +33,23 @@ _SCALARS = (NoneType, str, int, float, Decimal, Enum, UUID, date, time, timedelt
 _CONSTANTS = {"true": True, "false": False, "null": None}
 # Python's own limit for reading an int. Expanding 1e999999999 would hold the GIL for minutes.
 _MAX_DIGITS = 4_300
+_MAX_WALKED_LEVELS = 30
+
+
+class Mode(NamedTuple):
+    expects_serialized: bool = False
+    """Whether the JSON is what the serializers in `Annotated` write, and validators undo."""
+    in_field: bool = False
+    below_serializer: bool = False
+    """Whether the alias, union or collection around the annotation has a serializer."""
+
+
+class MismatchError(ValueError):
+    """The JSON has another shape than the annotation, whatever the constraints say."""
+
+
+class UnsupportedError(TypeError):
+    """The annotation has a class that only a validator can build."""
 
 
 def name_of(annotation: object) -> str:
@@ -39,25 +57,22 @@ def name_of(annotation: object) -> str:
     return str(getattr(annotation, "__name__", annotation) if plain else annotation)
 
 
-def convert(value: object, annotation: object, path: str, in_field: bool = False) -> object:
+def convert(value: object, annotation: object, path: str, mode: Mode) -> object:
     if annotation is Decimal and isinstance(value, Decimal):
         return value
     if annotation is type(value) or _is_any(annotation):
-        return with_floats(value) if in_field else value
+        return with_floats(value) if mode.in_field else value
     kind: object = get_origin(annotation) or annotation or NoneType
     arguments: tuple[object, ...] = get_args(annotation)
     if kind in (UnionType, typing.Union):
-        arguments = tuple(o if _constraints.of(o) else _unannotated(o) for o in arguments)
+        arguments = tuple(o if _has_rules(o) else _unannotated(o) for o in arguments)
         if type(value) in arguments:
-            return convert(value, type(value), path, in_field)
+            return convert(value, type(value), path, mode)
         if all(option is NoneType or _pydantic.is_model(option) for option in arguments):
             return _pydantic.load(value, annotation, path)
-        return _union(value, arguments, path, in_field)
+        return _union(value, arguments, path, mode)
     if kind is Annotated:
-        constraints = _constraints.of(annotation)
-        if _constraints.need_input(constraints):
-            return _pydantic.load(value, annotation, path)
-        return _constraints.apply(constraints, convert(value, arguments[0], path, in_field), path)
+        return _annotated(value, annotation, path, mode)
     if kind is Literal:
         for option in arguments:
             plain = option.value if isinstance(option, Enum) else option
@@ -65,11 +80,11 @@ def convert(value: object, annotation: object, path: str, in_field: bool = False
                 return option
         raise _mismatch(value, annotation, path)
     if not isinstance(kind, type):
-        return convert(value, _aliased(annotation, path), path, in_field)
+        return convert(value, _aliased(annotation, path), path, mode)
     if _pydantic.is_model(kind):
         return _pydantic.load(value, annotation, path)
     if _is_record(kind):
-        return _record(value, kind, annotation, path)
+        return _record(value, kind, annotation, path, mode)
     if kind in _COLLECTIONS:
         if not isinstance(value, list):
             raise _mismatch(value, annotation, path)
@@ -78,14 +93,14 @@ def convert(value: object, annotation: object, path: str, in_field: bool = False
         if len(arguments) != len(value):
             raise ValueError(f"{path} must have {len(arguments)} items.")
         return _COLLECTIONS[kind](
-            [convert(item, arguments[i], f"{path}[{i}]", in_field) for i, item in enumerate(value)]
+            [convert(item, arguments[i], f"{path}[{i}]", mode) for i, item in enumerate(value)]
         )
     if kind in _MAPPINGS:
         if not isinstance(value, dict):
             raise _mismatch(value, annotation, path)
         keys, items = arguments or (str, object)
         return {
-            _key(key, keys, f"A key of {path}"): convert(item, items, f"{path}.{key}", in_field)
+            _key(key, keys, f"A key of {path}", mode): convert(item, items, f"{path}.{key}", mode)
             for key, item in value.items()
         }
     if issubclass(kind, _SCALARS):
@@ -93,6 +108,195 @@ def convert(value: object, annotation: object, path: str, in_field: bool = False
     if _pydantic.is_known(kind):
         return _pydantic.load(value, annotation, path)
     raise _unsupported(kind, path)
+
+
+def _annotated(value: object, annotation: object, path: str, mode: Mode) -> object:
+    base, declared = get_args(annotation)[0], _constraints.of(annotation)
+    constraints = declared
+    if not mode.expects_serialized:
+        if _is_paired(annotation, mode.below_serializer):
+            # The encoder calls no serializer, so a validator would undo what was never done.
+            constraints = [item for item in declared if not _constraints.converts(item)]
+        if _constraints.has_serializer(annotation):
+            mode = mode._replace(below_serializer=True)
+    if _constraints.skip_validation(constraints) and _fits(value, base, mode):
+        # Pydantic would skip the conversion too, and leave a date as a string.
+        return convert(value, base, path, mode)
+    is_whole = len(constraints) == len(declared)
+    if _constraints.need_input(constraints):
+        readable = annotation if is_whole else _constraints.annotated(base, constraints)
+        try:
+            return _load(value, readable, path, mode)
+        except Exception as error:
+            if not _is_skippable(error, mode) or not _fits(value, base, mode):
+                raise
+            _warn_of_misuse(name_of(annotation), type(error).__name__)
+        constraints = _constraints.without_reading(constraints)
+        constraints = [item for item in constraints if not _constraints.need_input([item])]
+    converted = convert(value, base, path, mode)
+    try:
+        return _checked(converted, constraints, annotation, path, mode)
+    except ValueError:
+        # A bound in cents says nothing about the same amount in euros.
+        may_differ = not is_whole and _constraints.may_describe_input(declared)
+        if may_differ and _pydantic.survives_round_trip(converted, annotation):
+            return converted
+        raise
+
+
+def _load(value: object, annotation: object, path: str, mode: Mode) -> object:
+    """Pydantic would apply every validator inside the type, also those that must be skipped."""
+    base = get_args(annotation)[0]
+    if mode.expects_serialized or not has_paired(base, mode.below_serializer):
+        return _pydantic.load(value, annotation, path, by_name=True)
+    constraints = _constraints.without_reading(_constraints.of(annotation))
+    if not _constraints.need_input(constraints):
+        return _checked(convert(value, base, path, mode), constraints, annotation, path, mode)
+    reader = _constraints.Reader(_Conversion(base, mode))
+    return _pydantic.validate(value, _constraints.annotated(object, [reader, *constraints]), path)
+
+
+@dataclasses.dataclass(frozen=True)
+class _Conversion:
+    """Unlike two partials, two equal conversions share pydantic's cached validator."""
+
+    annotation: object
+    mode: Mode
+
+    def __call__(self, value: object) -> object:
+        return convert(value, self.annotation, "$", self.mode)
+
+
+def _checked(
+    value: object, constraints: list[object], annotation: object, path: str, mode: Mode
+) -> object:
+    """Skips a constraint that cannot be applied, such as a validator that needs its model."""
+    try:
+        return _constraints.apply(constraints, value, path)
+    except Exception as error:
+        if not _is_skippable(error, mode):
+            raise
+        _warn_of_misuse(name_of(annotation), type(error).__name__)
+    for item in constraints if len(constraints) > 1 else ():
+        value = _checked(value, [item], annotation, path, mode)
+    return value
+
+
+def _is_skippable(error: Exception, mode: Mode) -> bool:
+    """Without its validator, a serialized value would have another meaning."""
+    return not mode.expects_serialized and _pydantic.is_misuse(error)
+
+
+def _fits(value: object, annotation: object, mode: Mode) -> bool:
+    with suppress(MismatchError, UnsupportedError):
+        convert(value, annotation, "$", mode)
+        return True
+    return False
+
+
+@lru_cache(maxsize=1024)
+def _warn_of_misuse(annotation: str, error: str) -> None:
+    """The cache makes it one warning. The message of the error could quote the payload."""
+    logging.getLogger("spool").warning(
+        "A validator or constraint of %s raises %s, so the value is read without it.",
+        annotation,
+        error,
+    )
+
+
+def _has_rules(annotation: object) -> bool:
+    return bool(_constraints.of(annotation)) or _constraints.has_serializer(annotation)
+
+
+@_constraints.cached
+def _is_paired(annotation: object, below_serializer: bool) -> bool:
+    """Whether an annotation has validators, and a serializer for the same value."""
+    return any(map(_constraints.converts, _constraints.of(annotation))) and (
+        below_serializer or _has_serializer(annotation)
+    )
+
+
+def _has_serializer(annotation: object, seen: tuple[object, ...] = ()) -> bool:
+    return _constraints.has_serializer(annotation) or (
+        annotation not in seen
+        and any(_has_serializer(part, (*seen, annotation)) for part in _same_value(annotation))
+    )
+
+
+def _same_value(annotation: object) -> tuple[object, ...]:
+    """The annotations inside this one that describe the value itself, and not a part of it."""
+    kind = get_origin(annotation) or annotation
+    if kind in (UnionType, typing.Union):
+        return get_args(annotation)
+    if kind is Annotated:
+        return get_args(annotation)[:1]
+    is_alias = hasattr(kind, "__supertype__") or hasattr(kind, "__value__")
+    return (_aliased(annotation, "$"),) if is_alias and not isinstance(kind, type) else ()
+
+
+def _paired(
+    annotation: object,
+    path: str = "$",
+    below_serializer: bool = False,
+    seen: list[tuple[object, bool]] | None = None,
+) -> abc.Iterator[tuple[str, object]]:
+    """The annotations with validators and a serializer, and their paths, outside of models."""
+    kind = get_origin(annotation) or annotation
+    if _is_paired(annotation, below_serializer):
+        yield path, annotation
+    seen = [] if seen is None else seen
+    if (annotation, below_serializer) in seen or kind is Literal or _pydantic.is_model(kind):
+        return
+    # A generic class can contain itself with ever longer arguments.
+    if path.count(".") > _MAX_WALKED_LEVELS:
+        return
+    seen.append((annotation, below_serializer))
+    parts: list[tuple[object, str, bool]] = []
+    # `check_readable` reports an annotation that cannot be resolved.
+    with suppress(Exception):
+        if same := _same_value(annotation):
+            below = below_serializer or _constraints.has_serializer(annotation)
+            parts = [(part, path, below) for part in same]
+        elif isinstance(kind, type) and _is_record(kind):
+            parts = [(_bind(h, annotation), f"{path}.{n}", False) for n, h, _ in _fields(kind)]
+        else:
+            parts = [(part, f"{path}[]", below_serializer) for part in get_args(annotation)]
+    for part, where, below in parts:
+        yield from _paired(part, where, below, seen)
+
+
+def skipped_paths(annotation: object) -> list[str]:
+    """Where validators are skipped because of a serializer."""
+    return list(dict.fromkeys(path for path, part in _paired(annotation) if _has_plain_form(part)))
+
+
+def _has_plain_form(annotation: object) -> bool:
+    """Whether the type can be read without its validators."""
+    with suppress(TypeError):
+        check_readable(_unannotated(annotation))
+        return True
+    return False
+
+
+@_constraints.cached
+def has_paired(annotation: object, below_serializer: bool = False) -> bool:
+    return any(_paired(annotation, "$", below_serializer))
+
+
+def without_paired(annotation: object, below_serializer: bool = False) -> object:
+    """Removes skipped validators from the annotation itself. Classes and aliases keep theirs."""
+    kind, arguments = get_origin(annotation), get_args(annotation)
+    if not arguments or not has_paired(annotation, below_serializer):
+        return annotation
+    below = below_serializer or _constraints.has_serializer(annotation)
+    if kind is not Annotated:
+        generic = typing.Union if kind is UnionType else kind
+        parts = tuple(without_paired(part, below) for part in arguments)
+        return typing.cast(abc.Mapping[object, object], generic)[parts]
+    items = list(arguments[1:])
+    if _is_paired(annotation, below_serializer) and _has_plain_form(annotation):
+        items = [item for item in items if not _constraints.converts(item)]
+    return _constraints.annotated(without_paired(arguments[0], below), items)
 
 
 def check_readable(annotation: object, path: str = "$", seen: tuple[object, ...] = ()) -> None:
@@ -107,8 +311,11 @@ def check_readable(annotation: object, path: str = "$", seen: tuple[object, ...]
             with suppress(TypeError):
                 return check_readable(option, path, seen)
     if _constraints.need_input(_constraints.of(annotation)):
-        parts = []
-        _check_schema(annotation, path)
+        try:
+            return _check_schema(annotation, path)
+        except TypeError:
+            # A type that pydantic cannot build is read without it.
+            parts = parts[:1]
     elif kind in (UnionType, typing.Union, Annotated):
         parts = parts[:1]
     elif kind is Literal:
@@ -217,21 +424,22 @@ def _member(value: object, kind: type[Enum], path: str) -> object:
     # JSON has changed the class of a value such as a tuple, a date or a Decimal.
     for member in kind:
         with suppress(ValueError):
-            if convert(value, type(member.value), path, in_field=True) == member.value:
+            if convert(value, type(member.value), path, Mode(in_field=True)) == member.value:
                 return member
     raise _mismatch(value, kind, path)
 
 
-def _key(key: str, annotation: object, path: str) -> object:
+def _key(key: str, annotation: object, path: str, mode: Mode) -> object:
     try:
-        return convert(key, annotation, path)
+        return convert(key, annotation, path, mode)
     except ValueError:
         with suppress(ArithmeticError):
-            return convert(_CONSTANTS[key] if key in _CONSTANTS else Decimal(key), annotation, path)
+            parsed = _CONSTANTS[key] if key in _CONSTANTS else Decimal(key)
+            return convert(parsed, annotation, path, mode)
         raise
 
 
-def _union(value: object, options: tuple[object, ...], path: str, in_field: bool) -> object:
+def _union(value: object, options: tuple[object, ...], path: str, mode: Mode) -> object:
     def ignored(option: object) -> int:
         option = underlying(option)
         if option is type(value):
@@ -247,26 +455,27 @@ def _union(value: object, options: tuple[object, ...], path: str, in_field: bool
         aliases = {getattr(field, "serialization_alias", None) for field in names.values()}
         return len(value.keys() - names - aliases)
 
-    reasons = []
+    errors = []
     # A class with fewer fields can fit too, and would lose the others.
     for option in sorted((option for option in options if option is not NoneType), key=ignored):
         try:
-            return convert(value, option, path, in_field)
+            return convert(value, option, path, mode)
         except ValueError as error:
-            reasons.append(str(error))
-    raise ValueError(" Or: ".join(reasons))
+            errors.append(error)
+    fits_none = all(isinstance(error, MismatchError) for error in errors)
+    raise (MismatchError if fits_none else ValueError)(" Or: ".join(map(str, errors)))
 
 
-def _record(value: object, kind: type, annotation: object, path: str) -> object:
+def _record(value: object, kind: type, annotation: object, path: str, mode: Mode) -> object:
     if not isinstance(value, dict):
         raise _mismatch(value, kind, path)
-    members = {}
+    members, mode = {}, Mode(mode.expects_serialized, in_field=True)
     for name, hint, required in _fields(kind):
         if name in value:
             bound = hint if annotation is kind else _bind(hint, annotation)
-            members[name] = convert(value[name], bound, f"{path}.{name}", in_field=True)
+            members[name] = convert(value[name], bound, f"{path}.{name}", mode)
         elif required:
-            raise ValueError(f"{path}.{name} is missing.")
+            raise MismatchError(f"{path}.{name} is missing.")
     return kind(**members)
 
 
@@ -277,7 +486,9 @@ def _fields(kind: type) -> list[tuple[str, object, bool]]:
         return [
             (
                 field.name,
-                _inherited(kind, field.name, hints[field.name]),
+                _constraints.with_serializer_of(
+                    kind, field.name, _inherited(kind, field.name, hints[field.name])
+                ),
                 field.default is field.default_factory is dataclasses.MISSING,
             )
             for field in dataclasses.fields(kind)
@@ -321,11 +532,11 @@ def _bind(hint: object, owner: object) -> object:
 
 def _mismatch(value: object, annotation: object, path: str) -> ValueError:
     found = "null" if value is None else type(value).__name__
-    return ValueError(f"{path} is not a valid {name_of(annotation)} (got {found}).")
+    return MismatchError(f"{path} is not a valid {name_of(annotation)} (got {found}).")
 
 
 def _unsupported(annotation: object, path: str) -> TypeError:
-    return TypeError(
+    return UnsupportedError(
         f"Cannot read {name_of(annotation)} from JSON at {path}. "
         "Use a dataclass, a pydantic model or a codec of your own."
     )

@@ -8,13 +8,23 @@ from collections.abc import Callable
 from contextlib import suppress
 from decimal import Decimal
 from functools import lru_cache
-from typing import TYPE_CHECKING, cast, get_args
+from typing import TYPE_CHECKING, TypedDict, cast, get_args
 
 from ._core_schema import Walk
 from ._json import with_floats
 
 if TYPE_CHECKING:
     from pydantic import TypeAdapter
+
+_LITERAL_ERRORS = ("literal_error", "union_tag_invalid")
+
+
+class _Names(TypedDict, total=False):
+    by_name: bool
+
+
+class LiteralError(ValueError):
+    """The value may still be right, as pydantic reads no `Literal` of a plain enum from JSON."""
 
 
 def is_model(kind: object) -> bool:
@@ -74,32 +84,61 @@ def dump(model: object, simplify: Callable[[object], object]) -> object:
     return restore(written, original)
 
 
-def load(value: object, annotation: object, path: str) -> object:
+def load(value: object, annotation: object, path: str, *, by_name: bool = False) -> object:
+    """With `by_name`, a field with an alias is also found by the name that a dataclass writes."""
     from pydantic import ValidationError
 
     adapter = _adapter(annotation, get_args(annotation))
+    # Pydantic has the option only since 2.11.
+    can_choose = by_name and "by_name" in adapter.validate_json.__code__.co_varnames
+    names: _Names = {"by_name": True} if can_choose else {}
     prepared = Walk(adapter.core_schema).prepare(value)
     try:
         text = json.dumps(prepared)
     except TypeError:
         # A Decimal remains. Strict validation of Python objects would refuse the string of a date.
         with suppress(ValidationError):
-            return adapter.validate_python(prepared, strict=False)
+            return adapter.validate_python(prepared, strict=False, **names)
     else:
         with suppress(ValidationError):
-            return adapter.validate_json(text)
-    return validate(with_floats(prepared), annotation, path)
+            return adapter.validate_json(text, **names)
+    return validate(with_floats(prepared), annotation, path, names)
 
 
-def validate(value: object, annotation: object, path: str) -> object:
+def validate(value: object, annotation: object, path: str, names: _Names | None = None) -> object:
     from pydantic import ValidationError
 
     try:
-        return _adapter(annotation, get_args(annotation)).validate_python(value, strict=False)
+        adapter = _adapter(annotation, get_args(annotation))
+    except RuntimeError as error:
+        raise TypeError(f"Cannot apply the constraints at {path}: {error}") from error
+    try:
+        return adapter.validate_python(value, strict=False, **(names or {}))
     except ValidationError as error:
         reasons = [f"{'.'.join(map(str, (path, *e['loc'])))}: {e['msg']}." for e in error.errors()]
         # The original quotes the payload, which a codec may have decrypted.
-        raise ValueError(" ".join(reasons)) from None
+        is_literal = all(e["type"] in _LITERAL_ERRORS for e in error.errors())
+        raise (LiteralError if is_literal else ValueError)(" ".join(reasons)) from None
+
+
+def has_serializer(annotation: object) -> bool:
+    return "serialization" in _adapter(annotation, get_args(annotation)).core_schema
+
+
+def survives_round_trip(value: object, annotation: object) -> bool:
+    """Whether the value is valid in the form that the annotation's serializer gives it."""
+    with suppress(Exception):
+        adapter = _adapter(annotation, get_args(annotation))
+        adapter.validate_json(adapter.dump_json(value, warnings=False))
+        return True
+    return False
+
+
+def is_misuse(error: Exception) -> bool:
+    """Whether a constraint could not be applied, which says nothing about the value."""
+    return isinstance(error, TypeError | AttributeError | LiteralError) or (
+        type(error).__module__.startswith("pydantic") and not isinstance(error, ValueError)
+    )
 
 
 def unreadable_class(annotation: object) -> object:

@@ -21,6 +21,17 @@ def current() -> str | None:
     return f"00-{span.trace_id:032x}-{span.span_id:016x}-{span.trace_flags:02x}"
 
 
+def leave() -> None:
+    """Takes the current asyncio task, and all that it starts, out of the span that it inherited.
+
+    The other context variables stay, because an application can set them for its handlers.
+    """
+    if current():
+        from opentelemetry import context, trace
+
+        context.attach(trace.set_span_in_context(trace.INVALID_SPAN))
+
+
 def within(traceparent: str | None) -> AbstractContextManager[object]:
     match = TRACEPARENT.fullmatch(traceparent or "")
     if not match or not _is_installed():

@@ -20,8 +20,8 @@ from ._definition import TaskDefinition
 from ._endpoint import Call
 from ._errors import SpoolError
 from ._producer import Producer
-from ._runtime.background import logger
 from ._runtime.middleware import Middleware, MiddlewareFunction
+from ._runtime.outage_log import OutageLog
 from ._runtime.routes import Route, Routes
 from ._runtime.session import Session, current_session
 from ._runtime.settings import Settings
@@ -314,8 +314,10 @@ def run_until_signal(
         for number in (signal.SIGTERM, signal.SIGINT):
             stack.callback(signal.signal, number, signal.signal(number, on_signal))
         # One worker can declare the queue of another.
-        for step in [one._declare for one in workers] + [one._check_access for one in workers]:
-            if not _try_patiently(step, lambda: watch("starting", events.qsize()) > 0):
+        steps = [(one, one._declare) for one in workers]
+        for one, step in steps + [(one, one._check_access) for one in workers]:
+            outages = OutageLog(one._settings.queue)
+            if not _try_patiently(step, outages, lambda: watch("starting", events.qsize()) > 0):
                 return True
         for worker in workers:
             worker._has_declared = True
@@ -353,18 +355,18 @@ def require_work_scope(workers: Sequence[Worker]) -> None:
     raise refusals[0]
 
 
-def _try_patiently(step: Callable[[float], None], must_stop: Callable[[], bool]) -> bool:
+def _try_patiently(
+    step: Callable[[float], None], outages: OutageLog, must_stop: Callable[[], bool]
+) -> bool:
     """Waits through an outage, because a restart of the process would not end it."""
-    tries = 0
     while not must_stop():
         try:
             step(_DECLARE_SECONDS)
+            outages.succeeded("start")
             return not must_stop()
         except SpoolError as failure:
             if not failure.transient:
                 raise
-            if tries % 12 == 0:
-                logger.warning("The worker cannot start yet, and keeps trying. %s", failure)
-        tries += 1
+            outages.failed("start", failure)
         time.sleep(1)
     return False

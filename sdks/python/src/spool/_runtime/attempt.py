@@ -1,8 +1,7 @@
 """One call of a handler, in a real worker or in a fake."""
 
 import asyncio
-import inspect
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Callable, Coroutine
 from concurrent.futures import Future
 from contextlib import AsyncExitStack, ExitStack
 from contextvars import Context, copy_context
@@ -13,7 +12,7 @@ from .._json import Fields, present
 from .._task import Task
 from .attempt_state import AttemptState
 from .background import logger
-from .deferred_work import outlast, refuse_deferred
+from .deferred_work import can_wait_for, lazy_class_in, outcome_of, refuse_unstarted
 from .ending import Ending
 from .failure_log import log_failure
 from .middleware import with_built_in
@@ -75,7 +74,8 @@ class Attempt(AttemptState):
             thread_calls.close()
 
     def _task(self) -> Task[object]:
-        return Task(self._fields, self._codec, self.route.annotation, self)
+        codec = self.route.codec_for_payload(self._codec)
+        return Task(self._fields, codec, self.route.annotation, self)
 
     def _call(self, task: Task[object]) -> object:
         _ = task.payload
@@ -85,21 +85,21 @@ class Attempt(AttemptState):
     def _call_plain(self, task: Task[object], on_loop: _OnLoop) -> object:
         try:
             result = self._call(task)
-            while isinstance(result, Future):
+            while can_wait_for(result) and isinstance(result, Future):
                 result = result.result()
             # As when a plain decorator wraps an async function, the work is not done yet.
-            if inspect.isawaitable(result):
+            if can_wait_for(result):
                 rest = on_loop(self._finish_on_loop(result))
                 if rest.raised is not None:
                     raise rest.raised
                 return rest.returned
-            refuse_deferred(result)
+            refuse_unstarted(self.route.handler, result)
             return result
         except BaseException:
             self._keep_context()
             raise
 
-    async def _finish_on_loop(self, begun: Awaitable[object]) -> Ending:
+    async def _finish_on_loop(self, begun: object) -> Ending:
         self.cancellation.bind_current_task()
         thread_calls = ThreadCalls()
         try:
@@ -114,9 +114,8 @@ class Attempt(AttemptState):
 
     async def _resolve(self, result: object) -> object:
         try:
-            while inspect.isawaitable(result) or isinstance(result, Future):
-                result = await (outlast(result) if isinstance(result, Future) else result)
-            refuse_deferred(result)
+            result = await outcome_of(result)
+            refuse_unstarted(self.route.handler, result)
         except BaseException:
             self._keep_context()
             raise
@@ -147,9 +146,21 @@ class Attempt(AttemptState):
                 item["result"] = encode_checked(self._codec, "result", result, _checks.RESULT_BYTES)
         except Exception as error:
             # The work is done, and a failure would repeat it.
-            logger.warning(
-                "The result of task %s is dropped. %s", self._fields.get("id", str), error
-            )
+            self._warn_of_drop(result, error)
             self.log(f"The result is dropped. {error}", "warn")
             return Ending(item, context=self._context)
         return Ending(item, returned=result, context=self._context)
+
+    def _warn_of_drop(self, result: object, error: Exception) -> None:
+        task_id, kind = self._fields.get("id", str), self._fields.find("type", str)
+        if (lazy := lazy_class_in(result)) is None:
+            logger.warning("The result of task %s is dropped. %s", task_id, error)
+        elif self.route.is_first_lazy_result(kind):
+            logger.warning(
+                "The handler of type %s in queue %s has returned what may be unfinished work (%s). "
+                "The result is dropped, and the task completes. If the work has not run, do it "
+                "before you return: await it, call it, or collect it in a list.",
+                kind,
+                self._fields.members.get("queue"),
+                lazy.__name__,
+            )

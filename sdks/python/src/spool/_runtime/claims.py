@@ -2,7 +2,6 @@
 
 import asyncio
 import itertools
-import logging
 from collections.abc import Callable, Mapping
 from time import monotonic
 from uuid import uuid4
@@ -14,8 +13,9 @@ from .._json import Fields, present
 from .._transport import Transport
 from .._types import T
 from . import worker_ids
-from .background import Jobs, log
+from .background import Jobs
 from .lease import Lease
+from .outage_log import OutageLog
 from .settings import Settings
 
 MAX_TASKS = 500
@@ -33,6 +33,7 @@ class Claims:
         transport: Transport,
         settings: Settings,
         jobs: Jobs,
+        outages: OutageLog,
         on_lease: Callable[[Lease], None],
     ) -> None:
         self.problem: SpoolError | None = None
@@ -40,6 +41,7 @@ class Claims:
         self._transport = transport
         self._settings = settings
         self._jobs = jobs
+        self._outages = outages
         self._on_lease = on_lease
         self._fallback_timeout = self._latest_timeout = settings.keepalive_timeout or 30
         self.worker_id = settings.worker_id or worker_ids.take(settings.queue)
@@ -99,12 +101,7 @@ class Claims:
                 # A stopping replica responds without waiting.
                 pause = 0 if found else 0.1
             except SpoolError as failure:
-                if failures % 30 == 0 or not self.problem or self.problem.code != failure.code:
-                    log(
-                        "The worker of queue %s cannot get tasks, and keeps trying. %s",
-                        self._settings.queue,
-                        failure,
-                    )
+                self._outages.failed("get tasks", failure)
                 self.problem = failure
                 failures += 1
                 pause = pause_after(failures, failure)
@@ -163,9 +160,9 @@ class Claims:
         finally:
             self._asked -= count
             self._freed.set()
-        if count and self.problem:
+        if count:
             self.problem = None
-            log("The worker of queue %s can get tasks again.", queue, level=logging.INFO)
+            self._outages.succeeded("get tasks")
         for lease in leases:
             self._latest_timeout = lease.timeout
             self.occupy_slot(lease)

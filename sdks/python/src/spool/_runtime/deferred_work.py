@@ -1,23 +1,55 @@
-"""Results that stand for work which has not run."""
+"""Results that stand for work which may not have run."""
 
 import asyncio
+import dis
 import inspect
-from collections.abc import AsyncGenerator, Generator
+from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator
 from concurrent.futures import Future
 from contextlib import AsyncContextDecorator, ContextDecorator, suppress
+from enum import Enum
 from functools import partial
-from types import FunctionType, MethodType
+from types import AsyncGeneratorType, CodeType, GeneratorType
 
-_DATA = frozenset((type(None), bool, int, float, str))
-_LAZY = (
-    *(Generator, AsyncGenerator, map, filter, zip, enumerate),
-    *(FunctionType, MethodType, partial, ContextDecorator, AsyncContextDecorator),
-)
-# A limit, because a collection can contain itself.
+from .. import _pydantic
+
+_LAZY = (Iterable, AsyncIterable, Awaitable, Future)
+_DATA = (str, bytes, bytearray, Enum)
+# Limits, because a collection can contain itself, and a function can wrap itself.
 _MAX_DEPTH = 3
+_MAX_WRAPPERS = 50
 
 
-async def outlast(future: Future[object]) -> object:
+def can_wait_for(result: object) -> bool:
+    """A lazy proxy can raise when it is asked for its class, which must not fail finished work."""
+    with suppress(Exception):
+        return isinstance(result, Future) or inspect.isawaitable(result)
+    return False
+
+
+async def outcome_of(result: object) -> object:
+    """Waits for a result, and for whatever that result gives in turn."""
+    while can_wait_for(result) and not _is_on_another_loop(result):
+        begun = result
+        if isinstance(begun, Future):
+            result = await _outlast(begun)
+        elif inspect.isawaitable(begun):
+            result = await begun
+        # Some connections, and the models of some ORMs, give themselves when they are awaited.
+        if result is begun:
+            break
+    return result
+
+
+def _is_on_another_loop(result: object) -> bool:
+    """Asyncio raises an error for a wait across loops, although the work goes on."""
+    return (
+        isinstance(result, asyncio.Future)
+        and not result.done()
+        and result.get_loop() is not asyncio.get_running_loop()
+    )
+
+
+async def _outlast(future: Future[object]) -> object:
     """Ignores a cancellation, because the work behind the future would go on."""
     waiting = asyncio.wrap_future(future)
     while not waiting.done():
@@ -26,22 +58,59 @@ async def outlast(future: Future[object]) -> object:
     return waiting.result()
 
 
-def refuse_deferred(result: object, depth: int = 0) -> None:
-    """Raises TypeError. Other iterators pass, such as the cursor of a statement that has run."""
-    if type(result) in _DATA:
-        return
-    if isinstance(result, dict | list | tuple | set):
-        if depth < _MAX_DEPTH:
-            for item in result.values() if isinstance(result, dict) else result:
-                refuse_deferred(item, depth + 1)
-    elif isinstance(result, Future | asyncio.Future) and result.done():
-        refuse_deferred(result.result(), depth + 1)
-    elif (
-        isinstance(result, (*_LAZY, Future))
-        or inspect.isawaitable(result)
-        or type(result).__module__ == "itertools"
-    ):
+def refuse_unstarted(handler: object, result: object) -> None:
+    """Raises TypeError if the result is the handler's own generator, and nothing has advanced it.
+
+    Only then is it certain that the work has not run. A handler can return any other generator
+    after it has done its work.
+    """
+    if issubclass(type(result), ContextDecorator | AsyncContextDecorator):
+        # A function under @contextmanager keeps its generator there.
+        result = vars(result).get("gen")
+    code = _unstarted_code(result)
+    if code and any(getattr(layer, "__code__", None) is code for layer in _layers(handler)):
         raise TypeError(
-            f"The handler has returned unfinished work ({type(result).__name__}). "
-            "Do the work before you return: await it, call it, or collect it in a list."
+            f"The handler {code.co_name} is a generator function, so its work has not run. "
+            "Remove its yield."
         )
+
+
+def _unstarted_code(result: object) -> CodeType | None:
+    if type(result) is GeneratorType:
+        return result.gi_code if inspect.getgeneratorstate(result) == inspect.GEN_CREATED else None
+    if type(result) is not AsyncGeneratorType or not result.ag_frame or result.ag_running:
+        return None
+    # Before Python 3.12, only the last instruction shows the state of an async generator.
+    last = result.ag_frame.f_lasti
+    has_moved = last >= 0 and dis.opname[result.ag_code.co_code[last]] != "RETURN_GENERATOR"
+    return None if getattr(result, "ag_suspended", has_moved) else result.ag_code
+
+
+def _layers(handler: object) -> Iterator[object]:
+    """The handler, and the functions behind its decorators, partials and `__call__`."""
+    for _ in range(_MAX_WRAPPERS):
+        yield handler
+        if isinstance(handler, partial):
+            handler = handler.func
+        elif hasattr(handler, "__wrapped__"):
+            handler = handler.__wrapped__
+        elif callable(handler) and not inspect.isroutine(handler):
+            handler = type(handler).__call__
+        else:
+            return
+
+
+def lazy_class_in(result: object, depth: int = 0) -> type | None:
+    """The class of a part of the result that may be unfinished work. This is only a guess."""
+    with suppress(Exception):
+        if not isinstance(result, dict | list | tuple | set | frozenset):
+            is_lazy = callable(result) or isinstance(result, _LAZY)
+            return type(result) if is_lazy and not _is_data(result) else None
+        if depth < _MAX_DEPTH:
+            items = result.values() if isinstance(result, dict) else result
+            return next(filter(None, (lazy_class_in(item, depth + 1) for item in items)), None)
+    return None
+
+
+def _is_data(value: object) -> bool:
+    return isinstance(value, _DATA) or _pydantic.is_model(type(value))

@@ -2,7 +2,7 @@
 
 import math
 from collections import deque
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from time import monotonic
 
 from .._checks import BATCH_ITEMS
@@ -12,27 +12,26 @@ from .._json import Fields, Raw
 from .._transport import Transport
 from .background import Jobs, log
 from .lease import Lease
+from .outage_log import OutageLog
 
 _MAX_CALL_SECONDS = 30
 
 
 class Keepalives:
-    def __init__(self, transport: Transport, jobs: Jobs) -> None:
+    def __init__(self, transport: Transport, jobs: Jobs, outages: OutageLog) -> None:
         self._transport = transport
         self._jobs = jobs
-        self._failing = False
+        self._outages = outages
 
     def tick(self, leases: Collection[Lease]) -> None:
         now = monotonic()
         live = [lease for lease in leases if not lease.lost]
         for lease in live:
-            if lease.is_ending(now):
-                _abandon(
-                    lease,
-                    "The queue's maxRunMs is nearly over."
-                    if lease.is_final
-                    else "Keepalives do not get through, and the lease is about to end.",
-                )
+            if lease.is_ending(now) and lease.is_final:
+                _abandon(lease, "The queue's maxRunMs is nearly over.")
+            elif lease.is_ending(now):
+                why = "Keepalives do not get through, and the lease is about to end."
+                _abandon(lease, why, self._outages.affected)
             if lease.attempt and lease.attempt.progress and now >= lease.progress_at:
                 lease.progress_at = math.inf
                 self._jobs.spawn(self._send_progress(lease, lease.attempt.progress))
@@ -49,11 +48,9 @@ class Keepalives:
     async def _extend(self, batch: list[Lease]) -> None:
         try:
             await self._post(batch)
-            self._failing = False
+            self._outages.succeeded("renew its leases")
         except SpoolError as failure:
-            if not self._failing:
-                log("A keepalive failed. %s", failure)
-            self._failing = True
+            self._outages.failed("renew its leases", failure)
             for lease in batch:
                 lease.keepalive_at = min(
                     lease.keepalive_at, monotonic() + min(1, lease.timeout / 15)
@@ -90,8 +87,8 @@ class Keepalives:
                     _abandon(lease, f"The lease is lost ({code}).")
 
 
-def _abandon(lease: Lease, why: str) -> None:
+def _abandon(lease: Lease, why: str, write: Callable[[str, str, str], None] = log) -> None:
     if lease.attempt and not lease.abandoned:
         lease.abandoned_at = monotonic()
         lease.attempt.cancellation.cancel(why)
-        log("The handler of task %s must stop. %s", lease.id, why)
+        write("The handler of task %s must stop. %s", lease.id, why)

@@ -16,6 +16,7 @@ from .claims import CALL_SECONDS, MAX_OUTAGE_SECONDS, MAX_TASKS, Claims
 from .ending import Ending
 from .failure_log import log_death
 from .lease import Lease
+from .outage_log import OutageLog
 
 # How long outcomes wait for handlers that have just started, to share one exchange.
 _LINGER_SECONDS = 0.01
@@ -34,9 +35,10 @@ class _Report:
 
 
 class Reports:
-    def __init__(self, claims: Claims, jobs: Jobs) -> None:
+    def __init__(self, claims: Claims, jobs: Jobs, outages: OutageLog) -> None:
         self._claims = claims
         self._jobs = jobs
+        self._outages = outages
         self._fresh: deque[tuple[_Report, asyncio.Future[Fields | SpoolError]]] = deque()
         self._expected: set[Lease] = set()
         self._linger: asyncio.TimerHandle | None = None
@@ -97,11 +99,6 @@ class Reports:
         try:
             answers = dict(await self._send(list(batch), CALL_SECONDS, refill=True))
         except SpoolError as failure:
-            log(
-                "The worker could not report %s outcome(s), and tries again. %s",
-                len(batch),
-                failure,
-            )
             answers = dict.fromkeys(batch, failure)
             # A worker that cannot report must not take more and more tasks.
             for report in batch:
@@ -128,7 +125,13 @@ class Reports:
             }
 
         body = {name: [report.item for report in reports] for name, reports in lists.items()}
-        return await self._claims.exchange(body, timeout, read, refill=refill)
+        try:
+            results = await self._claims.exchange(body, timeout, read, refill=refill)
+        except SpoolError as failure:
+            self._outages.failed("report outcomes", failure)
+            raise
+        self._outages.succeeded("report outcomes")
+        return results
 
     async def _resend(self, report: _Report, failure: SpoolError | None) -> Ending | None:
         """Repeats a report alone. Returns what to send instead if its content is refused."""

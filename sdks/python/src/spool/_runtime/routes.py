@@ -8,10 +8,11 @@ from typing import cast, get_args, get_origin, get_type_hints
 
 from .. import _checks, _constraints
 from .._codec import Codec, JsonCodec
-from .._convert import check_readable, underlying
+from .._convert import check_readable, has_paired, skipped_paths, underlying
 from .._task import Task, TaskView
 from .._types import T
 from .background import logger
+from .custom_codec import CustomCodec
 from .middleware import Middleware
 
 _MAX_TYPES = 200
@@ -22,6 +23,7 @@ class Route:
         self.middleware: list[Middleware] = []
         self.payload_type = payload_type
         self.handler = cast(Callable[[Task[object]], object], handler)
+        self._lazy_results: dict[str | None, object] = {}
         self.is_async = inspect.iscoroutinefunction(handler)
         self._name = getattr(handler, "__qualname__", repr(handler))
         if inspect.isgeneratorfunction(handler) or inspect.isasyncgenfunction(handler):
@@ -48,10 +50,19 @@ class Route:
                 raise
         return self.payload_type
 
+    def codec_for_payload(self, codec: Codec) -> Codec:
+        if self._plain_annotation == self.annotation or type(codec).decode is JsonCodec.decode:
+            return codec
+        return CustomCodec(codec, self.annotation, self._plain_annotation)
+
+    @cached_property
+    def _plain_annotation(self) -> object:
+        return self._annotated() if self.payload_type is None else self.payload_type
+
     def _constrained(self) -> object:
         """None without constraints, because a user's codec may not expect `Annotated`."""
         annotation = self._annotated(include_extras=True)
-        return annotation if _constraints.occur_in(annotation) else None
+        return annotation if _constraints.occur_in(annotation) or has_paired(annotation) else None
 
     def _annotated(self, include_extras: bool = False) -> object:
         first = next(iter(inspect.signature(self.handler).parameters.values()), None)
@@ -83,6 +94,11 @@ class Route:
             )
         return next(iter(get_args(hint)), object)
 
+    def is_first_lazy_result(self, kind: str | None) -> bool:
+        """True once for each type, even if several threads ask at the same time."""
+        mark = object()
+        return self._lazy_results.setdefault(kind, mark) is mark
+
     def check_middleware(self) -> None:
         for layer in self.middleware:
             if layer.is_async and not self.is_async:
@@ -95,6 +111,15 @@ class Route:
         """Only logs a payload that cannot be read, because the other handlers can work."""
         self.check_middleware()
         annotation = self.annotation
+        paths = ", ".join(skipped_paths(annotation))
+        if paths and getattr(codec, "expect_serialized", None) is None:
+            logger.warning(
+                "The handler %s skips the validators at %s, because they have a serializer that "
+                "Spool's client does not call. If your producers write the serialized form, use "
+                "JsonCodec(expect_serialized=True). Otherwise pass False to end this warning.",
+                self._name,
+                paths,
+            )
         try:
             # Another codec may know more classes.
             if type(codec).decode is JsonCodec.decode:

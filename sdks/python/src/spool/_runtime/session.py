@@ -9,6 +9,7 @@ from concurrent.futures import Future
 from contextvars import ContextVar
 from time import monotonic
 
+from .. import _traces
 from .._codec import Codec
 from .._endpoint import Endpoint
 from .._errors import SpoolError
@@ -20,6 +21,7 @@ from .claims import Claims
 from .handlers import Handlers
 from .keepalives import Keepalives
 from .lease import Lease
+from .outage_log import OutageLog
 from .reports import Reports
 from .settings import Settings
 from .task_logs import TaskLogs
@@ -48,10 +50,11 @@ class Session:
         self._transport = AsyncTransport(endpoint)
         self._jobs = Jobs(self._on_crash)
         self._handlers = Handlers(settings.queue, handler_loop)
-        self._claims = Claims(self._transport, settings, self._jobs, self._accept)
-        self._reports = Reports(self._claims, self._jobs)
-        self._keepalives = Keepalives(self._transport, self._jobs)
-        self._logs = TaskLogs(self._transport, self._jobs)
+        self._outages = OutageLog(settings.queue)
+        self._claims = Claims(self._transport, settings, self._jobs, self._outages, self._accept)
+        self._reports = Reports(self._claims, self._jobs, self._outages)
+        self._keepalives = Keepalives(self._transport, self._jobs, self._outages)
+        self._logs = TaskLogs(self._transport, self._jobs, self._outages)
         self._leases: set[Lease] = set()
         self._running = 0
         self._has_leases = asyncio.Event()
@@ -98,6 +101,7 @@ class Session:
         current_session.set(self)
         queue, clean = self._settings.queue, False
         try:
+            _traces.leave()
             log("The worker of queue %s has started.", queue, level=logging.INFO)
             self._jobs.spawn(self._tick())
             self._jobs.spawn(self._reports.send_batches())
@@ -144,6 +148,7 @@ class Session:
             await asyncio.sleep(_TICK_SECONDS)
             if not self._leases:
                 self._has_leases.clear()
+                self._outages.forget("renew its leases", "report outcomes")
 
     def _accept(self, lease: Lease) -> None:
         self._leases.add(lease)

@@ -7,16 +7,18 @@ from .._endpoint import Call
 from .._errors import SpoolError
 from .._transport import Transport
 from .attempt import Attempt
-from .background import Jobs, log
+from .background import Jobs
 from .lease import Lease
+from .outage_log import OutageLog
 
 _LINES_PER_CALL = 100
 
 
 class TaskLogs:
-    def __init__(self, transport: Transport, jobs: Jobs) -> None:
+    def __init__(self, transport: Transport, jobs: Jobs, outages: OutageLog) -> None:
         self._transport = transport
         self._jobs = jobs
+        self._outages = outages
         self._sending: dict[Lease, asyncio.Task[None]] = {}
 
     def tick(self, leases: Collection[Lease]) -> None:
@@ -30,7 +32,9 @@ class TaskLogs:
         if sending := self._sending.get(lease):
             await asyncio.wait([sending], timeout=1)
             if sending.cancel():
-                log("Log lines of task %s may be lost, because Spool is slow.", lease.id)
+                self._outages.affected(
+                    "Log lines of task %s may be lost, because Spool is slow.", lease.id
+                )
 
     def _start(self, lease: Lease, attempt: Attempt) -> None:
         if attempt.lines and not lease.lost and lease not in self._sending:
@@ -54,4 +58,4 @@ class TaskLogs:
                 for line in lines:
                     await self._send(lease, [line])
             else:
-                log("Log lines of task %s are dropped. %s", lease.id, failure)
+                self._outages.affected("Log lines of task %s are dropped. %s", lease.id, failure)
