@@ -6,7 +6,7 @@ import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { codeBlocksOf, codeOf, inRepository } from '@spool/test-bed/support/manual.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
-import { buildTimeoutMs, builtJava, classpathOf, quickStart, run } from './java/maven.js';
+import { buildTimeoutMs, builtJava, classpathOf, maven, quickStart, run } from './java/maven.js';
 
 const guide = 'docs/guides/java.md';
 const specification = 'docs/specification/java.md';
@@ -54,6 +54,28 @@ describe('The Java library', () => {
       expect(await runWithSpool('java', ...launcher, ...selection, '--disable-ansi-colors')).toContain(
         ' 0 tests failed',
       );
+    },
+    buildTimeoutMs,
+  );
+
+  it(
+    "keeps a worker's requests out of the span in which it starts, under OpenTelemetry's agent",
+    async () => {
+      const agent = 'io.opentelemetry.javaagent:opentelemetry-javaagent:2.10.0';
+      const copy = ['dependency:copy', `-Dartifact=${agent}`, '-Dmdep.stripVersion'];
+      await maven(inRepository('sdks/java'), '-N', ...copy, `-DoutputDirectory=${folder()}`);
+      const traceId = 'a1'.repeat(16);
+      const printed = await runWithSpool(
+        'java',
+        '-javaagent:opentelemetry-javaagent.jar',
+        ...['traces', 'metrics', 'logs'].map((signal) => `-Dotel.${signal}.exporter=none`),
+        '-cp',
+        classpathOf('spool-client'),
+        inRepository('sdks/test/java/TracedStart.java'),
+        traceId,
+      );
+      expect(printed).toMatch(/^(00-[\da-f-]+\n){3}$/);
+      expect(printed).not.toContain(traceId);
     },
     buildTimeoutMs,
   );

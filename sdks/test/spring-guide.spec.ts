@@ -193,11 +193,14 @@ describe.each(bootVersions)('All code of the guide to Spring Boot, on Boot %s', 
   );
 
   it(
-    'does not start with a handler for a queue that does not exist',
+    'starts, and waits for a queue that another service creates later',
     async () => {
-      await expect(
-        run(folder(), [...commandOf(0), '--shop.lead-queue=trubles'], variables()),
-      ).rejects.toThrow(/The queue trubles of .* does not exist/);
+      const shop = start([...commandOf(0), '--shop.lead-queue=later'], variables());
+      await shop.untilPrinted('Started Shop');
+      await shop.untilPrinted('The worker of queue later cannot get tasks');
+      await makeClient().queues.put('later', {});
+      await shop.untilPrinted('The worker of queue later works again');
+      expect(await shop.end('SIGTERM')).toMatch(/WARN.*queue later cannot get tasks.*queue_not_found/);
     },
     buildTimeoutMs,
   );

@@ -2,7 +2,6 @@ package dev.spool.client;
 
 import static java.util.Objects.requireNonNullElse;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,10 +77,13 @@ final class Attempt {
   }
 
   private <P> Ending call(Task<P> task, Handler<P> handler) {
-    Object result;
+    Results.Finished result;
     cancellation.enter();
     try {
-      result = Traces.within(task.traceparent().orElse(null), () -> proceed(task, handler, 0));
+      result =
+          Traces.within(
+              task.traceparent().orElse(null),
+              () -> hooks.results().finish(task, proceed(task, handler, 0)));
     } catch (Throwable e) {
       return Ending.failure(e, requireNonNullElse(atFailure, ThreadContext.EMPTY));
     } finally {
@@ -90,19 +92,10 @@ final class Attempt {
       }
       cancellation.leave();
     }
-    var item = new Json().put("followUps", followUps.isEmpty() ? null : followUps);
-    try {
-      item.put(
-          "result",
-          result == null
-              ? null
-              : Json.checked("result", task.codec.encode(result), Checks.RESULT_BYTES));
-    } catch (RuntimeException | StackOverflowError e) {
-      // The work is done, and a failure would repeat it.
-      Log.warn("The result of " + task + " is dropped.", e);
-      task.log(Level.WARNING, "The result is dropped. " + e.getMessage());
-    }
-    return new Ending(item);
+    return new Ending(
+        new Json()
+            .put("followUps", followUps.isEmpty() ? null : followUps)
+            .put("result", Results.encode(task, result)));
   }
 
   private <P> @Nullable Object proceed(Task<P> task, Handler<P> handler, int index)
@@ -111,7 +104,7 @@ final class Attempt {
     try {
       return index == middleware.size()
           ? handle(task, handler)
-          : DeferredWork.finish(
+          : DeferredWork.awaited(
               middleware.get(index).around(task, () -> proceed(task, handler, index + 1)));
     } catch (Throwable e) {
       // The outer middleware is about to remove the tenant or trace id that the log should have.
@@ -132,7 +125,7 @@ final class Attempt {
     Object result = handler.handle(task);
     // An interrupt during the wait below does not reach the work behind a future.
     boolean unfinished = cancellation.isStillInterrupted();
-    result = DeferredWork.finish(result);
+    result = Sequences.readAhead(DeferredWork.awaited(result));
     if (unfinished) {
       throw new CancellationException("The handler has returned with its interrupt flag set.");
     }

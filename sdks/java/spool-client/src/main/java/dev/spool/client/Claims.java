@@ -21,6 +21,7 @@ final class Claims {
   final String workerId;
   private final Transport transport;
   private final WorkerSettings settings;
+  private final OutageLog outage;
   private final Consumer<Lease> onLease;
   private final Runnable onChange;
   private final long fallbackTimeoutMs;
@@ -32,9 +33,15 @@ final class Claims {
   private int givingBack;
   private long latestTimeoutMs;
 
-  Claims(Transport transport, WorkerSettings settings, Consumer<Lease> onLease, Runnable onChange) {
+  Claims(
+      Transport transport,
+      WorkerSettings settings,
+      OutageLog outage,
+      Consumer<Lease> onLease,
+      Runnable onChange) {
     this.transport = transport;
     this.settings = settings;
+    this.outage = outage;
     this.onLease = onLease;
     this.onChange = onChange;
     workerId =
@@ -79,13 +86,7 @@ final class Claims {
             },
             failure -> {
               abortPoll = null;
-              if (failures % 30 == 0 || problem == null || !problem.code().equals(failure.code())) {
-                Log.warn(
-                    "The worker of queue "
-                        + settings.queue()
-                        + " cannot get tasks, and keeps trying. "
-                        + failure.getMessage());
-              }
+              outage.failed(this, "get tasks, and keeps trying", failure);
               problem = failure;
               pause(Time.pause(++failures, failure));
             });
@@ -208,9 +209,8 @@ final class Claims {
   }
 
   private void accept(List<Lease> leases) {
-    if (problem != null) {
-      Log.info("The worker of queue " + settings.queue() + " can get tasks again.");
-    }
+    outage.clear(this);
+    outage.succeeded();
     problem = null;
     failures = 0;
     for (Lease lease : leases) {

@@ -3,7 +3,6 @@ package dev.spool.client;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,13 +12,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finishes or refuses a result that stands for work which has not run. */
+/** Waits for the futures in a result, and finds values that may be work which has not run. */
 final class DeferredWork {
   /** By name, because none of these libraries is a dependency. */
-  private static final Set<String> REFUSED_TYPES =
+  private static final Set<String> LAZY_TYPES =
       Set.of(
           "java.util.concurrent.Flow$Publisher",
           "org.reactivestreams.Publisher",
@@ -49,88 +47,107 @@ final class DeferredWork {
   /** A limit, because a collection can contain itself. */
   private static final int MAX_DEPTH = 3;
 
-  private static final ClassValue<Boolean> IS_REFUSED =
+  private static final ClassValue<Boolean> IS_LAZY =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
           return isFunction(type)
-              || REFUSED_TYPES.contains(type.getName())
+              || LAZY_TYPES.contains(type.getName())
               || (type.getSuperclass() != null && get(type.getSuperclass()))
               || Arrays.stream(type.getInterfaces()).anyMatch(this::get);
         }
       };
 
+  private final List<Exception> failures = new ArrayList<>();
+  private @Nullable Class<?> lazyType;
+  private boolean hasData;
+
   private DeferredWork() {}
 
-  /** Returns the value behind any futures, with a list in the place of a stream. */
-  static @Nullable Object finish(@Nullable Object result) throws ExecutionException {
-    Object value = awaited(result);
-    if (value instanceof BaseStream<?, ?> stream) {
-      try (stream) {
-        value = listOf(stream.iterator());
-      }
-    } else if (value instanceof Iterator<?> items) {
-      value = listOf(items);
-    } else if (value instanceof Iterable<?> items && value.getClass().isSynthetic()) {
-      value = listOf(items.iterator());
-    }
-    check(value, 0);
-    return value;
-  }
-
   /** Completing before the future would start the next task of the thread beside its work. */
-  private static @Nullable Object awaited(@Nullable Object result) throws ExecutionException {
+  static @Nullable Object awaited(@Nullable Object result) throws ExecutionException {
     if (result instanceof CompletionStage<?> stage) {
       return awaited(stage.toCompletableFuture().join());
     }
     return result instanceof Future<?> future ? awaited(outlast(future)) : result;
   }
 
-  private static void check(@Nullable Object value, int depth) throws ExecutionException {
+  /**
+   * Waits for the futures in a collection. A collection of nothing but futures stands for the
+   * handler's work, so it throws if one of them fails.
+   */
+  static DeferredWork inspect(@Nullable Object result) throws Exception {
+    var work = new DeferredWork();
+    work.visit(result, 0, false);
+    if (!work.hasData && !work.failures.isEmpty()) {
+      throw work.failures.get(0);
+    }
+    return work;
+  }
+
+  /** The class of a value that may be unstarted work. It can also be what finished work returns. */
+  Optional<Class<?>> lazyType() {
+    return Optional.ofNullable(lazyType);
+  }
+
+  /** The failure of a future beside other values, which may be only a side effect. */
+  Optional<Exception> sideFailure() {
+    return failures.stream().findFirst();
+  }
+
+  private void visit(@Nullable Object value, int depth, boolean isInFuture) {
     if (value == null) {
       return;
     }
-    if (IS_REFUSED.get(value.getClass())) {
-      throw new IllegalStateException(
-          "A handler or middleware has returned unfinished work (%s). Do the work before you return, as with block(), or return a CompletableFuture."
-              .formatted(value.getClass().getName()));
-    }
-    if (depth < MAX_DEPTH) {
-      for (Object part : partsOf(value)) {
-        check(awaited(part), depth + 1);
+    if (value instanceof CompletionStage<?> || value instanceof Future<?>) {
+      try {
+        visit(awaited(value), depth, true);
+      } catch (Exception e) {
+        failures.add(e);
       }
+      return;
+    }
+    if (IS_LAZY.get(value.getClass())) {
+      lazyType = value.getClass();
+    }
+    Collection<?> parts = depth < MAX_DEPTH ? partsOf(value) : null;
+    if (parts == null) {
+      hasData |= !isInFuture;
+    } else {
+      parts.forEach(part -> visit(part, depth + 1, isInFuture));
     }
   }
 
-  private static Collection<?> partsOf(Object value) {
+  /** Null for a value that is no collection, or that cannot be read. */
+  private static @Nullable Collection<?> partsOf(Object value) {
     if (value instanceof Object[] items) {
       return Arrays.asList(items);
     }
-    // Reading another collection, such as a lazy one of JPA, can fail although the work is done.
+    // Reading another collection, such as a lazy one of JPA, can run a query.
     if (!value.getClass().getName().startsWith("java.util.")) {
-      return List.of();
+      return null;
     }
     if (value instanceof Optional<?> optional) {
       return optional.stream().toList();
     }
-    if (value instanceof Map<?, ?> map) {
-      return map.values();
+    try {
+      if (value instanceof Map<?, ?> map) {
+        return new ArrayList<>(map.values());
+      }
+      return value instanceof Collection<?> items ? new ArrayList<>(items) : null;
+    } catch (RuntimeException e) {
+      // A view can wrap a lazy collection, and another thread can change a list.
+      return null;
     }
-    return value instanceof Collection<?> items ? items : List.of();
   }
 
   /** A named class that implements such an interface can be an ordinary result. */
   private static boolean isFunction(Class<?> type) {
-    return (type.isSynthetic() || type.isAnonymousClass())
-        && (Runnable.class.isAssignableFrom(type)
-            || Callable.class.isAssignableFrom(type)
-            || Supplier.class.isAssignableFrom(type));
-  }
-
-  private static List<?> listOf(Iterator<?> items) {
-    var list = new ArrayList<@Nullable Object>();
-    items.forEachRemaining(list::add);
-    return list;
+    return type.isSynthetic()
+        || (type.isAnonymousClass()
+            && (Runnable.class.isAssignableFrom(type)
+                || Callable.class.isAssignableFrom(type)
+                || Supplier.class.isAssignableFrom(type)));
   }
 
   /** Ignores interrupts, because the work behind the future would go on. */

@@ -63,7 +63,8 @@ public final class FakeAttempt {
   public <P> FakeSpool.Run run(Class<P> payloadType, Handler<P> handler) {
     return execute(
         new WorkerSettings.Route<>(payloadType, handler),
-        new WorkerSettings.Hooks(spool.codec(), spool.observer(), List.of(), List.of()));
+        new WorkerSettings.Hooks(
+            spool.codec(), spool.observer(), List.of(), List.of(), new Results()));
   }
 
   private FakeSpool.Run execute(WorkerSettings.Route<?> route, WorkerSettings.Hooks hooks) {

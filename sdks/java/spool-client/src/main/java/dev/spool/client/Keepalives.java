@@ -12,9 +12,10 @@ final class Keepalives {
 
   private final Transport transport;
   private final Set<Lease> leases = new LinkedHashSet<>();
-  private boolean failing;
+  private final OutageLog outage;
 
-  Keepalives(Transport transport) {
+  Keepalives(Transport transport, OutageLog outage) {
+    this.outage = outage;
     this.transport = transport;
   }
 
@@ -24,6 +25,7 @@ final class Keepalives {
 
   void remove(Lease lease) {
     leases.remove(lease);
+    outage.clear(lease);
   }
 
   boolean isEmpty() {
@@ -68,17 +70,17 @@ final class Keepalives {
     Loop.call(
         () -> post(items, batch.get(0).timeoutMs),
         results -> {
-          failing = false;
+          batch.forEach(outage::clear);
+          outage.succeeded();
           for (int i = 0; i < batch.size(); i++) {
             apply(batch.get(i), results.get(i), sentAt);
           }
         },
         failure -> {
-          if (!failing) {
-            Log.warn("A keepalive failed. " + failure.getMessage());
-          }
-          failing = true;
           for (Lease lease : batch) {
+            if (leases.contains(lease)) {
+              outage.failed(lease, "extend its leases, and keeps trying", failure);
+            }
             lease.keepaliveAt =
                 Math.min(lease.keepaliveAt, Time.now() + Math.min(1_000, lease.timeoutMs / 15));
           }

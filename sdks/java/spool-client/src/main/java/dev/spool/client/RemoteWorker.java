@@ -24,6 +24,7 @@ final class RemoteWorker extends SpoolWorker {
   private static final long LAST_CALLS_MS = 3_000;
 
   private final Transport transport;
+  private final OutageLog outage;
   private final Keepalives keepalives;
   private final Claims claims;
   private final Reports reports;
@@ -46,9 +47,10 @@ final class RemoteWorker extends SpoolWorker {
   RemoteWorker(Transport transport, WorkerSettings settings) {
     super(settings);
     this.transport = transport;
-    keepalives = new Keepalives(transport);
-    claims = new Claims(transport, settings, this::hold, this::wake);
-    reports = new Reports(claims, keepalives, this::wake);
+    outage = new OutageLog(settings.queue());
+    keepalives = new Keepalives(transport, outage);
+    claims = new Claims(transport, settings, outage, this::hold, this::wake);
+    reports = new Reports(claims, keepalives, outage, this::wake);
     handlers = Executors.newCachedThreadPool(settings.threads());
   }
 
@@ -57,12 +59,11 @@ final class RemoteWorker extends SpoolWorker {
       Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
     // The only thread that keeps the JVM alive, so that a stuck handler cannot after a stop.
-    var keeper = new Thread(this::awaitStop, "spool-" + queue());
+    var keeper = new Thread(this::runUntilStopped, "spool-" + queue());
     keeper.setDaemon(false);
     Log.outlastShutdown();
     Log.info("The worker " + claims.workerId + " of queue " + queue() + " has started.");
     keeper.start();
-    Loop.run(this::wake);
     return this;
   }
 
@@ -105,7 +106,10 @@ final class RemoteWorker extends SpoolWorker {
     return stopped.copy();
   }
 
-  private void awaitStop() {
+  private void runUntilStopped() {
+    // A tracing agent passes the caller's span on to an executor, but not to a new thread. So the
+    // first step starts here, and the requests of the worker stay out of that trace.
+    Loop.run(this::wake);
     boolean clean = finished.join();
     handlers.shutdown();
     WorkerIds.free(queue(), claims.workerId);
@@ -214,7 +218,7 @@ final class RemoteWorker extends SpoolWorker {
   }
 
   private void launch(Lease lease) {
-    var log = new TaskLog(transport, lease);
+    var log = new TaskLog(transport, lease, outage);
     var attempt = new Attempt(settings.hooks(), log::add);
     lease.attempt = attempt;
     running.put(lease, attempt);

@@ -51,6 +51,7 @@ final class Reports {
 
   private final Claims claims;
   private final Keepalives keepalives;
+  private final OutageLog outage;
   private final Runnable onChange;
   private final Deque<Report> fresh = new ArrayDeque<>();
   private final Deque<Report> again = new ArrayDeque<>();
@@ -59,9 +60,10 @@ final class Reports {
   private long sentAt;
   private int resends;
 
-  Reports(Claims claims, Keepalives keepalives, Runnable onChange) {
+  Reports(Claims claims, Keepalives keepalives, OutageLog outage, Runnable onChange) {
     this.claims = claims;
     this.keepalives = keepalives;
+    this.outage = outage;
     this.onChange = onChange;
   }
 
@@ -92,14 +94,7 @@ final class Reports {
         batch,
         wantsTasks ? Math.max(0, Math.min(Claims.MAX_TASKS, freeSlots + batch.size())) : 0,
         () -> exchanges--,
-        failure -> {
-          Log.warn(
-              "The worker could not report "
-                  + batch.size()
-                  + " outcome(s), and tries again. "
-                  + failure.getMessage());
-          batch.forEach(report -> retry(report, failure));
-        });
+        failure -> batch.forEach(report -> retry(report, failure)));
   }
 
   void resend() {
@@ -127,9 +122,11 @@ final class Reports {
           onEnd.run();
           settle(complete, results.get(0));
           settle(fail, results.get(1));
+          outage.succeeded();
         },
         failure -> {
           onEnd.run();
+          outage.failed(this, "report outcomes, and keeps trying", failure);
           onFailure.accept(failure);
         });
   }
@@ -216,7 +213,7 @@ final class Reports {
             retry(report, failure);
           }
         },
-        outage -> {
+        alsoFailed -> {
           resends--;
           retryInOutage(report, failure);
         });
@@ -289,6 +286,9 @@ final class Reports {
 
   private void finish(Report report) {
     troubled.remove(report.lease);
+    if (troubled.isEmpty()) {
+      outage.clear(this);
+    }
     keepalives.remove(report.lease);
   }
 }

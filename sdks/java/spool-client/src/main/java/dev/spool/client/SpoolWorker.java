@@ -232,7 +232,8 @@ public abstract class SpoolWorker implements AutoCloseable {
                   client.codec(),
                   client.observer(),
                   List.copyOf(listeners),
-                  List.copyOf(middleware))));
+                  List.copyOf(middleware),
+                  new Results())));
     }
 
     /** Only logs, because the other handlers of the program may work. */

@@ -15,11 +15,14 @@ final class TaskLog {
 
   private final Transport transport;
   private final Lease lease;
+  private final OutageLog outage;
   private final Deque<Json> lines = new ArrayDeque<>();
   private boolean sending;
   private boolean closed;
+  private volatile boolean hasWarned;
 
-  TaskLog(Transport transport, Lease lease) {
+  TaskLog(Transport transport, Lease lease, OutageLog outage) {
+    this.outage = outage;
     this.transport = transport;
     this.lease = lease;
   }
@@ -80,7 +83,11 @@ final class TaskLog {
           && !e.isTransient()
           && e.code().equals(SpoolException.UNEXPECTED_ANSWER)) {
         batch.forEach(line -> send(List.of(line)));
-      } else {
+      } else if (e.isTransient()) {
+        outage.failed(this, "send the log lines of its tasks, and drops them", e);
+        outage.clear(this);
+      } else if (!hasWarned) {
+        hasWarned = true;
         Log.warn("Log lines of task " + lease.id + " are dropped. " + e.getMessage());
       }
     }

@@ -22,12 +22,13 @@ record WorkerSettings(
     boolean shutdownHook,
     ThreadFactory threads,
     Hooks hooks) {
-  /** The code of the application that takes part in each attempt, besides the handler. */
+  /** What takes part in each attempt, besides the handler. */
   record Hooks(
       Codec codec,
       EnqueueObserver observer,
       List<WorkerListener> listeners,
-      List<Middleware> middleware) {}
+      List<Middleware> middleware,
+      Results results) {}
 
   record Route<P>(Type payloadType, Handler<P> handler) {}
 

@@ -23,6 +23,7 @@ public final class Conformance {
       String ignoreStopUntil,
       String blockUntil,
       Boolean crash,
+      Boolean returnFunction,
       String followUpQueue,
       String fail,
       Boolean retryable,
@@ -69,7 +70,7 @@ public final class Conformance {
     }
   }
 
-  private static Receipt handle(Task<Order> task) throws InterruptedException {
+  private static Object handle(Task<Order> task) throws InterruptedException {
     String run = task.id() + " " + task.leaseToken();
     var told = new CompletableFuture<Void>();
     print("start " + run);
@@ -89,7 +90,7 @@ public final class Conformance {
     }
   }
 
-  private static Receipt obey(Task<Order> task, Order order) throws InterruptedException {
+  private static Object obey(Task<Order> task, Order order) throws InterruptedException {
     if (order.log() != null) {
       task.log(order.log());
     }
@@ -123,7 +124,10 @@ public final class Conformance {
       task.followUp(order.followUpQueue(), NewTask.of("next", order));
     }
     if (order.fail() == null) {
-      return new Receipt(order.text(), order.serial(), order.amount());
+      Runnable function = () -> print("called " + task.id() + " " + task.leaseToken());
+      return Boolean.TRUE.equals(order.returnFunction())
+          ? function
+          : new Receipt(order.text(), order.serial(), order.amount());
     }
     if (Boolean.FALSE.equals(order.retryable())) {
       throw new NonRetryableException(order.fail());

@@ -4,32 +4,71 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeferredWorkTest {
-  private static FakeSpool.Run run(boolean inMiddleware, Object result) {
+  record Feed(String topic) implements Flow.Publisher<String> {
+    @Override
+    public void subscribe(Flow.Subscriber<? super String> subscriber) {}
+  }
+
+  record Cursor(int page) implements Iterator<String> {
+    @Override
+    public boolean hasNext() {
+      return false;
+    }
+
+    @Override
+    public String next() {
+      return "";
+    }
+  }
+
+  /** Behaves like a lazy collection of JPA after its transaction. */
+  static class Detached extends AbstractList<String> {
+    @Override
+    public String get(int index) {
+      throw new IllegalStateException("No session");
+    }
+
+    @Override
+    public int size() {
+      throw new IllegalStateException("No session");
+    }
+  }
+
+  private final List<String> calls = new ArrayList<>();
+
+  private static FakeSpool.Run run(Handler<Integer> handler, Middleware middleware) {
     var spool = new FakeSpool();
-    spool
-        .worker("q")
-        .handle("t", Integer.class, task -> inMiddleware ? null : result)
-        .middleware((task, next) -> inMiddleware ? result : next.call())
-        .start();
+    spool.worker("q").handle("t", Integer.class, handler).middleware(middleware).start();
     return spool.run("q", NewTask.of("t", 1));
+  }
+
+  private static FakeSpool.Run run(boolean inMiddleware, Object result) {
+    return run(
+        task -> inMiddleware ? null : result, (task, next) -> inMiddleware ? result : next.call());
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void failsAnAttemptThatReturnsUnfinishedWork(boolean inMiddleware) {
-    Flow.Publisher<String> publisher = subscriber -> {};
-    Callable<String> function = () -> "never called";
+  void completesWithoutRunningWhatMayBeUnfinishedWork(boolean inMiddleware) {
+    Flow.Publisher<String> publisher = subscriber -> calls.add("subscribed");
+    Callable<Boolean> function = () -> calls.add("called");
     for (Object result :
         List.of(
             publisher,
@@ -38,8 +77,48 @@ class DeferredWorkTest {
             Optional.of(publisher),
             Stream.of(publisher),
             Map.of("sent", List.of(publisher)))) {
-      assertThat(run(inMiddleware, result).error().orElseThrow())
-          .hasMessageContaining("unfinished work");
+      assertThat(run(inMiddleware, result).error()).isEmpty();
+    }
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
+  void warnsOnceForEachType() {
+    Runnable undo = () -> {};
+    var spool = new FakeSpool(new Jackson2Codec());
+    spool.worker("lazy").handleOthers(Integer.class, task -> undo).start();
+    try (var logged = new Logged()) {
+      Stream.of("a", "b", "a", "b").forEach(type -> spool.run("lazy", NewTask.of(type, 1)));
+      Log.flush();
+      assertThat(logged.lines)
+          .satisfiesExactly(
+              line -> assertThat(line).startsWith("WARNING The handler of type a in queue lazy"),
+              line -> assertThat(line).startsWith("WARNING The handler of type b in queue lazy"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storesADataObjectThatIsAlsoAPublisherOrAnIterator(boolean inMiddleware) {
+    assertThat(run(inMiddleware, new Feed("news")).result(Feed.class)).isEqualTo(new Feed("news"));
+    assertThat(run(inMiddleware, new Cursor(2)).result(Cursor.class)).isEqualTo(new Cursor(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void completesIfTheResultCannotBeRead(boolean inMiddleware) {
+    var stream = Stream.of("line");
+    stream.close();
+    var scanner = new Scanner("word");
+    scanner.close();
+    for (Object result :
+        List.of(
+            stream,
+            scanner,
+            Stream.of("x").map(Integer::valueOf),
+            Collections.unmodifiableList(new Detached()),
+            Map.of("sent", true, "audit", failedFuture(new IllegalStateException("Down"))))) {
+      assertThat(run(inMiddleware, result).error()).isEmpty();
     }
   }
 
@@ -49,10 +128,58 @@ class DeferredWorkTest {
     Object finished = completedFuture(1);
     assertThat(run(inMiddleware, completedFuture(finished)).result(Integer.class)).isEqualTo(1);
     assertThat(run(inMiddleware, IntStream.range(0, 2)).result(int[].class)).containsExactly(0, 1);
+    assertThat(run(inMiddleware, List.of(3).iterator()).result(int[].class)).containsExactly(3);
     Object failed = failedFuture(new IllegalStateException("Declined"));
+    Object refusing =
+        Stream.generate(
+            () -> {
+              throw new NonRetryableException("Declined");
+            });
     for (Object result :
-        List.of(completedFuture(failed), List.of(failed), Stream.of("x").map(Integer::valueOf))) {
+        List.of(completedFuture(failed), List.of(finished, failed), Stream.of(failed), refusing)) {
       assertThat(run(inMiddleware, result).error()).isPresent();
     }
+  }
+
+  @Test
+  void letsMiddlewareFinishTheWork() {
+    Callable<Integer> function = () -> 7;
+    Middleware calling = (task, next) -> ((Callable<?>) next.call()).call();
+    assertThat(run(task -> function, calling).result(Integer.class)).isEqualTo(7);
+
+    Middleware limiting = (task, next) -> ((Stream<?>) next.call()).limit(2).toList();
+    assertThat(run(task -> Stream.iterate(1, n -> n + 1), limiting).result(int[].class))
+        .containsExactly(1, 2);
+    assertThat(run(task -> Stream.of("x").map(Integer::valueOf), limiting).error())
+        .containsInstanceOf(NumberFormatException.class);
+  }
+
+  @Test
+  void readsAStreamBeforeTheMiddlewareEnds() {
+    Middleware transaction =
+        (task, next) -> {
+          try {
+            return next.call();
+          } finally {
+            calls.add("commit");
+          }
+        };
+    run(task -> Stream.of("send").map(calls::add).onClose(() -> calls.add("close")), transaction);
+    assertThat(calls).containsExactly("send", "close", "commit");
+  }
+
+  @Test
+  void doesNotCompleteAStreamThatACancellationEnds() {
+    var run =
+        new FakeSpool()
+            .prepare(NewTask.of(1))
+            .cancel()
+            .run(
+                Integer.class,
+                task -> {
+                  Thread.interrupted();
+                  return Stream.of(1).peek(item -> task.throwIfCancelled());
+                });
+    assertThat(run.error()).isPresent();
   }
 }

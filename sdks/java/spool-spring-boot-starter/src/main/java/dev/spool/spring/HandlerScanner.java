@@ -3,6 +3,7 @@ package dev.spool.spring;
 import dev.spool.client.Task;
 import dev.spool.client.TaskDefinition;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -47,15 +49,44 @@ final class HandlerScanner {
   /** Returns the handlers by queue. */
   static Map<String, List<FoundHandler<?>>> scan(ConfigurableApplicationContext context) {
     var scanner = new HandlerScanner(context);
+    var owners = new HashSet<Class<?>>();
+    var proxies = new ArrayList<String>();
     for (String bean : context.getBeanNamesForType(Object.class)) {
       Class<?> owner = classOf(context.getBeanFactory(), bean);
-      annotatedMethods(owner)
-          .forEach((method, annotation) -> scanner.addMethod(bean, owner, method, annotation));
+      owners.add(owner);
+      scanner.addMethods(bean, owner);
+      if (Proxy.isProxyClass(owner)
+          && context.getBeanFactory().containsSingleton(bean)
+          && annotatedMethods(owner).isEmpty()) {
+        proxies.add(bean);
+      }
     }
     for (String bean : context.getBeanNamesForType(TaskHandler.class)) {
       scanner.addBean(bean, (TaskHandler<?>) context.getBean(bean));
     }
+    proxies.forEach(bean -> scanner.addHidden(bean, owners));
     return scanner.queues;
+  }
+
+  /** Spring does not record the class behind a proxy of interfaces that an application creates. */
+  private void addHidden(String bean, Set<Class<?>> scanned) {
+    try {
+      Class<?> owner = AopProxyUtils.ultimateTargetClass(context.getBean(bean));
+      // The target of the proxy can be a bean too.
+      if (scanned.add(owner)) {
+        addMethods(bean, owner);
+      }
+    } catch (RuntimeException e) {
+      LogFactory.getLog(HandlerScanner.class)
+          .warn(
+              "The proxy '%s' may hide a handler, which does not run. %s"
+                  .formatted(bean, e.getMessage()));
+    }
+  }
+
+  private void addMethods(String bean, Class<?> owner) {
+    annotatedMethods(owner)
+        .forEach((method, annotation) -> addMethod(bean, owner, method, annotation));
   }
 
   private void addMethod(String bean, Class<?> owner, Method method, SpoolHandler annotation) {
@@ -96,6 +127,15 @@ final class HandlerScanner {
                 definition.type(),
                 definition.payloadType(),
                 bean.handler)));
+    try {
+      checkCalls(name, bean);
+    } catch (RuntimeException | LinkageError e) {
+      // The checks only warn, so they must not keep an application from starting.
+      LogFactory.getLog(HandlerScanner.class).debug("Cannot check the TaskHandler " + name, e);
+    }
+  }
+
+  private void checkCalls(String name, TaskHandler<?> bean) {
     Class<?> handler = AopUtils.getTargetClass(bean.handler);
     if (AopUtils.isAopProxy(bean.handler)) {
       checkMethod(name, handler, ClassUtils.getMethod(handler, "handle", Task.class));
@@ -120,12 +160,11 @@ final class HandlerScanner {
     if (method.getReturnType() == void.class
         && HandlerMethod.hasAsync(owner, method)
         && context.getBeanNamesForType(AsyncAnnotationBeanPostProcessor.class).length > 0) {
-      String message =
-          "A TaskHandler calls the @Async method %s, so its task is completed before that method has run. Remove @Async, or return the method's CompletableFuture."
-              .formatted(name);
-      // A method that does not get the task can be a side effect that nobody wants to wait for.
-      Assert.state(!List.of(method.getParameterTypes()).contains(Task.class), message);
-      LogFactory.getLog(HandlerScanner.class).warn(message);
+      // The method can be a side effect that nobody wants to wait for, such as an audit.
+      LogFactory.getLog(HandlerScanner.class)
+          .warn(
+              "A TaskHandler calls the @Async method %s, so its task can complete before that method has run. If the method does the work of the task, remove @Async, or return the method's CompletableFuture."
+                  .formatted(name));
     }
     if (HAS_TRANSACTIONS) {
       RollbackCheck.warn(context, name, owner, method);

@@ -53,7 +53,7 @@ final class StartupDeclarations implements SmartInitializingSingleton {
               .reduce(new Declarations(), Declarations::and)
               .and(QueueProperties.read(binder)));
       if (client.hasServer()) {
-        checkAccess();
+        checkScopes();
       }
     } else if (unbound.size() > unknown.size()
         || context.getBeanNamesForType(Declarations.class).length > 0) {
@@ -62,33 +62,12 @@ final class StartupDeclarations implements SmartInitializingSingleton {
     }
   }
 
-  private void checkAccess() {
-    context.getBean(WorkerLifecycle.class).handlers().forEach(this::checkQueue);
-    if (properties.outbox().enabled() && properties.outbox().relay().enabled()) {
-      checkRelay();
+  private void checkScopes() {
+    if (!context.getBean(WorkerLifecycle.class).handlers().isEmpty()) {
+      requireScope("work", "dequeue", "spool.worker.enabled");
     }
-  }
-
-  /** Completing a task that cannot exist changes nothing, but needs the queue and access to it. */
-  private void checkQueue(String queue, List<FoundHandler<?>> handlers) {
-    var noLease = Map.of("id", Long.toString(Long.MAX_VALUE), "leaseToken", "1");
-    try {
-      client.request(
-          "POST",
-          "/v1/queues/{queue}/exchange",
-          Map.of("complete", List.of(noLease)),
-          Void.class,
-          queue);
-    } catch (SpoolException e) {
-      if (e.code().equals("forbidden")) {
-        throw missingScope("work for the queue " + queue, "spool.worker.enabled", e);
-      }
-      if (e.code().equals("queue_not_found")) {
-        throw new IllegalStateException(
-            "The queue %s of %s does not exist. Correct its name, or declare it."
-                .formatted(queue, handlers),
-            e);
-      }
+    if (properties.outbox().enabled() && properties.outbox().relay().enabled()) {
+      requireScope("enqueue", "tasks/batch", "spool.outbox.relay.enabled");
     }
   }
 
@@ -96,22 +75,17 @@ final class StartupDeclarations implements SmartInitializingSingleton {
    * A key cannot read its scopes. But Spool checks the scope before the body and the queue, so an
    * invalid request shows a missing scope and changes nothing.
    */
-  private void checkRelay() {
+  private void requireScope(String scope, String route, String property) {
     try {
-      client.request("POST", "/v1/queues/scope-check/tasks/batch", Map.of("max", -1), Void.class);
+      client.request("POST", "/v1/queues/scope-check/" + route, Map.of("max", -1), Void.class);
     } catch (SpoolException e) {
       if (e.code().equals("forbidden")) {
-        throw missingScope("enqueue", "spool.outbox.relay.enabled", e);
+        throw new IllegalStateException(
+            "The key in spool.api-key lacks the scope %s. Use a key with that scope, or set %s=false."
+                .formatted(scope, property),
+            e);
       }
     }
-  }
-
-  private static IllegalStateException missingScope(
-      String scope, String property, SpoolException cause) {
-    return new IllegalStateException(
-        "The key in spool.api-key lacks the scope %s. Use a key with that scope, or set %s=false."
-            .formatted(scope, property),
-        cause);
   }
 
   /**

@@ -27,8 +27,7 @@ public final class TaskHandler<P> {
    * transactional method that could commit after an interrupt.
    *
    * <p>The function must not leave its work to a {@code void} method with {@code @Async}. The
-   * starter warns of such a call, and the application does not start if that method takes the
-   * {@code Task}.
+   * starter warns of such a call.
    */
   public static <P> TaskHandler<P> of(TaskDefinition<P> definition, Handler<P> handler) {
     return new TaskHandler<>(definition, handler);

@@ -9,10 +9,6 @@ import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
-import org.springframework.scheduling.annotation.Async;
-import org.springframework.scheduling.annotation.EnableAsync;
 
 class DefinedHandlerTest {
   record Order(@Positive long id) {}
@@ -67,32 +63,12 @@ class DefinedHandlerTest {
     void handle() {}
   }
 
-  static class Later {
-    @Async
-    public void charge(Task<Order> task) {}
-  }
-
-  @EnableAsync
-  @Import(Later.class)
-  static class CallsAsync {
-    @Bean
-    TaskHandler<Order> handler(Later later) {
-      return TaskHandler.of(
-          CHARGE,
-          task -> {
-            later.charge(task);
-            return null;
-          });
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({
     "Misspelt, no static TaskDefinition",
     "OtherPayload, It takes a java.lang.String",
     "Both, beside its definition",
-    "Neither, a queue or a definition",
-    "CallsAsync, calls the @Async method"
+    "Neither, a queue or a definition"
   })
   void doesNotStartWithAMistake(String bean, String message) throws ClassNotFoundException {
     Applications.withFake()

@@ -45,6 +45,19 @@ record BatchSender(SpoolClient client) {
     }
   }
 
+  /**
+   * A key cannot read its scopes. But Spool checks the scope before the queue and the body, so an
+   * empty batch shows a missing scope and changes nothing. False if Spool does not answer.
+   */
+  boolean lacksScope() {
+    try {
+      client.enqueueJson("scope-check", List.of());
+      return false;
+    } catch (RuntimeException e) {
+      return e instanceof SpoolException answer && answer.code().equals("forbidden");
+    }
+  }
+
   /** Asks with an empty batch, which takes the same route, and which Spool refuses with 400. */
   private boolean isContentTheCause(String queue, SpoolException error) {
     if (OUTAGES.contains(error.code())

@@ -150,13 +150,11 @@ public final class Outbox {
    * close the data source.
    */
   public OutboxRelay startRelay(Duration pollInterval, Duration refusedRetryDelay) {
+    var sender = new BatchSender(client);
     var pages =
         new PageRelay(
-            table,
-            new BatchSender(client),
-            dedupWindow.toMillis(),
-            millisOf("retry delay", refusedRetryDelay));
-    return OutboxRelay.start(pages, millisOf("poll interval", pollInterval));
+            table, sender, dedupWindow.toMillis(), millisOf("retry delay", refusedRetryDelay));
+    return OutboxRelay.start(pages, sender, millisOf("poll interval", pollInterval));
   }
 
   private static long millisOf(String name, Duration duration) {

@@ -1,6 +1,7 @@
 package dev.spool.client.outbox;
 
 import dev.spool.client.SpoolException;
+import dev.spool.client.internal.Outages;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,20 +22,23 @@ public final class OutboxRelay implements AutoCloseable {
   private static final long CLOSE_TIMEOUT_MS = 2_000;
 
   private final PageRelay pages;
+  private final BatchSender sender;
   private final long pollMs;
+  private final Outages outages = new Outages();
   private final Thread thread = new Thread(this::run, "spool-outbox-relay");
   private final AtomicLong failures = new AtomicLong();
   // A driver or a pool can swallow an interrupt.
   private volatile boolean isOpen = true;
   private volatile @Nullable Throwable problem;
 
-  private OutboxRelay(PageRelay pages, long pollMs) {
+  private OutboxRelay(PageRelay pages, BatchSender sender, long pollMs) {
     this.pages = pages;
+    this.sender = sender;
     this.pollMs = pollMs;
   }
 
-  static OutboxRelay start(PageRelay pages, long pollMs) {
-    var relay = new OutboxRelay(pages, pollMs);
+  static OutboxRelay start(PageRelay pages, BatchSender sender, long pollMs) {
+    var relay = new OutboxRelay(pages, sender, pollMs);
     relay.thread.setDaemon(true);
     relay.thread.start();
     return relay;
@@ -71,6 +75,13 @@ public final class OutboxRelay implements AutoCloseable {
   }
 
   private void run() {
+    if (sender.lacksScope()) {
+      LOG.log(
+          Level.WARNING,
+          "The API key lacks the scope enqueue, so the outbox relay cannot send the rows of "
+              + pages.tableName()
+              + ".");
+    }
     long backoffMs = FIRST_BACKOFF_MS;
     while (isOpen) {
       long pauseMs = pollMs;
@@ -85,11 +96,7 @@ public final class OutboxRelay implements AutoCloseable {
         pauseMs =
             Math.max(
                 retryAfterMs(e), ThreadLocalRandom.current().nextLong(backoffMs / 2, backoffMs));
-        // An error tracker makes an event of each error, and one is enough for an outage.
-        LOG.log(
-            problem == null ? Level.ERROR : Level.WARNING,
-            "The outbox relay failed, and tries again: " + e,
-            problem == null ? e : null);
+        logFailure(e);
         problem = e;
         failures.incrementAndGet();
       }
@@ -107,11 +114,27 @@ public final class OutboxRelay implements AutoCloseable {
     while (hasMore && isOpen) {
       hasMore = pages.relayPage(round);
       round.endPage(System.currentTimeMillis());
-      if (problem != null) {
-        problem = null;
-        LOG.log(Level.INFO, "The outbox relay works again.");
+      problem = null;
+      if (outages.end()) {
+        LOG.log(Level.WARNING, "The outbox relay of " + pages.tableName() + " works again.");
       }
     }
+  }
+
+  private void logFailure(Throwable error) {
+    String cause = error instanceof SpoolException e ? e.code() : error.getClass().getName();
+    Outages.Line line = outages.fail(cause, System.nanoTime() / 1_000_000);
+    if (line == Outages.Line.NONE) {
+      return;
+    }
+    boolean isStart = line == Outages.Line.START;
+    boolean isExpected = error instanceof SpoolException || error instanceof SQLException;
+    // An error tracker makes an event of each error, and one is enough for an outage.
+    LOG.log(
+        isStart ? Level.ERROR : Level.WARNING,
+        "The outbox relay failed to send the rows of %s, and tries again: %s"
+            .formatted(pages.tableName(), error),
+        isStart && !isExpected ? error : null);
   }
 
   private static long retryAfterMs(Throwable error) {

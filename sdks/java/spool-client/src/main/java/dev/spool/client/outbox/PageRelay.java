@@ -51,6 +51,10 @@ final class PageRelay {
     this.refusedRetryMs = refusedRetryMs;
   }
 
+  String tableName() {
+    return table.name();
+  }
+
   long relayed() {
     return relayed.get();
   }

@@ -82,8 +82,10 @@ class OutboxTest {
     var logger = Logger.getLogger(OutboxRelay.class.getName());
     logger.setFilter(line -> line.getMessage().contains("failed") && !levels.add(line.getLevel()));
     try (var relay = new Outbox(new FakeSpool(new Jackson2Codec()), down).startRelay()) {
-      assertThat(levels.take()).isEqualTo(Level.SEVERE);
-      assertThat(levels.take()).isEqualTo(Level.WARNING);
+      while (relay.failures() < 3) {
+        Thread.sleep(10);
+      }
+      assertThat(levels).containsExactly(Level.SEVERE);
     } finally {
       logger.setFilter(null);
     }
