@@ -44,6 +44,7 @@ class ShopController {
     return this.orders.enqueueAndWait('order.charge', data, chargeOptions(data), { timeoutMs: 60_000 });
   }
 
+  /** This shop cannot take an order without Spool. A service with an outbox should stay ready during an outage. */
   @Get('health')
   async health() {
     return upOrThrow(await this.spool.isHealthy());

@@ -99,9 +99,10 @@ describe.each([
           ({ ok }) => ok,
           () => false,
         );
-      await until('the probes', async () => (await isUp('ready')) && isUp('live')).finally(() =>
-        shop.kill('SIGTERM'),
-      );
+      await until(
+        'the probes',
+        async () => (await isUp('ready')) && (await isUp('spool')) && isUp('live'),
+      ).finally(() => shop.kill('SIGTERM'));
       expect(await exit).toEqual([null, 'SIGTERM']);
     });
   },
