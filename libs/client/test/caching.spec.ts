@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { SpoolClient, SpoolConnectionError } from '../src/index.js';
 import { MemorySpool } from '../src/testing/memory-spool.js';
@@ -50,6 +53,18 @@ describe("A framework's fetch", () => {
     await expect(tasks.enqueue('q', { payload: 1, dedupKey: 'k' })).rejects.toBe(error);
     await expect(deadTasks.export({}).next()).rejects.toBe(error);
     expect(send).toHaveBeenCalledTimes(4);
+  });
+
+  it('is used by an older client only if it is that of Next.js', async () => {
+    const server = createServer((_request, response) => response.end('{"status":"ok"}'));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const { health } = new SpoolClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
+    const { send, modes } = setUp();
+    await health.ready().finally(() => server.close().closeAllConnections());
+    expect(modes()).toEqual([]);
+    Object.assign(send, { __nextPatched: true });
+    await health.ready();
+    expect(modes()).toEqual(['no-store']);
   });
 
   it('still gives a SpoolConnectionError for any other error', async () => {

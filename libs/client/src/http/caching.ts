@@ -17,11 +17,22 @@ const isNoStoreSupported = (): boolean => {
   }
 };
 
-/** The global `fetch`, or the given one, with its cache turned off. Node's own `fetch` has no cache. */
+/** Whether Next.js has replaced the global `fetch`. It does so only after it has loaded the modules of a page. */
+export const hasNextFetch = (): boolean =>
+  typeof globalThis.fetch === 'function' && Reflect.get(globalThis.fetch, '__nextPatched') === true;
+
+const uncached = (fetcher: typeof fetch): typeof fetch =>
+  isNoStoreSupported() ? (url, init) => fetcher(url, { ...init, ...noStore }) : fetcher;
+
+/**
+ * The given `fetch` or the global one, with its cache turned off. Node's own `fetch` has no cache. A client that is
+ * older than the `fetch` of Next.js switches to it, because Next.js would else keep its page as static.
+ */
 export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => {
-  const fetcher = given ?? globalThis.fetch.bind(globalThis);
-  if (isNodeFetch(given ?? globalThis.fetch) || !isNoStoreSupported()) return fetcher;
-  return (url, init) => fetcher(url, { ...init, ...noStore });
+  if (given !== undefined) return isNodeFetch(given) ? given : uncached(given);
+  const found = globalThis.fetch.bind(globalThis);
+  const first = isNodeFetch(globalThis.fetch) ? found : uncached(found);
+  return (url, init) => (hasNextFetch() ? uncached(globalThis.fetch.bind(globalThis)) : first)(url, init);
 };
 
 /** Next.js ends the prerendering of a page with such an error, and must get it back to render the page on demand. */

@@ -1,3 +1,4 @@
+import { hasNextFetch } from './caching.js';
 import type { Connections } from './connections.js';
 import { decompress } from './decompress.js';
 import { dispatch, fetchFailed } from './dispatcher.js';
@@ -64,6 +65,7 @@ const textOf = (bytes: Uint8Array): string => {
 export const sendOnNode =
   (viaFetch: Send, connections: Connections): Send =>
   async (request, deadline) => {
+    if (hasNextFetch()) return viaFetch(request, deadline);
     const { dispatcher } = connections;
     const url = dispatcher && plainUrlOf(request.url);
     const headers = url && plainHeadersOf(request.headers, url);
