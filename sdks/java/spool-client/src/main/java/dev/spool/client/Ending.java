@@ -12,11 +12,18 @@ record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
 
   static Ending failure(Throwable thrown, ThreadContext context) {
     var item = new Json();
-    Throwable named = retryChoiceIn(thrown).orElse(thrown);
-    if (named instanceof NonRetryableException) {
-      item.put("retryable", false);
-    } else if (named instanceof RetryAfterException retry) {
-      item.put("retryAfterMs", retry.delay());
+    Throwable named = thrown;
+    // Futures and proxies wrap the exception with which a handler chose its retry.
+    for (Throwable cause : ErrorText.chainOf(thrown)) {
+      if (cause instanceof NonRetryableException) {
+        item.put("retryable", false);
+      } else if (cause instanceof RetryAfterException retry) {
+        item.put("retryAfterMs", retry.delay());
+      } else {
+        continue;
+      }
+      named = cause;
+      break;
     }
     String type =
         named instanceof InvalidPayloadException ? "INVALID_PAYLOAD" : named.getClass().getName();
@@ -24,14 +31,6 @@ record Ending(Json item, @Nullable Throwable thrown, ThreadContext context) {
         error(type, Objects.toString(named.getMessage(), ""))
             .put("stack", ErrorText.stackOf(thrown));
     return new Ending(item.put("error", error), thrown, context);
-  }
-
-  /** Futures and proxies wrap the exception with which a handler chose its retry. */
-  static Optional<Throwable> retryChoiceIn(Throwable thrown) {
-    return ErrorText.chainOf(thrown).stream()
-        .filter(
-            cause -> cause instanceof NonRetryableException || cause instanceof RetryAfterException)
-        .findFirst();
   }
 
   static Ending followUpRefused(String why) {

@@ -24,7 +24,7 @@ final class Results {
     try {
       value = Sequences.read(result);
     } catch (Exception e) {
-      if (task.isCancelled() || Ending.retryChoiceIn(e).isPresent()) {
+      if (task.isCancelled() || !Sequences.hasClosedSource(e)) {
         throw e;
       }
       drop(task, e, false);

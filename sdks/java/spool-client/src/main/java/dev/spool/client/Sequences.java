@@ -3,6 +3,8 @@ package dev.spool.client;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.stream.BaseStream;
@@ -55,6 +57,30 @@ final class Sequences {
     return result instanceof Iterable<?> items && result.getClass().isSynthetic()
         ? streamOf(items.iterator()).toList()
         : result;
+  }
+
+  /**
+   * Whether a sequence has failed because its file, cursor or session was closed when the handler
+   * returned. Any other exception comes from work that the sequence does, and needs a retry.
+   */
+  static boolean hasClosedSource(Exception failure) {
+    List<Throwable> chain = ErrorText.chainOf(failure);
+    if (chain.stream()
+        .anyMatch(e -> e.getClass().getName().endsWith("LazyInitializationException"))) {
+      return true;
+    }
+    return chain.stream().noneMatch(Sequences::isFromStage)
+        && chain.stream().anyMatch(e -> e.toString().toLowerCase(Locale.ROOT).contains("closed"));
+  }
+
+  /** A stream calls the function of a stage, such as {@code map}, from a method {@code accept}. */
+  private static boolean isFromStage(Throwable failure) {
+    return Stream.of(failure.getStackTrace())
+        .takeWhile(frame -> !frame.getClassName().equals(Sequences.class.getName()))
+        .anyMatch(
+            frame ->
+                frame.getClassName().startsWith("java.util.stream.")
+                    && frame.getMethodName().equals("accept"));
   }
 
   /** An iterator of an application's named class can be a data object, so the codec decides. */

@@ -4,6 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +109,23 @@ class DeferredWorkTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void completesIfTheResultCannotBeRead(boolean inMiddleware) {
+  void failsIfTheWorkOfAStreamThrows(boolean inMiddleware) {
+    Object sending =
+        Stream.of("mail")
+            .map(
+                mail -> {
+                  throw new IllegalStateException("The connection was closed");
+                });
+    for (Object result : List.of(sending, Stream.of("x").map(Integer::valueOf))) {
+      assertThat(run(inMiddleware, result).error()).isPresent();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void completesIfTheResultCannotBeRead(boolean inMiddleware) throws IOException {
+    var reader = new BufferedReader(new StringReader("line"));
+    reader.close();
     var stream = Stream.of("line");
     stream.close();
     var scanner = new Scanner("word");
@@ -115,7 +134,7 @@ class DeferredWorkTest {
         List.of(
             stream,
             scanner,
-            Stream.of("x").map(Integer::valueOf),
+            reader.lines().map(String::trim),
             Collections.unmodifiableList(new Detached()),
             Map.of("sent", true, "audit", failedFuture(new IllegalStateException("Down"))))) {
       assertThat(run(inMiddleware, result).error()).isEmpty();
