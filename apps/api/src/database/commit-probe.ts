@@ -1,6 +1,7 @@
 import type { DataSource } from 'typeorm';
 import type { CommitProbe } from './commit-watch.js';
-import { type BorrowedConnection, ConnectionPool } from './connection-pool.js';
+import type { BorrowedConnection } from './borrowed-connection.js';
+import { ConnectionPool } from './connection-pool.js';
 import { dataSourceOptions, openDataSource, serverOf, serverTypeOf } from './data-source.js';
 import {
   CommitsStalled,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { checkMs, type CommitProbe, CommitWatch } from './commit-watch.js';
-import type { PacketWatch } from './connection-pool.js';
+import type { PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
 
 beforeEach(() => void jest.useFakeTimers());

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import type { Metrics } from '../telemetry/metrics.js';
-import type { BorrowedConnection, PacketWatch } from './connection-pool.js';
+import type { BorrowedConnection, PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
 
 /** The watch counts checks, not time, so that a paused process does not take its own pause for a stall. */

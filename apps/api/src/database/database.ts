@@ -9,7 +9,8 @@ import type {
   TransactionPurpose,
 } from '../telemetry/transaction-kinds.js';
 import type { CommitWatch } from './commit-watch.js';
-import { type BorrowedConnection, ConnectionPool, type PacketWatch } from './connection-pool.js';
+import type { BorrowedConnection, PacketWatch } from './borrowed-connection.js';
+import { ConnectionPool } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
 import {
   adviceOn,

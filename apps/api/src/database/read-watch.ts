@@ -1,4 +1,4 @@
-import type { PacketWatch } from './connection-pool.js';
+import type { PacketWatch } from './borrowed-connection.js';
 import type { Sql } from './pipelined-session.js';
 import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 import type { SideRead } from './stall-watch.js';
