@@ -126,6 +126,12 @@ export const healthProblems = z.object({
     .object({ since: timestampOut, message: z.string() })
     .optional()
     .describe('Present while the database does not commit, which stops every queue.'),
+  writesRefused: z
+    .object({ since: timestampOut, message: z.string() })
+    .optional()
+    .describe(
+      "Present while this replica refuses writes because the database's address leads to another server or to a read-only server.",
+    ),
 });
 export type HealthProblems = z.infer<typeof healthProblems>;
 
