@@ -12,8 +12,15 @@ import {
   mayUseCleartext,
   tlsOf,
 } from './connection-options.js';
+import { isServerError } from './database-error.js';
 import { allowBigSelects, traitsOf } from './server/kinds.js';
-import { prepareSession, readServerKind, readServerType, type ServerType } from './server/settings.js';
+import {
+  beginningOfBriefRead,
+  prepareSession,
+  readServerKind,
+  readServerType,
+  type ServerType,
+} from './server/settings.js';
 import type { Migration } from './migrations/index.js';
 import type { Sql } from './pipelined-session.js';
 import { statementText } from './statement-text.js';
@@ -117,7 +124,23 @@ export const openConnection = async (
   }
 };
 
-/** Runs reads over a new connection whose session has the server's own settings. Each step may take `timeoutMs`. */
+/** Ends the transaction and says goodbye, without which the server would count and log an aborted connection. */
+const closePolitely = async (connection: Connection, timeoutMs: number): Promise<void> => {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<never>((_, reject) => (timer = setTimeout(reject, timeoutMs)));
+  try {
+    await Promise.race([connection.query('ROLLBACK').then(() => connection.end()), late]);
+  } catch {
+    connection.destroy();
+  } finally {
+    clearTimeout(timer);
+  }
+};
+
+/**
+ * Runs reads over a new connection outside any pool. They run in a transaction, so that a proxy that splits reads from
+ * writes sends them to the primary. Each step may take `timeoutMs`. A wait for a locked table fails after a second.
+ */
 export const withPlainConnection = async <Result>(
   server: DatabaseServer,
   timeoutMs: number,
@@ -129,17 +152,19 @@ export const withPlainConnection = async <Result>(
   try {
     const rows = async <Row>(sql: string, values: readonly unknown[] = []): Promise<Row[]> =>
       (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[];
+    for (const statement of beginningOfBriefRead) await rows(statement);
     const result = await work(rows).catch(async (error: unknown) => {
       // A small max_join_size refuses even SHOW VARIABLES. Few servers have one, so the others get no further statement.
       if (!(error instanceof Error && 'code' in error && error.code === 'ER_TOO_BIG_SELECT')) throw error;
       await rows(allowBigSelects);
       return await work(rows);
     });
-    // Without this goodbye, the server would count and log an aborted connection.
-    connection.end().catch(() => undefined);
+    void closePolitely(connection, timeoutMs);
     return result;
   } catch (error) {
-    connection.destroy();
+    // Further statements of the work may still wait for a table, and the caller must not open its next connection yet.
+    if (isServerError(error)) await closePolitely(connection, timeoutMs);
+    else connection.destroy();
     throw error;
   }
 };

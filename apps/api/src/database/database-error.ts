@@ -209,6 +209,16 @@ export const adviceOn = (error: unknown): string => {
   return `The database refused a statement (error ${number ?? 'unknown'})${advice === undefined ? '' : `: ${advice}`}`;
 };
 
+/**
+ * The advice to an operator whose account has used up its connections of this hour, as a sentence without its full stop.
+ * Null for any other error. Looks into the causes of an error, too.
+ */
+export const adviceOnAccountLimit = (error: unknown): string | null => {
+  if (errorNumberOf(error) === 1226 && driverMessageOf(error).includes('max_connections_per_hour'))
+    return 'The user of DATABASE_URL has reached its max_connections_per_hour: raise that limit, or let Spool connect less often with SPOOL_PRIMARY_CHECK_MS';
+  return error instanceof Error && error.cause !== undefined ? adviceOnAccountLimit(error.cause) : null;
+};
+
 /** Whether the server does not accept the user of DATABASE_URL. */
 export const isConnectionRefused = (error: unknown): boolean =>
   refusedConnections.some((number) => number === errorNumberOf(error));

@@ -94,6 +94,24 @@ const assignments = (settings: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name} = ${value}`)
     .join(', ');
 
+/**
+ * Begins a transaction for a few reads on a session that is not prepared, on any kind of server. The server ends a wait
+ * for a table before the client gives up, because it might otherwise keep the thread of a client that has left.
+ */
+export const beginningOfBriefRead: readonly string[] = [
+  `SET SESSION ${assignments({
+    lock_wait_timeout: '1',
+    // A transaction whose client has vanished would keep others from changing the tables that it has read.
+    wait_timeout: values.wait_timeout,
+    sql_mode: values.sql_mode,
+    time_zone: values.time_zone,
+    sql_select_limit: '1000000',
+  })}`,
+  // At SERIALIZABLE, the reads of a transaction would lock their rows.
+  'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED',
+  'START TRANSACTION',
+];
+
 /** The largest statement that the limits of the API allow has 12 MiB; this is also MariaDB's default. */
 const minPacketBytes = 16 * 1024 * 1024;
 const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
