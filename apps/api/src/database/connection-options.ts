@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import { isDeepStrictEqual } from 'node:util';
 import driver, { type ConnectionOptions, type SslOptions } from 'mysql2';
 import type { CredentialFiles } from '../config/credential-files.js';
 import { type DatabaseTls, databaseTlsOf, protectsPassword } from '../config/database-tls.js';
@@ -39,6 +40,18 @@ const sslOptionsOf = ({ mode, trustsAmazonRds = false, ca, ...rest }: DatabaseTl
   };
 };
 
+let shared: { readonly tls: DatabaseTls; readonly options: SslOptions } | undefined;
+
+/**
+ * The driver builds one TLS context for each object of options. With a large bundle of authorities, that blocks the event
+ * loop for tens of milliseconds, so all connections with equal settings get the same object.
+ */
+const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
+  if (shared === undefined || !isDeepStrictEqual(shared.tls, tls))
+    shared = { tls, options: sslOptionsOf(tls) };
+  return shared.options;
+};
+
 /** The driver would send the password over any connection, also to whoever has intercepted it. */
 export const mayUseCleartext = (server: DatabaseServer): boolean =>
   server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server));
@@ -54,7 +67,7 @@ export const connectionOptionsOf = (server: DatabaseServer) => {
     password,
     database,
     ...(socketPath === null ? {} : { socketPath }),
-    ...(tls.mode === 'off' ? {} : { ssl: sslOptionsOf(tls) }),
+    ...(tls.mode === 'off' ? {} : { ssl: sharedSslOptionsOf(tls) }),
   };
 };
 
