@@ -99,6 +99,17 @@ describe('troubleOf', () => {
     expect(errorKindOf(Object.assign(new Error(message), { errno: 1290 }))).toBe(trouble);
   });
 
+  it.each<[number, string, DatabaseErrorKind]>([
+    [1015, "Can't lock file (errno: 165 - Table is read only)", 'read-only'],
+    [1015, 'Datei kann nicht gesperrt werden (Fehler: 165 - Table is read only)', 'read-only'],
+    [1005, 'Can\'t create table `spool`.`tasks` (errno: 165 "Table is read only")', 'read-only'],
+    [1030, "Got error 165 - 'Table is read only' from storage engine", 'read-only'],
+    [1005, 'Can\'t create table `165`.`tasks` (errno: 28 "No space left on device")', 'cannot-write'],
+    [1015, "Can't lock file (errno: 22 - Invalid argument)", 'refused'],
+  ])('sorts the error %i "%s" as %s', (errno, message, trouble) => {
+    expect(errorKindOf(Object.assign(new Error(message), { errno }))).toBe(trouble);
+  });
+
   it.each<[string, DatabaseErrorKind]>([
     ['The last transaction was aborted due to Seamless Scaling. Please retry.', 'connection-lost'],
     ['target: shop.0.primary: primary is not serving', 'connection-lost'],
@@ -138,9 +149,12 @@ describe('troubleOf', () => {
 });
 
 describe('The last packet of a transaction', () => {
-  it.each([1062, 1146, 1205, 1213, 1290, 1406, 1665])('certainly had no effect after error %i', (errno) => {
-    expect(hasNoEffect(aServerError(errno))).toBe(true);
-  });
+  it.each([1015, 1062, 1146, 1205, 1213, 1290, 1406, 1665, 1881])(
+    'certainly had no effect after error %i',
+    (errno) => {
+      expect(hasNoEffect(aServerError(errno))).toBe(true);
+    },
+  );
 
   it.each([1026, 1053, 1105, 1180, 1317, 1598, 2013, 3100, 4094, 9001, 9501, 9999])(
     'may have had an effect after error %i',

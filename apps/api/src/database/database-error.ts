@@ -167,10 +167,15 @@ const isOtherOption = (error: unknown): boolean =>
 const isInterruptedUpdate = (error: unknown): boolean =>
   errorNumberOf(error) === 1105 && /multi-table update/i.test(driverMessageOf(error));
 
+/** With innodb_read_only, some statements fail with a general error that contains the storage engine's error 165. */
+const isReadOnlyEngine = (error: unknown): boolean =>
+  [1005, 1015, 1030].some((number) => number === errorNumberOf(error)) &&
+  /(?<![\w`'])165 [-"']/.test(driverMessageOf(error));
+
 /** Classifies an error of TypeORM or mysql2. */
 export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   if (error instanceof TransactionConflict) return 'deadlock';
-  if (error instanceof ServerReadOnly) return 'read-only';
+  if (error instanceof ServerReadOnly || isReadOnlyEngine(error)) return 'read-only';
   if (error instanceof ConnectionSilent || error instanceof UserReplaced) return 'connection-lost';
   if (error instanceof UnsuitableServer || isOtherOption(error)) return 'refused';
   if (isInterruptedUpdate(error)) return 'interrupted';
@@ -184,8 +189,8 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
 
 /** Statements fail with these. A COMMIT ends with one of them, if at all, after it has rolled everything back. */
 const errorsOfStatements = new Set<number | null>([
-  1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1227, 1264, 1286, 1290, 1366, 1370, 1406, 1665,
-  1792, 1836, 1874,
+  1015, 1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1227, 1264, 1286, 1290, 1366, 1370, 1406,
+  1665, 1792, 1836, 1874, 1881,
 ]);
 const kindsWithoutCommit: ReadonlySet<DatabaseErrorKind> = new Set([
   'deadlock',
