@@ -40,6 +40,16 @@ describe('A start that needs the database', () => {
     expect((await startAfter([error])).result).toBe('started');
   });
 
+  it('names the setting that saves connections when the account has used up those of an hour', async () => {
+    const limit = (name: string) => serverError(1226, `User 'spool' has exceeded the '${name}' resource`);
+    const hourly = limit('max_connections_per_hour');
+    const { reasons } = await startAfter([unavailable('Try again.', hourly), limit('max_user_connections')]);
+    expect(reasons.map((reason) => reason.includes('SPOOL_PRIMARY_CHECK_MS'))).toEqual([true, false]);
+    await expect(startAfter([hourly], 0)).rejects.toThrow(
+      /max_connections_per_hour.*SPOOL_PRIMARY_CHECK_MS\.$/,
+    );
+  });
+
   it('reports each reason once', async () => {
     const { reasons } = await startAfter([refused, refused, readOnly]);
     expect(reasons).toEqual([refused.message, readOnly.message]);

@@ -7,6 +7,7 @@ import { transientErrorKinds } from '../telemetry/transaction-kinds.js';
 import { connectDataSource, type DatabaseServer } from './data-source.js';
 import {
   adviceOn,
+  adviceOnAccountLimit,
   DatabaseUnavailable,
   errorKindOf,
   isConnectionRefused,
@@ -112,10 +113,15 @@ const isPassing = (error: unknown): boolean => {
 };
 
 /** The error in one line. An error for several addresses of a host has no message of its own. */
-const describe = (error: unknown): string => {
+const lineOf = (error: unknown): string => {
   if (!isNativeError(error)) return String(error);
   const text = error.message === '' ? String(Reflect.get(error, 'code')) : error.message;
   return text.replaceAll(/\s+/g, ' ').replace(/\.$/, '');
+};
+
+const describe = (error: unknown): string => {
+  const advice = adviceOnAccountLimit(error);
+  return advice === null ? lineOf(error) : `${lineOf(error)}. ${advice}`;
 };
 
 /** The ConfigError of a start that cannot use its database, with the server's message and advice. */
@@ -124,6 +130,10 @@ const unusable = (error: unknown): unknown => {
   const kind = errorKindOf(error);
   // A fault of the service itself.
   if (kind === 'other' && !isDriverError(error)) return error;
+  if (adviceOnAccountLimit(error) !== null)
+    return new ConfigError(`The database of DATABASE_URL cannot be used: ${describe(error)}.`, {
+      cause: error,
+    });
   const advice =
     kind === 'refused'
       ? `${adviceOn(error)}.`
