@@ -1,6 +1,6 @@
 import type { PoolConnection } from 'mysql2';
 import { type DataSource, QueryFailedError } from 'typeorm';
-import { isPipelinedOn, resetConnection, serverOf, serverTypeOf } from './data-source.js';
+import { isPipelinedOn, resetConnection, resetSocket, serverOf, serverTypeOf } from './data-source.js';
 import { isConnectionLost, isServerError, lacksPrivilege, UserReplaced } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import type { Connection } from './pipelined-session.js';
@@ -23,6 +23,8 @@ export class BorrowedConnection implements Connection {
   readonly isPipelined: boolean;
   isUsable = true;
   watch: PacketWatch | null = null;
+  /** The number of packets to which the server has not responded. */
+  private unanswered = 0;
 
   constructor(
     readonly dataSource: DataSource,
@@ -47,7 +49,7 @@ export class BorrowedConnection implements Connection {
       if (isServerError(error)) circuitBreaker.noteResponse(this.connection);
       if (isConnectionLost(error)) {
         circuitBreaker.distrustConnections();
-        this.discard();
+        this.closeLost(error);
       }
       throw error;
     }
@@ -56,8 +58,10 @@ export class BorrowedConnection implements Connection {
   private send(statement: string, parameters: readonly unknown[]): Promise<unknown> {
     const values = [...parameters];
     this.dataSource.logger.logQuery(statement, values);
+    this.unanswered += 1;
     return new Promise((resolve, reject) => {
       this.connection.query(statement, values, (error, response) => {
+        this.unanswered -= 1;
         if (error === null) resolve(response);
         else if (lacksPrivilege(error) && this.hasReplacedUser()) reject(new UserReplaced(error.message));
         else reject(new QueryFailedError(statement, [], error));
@@ -71,10 +75,26 @@ export class BorrowedConnection implements Connection {
     return current !== undefined && current.user !== this.connection.config.user;
   }
 
-  discard(): void {
+  /** A proxy may cut a connection that waits for long, and the server does not notice that while it waits for a table. */
+  private closeLost(error: unknown): void {
     if (!this.isUsable) return;
     this.isUsable = false;
     resetConnection(this.connection);
+    const session = sessionIds.get(this.connection);
+    if (session !== undefined && !isServerError(error)) void this.liveness.abandon(session, false);
+  }
+
+  /** While the server still works for the connection, it keeps its place in the pool until it has been ended there. */
+  discard(): void {
+    if (!this.isUsable) return;
+    this.isUsable = false;
+    const session = sessionIds.get(this.connection);
+    if (session === undefined || this.unanswered === 0) return resetConnection(this.connection);
+    void this.liveness.abandon(session, true).then(() => {
+      // A pool that is closing waits for this connection, and learns of its end only from an error of the socket.
+      if (this.unanswered > 0) resetSocket(this.connection);
+      else resetConnection(this.connection);
+    });
   }
 
   /** Gives a usable connection back to the pool. */

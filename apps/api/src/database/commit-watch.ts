@@ -106,7 +106,7 @@ export class CommitWatch {
     return new Promise((resolve, reject) => {
       const abandon = (): void => {
         this.packets.delete(packet);
-        // The pool needs the place for reads. The server rolls the transaction back, unless it has got the COMMIT.
+        // The pool needs the place for reads. The server rolls the transaction back, unless its COMMIT is under way.
         connection.discard();
         reject(new CommitsStalled());
       };

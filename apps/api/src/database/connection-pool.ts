@@ -135,15 +135,13 @@ export class ConnectionPool {
     }
   }
 
-  /** Prepares a new session, and checks its server. Both travel in one packet. */
+  /** Prepares a new session, and checks its server. The check may wait for a table, so the session's id is read first. */
   private async examine(connection: PoolConnection, borrowed: BorrowedConnection): Promise<ServerStanding> {
     const epoch = this.gate?.epoch ?? 0;
     if (this.checkedIn.get(connection) === epoch) return 'current';
     const session = new PipelinedSession(borrowed);
-    const [, standing = 'current'] = await Promise.all([
-      this.prepare(connection, session),
-      this.gate?.check(session),
-    ]);
+    await this.prepare(connection, session);
+    const standing = (await this.gate?.check(session)) ?? 'current';
     if (standing === 'current') this.checkedIn.set(connection, epoch);
     return standing;
   }

@@ -1,6 +1,7 @@
-import { type DatabaseServer, withPlainConnection } from './data-source.js';
+import type { DatabaseServer } from './data-source.js';
 import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isServerError } from './database-error.js';
-import { isRunningStatement, type SessionId } from './server/running-statements.js';
+import { endAbandonedSession, isRunningStatement, type SessionId } from './server/running-statements.js';
+import { SideConnection } from './side-connection.js';
 
 /** While the circuit is open, one call in this time is let through as a trial. */
 const trialIntervalMs = 500;
@@ -63,11 +64,14 @@ const defaultTimeouts: ProbeTimeouts = { silenceMs: 5_000, probeMs: 3_000 };
  */
 export class LivenessProbe {
   readonly circuitBreaker = new CircuitBreaker();
+  private readonly side: SideConnection;
 
   constructor(
-    private readonly server: DatabaseServer,
+    server: DatabaseServer,
     private readonly timeouts: ProbeTimeouts = defaultTimeouts,
-  ) {}
+  ) {
+    this.side = new SideConnection(server, timeouts.probeMs);
+  }
 
   /** Waits for the response to a statement. Throws {@link ConnectionSilent} when none will come. */
   async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
@@ -94,10 +98,14 @@ export class LivenessProbe {
     }
   }
 
+  /** Ends a session on the server whose response nobody waits for any more, if that is possible. Never throws. */
+  async abandon(session: SessionId, isConnected: boolean): Promise<void> {
+    await this.side.ask((query) => endAbandonedSession(query, session, isConnected)).catch(() => undefined);
+  }
+
   private async isRunning(session: SessionId): Promise<boolean> {
-    const { probeMs } = this.timeouts;
     try {
-      return await withPlainConnection(this.server, probeMs, (query) => isRunningStatement(query, session));
+      return await this.side.ask((query) => isRunningStatement(query, session));
     } catch (error) {
       if (hasTimedOut(error)) this.circuitBreaker.trip();
       // A server that refuses the probe, for example because of too many connections, is alive.

@@ -1,3 +1,4 @@
+import { isServerError } from '../database-error.js';
 import type { Sql } from '../pipelined-session.js';
 import { type ServerKind, traitsOf } from './kinds.js';
 import { type Query, readProcessList } from './process-list.js';
@@ -63,11 +64,39 @@ export const readRunningStatement = async (query: Query, session: SessionId): Pr
 };
 
 /**
- * Every user may interrupt the statements of its own connections. On another server the id becomes 0, which no connection
+ * Every user may end its own connections and their statements. On another server the id becomes 0, which no connection
  * has. The expression also gets past ProxySQL, which takes a plain number for one of its own sessions.
  */
-export const interruptStatement = async (sql: Sql, { id, server, kind }: SessionId): Promise<void> => {
-  await (kind === 'oceanbase'
-    ? sql.change('KILL QUERY ?', [BigInt(id)])
-    : sql.change(`KILL QUERY IF(${traitsOf[kind].identity} = ?, ?, 0)`, [server, BigInt(id)]));
+const killOf = (what: 'QUERY' | 'CONNECTION', { id, server, kind }: SessionId): [string, unknown[]] =>
+  kind === 'oceanbase'
+    ? [`KILL ${what} ?`, [BigInt(id)]]
+    : [`KILL ${what} IF(${traitsOf[kind].identity} = ?, ?, 0)`, [server, BigInt(id)]];
+
+export const interruptStatement = async (sql: Sql, session: SessionId): Promise<void> => {
+  await sql.change(...killOf('QUERY', session));
+};
+
+/** A wait for a table, or for the lock of a backup. */
+const waitForLock = /^waiting for .*(lock|flush)/i;
+
+/** MariaDB would show the changes of an interrupted commit to others, although no standby has them. */
+const isCommitting = ({ is_commit, state }: ProcessRow): boolean =>
+  Number(is_commit) === 1 || /semi-sync/i.test(state ?? '');
+
+/**
+ * Ends a session whose client has given up. MySQL would keep its thread for as long as it waits for a table. Once the
+ * client is disconnected, a restarted server may have given the id to another session, so only such a wait is ended.
+ */
+export const endAbandonedSession = async (
+  query: Query,
+  session: SessionId,
+  isConnected: boolean,
+): Promise<void> => {
+  const row = await readProcess(query, session);
+  if (row === undefined || row.command === idleCommand) return;
+  if (!waitForLock.test(row.state ?? '') && (!isConnected || isCommitting(row))) return;
+  await query(...killOf('CONNECTION', session)).catch((error: unknown) => {
+    // The session has ended by itself, or a proxy refuses the statement.
+    if (!isServerError(error)) throw error;
+  });
 };

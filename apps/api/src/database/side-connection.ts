@@ -1,0 +1,47 @@
+import { type DatabaseServer, withPlainConnection } from './data-source.js';
+import type { Query } from './server/process-list.js';
+
+interface Question {
+  readonly answer: (query: Query) => Promise<void>;
+  readonly fail: (error: unknown) => void;
+}
+
+/**
+ * Asks the server about other connections, over one connection that is open only while there are questions. When a table
+ * is locked, all connections of a replica wait at once, and a connection for each question would double their number.
+ */
+export class SideConnection {
+  private readonly questions: Question[] = [];
+  private isOpen = false;
+
+  constructor(
+    private readonly server: DatabaseServer,
+    private readonly timeoutMs: number,
+  ) {}
+
+  /** A failure of the connection or of one question fails all questions that wait. */
+  ask<Result>(work: (query: Query) => Promise<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      this.questions.push({ answer: async (query) => resolve(await work(query)), fail: reject });
+      if (!this.isOpen) void this.serve();
+    });
+  }
+
+  private async serve(): Promise<void> {
+    this.isOpen = true;
+    while (this.questions.length > 0)
+      await withPlainConnection(this.server, this.timeoutMs, (query) => this.answerAll(query)).catch(
+        (error: unknown) => {
+          for (const { fail } of this.questions.splice(0)) fail(error);
+        },
+      );
+    this.isOpen = false;
+  }
+
+  private async answerAll(query: Query): Promise<void> {
+    for (let [next] = this.questions; next !== undefined; [next] = this.questions) {
+      await next.answer(query);
+      this.questions.shift();
+    }
+  }
+}
