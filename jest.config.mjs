@@ -44,6 +44,7 @@ const withInnodb = eachServer.filter((kind) => kind !== 'oceanbase');
  * MariaDB, packets of several statements, transactions across queues, bookmarks, LOCK TABLES, and in seekdb a detector of deadlocks.
  */
 const ofInnodb = [
+  'locked-tables',
   'server-settings',
   'database-tls',
   'migrations',

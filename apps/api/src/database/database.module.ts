@@ -76,6 +76,9 @@ const providers: Provider[] = [
  * a wait for a row, and writes get 503 until the probe commits. `core/lease-grace.ts` takes a gap between a
  * replica's commits for an outage, and then keeps expired leases for a while (R7).
  *
+ * MySQL keeps the thread of a client that has left while that thread waits for a table. So a connection that is
+ * given up or cut is also ended on the server, over `database/side-connection.ts`.
+ *
  * ## Long reads
  *
  * A handler whose work grows with the stored data reads through `call.reads` (`database/long-reads.ts`). Such

@@ -271,6 +271,8 @@ describe('The certificate of the database', () => {
   });
 
   it('for another name ends a start that verifies the name', async () => {
+    // The next connections must not get past the check by resuming this TLS session.
+    expect(await tryToServe(strict, cipherOf)).not.toBe('');
     const right = await makeCertificate('right', authority);
     await replaceCertificate(right, served);
     await replaceCertificate(served, await makeCertificate('database.example', authority));
