@@ -1,5 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Grace, graceAfterCommit, graceAfterFailover, graceAtStart, isInGrace } from './grace.js';
+import {
+  type Grace,
+  graceAfterCommit,
+  graceAfterFailover,
+  graceAtStart,
+  isInGrace,
+  isOverdueLease,
+} from './grace.js';
 
 const oldMs = 3_600_000;
 const started = graceAtStart(30_000, 0);
@@ -79,5 +86,40 @@ describe('The grace for leases (R7)', () => {
     expect(keepsOldLease(afterGap(workUntil(spent, 124_999), 40_000))).toBe(false);
     const again = afterGap(workUntil(spent, 125_000), 40_000);
     expect(keepsOldLease(afterGap(afterGap(again, 40_000), 40_000))).toBe(true);
+  });
+});
+
+describe('A lease that expired long ago (R7)', () => {
+  const keeps = (grace: Grace, expiredForMs: number): boolean =>
+    isInGrace(grace, oldMs, grace.committedAtMs, expiredForMs);
+  const isOverdue = (grace: Grace, expiredForMs: number): boolean =>
+    isOverdueLease(grace, expiredForMs, grace.committedAtMs);
+
+  it.each([
+    ['a start', started, 0],
+    ['20 seconds of work', workUntil(started, 20_000), 0],
+    ['an outage of ten minutes', afterGap(healthy, 600_000), 600_000],
+    ['two outages in a row', afterGap(afterGap(healthy, 600_000), 60_000), 660_000],
+    ['an outage long after another', afterGap(workUntil(afterGap(healthy, 600_000), 800_000), 6_000), 6_000],
+  ])('is overdue after 90 seconds and ends after six minutes, outages aside: %s', (_, grace, outagesMs) => {
+    expect([90_000, 90_001].map((ms) => isOverdue(grace, outagesMs + ms))).toEqual([false, true]);
+    expect([360_000, 360_001].map((ms) => keeps(grace, outagesMs + ms))).toEqual([true, false]);
+  });
+
+  it('gains no time from an outage that ended before it expired', () => {
+    const later = workUntil(afterGap(healthy, 600_000), 900_000);
+    expect([isOverdue(later, 90_000), isOverdue(later, 90_001)]).toEqual([false, true]);
+  });
+
+  it('stays, and does not become overdue, while an outage lasts', () => {
+    expect(isInGrace(healthy, oldMs, 700_000, oldMs)).toBe(true);
+    expect([690_000, 690_001].map((ms) => isOverdueLease(healthy, ms, 700_000))).toEqual([false, true]);
+  });
+
+  it('is overdue by the clock of the database alone where the grace is off', () => {
+    expect([90_000, 90_001].map((ms) => isOverdueLease(graceAtStart(0, 0), ms, oldMs))).toEqual([
+      false,
+      true,
+    ]);
   });
 });

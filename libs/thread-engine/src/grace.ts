@@ -2,6 +2,13 @@
 export const longestCommitGapMs = 5_000;
 /** So that a database which keeps failing cannot keep the lease of a dead worker for ever. */
 export const mostGraceRenewals = 2;
+/**
+ * Workers keep a result for five minutes after the end of its lease, so no grace needs to cover an older lease. Without
+ * this bound, a replica that keeps restarting would never end a lease.
+ */
+export const longestGraceAfterExpiryMs = 360_000;
+/** An expired lease that is still there after this time is a problem. */
+export const overdueAfterExpiryMs = 90_000;
 
 /** The time that workers get to report after a replica's start or outage (R7). Times are by the replica's own clock. */
 export interface Grace {
@@ -13,6 +20,8 @@ export interface Grace {
   readonly committedAtMs: number;
   /** When the last outage ended, even if that did not renew the grace. */
   readonly recoveredAtMs: number;
+  /** The total length of the last outages in a row. */
+  readonly outagesMs: number;
 }
 
 /** A starting replica cannot know how long workers have been without Spool. */
@@ -22,6 +31,7 @@ export const graceAtStart = (lengthMs: number, nowMs: number): Grace => ({
   renewals: 0,
   committedAtMs: nowMs,
   recoveredAtMs: nowMs,
+  outagesMs: 0,
 });
 
 const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
@@ -30,8 +40,15 @@ const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
 /** Outages are in a row until the replica has worked for a while without a grace, and so could end leases. */
 const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
   const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
-  if (grace.committedAtMs - freeFromMs >= longestCommitGapMs) return graceAtStart(grace.lengthMs, nowMs);
-  const recovered = { ...grace, committedAtMs: nowMs, recoveredAtMs: nowMs };
+  const gapMs = nowMs - grace.committedAtMs;
+  if (grace.committedAtMs - freeFromMs >= longestCommitGapMs)
+    return { ...graceAtStart(grace.lengthMs, nowMs), outagesMs: gapMs };
+  const recovered = {
+    ...grace,
+    committedAtMs: nowMs,
+    recoveredAtMs: nowMs,
+    outagesMs: grace.outagesMs + gapMs,
+  };
   return grace.renewals < mostGraceRenewals
     ? { ...recovered, startedAtMs: nowMs, renewals: grace.renewals + 1 }
     : recovered;
@@ -47,10 +64,28 @@ export const graceAfterFailover = (grace: Grace, nowMs: number): Grace =>
     ? grace
     : graceAfterOutage(grace, nowMs);
 
+/**
+ * The time since a lease expired, without the outages that this replica has seen. `expiredForMs` is by the database's
+ * clock, which runs on while no worker can report.
+ */
+const expiredWithoutOutagesMs = (grace: Grace, expiredForMs: number, nowMs: number): number => {
+  if (grace.lengthMs === 0) return expiredForMs;
+  const { committedAtMs, recoveredAtMs, outagesMs } = grace;
+  const isOut = isInOutage(grace, nowMs);
+  const untilLastCommitMs = isOut ? expiredForMs - (nowMs - committedAtMs) : expiredForMs;
+  const sinceRecoveryMs = (isOut ? committedAtMs : nowMs) - recoveredAtMs;
+  return Math.max(untilLastCommitMs - outagesMs, Math.min(untilLastCommitMs, sinceRecoveryMs));
+};
+
+/** Whether a lease should have ended long ago, so that an operator must know. */
+export const isOverdueLease = (grace: Grace, expiredForMs: number, nowMs: number): boolean =>
+  expiredWithoutOutagesMs(grace, expiredForMs, nowMs) > overdueAfterExpiryMs;
+
 /** Whether an expired lease of this age must stay. A lease that began during the grace has seen no outage. */
-export const isInGrace = (grace: Grace, leaseAgeMs: number, nowMs: number): boolean => {
+export const isInGrace = (grace: Grace, leaseAgeMs: number, nowMs: number, expiredForMs = 0): boolean => {
   if (grace.lengthMs === 0) return false;
   if (isInOutage(grace, nowMs)) return true;
+  if (expiredWithoutOutagesMs(grace, expiredForMs, nowMs) > longestGraceAfterExpiryMs) return false;
   const passedMs = nowMs - grace.startedAtMs;
   return passedMs < grace.lengthMs && leaseAgeMs >= passedMs;
 };

@@ -54,10 +54,16 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     waiting(n('backlog')),
   ],
   'expired-tasks': (n) => [`${tasks(n('expired'))} expired`, 'in the last hour'],
-  'long-lease': (n) => [
-    formatCounted(n('leases'), 'task runs long', 'tasks run long'),
-    `for up to ${formatDuration(n('longestMs'))}`,
-  ],
+  'long-lease': (n) =>
+    n('expiredForMs') > 0
+      ? [
+          formatCounted(n('leases'), 'expired lease stays', 'expired leases stay'),
+          `for ${formatDuration(n('expiredForMs'))}`,
+        ]
+      : [
+          formatCounted(n('leases'), 'task runs long', 'tasks run long'),
+          `for up to ${formatDuration(n('longestMs'))}`,
+        ],
   'lost-commits': (n) => ['The database lost changes', `of up to ${formatDuration(n('lostMs'))}`],
   'old-snapshot': (n) => ['An old snapshot slows reads', `to ${formatDuration(n('readMs'))}`],
   'regressed-error': () => ['A resolved error is back', ''],

@@ -5,12 +5,19 @@ import {
   graceAfterFailover,
   graceAtStart,
   isInGrace,
+  isOverdueLease,
 } from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import { type Config, CONFIG } from '../config/config.js';
 import { Database, UrgentDatabase } from '../database/database.js';
 import { CommitMarker } from '../database/server/commit-markers.js';
 import { LOGGER } from '../telemetry/logger.js';
+
+/** By the database's clock. */
+interface LeaseTimes {
+  readonly startedAtMs: number;
+  readonly expiresAtMs: number;
+}
 
 /** Follows the commits of this replica, and knows from them which expired leases must stay after an outage (R7). */
 @Injectable()
@@ -34,9 +41,14 @@ export class LeaseGrace implements OnApplicationBootstrap {
     this.grace = graceAtStart(this.grace.lengthMs, performance.now());
   }
 
-  /** Whether an expired lease must stay. `nowMs` is by the database's clock, like the lease's start. */
-  covers({ startedAtMs }: { readonly startedAtMs: number }, nowMs: number): boolean {
-    return isInGrace(this.grace, nowMs - startedAtMs, performance.now());
+  /** Whether an expired lease must stay. `nowMs` is by the database's clock, like the lease's times. */
+  covers({ startedAtMs, expiresAtMs }: LeaseTimes, nowMs: number): boolean {
+    return isInGrace(this.grace, nowMs - startedAtMs, performance.now(), nowMs - expiresAtMs);
+  }
+
+  /** Whether a lease expired so long ago that it is a problem, even if the grace covers it. */
+  isOverdue({ expiresAtMs }: LeaseTimes, nowMs: number): boolean {
+    return isOverdueLease(this.grace, nowMs - expiresAtMs, performance.now());
   }
 
   /** A change of server may leave no gap between commits. */

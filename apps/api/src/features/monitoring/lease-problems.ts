@@ -1,4 +1,4 @@
-/** The problems of tasks that run for too long, or whose worker is silent. */
+/** The problems of tasks that run for too long, whose worker is silent, or whose expired lease stays. */
 import { type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
@@ -53,10 +53,13 @@ const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
   });
 };
 
+/** An overdue lease has a problem of its own, because its worker is not what keeps the thread waiting. */
+const heldLeases = (facts: ProblemFacts) => leasesWithQueues(facts).filter(({ lease }) => !lease.isOverdue);
+
 export const findSilentWorkers: Check = (facts) =>
   [
     ...groupBy(
-      leasesWithQueues(facts).filter(({ lease }) => lease.isSilent),
+      heldLeases(facts).filter(({ lease }) => lease.isSilent),
       ({ lease, queue: { name } }) => `${name} ${lease.workerId}`,
     ).values(),
   ].flatMap((ofWorker): HealthProblem[] => {
@@ -89,7 +92,7 @@ const usualText = ({ runP95Ms }: QueueFacts): string =>
     : `, where 19 of 20 runs take ${inWords(Math.ceil(runP95Ms / secondMs) * secondMs)} or less`;
 
 export const findBlockedThreads: Check = (facts) =>
-  leasesWithQueues(facts).flatMap(({ lease, queue }): HealthProblem[] => {
+  heldLeases(facts).flatMap(({ lease, queue }): HealthProblem[] => {
     const { thread, isSilent } = lease;
     if (isSilent || thread === null || thread.waiting === 0) return [];
     const heldMs = facts.nowMs - lease.startedAtMs;
@@ -119,7 +122,7 @@ export const findBlockedThreads: Check = (facts) =>
 export const findLongLeases: Check = (facts) =>
   [
     ...groupBy(
-      leasesWithQueues(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
+      heldLeases(facts).filter(({ lease }) => !lease.isSilent && waitingBehind(lease) === 0),
       ({ queue }) => queue.name,
     ).values(),
   ].flatMap((ofOne): HealthProblem[] => {
@@ -140,6 +143,42 @@ export const findLongLeases: Check = (facts) =>
             leases: ofOne.length,
             longestMs,
             ...(queue.runP95Ms === null ? {} : { runP95Ms: queue.runP95Ms }),
+          },
+        }),
+        taskId: lease.taskId,
+      },
+    ];
+  });
+
+export const findOverdueLeases: Check = (facts) =>
+  [
+    ...groupBy(
+      leasesWithQueues(facts).filter(({ lease }) => lease.isOverdue),
+      ({ queue }) => queue.name,
+    ).values(),
+  ].flatMap((ofOne): HealthProblem[] => {
+    const [first] = ofOne;
+    if (first === undefined) return [];
+    const { lease, queue } = first;
+    const waiting = sumOf(ofOne, (one) => waitingBehind(one.lease));
+    const expiredForMs = facts.nowMs - lease.expiresAtMs;
+    return [
+      {
+        ...ofQueue(queue, {
+          kind: 'long-lease',
+          // A replica that starts after a long stop finds such leases too, and their results are on the way.
+          severity: 'warning',
+          since: isoTime(lease.expiresAtMs),
+          message:
+            `Spool has not ended ${counted(ofOne.length, 'expired lease')} of ${queue.name}` +
+            `${waiting === 0 ? '' : `, and ${counted(waiting, 'task waits', 'tasks wait')} for that`}: ` +
+            `the lease of task ${lease.taskId} expired ${inWords(expiredForMs)} ago. ` +
+            'If this lasts, check whether the replicas keep restarting.',
+          numbers: {
+            leases: ofOne.length,
+            longestMs: facts.nowMs - lease.startedAtMs,
+            waiting,
+            expiredForMs,
           },
         }),
         taskId: lease.taskId,

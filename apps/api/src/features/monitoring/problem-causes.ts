@@ -66,7 +66,7 @@ const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'lost-commits': (_problem, _own, { firstLoss }) => firstLoss,
   'failing-attempts': (_, own) => own.failures,
   'blocked-thread': ofBlockedThread,
-  'long-lease': (_, own) => own.longRuns,
+  'long-lease': ({ numbers }, own) => ('expiredForMs' in numbers ? undefined : own.longRuns),
   'falling-behind': (_, own) => own.standstill,
   'long-wait': (_, own) => own.standstill,
   'expired-tasks': (_, own) => own.standstill ?? own.backlog,

@@ -12,7 +12,12 @@ import { findDeadTasks, findRegressedErrors, findRisingErrors, findUnkeptDeaths 
 import { findFailingAttempts } from './failing-attempts.js';
 import { findFailingWorkers } from './failing-workers.js';
 import { findBlockedJoins } from './join-problems.js';
-import { findBlockedThreads, findLongLeases, findSilentWorkers } from './lease-problems.js';
+import {
+  findBlockedThreads,
+  findLongLeases,
+  findOverdueLeases,
+  findSilentWorkers,
+} from './lease-problems.js';
 import { findExpiredTasks, findFullQueues } from './loss-problems.js';
 import { findLostCommits } from './lost-commits.js';
 import { findStoppedOperations } from './operation-problems.js';
@@ -61,7 +66,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'falling-behind': findFallingBehind,
   'long-wait': (facts) => [...findWaitingSuspects(facts), ...findLongWaits(facts)],
   'expired-tasks': findExpiredTasks,
-  'long-lease': findLongLeases,
+  'long-lease': (facts) => [...findOverdueLeases(facts), ...findLongLeases(facts)],
   'old-snapshot': findOldSnapshots,
   'regressed-error': findRegressedErrors,
   'dead-tasks': (facts) => [...findDeadTasks(facts), ...findUnkeptDeaths(facts)],

@@ -73,10 +73,12 @@ export class ProblemFactsCache implements ProblemFactsSource {
     );
     const oldestTransaction =
       stored.slowQueues.length === 0 ? null : await findOldestTransaction(this.database, stored.nowMs);
-    // A worker is not to blame for a lease that it could not extend.
-    const leases = stored.leases.filter(
-      (lease) => lease.expiresAtMs > stored.nowMs || this.grace?.covers(lease, stored.nowMs) !== true,
-    );
+    const leases = stored.leases.flatMap((lease) => {
+      if (lease.expiresAtMs > stored.nowMs) return lease;
+      if (this.grace?.isOverdue(lease, stored.nowMs) === true) return { ...lease, isOverdue: true as const };
+      // A worker is not to blame for a lease that it could not extend.
+      return this.grace?.covers(lease, stored.nowMs) === true ? [] : lease;
+    });
     const facts = { ...stored, leases, invalidSchedules, oldestTransaction };
     this.latest = { facts, atMs: performance.now() };
     return facts;

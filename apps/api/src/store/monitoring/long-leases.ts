@@ -1,8 +1,9 @@
+import { overdueAfterExpiryMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 
-/** A lease that lasts longer than is normal for its queue, or whose worker is silent. */
+/** A lease that lasts longer than is normal for its queue, whose worker is silent, or that expired long ago. */
 export interface LeaseFacts {
   readonly queueId: number;
   readonly taskId: string;
@@ -13,6 +14,8 @@ export interface LeaseFacts {
   readonly heardAtMs: number;
   /** Whether that is longer ago than its queue's bound, and than half of the time that the worker asked for. */
   readonly isSilent: boolean;
+  /** Set if Spool should have ended it long ago. Only the replica's grace can tell. */
+  readonly isOverdue?: true;
   /** Null for a task without a thread. */
   readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
 }
@@ -36,7 +39,7 @@ const selectLongLeases = (partCount: number): string => `
   FROM (SELECT slot, queue_id, task_id, worker_id, started_at, COALESCE(heard_at, started_at) AS heard_at, expires_at
     FROM leases FORCE INDEX (leases_by_token) WHERE token > 0 ORDER BY token LIMIT ${mostLeases.oldest}) l
   LEFT JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = l.slot
-  WHERE ${Array.from({ length: partCount }, () => `(l.queue_id IN (?) AND (l.started_at < ? OR l.heard_at < ? AND ${isPastHalf}))`).join(' OR ')}
+  WHERE l.expires_at < ? OR ${Array.from({ length: partCount }, () => `(l.queue_id IN (?) AND (l.started_at < ? OR l.heard_at < ? AND ${isPastHalf}))`).join(' OR ')}
   LIMIT ?`;
 
 interface LeaseRow {
@@ -70,7 +73,7 @@ const leaseOf = (row: LeaseRow, silentBeforeMs: number): LeaseFacts => ({
         },
 });
 
-/** The leases that exceed the bounds of their queues, among the 20,000 oldest; at most 1,000. */
+/** The leases that exceed the bounds of their queues or expired long ago, among the 20,000 oldest; at most 1,000. */
 export const readLongLeases = async (
   sql: Sql,
   queues: readonly { readonly id: number; readonly bounds: LeaseBounds }[],
@@ -84,7 +87,7 @@ export const readLongLeases = async (
     return [[some.map(({ id }) => id), new Date(nowMs - heldMs), new Date(nowMs - silentMs)] as const];
   });
   if (parts.length === 0) return [];
-  const parameters = [...parts.flat(), mostLeases.long];
+  const parameters = [new Date(nowMs - overdueAfterExpiryMs), ...parts.flat(), mostLeases.long];
   const rows = await sql.rows<LeaseRow>(selectLongLeases(parts.length), parameters);
   const silentMs = new Map(queues.map(({ id, bounds }) => [id, bounds.silentMs]));
   return rows.map((row) => leaseOf(row, nowMs - (silentMs.get(row.queue_id) ?? 0)));

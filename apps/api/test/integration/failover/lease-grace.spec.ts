@@ -41,11 +41,20 @@ const startReplica = async (leaseGraceMs: number, databaseUrl = spool.databaseUr
   return { calls, untilSwept };
 };
 
-const leaseTask = async () => {
-  const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs, maxAttempts: 1 });
+const leaseTask = async (settings = {}) => {
+  const queue = await here.makeQueue({ keepaliveTimeoutMs: hourMs, maxAttempts: 1, ...settings });
   await here.enqueue(queue, { threadId: queue });
   return { queue, held: await here.takeOne(queue) };
 };
+
+/** Moves a lease of two seconds into the past. */
+const expireAgo = (taskId: string, seconds: number) =>
+  byHand(
+    spool,
+    `UPDATE leases SET expires_at = NOW(3) - INTERVAL ? SECOND, started_at = NOW(3) - INTERVAL ? SECOND,
+       heard_at = NULL WHERE task_id = ?`,
+    [seconds, seconds + 2, taskId],
+  );
 
 const untilDead = (queue: string) =>
   eventually('the death', async () => (await here.deadTasks({ queue }))[0] ?? null);
@@ -131,5 +140,43 @@ describe('The grace for leases (R7)', () => {
       { kind: 'long-lease', taskId: long.held.id },
     ]);
     await here.complete([expired.held, long.held]);
+  });
+
+  it('does not cover a lease that expired over six minutes before a start', async () => {
+    const [kept, old] = [await leaseTask(), await leaseTask()];
+    await expireAgo(kept.held.id, 300);
+    await expireAgo(old.held.id, 361);
+    const replica = await startReplica(longGraceMs);
+    await replica.untilSwept();
+
+    expect((await untilDead(old.queue)).error.type).toBe('KEEPALIVE_LAPSED');
+    okOf(await replica.calls.complete([kept.held]));
+  });
+
+  it('lists a lease that expired over 90 seconds ago, however long the timeout of its queue is', async () => {
+    const [young, alone, blocking] = [
+      await leaseTask(),
+      await leaseTask({ maxRunMs: 2_000 }),
+      await leaseTask(),
+    ];
+    await here.enqueue(blocking.queue, { threadId: blocking.queue });
+    await expireAgo(young.held.id, 30);
+    await expireAgo(alone.held.id, 91);
+    await expireAgo(blocking.held.id, 180);
+    const { calls } = await startReplica(longGraceMs);
+
+    const held = [young.held, alone.held, blocking.held];
+    const { items } = await calls.read(healthProblems, '/v1/problems');
+    expect(items.filter(({ taskId }) => idsOf(held).includes(taskId ?? ''))).toMatchObject([
+      {
+        kind: 'long-lease',
+        severity: 'warning',
+        message:
+          `Spool has not ended 1 expired lease of ${blocking.queue}, and 1 task waits for that: the lease of task ` +
+          `${blocking.held.id} expired 3 min ago. If this lasts, check whether the replicas keep restarting.`,
+      },
+      { kind: 'long-lease', severity: 'warning', taskId: alone.held.id },
+    ]);
+    okOf(await calls.complete(held));
   });
 });
