@@ -4,12 +4,14 @@ import {
   harmOf,
   harmWords,
   type HealthProblem,
+  type HealthProblems,
   type HealthProblemSeverity,
 } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { formatCounted } from '../format.js';
 import { TaskLink } from './links.js';
+import { writeOutagesOf } from './problem-count.js';
 import { type ProblemLine } from './problem-groups.js';
 import { targetOf } from './problem-target.js';
 import { IsolatedText } from './text.js';
@@ -92,14 +94,20 @@ export const ProblemList = ({ lines, ...options }: ProblemListProps) => (
   </ul>
 );
 
-/** A database that does not commit, as a problem. */
-export const CommitStall = ({ message }: { readonly message: string }) => (
-  <ul className="problem-list">
-    <ProblemItem severity="critical" harm="outage">
-      {message}
-    </ProblemItem>
-  </ul>
-);
+/** Why Spool cannot write, as problems; nothing while it can. */
+export const WriteOutages = ({ problems }: { readonly problems: HealthProblems }) => {
+  const messages = writeOutagesOf(problems);
+  if (messages.length === 0) return null;
+  return (
+    <ul className="problem-list">
+      {messages.map((message) => (
+        <ProblemItem key={message} severity="critical" harm="outage">
+          <IsolatedText text={message} />
+        </ProblemItem>
+      ))}
+    </ul>
+  );
+};
 
 /** The alert channels that fail, as problems. */
 export const FailingChannelList = ({ channels }: { readonly channels: readonly FailingChannel[] }) => (

@@ -1,8 +1,9 @@
 import type { HealthProblem } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { useProblems } from '../api/monitoring.js';
+import { writeOutagesOf } from './problem-count.js';
 import { hasDeadTasks, linesOf } from './problem-groups.js';
-import { CommitStall, ProblemList } from './problem-list.js';
+import { ProblemList, WriteOutages } from './problem-list.js';
 import { FactSkeletons, PartUnknown } from './query-result.js';
 
 /** What a page shows. A thread's `scope` is the queue whose own thread it is, or null for the installation. */
@@ -31,16 +32,26 @@ export const SubjectProblems = ({ subject, except = [] }: SubjectProblemsProps) 
   );
   // An operation has the same problem in each of its queues.
   const distinct = [...new Map(own.map((problem) => [problem.message, problem])).values()];
-  const { commitStall } = data;
-  if (distinct.length === 0 && commitStall === undefined) return null;
+  if (distinct.length === 0 && writeOutagesOf(data).length === 0) return null;
   const isHere = (problem: HealthProblem): boolean =>
     isSame(problem, subject) &&
     !['held-threads', 'expired-tasks'].includes(problem.kind) &&
     !hasDeadTasks(problem);
   return (
     <section className="subject-problems" aria-label="Problems">
-      {commitStall !== undefined && <CommitStall message={commitStall.message} />}
+      <WriteOutages problems={data} />
       {distinct.length > 0 && <ProblemList lines={linesOf(distinct)} isHere={isHere} />}
+    </section>
+  );
+};
+
+/** Why Spool cannot write, for a page that lists no other problems. */
+export const WriteProblems = () => {
+  const { data } = useProblems();
+  if (data === undefined || writeOutagesOf(data).length === 0) return null;
+  return (
+    <section className="subject-problems" aria-label="Problems">
+      <WriteOutages problems={data} />
     </section>
   );
 };

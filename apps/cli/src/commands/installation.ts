@@ -49,11 +49,12 @@ export const addProblems = (program: Command): void => {
       withContext(async ({ client, output }, options: { readonly queue?: string; readonly fold?: true }) => {
         const problems = await client.problems.list({ queue: options.queue });
         if (output.isJson) return await output.document(problems);
-        const { items, more, complete, failingChannels = [], commitStall } = problems;
+        const { items, more, complete, failingChannels = [], writesRefused, commitStall } = problems;
         const rows = options.fold ? foldProblems(items).map(rowOf) : items;
-        if (commitStall !== undefined) await output.line(escapeText(commitStall.message));
+        const outages = [writesRefused, commitStall].filter((outage) => outage !== undefined);
+        for (const { message } of outages) await output.line(escapeText(message));
         if (rows.length > 0) await output.table(problemColumns, rows);
-        else if (failingChannels.length === 0 && commitStall === undefined) output.note('There are none.');
+        else if (failingChannels.length === 0 && outages.length === 0) output.note('There are none.');
         for (const { message } of failingChannels) await output.line(escapeText(message));
         if (!options.fold && items.some(({ folded }) => folded !== undefined))
           output.note('Add --fold to see only the causes.');

@@ -2,7 +2,7 @@ import type { HealthProblem, HealthProblems } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { countProblems } from '../../components/problem-count.js';
 import { groupByQueue } from '../../components/problem-groups.js';
-import { CommitStall, FailingChannelList, ProblemList } from '../../components/problem-list.js';
+import { FailingChannelList, ProblemList, WriteOutages } from '../../components/problem-list.js';
 
 const silenceOf = ({ kind, queue }: HealthProblem) => (
   <span>
@@ -14,12 +14,12 @@ const silenceOf = ({ kind, queue }: HealthProblem) => (
 
 /** The problems that the Overview lists, each with a link to its silence. */
 export const AlertProblems = ({ problems }: { readonly problems: HealthProblems }) => {
-  const { items, failingChannels = [], commitStall } = problems;
+  const { items, failingChannels = [] } = problems;
   const { problemsText, notesText } = countProblems(problems);
   return (
     <>
       <p className="faint section-text">{`${problemsText} ${notesText}`.trim()}.</p>
-      {commitStall !== undefined && <CommitStall message={commitStall.message} />}
+      <WriteOutages problems={problems} />
       {failingChannels.length > 0 && <FailingChannelList channels={failingChannels} />}
       <ProblemList lines={groupByQueue(items).flatMap(({ lines }) => lines)} actionOf={silenceOf} />
     </>

@@ -3,7 +3,7 @@ import type { HealthProblems, Queue } from '@spool/contracts';
 import { useState } from 'react';
 import { countProblems } from '../../components/problem-count.js';
 import { groupByQueue } from '../../components/problem-groups.js';
-import { CommitStall, FailingChannelList } from '../../components/problem-list.js';
+import { FailingChannelList, WriteOutages } from '../../components/problem-list.js';
 import { StatusIcon } from '../../components/task-status.js';
 import { formatCount, formatCounted } from '../../format.js';
 import { TroubledQueue } from './troubled-queue.js';
@@ -19,7 +19,7 @@ interface HealthSummaryProps {
 
 /** The queues that have problems or notes, the worst first. */
 export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
-  const { items, more, failingChannels = [], commitStall } = problems;
+  const { items, more, failingChannels = [] } = problems;
   const [isExpanded, setExpanded] = useState(false);
   const groups = groupByQueue(items);
   const { isHealthy, problemsText, notesText } = countProblems(problems);
@@ -35,7 +35,7 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
           <span className="faint">{formatCount(groups.length)} queues, the worst first</span>
         )}
       </header>
-      {commitStall !== undefined && <CommitStall message={commitStall.message} />}
+      <WriteOutages problems={problems} />
       <ol>
         {(isExpanded ? groups : groups.slice(0, initialQueues)).map((group) => (
           <TroubledQueue

@@ -12,6 +12,7 @@ import { Page, Section } from '../../components/page.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../components/query-result.js';
 import { RecentErrorsSection } from '../../components/recent-errors.js';
 import { StatisticsSection, TaskCountTiles } from '../../components/statistics.js';
+import { WriteProblems } from '../../components/subject-problems.js';
 import { StripList } from '../../strip/strip-list.js';
 import { ActivitySection, initialActivity } from '../audit/activity-section.js';
 import { FirstSteps, NoQueueNotice } from './first-steps.js';
@@ -87,6 +88,7 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
   if (isLoading || Object.values(loads).some(({ isPending }) => isPending)) return <FactSkeletons />;
   return (
     <>
+      {!hasQueues && <WriteProblems />}
       {progress !== null && <FirstSteps progress={progress} />}
       {progress === null && !hasQueues && <NoQueueNotice />}
       {hasQueues && (

@@ -10,6 +10,7 @@ import { QueueLink } from '../../components/links.js';
 import { Page, PageActions } from '../../components/page.js';
 import { PartUnknown } from '../../components/query-result.js';
 import { DepthSparkline } from '../../components/statistics.js';
+import { WriteProblems } from '../../components/subject-problems.js';
 import { phaseMeanings, StatusBadge } from '../../components/task-status.js';
 import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
@@ -198,6 +199,7 @@ export const QueuesPage = () => {
         />
         <SortChoice sort={sort} />
       </div>
+      <WriteProblems />
       {found === undefined && problems.error !== null && (
         <PartUnknown name="Problems" error={problems.error} />
       )}
