@@ -146,3 +146,7 @@ export const formatCurl = (
     `-d ${shellQuoted(body.text)}`,
   ].join(' \\\n  ');
 };
+
+/** An id in at most so many characters. It keeps its end, because neighbouring ids differ only there. */
+export const shortenId = (id: string, characters = 8): string =>
+  id.length <= characters ? id : `…${id.slice(id.length - characters + 1)}`;

@@ -46,6 +46,17 @@ describe('A table', () => {
     expect(lines.join('')).not.toContain('\u001b');
   });
 
+  it.each([
+    ['179870356000123', '179870356000123'],
+    ['1234567', '1234567'],
+    ['179870356000123 (priority)', '179870356000123…'],
+    ['task 179870356000123', 'task 179870356000123'],
+    ['follow-up of 179870356000123', 'follow-up of 179870356000123'],
+  ])('truncates no id, as in %s', (text, shown) => {
+    const withId = [...columns, { title: 'TASK', value: () => text }];
+    expect(tableLines(withId, [{ name: 'webhooks', count: 1 }], 20)[1]).toBe(`webhooks      1  ${shown}`);
+  });
+
   it('truncates no title, no number and no short name', () => {
     const withNote = [...columns, { title: 'LAST ERROR', value: () => 'The carrier is away' }];
     expect(tableLines(withNote, [{ name: 'webhooks', count: 1_234_567 }], 20)).toEqual([

@@ -129,9 +129,25 @@ const shrink = (widths: readonly number[], least: readonly number[], room: numbe
   return shrunk;
 };
 
-/** Titles and numbers are never truncated. */
-const leastWidthOf = <Row>({ title, align }: Column<Row>, index: number): number =>
-  align === 'right' ? Infinity : Math.max(title.length, index === 0 ? minNameWidth : minWidth);
+/** A cell that begins with an id, or with a few words and an id, such as `restart of 179870356000123`. */
+const upToId = /^(?:[a-z_-]+ ){0,2}\d{1,19}\b/;
+
+/** Ids differ in their last digits, so a cell is cut only behind its id. */
+const widthForId = (text: string): number => {
+  const kept = upToId.exec(text)?.[0].length;
+  return kept === undefined ? 0 : Math.min(text.length, kept + ellipsis.length);
+};
+
+/** Titles, numbers and ids are never truncated. */
+const leastWidthOf = <Row>(
+  { title, align }: Column<Row>,
+  index: number,
+  texts: readonly string[][],
+): number => {
+  if (align === 'right') return Infinity;
+  const least = Math.max(title.length, index === 0 ? minNameWidth : minWidth);
+  return texts.reduce((most, line) => Math.max(most, widthForId(line[index] ?? '')), least);
+};
 
 /** The lines of a table, titles first, within `room` terminal columns (null for no limit). */
 export const tableLines = <Row>(
@@ -142,7 +158,8 @@ export const tableLines = <Row>(
   const texts = rows.map((row) => columns.map(({ value }) => escapeText(String(value(row) ?? ''))));
   const lines = [columns.map(({ title }) => title), ...texts];
   const natural = columns.map((_, index) => Math.max(...lines.map((line) => stringWidth(line[index] ?? ''))));
-  const widths = room === null ? natural : shrink(natural, columns.map(leastWidthOf), room);
+  const least = columns.map((column, index) => leastWidthOf(column, index, texts));
+  const widths = room === null ? natural : shrink(natural, least, room);
   return lines.map((line) =>
     line
       .map((text, index) => {

@@ -2,18 +2,32 @@ import { Group } from '@mantine/core';
 import { formatFilterPart, type TaskSummary, type ThreadMember } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { KeyboardEventHandler } from 'react';
+import { shortenId } from '../format.js';
 import type { Column } from '../table/data-table.js';
 import { Dash, UntrustedText } from './text.js';
 
+interface TaskLinkProps {
+  readonly id: string | null;
+  /** Whether a long id shows only its end, because other ids stand beside it. */
+  readonly isShort?: boolean;
+}
+
 /** A link to a task; a dash for none. */
-export const TaskLink = ({ id }: { readonly id: string | null }) =>
+export const TaskLink = ({ id, isShort = false }: TaskLinkProps) =>
   id === null ? (
     <Dash />
   ) : (
-    <Link to="/tasks/$taskId" params={{ taskId: id }} className="untrusted">
-      {id}
+    <Link to="/tasks/$taskId" params={{ taskId: id }} className="untrusted" title={isShort ? id : undefined}>
+      {isShort ? shortenId(id) : id}
     </Link>
   );
+
+/** A column of links to tasks. */
+export const taskColumn = <Row,>(
+  name: string,
+  idOf: (row: Row) => string | null,
+  options: Partial<Column<Row>> = {},
+): Column<Row> => ({ name, width: 92, idOf, cell: (row) => <TaskLink id={idOf(row)} />, ...options });
 
 export const JoinLink = ({ id }: { readonly id: string }) => (
   <Link to="/joins/$joinId" params={{ joinId: id }} className="untrusted">

@@ -4,7 +4,7 @@ import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { actionsColumn, countColumn, DataTable, timeColumn, type Column } from '../table/data-table.js';
 import { ErrorCause } from './error-cause.js';
-import { queueColumn, TaskLink } from './links.js';
+import { queueColumn, taskColumn } from './links.js';
 import { PageActions, Section } from './page.js';
 import { PartResult } from './query-result.js';
 import { PlanRetryAction } from './retry-now.js';
@@ -12,13 +12,7 @@ import { PlanRetryAction } from './retry-now.js';
 const error: Column<RecentError> = { name: 'Error', cell: (row) => <ErrorCause inline error={row.error} /> };
 const details: readonly Column<RecentError>[] = [
   countColumn('Attempts', ({ count }) => count, { showsOnPhone: false }),
-  {
-    name: 'Last task',
-    width: 92,
-    align: 'end',
-    showsOnPhone: false,
-    cell: ({ taskId }) => <TaskLink id={taskId} />,
-  },
+  taskColumn('Last task', ({ taskId }) => taskId, { align: 'end', showsOnPhone: false }),
   timeColumn('First', ({ firstAt }) => firstAt, { showsOnPhone: false }),
 ];
 const last = timeColumn<RecentError>('Last', ({ lastAt }) => lastAt);

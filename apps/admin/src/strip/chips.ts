@@ -1,6 +1,6 @@
 import type { OneStrip, StripTask, ThreadStrip } from '@spool/contracts';
 import type { TaskStatus } from '../components/task-status.js';
-import { formatCount, formatDuration, formatRelativeTime, minuteMs } from '../format.js';
+import { formatCount, formatDuration, formatRelativeTime, minuteMs, shortenId } from '../format.js';
 
 export type DrawnStrip = ThreadStrip & Pick<OneStrip, 'outside'>;
 
@@ -56,7 +56,8 @@ export const tasksOf = ({ ended, front, waiting, outside }: DrawnStrip): StripTa
 /** A queue tells tasks without a type apart only in a thread that has several queues. */
 const namerOf = (strip: DrawnStrip, { names }: ChipOptions) => {
   const hasQueues = new Set(tasksOf(strip).map(({ queue }) => queue)).size > 1;
-  return ({ id, type, queue }: StripTask): string => names?.get(id) ?? type ?? (hasQueues ? queue : `#${id}`);
+  return ({ id, type, queue }: StripTask): string =>
+    names?.get(id) ?? type ?? (hasQueues ? queue : `#${shortenId(id)}`);
 };
 
 const statuses: Partial<Record<StripTask['state'], TaskStatus>> = {
@@ -152,13 +153,17 @@ export const piecesOf = (strip: DrawnStrip, options: ChipOptions): Pieces => {
 };
 
 /** Estimates in pixels. A chip that turns out wider cuts its name short. */
-const widths = { character: 6.3, chip: 30, icon: 18, label: 12, rest: 30, longestName: 24 };
+const widths = { character: 6.3, idCharacter: 8.4, chip: 30, icon: 18, label: 12, rest: 30, longestName: 24 };
 
 const widthOf = (piece: Piece): number => {
   if (piece.kind === 'label') return widths.label + piece.text.length * widths.character;
   const { name, note, count, status } = piece;
-  const characters = Math.min(name.length, widths.longestName) + note.length + (count > 1 ? 4 : 0);
-  return widths.chip + (status === 'waiting' ? 0 : widths.icon) + characters * widths.character;
+  // Digits are wider than the average letter, and an id that is cut short names no task.
+  const nameWidth =
+    Math.min(name.length, widths.longestName) *
+    (name.startsWith('#') ? widths.idCharacter : widths.character);
+  const characters = note.length + (count > 1 ? 4 : 0);
+  return widths.chip + (status === 'waiting' ? 0 : widths.icon) + nameWidth + characters * widths.character;
 };
 
 /** Keeps the pieces of a side that fit a width, and at least one chip. A label stands for the rest. */

@@ -27,7 +27,7 @@ import { useScroller } from './scroller.js';
 import type { Selection } from './selection.js';
 import './table.css';
 
-/** A column of a table. Widths are in pixels and do not depend on the content. */
+/** A column of a table. Widths are in pixels, and depend on no content but the length of ids. */
 export interface Column<Row> {
   readonly name: string;
   /** Explains a name that a newcomer would have to guess. */
@@ -35,6 +35,10 @@ export interface Column<Row> {
   readonly cell: (row: Row) => ReactNode;
   /** Columns without a width share the remaining width. */
   readonly width?: number;
+  /** The id in a cell. The column grows to fit the longest, because a failover or a restore makes ids 15 digits long. */
+  readonly idOf?: (row: Row) => string | null | undefined;
+  /** The room for what a cell shows before its id. */
+  readonly widthBeforeId?: number;
   readonly align?: 'end';
   /** Whether the column is shown in a table as narrow as a phone; true by default. */
   readonly showsOnPhone?: boolean;
@@ -89,23 +93,44 @@ const maxPhoneWidth = 116;
 const isOnPhone = <Row,>({ showsOnPhone = true }: Column<Row>): boolean => showsOnPhone;
 const isWhenNarrow = <Row,>(column: Column<Row>): boolean => column.showsWhenNarrow ?? isOnPhone(column);
 
-const track = <Row,>({ width }: Column<Row>): string =>
-  width === undefined ? `minmax(${minFlexibleWidth}px, 1fr)` : `${width}px`;
+/** A digit is 7.2 pixels wide, and some browsers round that up. */
+const digitWidth = 7.5;
+const cellPadding = 12;
 
-/** Text is truncated on a phone. Buttons, whose columns have a hidden header, are not. */
-const phoneTrack = <Row,>({ isHeaderHidden, width }: Column<Row>): string => {
-  if (width === undefined) return 'minmax(0, 1fr)';
-  return isHeaderHidden === true ? `${width}px` : `minmax(0, ${Math.min(width, maxPhoneWidth)}px)`;
+/** The width that shows every id of a column whole; 0 without ids. */
+const idsWidthOf = <Row,>({ idOf, widthBeforeId = 0 }: Column<Row>, rows: readonly Row[]): number => {
+  if (idOf === undefined) return 0;
+  const digits = rows.reduce((most, row) => Math.max(most, idOf(row)?.length ?? 0), 0);
+  return digits === 0 ? 0 : Math.ceil(widthBeforeId + digits * digitWidth + cellPadding);
+};
+
+const track = <Row,>({ width }: Column<Row>, idsWidth: number): string =>
+  width === undefined
+    ? `minmax(${Math.max(minFlexibleWidth, idsWidth)}px, 1fr)`
+    : `${Math.max(width, idsWidth)}px`;
+
+/** Text is truncated on a phone. Ids are not, and neither are buttons, whose columns have a hidden header. */
+const phoneTrack = <Row,>({ isHeaderHidden, width }: Column<Row>, idsWidth: number): string => {
+  if (width === undefined) return `minmax(${idsWidth}px, 1fr)`;
+  return isHeaderHidden === true
+    ? `${width}px`
+    : `minmax(${idsWidth}px, ${Math.min(width, maxPhoneWidth)}px)`;
 };
 
 /** The grid of a table's rows at each width, as CSS variables. */
-const gridVariables = <Row,>(columns: readonly Column<Row>[], hasSelection: boolean) => {
+const gridVariables = <Row,>(
+  columns: readonly Column<Row>[],
+  rows: readonly Row[],
+  hasSelection: boolean,
+) => {
   const first = hasSelection ? [`${checkboxWidth}px`] : [];
-  const join = (tracks: readonly string[]) => [...first, ...tracks].join(' ');
+  const idsWidths = new Map(columns.map((column) => [column, idsWidthOf(column, rows)]));
+  const join = (shown: readonly Column<Row>[], trackOf: typeof track) =>
+    [...first, ...shown.map((column) => trackOf(column, idsWidths.get(column) ?? 0))].join(' ');
   return {
-    '--grid-wide': join(columns.map(track)),
-    '--grid-narrow': join(columns.filter(isWhenNarrow).map(track)),
-    '--grid-phone': join(columns.filter(isOnPhone).map(phoneTrack)),
+    '--grid-wide': join(columns, track),
+    '--grid-narrow': join(columns.filter(isWhenNarrow), track),
+    '--grid-phone': join(columns.filter(isOnPhone), phoneTrack),
   };
 };
 
@@ -368,12 +393,14 @@ export const DataTable = <Row,>(props: DataTableProps<Row>) => {
   const { body, rowHeight, totalHeight, shown, scrollTo } = useVisibleRows(props);
   const table = useTableModel(columns, rows, shown);
   const keys = useRowKeys(props, scrollTo);
+  const hasSelection = selection !== undefined;
+  const grid = useMemo(() => gridVariables(columns, rows, hasSelection), [columns, rows, hasSelection]);
   return (
     <table
       className="data-table"
       aria-label={label}
       aria-rowcount={rows.length + headRows}
-      style={gridVariables(columns, selection !== undefined) as CSSProperties}
+      style={grid as CSSProperties}
     >
       <thead>
         <tr className="table-head" aria-rowindex={headRows}>
@@ -419,7 +446,7 @@ export const RowSkeletons = <Row,>({ columns, hasSelection }: RowSkeletonsProps<
   <output
     className="data-table"
     aria-label="Loading"
-    style={gridVariables(columns, hasSelection) as CSSProperties}
+    style={gridVariables(columns, [], hasSelection) as CSSProperties}
   >
     <span className="table-head" />
     {Array.from({ length: skeletonRows }, (_, row) => (

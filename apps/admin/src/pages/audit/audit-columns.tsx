@@ -22,7 +22,7 @@ export const Target = ({ target: { type, id } }: { readonly target: AuditTarget 
   if (type === 'operation')
     return (
       <Link to="/operations/$operationId" params={{ operationId: id }}>
-        operation {id}
+        operation <span className="untrusted">{id}</span>
       </Link>
     );
   return (
@@ -43,6 +43,12 @@ export const auditColumns: readonly Column<AuditEntry>[] = [
   { name: 'Time', width: 114, cell: ({ at }) => <RelativeTime at={at} /> },
   { name: 'Actor', width: 140, cell: ({ actor }) => <Actor actor={actor} /> },
   { name: 'Action', width: 160, cell: ({ action }) => <span className="untrusted">{action}</span> },
-  { name: 'Target', width: 170, cell: ({ target }) => <Target target={target} /> },
+  {
+    name: 'Target',
+    width: 170,
+    idOf: ({ target: { id } }) => (id !== null && /^\d{1,19}$/.test(id) ? id : null),
+    widthBeforeId: 66,
+    cell: ({ target }) => <Target target={target} />,
+  },
   { name: 'Changes', showsOnPhone: false, cell: (entry) => <Changes entry={entry} /> },
 ];

@@ -3,6 +3,7 @@ import {
   escapeFormulasInJson,
   limits,
   markFormulas,
+  markId,
   type AuditEntry,
   type Page,
 } from '@spool/contracts';
@@ -106,17 +107,16 @@ const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
   address: ({ address }) => address,
 };
 
-const lineOf = (texts: readonly (string | null)[]): string =>
-  csvLine(
-    texts.map((text) => markFormulas(text ?? '')),
-    'as-needed',
+const idColumns = new Set(['id', 'actorId', 'targetId', 'requestId']);
+
+const rowOf = (entry: AuditEntry): string[] =>
+  Object.entries(cells).map(([name, textOf]) =>
+    (idColumns.has(name) ? markId : markFormulas)(textOf(entry) ?? ''),
   );
 
-/** Formats entries as CSV (RFC 4180). No cell is a formula for a spreadsheet. */
+/** Formats entries as CSV (RFC 4180). A spreadsheet runs no cell as a formula, and rounds no id. */
 export const formatCsv = (entries: readonly AuditEntry[]): string =>
-  [Object.keys(cells), ...entries.map((entry) => Object.values(cells).map((textOf) => textOf(entry)))]
-    .map(lineOf)
-    .join('');
+  [Object.keys(cells), ...entries.map(rowOf)].map((row) => csvLine(row, 'as-needed')).join('');
 
 /** Formats entries as JSON, one in each line, as the API returns them. */
 export const formatJsonLines = (entries: readonly AuditEntry[]): string =>

@@ -46,7 +46,7 @@ const ErrorCell = ({
 );
 
 const factsOf = (messageAbove: string | undefined): readonly Column<DeadTask>[] => [
-  { name: 'Task', width: 96, cell: ({ id }) => <OpenLink id={id} /> },
+  { name: 'Task', width: 96, idOf: ({ id }) => id, cell: ({ id }) => <OpenLink id={id} /> },
   timeColumn('Died', ({ diedAt }) => diedAt, { showsOnPhone: false, showsWhenNarrow: true }),
   queueColumn(130),
   threadColumn({ width: 150, showsOnPhone: false }),

@@ -15,7 +15,7 @@ const describeCompleted = ({ counts: { live, completed, dead, removed } }: Join)
   `${formatCount(completed)} of ${formatCount(live + completed + dead + removed)}`;
 
 const joinColumns: readonly Column<Join>[] = [
-  { name: 'Join', width: 72, cell: ({ id }) => <JoinLink id={id} /> },
+  { name: 'Join', width: 72, idOf: ({ id }) => id, cell: ({ id }) => <JoinLink id={id} /> },
   { name: 'Name', cell: ({ name }) => (name === null ? <Dash /> : <UntrustedText text={name} />) },
   { name: 'State', width: 96, cell: (join) => <JoinBadge join={join} /> },
   queueColumn(140),

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { PreviewedThread } from '@spool/contracts';
-import { TaskLink, threadColumn } from '../../components/links.js';
+import { taskColumn, TaskLink, threadColumn } from '../../components/links.js';
 import { Section } from '../../components/page.js';
 import { AbsoluteTime } from '../../components/time.js';
 import { formatCount } from '../../format.js';
@@ -18,7 +18,7 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
     {tasks.map(({ id }, index) => (
       <span key={id}>
         {index > 0 && <span className="faint"> → </span>}
-        <TaskLink id={id} />
+        <TaskLink id={id} isShort />
       </span>
     ))}
     {count > tasks.length && <span className="faint"> and {count - tasks.length} more</span>}
@@ -27,12 +27,7 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
 
 const threadColumns: readonly Column<PreviewedThread>[] = [
   threadColumn({ width: 190 }),
-  {
-    name: 'In progress',
-    width: 100,
-    showsOnPhone: false,
-    cell: ({ inProgress }) => <TaskLink id={inProgress} />,
-  },
+  taskColumn('In progress', ({ inProgress }) => inProgress, { width: 100, showsOnPhone: false }),
   { name: 'Ahead', width: 72, align: 'end', cell: ({ ahead }) => <BoundedCount count={ahead} /> },
   { name: 'New order', cell: (thread) => <RestartOrder thread={thread} /> },
   {

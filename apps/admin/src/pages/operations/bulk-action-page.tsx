@@ -14,7 +14,7 @@ import { useDeathHistogram, useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
 import { EarlierDeadWarning } from '../../components/earlier-dead.js';
 import { ChoiceFilter } from '../../components/filters.js';
-import { QueueLink, TaskLink, threadColumn } from '../../components/links.js';
+import { QueueLink, taskColumn, threadColumn } from '../../components/links.js';
 import { Page, Section } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { ErrorNotice } from '../../components/query-result.js';
@@ -136,7 +136,7 @@ const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation =
 type Sample = NonNullable<OperationPreview['sample']>;
 
 const sampleColumns: readonly Column<Sample[number]>[] = [
-  { name: 'Task', width: 104, cell: ({ id }) => <TaskLink id={id} /> },
+  taskColumn('Task', ({ id }) => id, { width: 104 }),
   {
     name: 'Queue',
     width: 150,

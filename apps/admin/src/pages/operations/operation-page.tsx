@@ -21,7 +21,7 @@ import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction, CopyLink } from '../../components/buttons.js';
 import { ErrorCause } from '../../components/error-cause.js';
 import { ChoiceFilter } from '../../components/filters.js';
-import { queueColumn, QueueLink, TaskLink, threadColumn } from '../../components/links.js';
+import { queueColumn, QueueLink, taskColumn, TaskLink, threadColumn } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
 import { PendingNotice } from '../../components/pending-operations.js';
 import { QueryResult } from '../../components/query-result.js';
@@ -210,6 +210,7 @@ const failureColumns: readonly Column<RepeatedFailure>[] = [
     width: 110,
     align: 'end',
     showsOnPhone: false,
+    idOf: ({ sampleTaskId }) => sampleTaskId,
     cell: ({ sampleTaskId }) => <TaskLink id={sampleTaskId} />,
   },
 ];
@@ -277,18 +278,14 @@ const outcomeChoices = (operation: Operation) =>
   outcomesOf(operation).map((outcome) => ({ value: outcome, label: outcomes[outcome].label }));
 
 const restartColumns: readonly Column<OperationTask>[] = [
-  { name: 'Dead task', width: 104, cell: ({ id }) => <TaskLink id={id} /> },
-  { name: 'Restarted as', width: 110, cell: ({ newId }) => <TaskLink id={newId} /> },
+  taskColumn('Dead task', ({ id }) => id, { width: 104 }),
+  taskColumn('Restarted as', ({ newId }) => newId, { width: 110 }),
 ];
-const taskColumn: Column<OperationTask> = {
-  name: 'Task',
-  width: 104,
-  cell: ({ id }) => <TaskLink id={id} />,
-};
+const task = taskColumn<OperationTask>('Task', ({ id }) => id, { width: 104 });
 
 const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
   { name: 'Position', width: 64, align: 'end', showsOnPhone: false, cell: ({ place }) => formatCount(place) },
-  ...(awaitsEnds(operation) ? restartColumns : [taskColumn]),
+  ...(awaitsEnds(operation) ? restartColumns : [task]),
   {
     name: 'Outcome',
     width: 130,

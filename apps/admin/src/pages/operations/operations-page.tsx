@@ -10,7 +10,13 @@ import { OperationBadge, OperationLink, ProgressBar } from './operation-progress
 const route = getRouteApi('/console/operations');
 
 const columns: readonly Column<Operation>[] = [
-  { name: 'Operation', width: 160, cell: (operation) => <OperationLink operation={operation} /> },
+  {
+    name: 'Operation',
+    width: 160,
+    idOf: ({ id }) => id,
+    widthBeforeId: 100,
+    cell: (operation) => <OperationLink operation={operation} />,
+  },
   { name: 'State', width: 116, cell: (operation) => <OperationBadge operation={operation} /> },
   {
     name: 'Progress',

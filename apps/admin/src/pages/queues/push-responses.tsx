@@ -1,6 +1,6 @@
 import type { PushResponse } from '@spool/contracts';
 import { usePushResponses } from '../../api/push.js';
-import { TaskLink } from '../../components/links.js';
+import { taskColumn } from '../../components/links.js';
 import { PartResult } from '../../components/query-result.js';
 import { StatusBadge } from '../../components/task-status.js';
 import { ErrorCause } from '../../components/error-cause.js';
@@ -17,7 +17,7 @@ const columns: readonly Column<PushResponse>[] = [
       <StatusBadge status={error === null ? 'done' : 'backoff'} label={String(status ?? 'none')} />
     ),
   },
-  { name: 'Task', width: 92, showsOnPhone: false, cell: ({ taskId }) => <TaskLink id={taskId} /> },
+  taskColumn('Task', ({ taskId }) => taskId, { showsOnPhone: false }),
   { name: 'Error', cell: ({ error }) => (error === null ? <Dash /> : <ErrorCause inline error={error} />) },
   {
     name: 'Took',

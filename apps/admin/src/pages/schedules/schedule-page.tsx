@@ -15,7 +15,7 @@ import {
 import { useMissingPermission } from '../../api/session.js';
 import { ActionMenu } from '../../components/action-menu.js';
 import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../components/buttons.js';
-import { QueueLink, TaskLink, ThreadLink } from '../../components/links.js';
+import { QueueLink, taskColumn, TaskLink, ThreadLink } from '../../components/links.js';
 import { Facts, Page, PageActions, Section } from '../../components/page.js';
 import { PauseButton } from '../../components/pause-button.js';
 import { describeError, QueryResult } from '../../components/query-result.js';
@@ -205,11 +205,7 @@ const useDueColumns = <Row extends DueTime>(schedule: Schedule, relativeName: st
 
 const outcomeColumns: readonly Column<ScheduleRun>[] = [
   { name: 'Outcome', width: 96, cell: ({ outcome }) => outcome },
-  {
-    name: 'Task',
-    width: 96,
-    cell: ({ taskId }) => <TaskLink id={taskId} />,
-  },
+  taskColumn('Task', ({ taskId }) => taskId),
   {
     name: 'State',
     width: 110,

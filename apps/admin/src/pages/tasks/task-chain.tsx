@@ -44,6 +44,7 @@ const columnsOf = (ownId: string): Column<ChainStep>[] => [
   {
     name: 'Task',
     width: 84,
+    idOf: ({ id }) => id,
     cell: ({ id }) =>
       id === ownId ? (
         <strong className="untrusted" aria-current="step">
@@ -67,6 +68,8 @@ const columnsOf = (ownId: string): Column<ChainStep>[] => [
   {
     name: 'Origin',
     showsOnPhone: false,
+    idOf: ({ origin }) => origin?.id,
+    widthBeforeId: 90,
     cell: ({ origin }) => (origin === undefined ? <Dash /> : `${origin.kind} of ${origin.id}`),
   },
 ];

@@ -13,7 +13,12 @@ const OpenLink = ({ id }: { readonly id: string }) => (
   </Link>
 );
 
-const task: Column<TaskSummary> = { name: 'Task', width: 92, cell: ({ id }) => <OpenLink id={id} /> };
+const task: Column<TaskSummary> = {
+  name: 'Task',
+  width: 92,
+  idOf: ({ id }) => id,
+  cell: ({ id }) => <OpenLink id={id} />,
+};
 const state: Column<TaskSummary> = {
   name: 'State',
   width: 108,

@@ -2,22 +2,27 @@ import type { Queue, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useAllQueues } from '../../api/queues.js';
 import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
-import { queueColumn, TaskLink } from '../../components/links.js';
+import { queueColumn, taskColumn, TaskLink } from '../../components/links.js';
 import { Section } from '../../components/page.js';
 import { PartResult } from '../../components/query-result.js';
 import { TaskBadge } from '../../components/task-status.js';
+import { shortenId } from '../../format.js';
 import { timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { attemptColumn, errorColumn, typeColumn } from '../tasks/task-columns.js';
 
+const successorOf = ({ restartedAs, forwardedAs }: TaskSummary) => restartedAs ?? forwardedAs;
+
+const shownSuccessor = (task: TaskSummary): string => shortenId(successorOf(task) ?? '');
+
 const Outcome = ({ task }: { readonly task: TaskSummary }) => {
-  const successor = task.restartedAs ?? task.forwardedAs;
+  const successor = successorOf(task);
   return (
     <span className="member">
       <TaskBadge task={task} />
       {successor !== undefined && (
         <span>
-          as <TaskLink id={successor} />
+          as <TaskLink id={successor} isShort />
         </span>
       )}
     </span>
@@ -25,8 +30,14 @@ const Outcome = ({ task }: { readonly task: TaskSummary }) => {
 };
 
 const columns: readonly Column<TaskSummary>[] = [
-  { name: 'Task', width: 92, cell: ({ id }) => <TaskLink id={id} /> },
-  { name: 'Outcome', width: 160, cell: (task) => <Outcome task={task} /> },
+  taskColumn('Task', ({ id }) => id),
+  {
+    name: 'Outcome',
+    width: 160,
+    idOf: shownSuccessor,
+    widthBeforeId: 106,
+    cell: (task) => <Outcome task={task} />,
+  },
   queueColumn(110),
   { ...typeColumn, width: 130, showsOnPhone: true },
   { ...errorColumn, showsOnPhone: false },

@@ -19,7 +19,7 @@ import { ErrorNotice } from '../../components/query-result.js';
 import { UntrustedText } from '../../components/text.js';
 import type { TimeSpan } from '../../components/time-axis.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../components/time.js';
-import { dayMs, formatTime, isoTime, minuteMs } from '../../format.js';
+import { dayMs, formatTime, isoTime, minuteMs, shortenId } from '../../format.js';
 import {
   buildBars,
   moveSpan,
@@ -155,6 +155,8 @@ const timelineHeight = axisTop + 22;
 const minBarWidth = 1.5;
 const barGap = 1;
 const minLabelWidth = 52;
+const labelPadding = 10;
+const labelDigitWidth = 6.6;
 const maxRadius = 3;
 
 /** A bar has a minimum width, but does not cover the next bar unless the runs overlap. */
@@ -204,7 +206,7 @@ const RunBarLink = ({ bar, position, label, isCurrent, onCurrent, onKeyDown }: R
       <rect className="run-bar-body" {...shape} />
       {width > minLabelWidth && (
         <text className="run-bar-label" x={x + 7} y={barTop + 22} clipPath="inset(0)">
-          {bar.run.taskId}
+          {shortenId(bar.run.taskId, Math.floor((width - labelPadding) / labelDigitWidth))}
         </text>
       )}
     </a>

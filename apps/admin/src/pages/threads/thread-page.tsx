@@ -50,6 +50,7 @@ const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   {
     name: 'Task',
     width: 96,
+    idOf: (row) => (row.kind === 'hidden' ? null : row.task.id),
     cell: (row) => (row.kind === 'hidden' ? <HiddenTask /> : <TaskLink id={row.task.id} />),
   },
   {
