@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
+import { raiseIds } from '@spool/api/store/failover/raise-ids.js';
 import type { NewTaskInput } from '@spool/contracts';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
@@ -153,4 +154,18 @@ describe('spool dead', () => {
     const lines = (await cli.run(['dead', 'groups', '-q', queue])).stdout.split('\n');
     expect(lines.filter((line) => line.length > 150)).toEqual([expect.stringContaining('Long.')]);
   });
+});
+
+it('marks an id of 15 digits as text in CSV, and reads the file again', async () => {
+  await spool.database.write((sql) => raiseIds(sql, 0n, Date.now()));
+  const [queue, target] = [await here.makeQueue(), await here.makeQueue({ threadScope: 'queue' })];
+  const tasks = [{ payload: 179_870_356_000_123, threadId: '179870356000124' }];
+  await makeDead(here, queue, tasks);
+  const [{ id }] = await here.deadTasks({ queue });
+
+  const { stdout } = await cli.run(['dead', 'export', '-q', queue, '--format', 'csv']);
+  expect(id).toHaveLength(15);
+  expect(stdout).toContain(`\r\n"'${id}","${queue}","'179870356000124",`);
+  expect((await cli.run(['enqueue', target, '--tasks'], stdout)).code).toBe(0);
+  expect(await drain(target)).toMatchObject(tasks);
 });
