@@ -90,7 +90,7 @@ export class BorrowedConnection implements Connection {
     this.isUsable = false;
     const session = sessionIds.get(this.connection);
     if (session === undefined || this.unanswered === 0) return resetConnection(this.connection);
-    void this.liveness.abandon(session, true).then(() => {
+    void this.liveness.abandon(session, true).finally(() => {
       // A pool that is closing waits for this connection, and learns of its end only from an error of the socket.
       if (this.unanswered > 0) resetSocket(this.connection);
       else resetConnection(this.connection);

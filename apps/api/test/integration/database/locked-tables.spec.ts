@@ -23,7 +23,7 @@ interface Stage {
   readonly url: string;
   /** Runs statements as root over one more connection, which stays open until `unlock`. */
   hold(...statements: string[]): Promise<void>;
-  unlock(): void;
+  readonly unlock: () => void;
   /** The threads of the user, also those whose client has left. */
   threads(): Promise<{ ids: unknown[]; waiting: number }>;
 }
@@ -54,7 +54,7 @@ const onStage = async (work: (stage: Stage) => Promise<void>): Promise<void> => 
         const own = rows.filter((row) => row['User'] === name);
         return {
           ids: own.map((row) => row['Id']),
-          waiting: own.filter((row) => /^Waiting/.test(row['State'])).length,
+          waiting: own.filter((row) => String(row['State']).startsWith('Waiting')).length,
         };
       },
     });
