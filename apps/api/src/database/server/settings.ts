@@ -94,6 +94,9 @@ const assignments = (settings: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name} = ${value}`)
     .join(', ');
 
+/** MySQL and MariaDB have different names for this setting. Each of them runs only one of the two comments. */
+const noTimeLimit = '/*!50708 , max_execution_time = 0 */ /*M! , max_statement_time = 0 */';
+
 /**
  * Begins a transaction for a few reads on a session that is not prepared, on any kind of server. The server ends a wait
  * for a table before the client gives up, because it might otherwise keep the thread of a client that has left.
@@ -106,7 +109,7 @@ export const beginningOfBriefRead: readonly string[] = [
     sql_mode: values.sql_mode,
     time_zone: values.time_zone,
     sql_select_limit: '1000000',
-  })}`,
+  })} ${noTimeLimit}`,
   // At SERIALIZABLE, the reads of a transaction would lock their rows.
   'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED',
   'START TRANSACTION',

@@ -46,7 +46,12 @@ const onStage = async (work: (stage: Stage) => Promise<void>): Promise<void> => 
       hold: async (...statements) => {
         const holder = await createConnection(server().url);
         holders.push(holder);
-        for (const statement of [`USE ${name}`, ...statements]) await holder.query(statement);
+        for (const statement of [
+          '/*M! SET max_statement_time = 0 */ /*!50708 DO 0 */',
+          `USE ${name}`,
+          ...statements,
+        ])
+          await holder.query(statement);
       },
       unlock,
       threads: async () => {
@@ -217,6 +222,7 @@ describe('A plain connection', () => {
         sql_mode: "'ANSI,NO_BACKSLASH_ESCAPES'",
         time_zone: "'-07:00'",
         sql_select_limit: '1',
+        ...(server().kind === 'mysql' ? { max_execution_time: '50' } : { max_statement_time: '0.05' }),
       };
       const setAll = (valueOf: (value: string) => string): string[] =>
         Object.entries(settings).map(([name, value]) => `SET GLOBAL ${name} = ${valueOf(value)}`);
@@ -224,7 +230,9 @@ describe('A plain connection', () => {
       await stage.hold(...setAll(String), 'SET GLOBAL TRANSACTION ISOLATION LEVEL SERIALIZABLE');
       try {
         const read = await withPlainConnection(stage, 10_000, (rows) =>
-          rows('SELECT ? AS words, NOW() = UTC_TIMESTAMP() AS is_utc FROM notes', [words]),
+          rows('SELECT ? AS words, NOW() = UTC_TIMESTAMP() AS is_utc FROM notes WHERE SLEEP(0.1) = 0', [
+            words,
+          ]),
         );
         expect(read).toEqual([1, 2].map(() => ({ words, is_utc: 1 })));
       } finally {
