@@ -57,6 +57,24 @@ export const keyReused = (): SpoolError =>
     'This Idempotency-Key was already used for a request with a different URL, body or secret: send a new key for a new request.',
   );
 
+interface Repeatable {
+  readonly idempotency: Idempotency | null;
+}
+
+/** The requests without a key, and the first one of each key whose digest is not among the used ones. */
+export const firstOfEachKey = <Request extends Repeatable>(
+  requests: readonly Request[],
+  usedDigests: Iterable<string> = [],
+): Request[] => {
+  const used = new Set(usedDigests);
+  return requests.filter(({ idempotency }) => {
+    if (idempotency === null) return true;
+    const isFirst = !used.has(idempotency.digest);
+    used.add(idempotency.digest);
+    return isFirst;
+  });
+};
+
 /**
  * The keys of the requests that share a transaction. Keys and effects are committed together, and a repetition in another
  * transaction waits for the lock of its key.
@@ -74,16 +92,8 @@ export class LockedKeys {
   }
 
   /** The requests that take effect: those without a key, and the first one of each new key. */
-  firstOf<Request extends { readonly idempotency: Idempotency | null }>(
-    requests: readonly Request[],
-  ): Request[] {
-    const used = new Set(this.results.keys());
-    return requests.filter(({ idempotency }) => {
-      if (idempotency === null) return true;
-      const isFirst = !used.has(idempotency.digest);
-      used.add(idempotency.digest);
-      return isFirst;
-    });
+  firstOf<Request extends Repeatable>(requests: readonly Request[]): Request[] {
+    return firstOfEachKey(requests, this.results.keys());
   }
 
   /** Stores the results of first requests, which must be plain JSON. */

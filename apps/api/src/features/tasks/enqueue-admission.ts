@@ -77,6 +77,13 @@ export const lockQueuesOf = async (
   return queues;
 };
 
+/** Returns the locked queue, which may have been paused or resumed. */
+export const requireUnchanged = (seen: QueueRecord, queues: Queues): QueueRecord => {
+  const locked = queues.get(seen.name);
+  if (locked?.id === seen.id && locked.version === seen.version) return locked;
+  throw new TransactionConflict(`Queue ${seen.name} has changed.`);
+};
+
 const refusalsOfAccess = (call: EnqueueCall, queue: QueueRecord | undefined): Refusal[] => {
   if (queue === undefined) return [[call, queueNotFound(call.queueName)]];
   if (threadScopeOf(queue) !== 0 || call.tasks.every(({ threadId }) => (threadId ?? null) === null))
@@ -108,17 +115,19 @@ export const hasDedupKeys = ({ tasks }: EnqueueCall): boolean => tasks.some(hasD
 export const allNewByQueue = (queues: Queues, calls: readonly EnqueueCall[]): QueueEnqueues[] =>
   byQueue(queues, calls).map((part) => ({ queue: part.queue, calls: part.calls, ...allNew(part.tasks) }));
 
-/** Locks and applies the dedup keys of calls. Refuses calls with `dedup_conflict`. */
+/**
+ * Locks the dedup keys of calls for the queues as they were seen, and applies them once the locks of the queues show no
+ * change. Refuses calls with `dedup_conflict`.
+ */
 export const deduplicateByQueue = async (
   transaction: TaskTransaction,
-  queues: Queues,
+  { seen, locking }: { readonly seen: Queues; readonly locking: Promise<Queues> },
   calls: readonly EnqueueCall[],
 ): Promise<QueueEnqueues[]> => {
-  const parts = byQueue(queues, calls);
-  const known = await lockDedupKeys(
-    transaction.sql,
-    parts.flatMap(({ queue, tasks }) => keysOf(queue, tasks)),
-  );
+  const assumed = byQueue(seen, calls);
+  const keys = assumed.flatMap(({ queue, tasks }) => keysOf(queue, tasks));
+  const [queues, known] = await Promise.all([locking, lockDedupKeys(transaction.sql, keys)]);
+  const parts = assumed.map((part) => ({ ...part, queue: requireUnchanged(part.queue, queues) }));
   const deduplicated: QueueEnqueues[] = [];
   try {
     for (const { queue, tasks, calls: ofQueue } of parts)

@@ -1,7 +1,7 @@
 import type { EnqueuedTask } from '@spool/contracts';
 import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
-import { LockedKeys } from '../../http/idempotency.js';
+import { firstOfEachKey, LockedKeys } from '../../http/idempotency.js';
 import { RawJson } from '../../http/json.js';
 import { idsOf } from '../../shared/collections.js';
 import { withLastReplacements } from '../../core/change/deduplication.js';
@@ -12,22 +12,40 @@ import { spellingsOf, withSpellings } from './number-spellings.js';
 /** A reused key is no error of the transaction, so the calls that share it need not run again. */
 export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
 
+/** A key that was assumed to be new has a result. The transaction is rolled back, and must run again without assuming. */
+export class KeyRepeated extends Error {
+  override readonly name = 'KeyRepeated';
+}
+
+export interface EnqueueOptions {
+  readonly direct?: DirectClaims;
+  /**
+   * Locks the queues and threads in the packet that locks the keys, and throws {@link KeyRepeated} if that was in vain.
+   * A repetition then waits for locks that it does not need, so only a transaction that gives up such a wait may do this.
+   */
+  readonly assumesNewKeys?: boolean;
+}
+
 /** Enqueues calls of which some have an `Idempotency-Key`. A repetition gets the response of its first call. */
 export const enqueueOnce = async (
   transaction: TaskTransaction,
   calls: readonly EnqueueCall[],
-  direct?: DirectClaims,
+  { direct, assumesNewKeys = false }: EnqueueOptions = {},
 ): Promise<EnqueueOutcome[]> => {
-  const keys = await LockedKeys.lock(
+  const locking = LockedKeys.lock(
     transaction.sql,
     calls.flatMap(({ idempotency }) => idempotency ?? []),
   );
-  const firstCalls = keys.firstOf(calls);
+  const firstCalls = assumesNewKeys ? firstOfEachKey(calls) : (await locking).firstOf(calls);
+  const requireFirst = async (): Promise<void> => {
+    if ((await locking).firstOf(calls).length < firstCalls.length) throw new KeyRepeated();
+  };
   // Repetitions alone lock no queue, so they get their responses also after its deletion.
   const firsts =
     firstCalls.length === 0
       ? new Map<EnqueueCall, EnqueuedTask[]>()
-      : await responsesOf(await enqueueIn(transaction, firstCalls, direct));
+      : await responsesOf(await enqueueIn(transaction, firstCalls, direct, requireFirst));
+  const keys = await locking;
   for (const [call, tasks] of firsts)
     if (call.idempotency !== null) firsts.set(call, tasks.map(withPayloadLast));
   keys.store(

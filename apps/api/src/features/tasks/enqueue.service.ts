@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import type { EnqueuedTask, NewTask } from '@spool/contracts';
-import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import { LongPollQueues } from '../../core/claim/long-poll-queues.js';
 import { QueueSeparated } from '../../core/transaction/batch-errors.js';
 import { taskBatches } from '../../core/transaction/call-batcher.js';
@@ -10,7 +9,7 @@ import { type TaskTransaction, TaskTransactions } from '../../core/transaction/t
 import { type Idempotency, keyReused } from '../../http/idempotency.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isReplacing } from '../../core/change/deduplication.js';
-import { enqueueOnce, type EnqueueOutcome } from './enqueue-once.js';
+import { enqueueOnce, type EnqueueOptions, type EnqueueOutcome, KeyRepeated } from './enqueue-once.js';
 import type { EnqueueCall } from './enqueue-call.js';
 import { enqueueIn, responsesOf } from './enqueue.js';
 import { QueueFull } from './queue-full.js';
@@ -77,14 +76,14 @@ export class EnqueueService {
     return this.transactions.cache.queueNamed(queueName) === undefined ? 'unknown-queues' : 'all-queues';
   }
 
-  /** Only the small batches of queues that are not blocked claim for waiting callers. */
+  /** Only the small batches of queues that are not blocked claim for waiting callers, and assume that their keys are new. */
   private async runTogether(calls: readonly EnqueueCall[], watch: LockWatch): Promise<EnqueueOutcome[]> {
     if (!watch.isWatched) return await this.runOnce(calls, watch);
     const direct = this.longPolls.directClaims();
     try {
-      return await this.runOnce(calls, watch, direct);
+      return await this.runOnce(calls, watch, { direct, assumesNewKeys: true });
     } catch (error) {
-      if (!direct.mayHaveCaused(error)) throw error;
+      if (!(error instanceof KeyRepeated) && !direct.mayHaveCaused(error)) throw error;
       if (error instanceof QueueSeparated) this.transactions.separated.add(error.queueName);
     } finally {
       direct.giveBack();
@@ -95,8 +94,9 @@ export class EnqueueService {
   private async runOnce(
     calls: readonly EnqueueCall[],
     watch: LockWatch,
-    direct?: DirectClaims,
+    options: EnqueueOptions = {},
   ): Promise<EnqueueOutcome[]> {
+    const { direct } = options;
     const purpose = { kind: 'enqueue', callers: calls.length, isTriedApart: true, ...watch } as const;
     const run = async <Result>(
       enqueue: (transaction: TaskTransaction) => Promise<Result>,
@@ -111,7 +111,7 @@ export class EnqueueService {
       return committed;
     };
     if (calls.some(({ idempotency }) => idempotency !== null))
-      return await run((transaction) => enqueueOnce(transaction, calls, direct));
+      return await run((transaction) => enqueueOnce(transaction, calls, options));
     const responses = await responsesOf(await run((transaction) => enqueueIn(transaction, calls, direct)));
     return calls.map((call) => responses.get(call) ?? []);
   }

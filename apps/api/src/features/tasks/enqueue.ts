@@ -12,7 +12,6 @@ import type { DirectClaims } from '../../core/claim/direct-claims.js';
 import { CallsRefused } from '../../core/transaction/batch-errors.js';
 import { divideByCall } from '../../core/transaction/call-batcher.js';
 import type { TaskTransaction } from '../../core/transaction/task-transactions.js';
-import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { RawJson } from '../../http/json.js';
 import { toAttributesResponse, toTaskResponse } from '../../http/task-presenter.js';
@@ -32,6 +31,7 @@ import {
   hasDedupKeys,
   lockQueuesOf,
   type QueueEnqueues,
+  requireUnchanged,
   seenQueuesOf,
 } from './enqueue-admission.js';
 import type { EnqueueCall } from './enqueue-call.js';
@@ -57,27 +57,31 @@ const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
   audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
- * Plain enqueues take two packets: one locks, one writes and commits. Tasks without dedup keys are placed for their queues
- * as they were seen last, and the transaction starts over when the locks show that a queue has changed.
+ * Plain enqueues take two packets: one locks, one writes and commits. Dedup keys and threads are locked for the queues as
+ * they were seen last, and the transaction starts over when the locks show that a queue has changed.
+ *
+ * `checkEarlierLocks` runs once the first packet is answered. Its error takes precedence over a refusal of the calls.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
   calls: readonly EnqueueCall[],
   direct?: DirectClaims,
+  checkEarlierLocks?: () => Promise<void>,
 ): Promise<Enqueued> => {
   const isPlain = !calls.some(needsIds);
-  const hasKeys = calls.some(hasDedupKeys);
   const { join, audit, queueName } = at(calls, 0);
   const cached = seenQueuesOf(transaction, calls);
-  const locking = lockQueuesOf(transaction, calls, cached);
-  const seen = (hasKeys || join !== undefined ? null : cached) ?? (await locking);
+  const locking = lockQueuesOf(transaction, calls, cached).finally(checkEarlierLocks);
+  const seen = (join === undefined ? cached : null) ?? (await locking);
   const joined = seen.get(queueName);
   const joinId =
     join === undefined || joined === undefined
       ? null
       : await openJoin(transaction, joined, join, audit.caller);
   if (calls.some(({ tasks }) => tasks.some(hasOwnExpiry))) transaction.use('expiry');
-  const assumed = hasKeys ? await deduplicateByQueue(transaction, seen, calls) : allNewByQueue(seen, calls);
+  const assumed = calls.some(hasDedupKeys)
+    ? await deduplicateByQueue(transaction, { seen, locking }, calls)
+    : allNewByQueue(seen, calls);
   if (joinId !== null) requireAllNew(at(assumed, 0));
   const arrivals = assumed.flatMap(({ queue, fresh }) =>
     fresh.map((task) => inJoin(arrivalOf(queue, task), joinId)),
@@ -89,7 +93,7 @@ export const enqueueIn = async (
   ]);
   const parts = assumed.map((part) => ({
     ...part,
-    queue: requireUnchanged(part.queue, queues.get(part.queue.name)),
+    queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
   // Only one insert can leave its ids to the commit, and a claim needs that for its leases.
@@ -100,12 +104,6 @@ export const enqueueIn = async (
     repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),
     ...inserted,
   };
-};
-
-/** Returns the locked queue, which may have been paused or resumed. */
-const requireUnchanged = (seen: QueueRecord, locked: QueueRecord | undefined): QueueRecord => {
-  if (locked?.id === seen.id && locked.version === seen.version) return locked;
-  throw new TransactionConflict(`Queue ${seen.name} has changed.`);
 };
 
 const inJoin = <Given extends Arrival>(arrival: Given, joinId: string | null): Given =>

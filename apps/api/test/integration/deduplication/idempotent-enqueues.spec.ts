@@ -2,7 +2,7 @@ import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { createHash } from 'node:crypto';
 import { newTask, type NewTaskInput } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
-import { readRows } from '@spool/test-bed/support/database-faults.js';
+import { holdOpen, readRows } from '@spool/test-bed/support/database-faults.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { startFaultyReplica } from '@spool/test-bed/support/replicas.js';
 import { forAllTests, isOceanBase, setUpSpool } from '@spool/test-bed/support/spool.js';
@@ -182,5 +182,74 @@ describe('Enqueues with an Idempotency-Key that share a transaction', () => {
     const few = await statementsOf(2);
     expect(few).toBeGreaterThan(10);
     expect(await statementsOf(50)).toBe(few);
+  });
+});
+
+describe('An enqueue with a key, on a replica that has cached the queue', () => {
+  const alone = async (queue: string, call: Keyed) => (await together(queue, [call]))[0];
+  const deleteQueue = async (queue: string) => {
+    await here.complete(await here.dequeue(queue, { max: 500 }));
+    expect(await spool.call('DELETE', `/v1/queues/${queue}`)).toMatchObject({ status: 204 });
+  };
+
+  it.each([
+    ['queue_not_found', deleteQueue],
+    ['queue_full', (queue: string) => here.putQueue(queue, { limits: { maxLive: 1 } })],
+  ])('repeats its response although a new key gets %s', async (code, change) => {
+    const queue = await here.makeQueue();
+    const call: Keyed = ['a', { threadId: queue, dedupKey: 'a' }];
+    const first = await alone(queue, call);
+    await change(queue);
+    // The first repetition meets the cached queue, and the second meets the changed queue.
+    expect([await alone(queue, call), await alone(queue, call)]).toEqual([first, first]);
+    expect(await alone(queue, ['a', { payload: 'another' }])).toBe('idempotency_key_reused');
+    expect(await alone(queue, ['b', { dedupKey: 'b' }])).toBe(code);
+    expect(await alone(queue, call)).toEqual(first);
+  });
+
+  it('repeats its response while the queue is locked', async () => {
+    const queue = await here.makeQueue();
+    const first = await alone(queue, ['a']);
+    const lock = await holdOpen(spool, 'SELECT id FROM queues WHERE name = ? FOR UPDATE', [queue]);
+    try {
+      expect(await alone(queue, ['a'])).toEqual(first);
+    } finally {
+      await lock.end();
+    }
+  });
+
+  it('creates no thread and replaces no task when it is repeated', async () => {
+    const queue = await here.makeQueue();
+    const member: Keyed = ['member', { threadId: queue }];
+    await alone(queue, member);
+    await here.complete(await here.dequeue(queue));
+    const replacing = (key: string): Keyed => [key, { dedupKey: 'one', dedupMode: 'replace' }];
+    for (const call of [member, replacing('old'), replacing('new'), replacing('old')])
+      await alone(queue, call);
+    expect(await readRows(spool, 'SELECT 1 FROM threads WHERE thread_id = ?', [queue])).toEqual([]);
+    expect(await storedPayloads(queue)).toEqual(['new']);
+  });
+
+  it('follows a window that another replica has opened or closed', async () => {
+    const queue = await here.makeQueue({ dedupWindowMs: 0 });
+    const call: Keyed = [null, { dedupKey: 'one' }];
+    await alone(queue, call);
+    await here.putQueue(queue, { dedupWindowMs: 60_000 });
+    const { id } = await alone(queue, [null, { dedupKey: 'one', dedupMode: 'replace' }]);
+    expect(await alone(queue, call)).toMatchObject({ id, deduplicated: true });
+    await here.putQueue(queue, { dedupWindowMs: 0 });
+    await alone(queue, [null, { dedupKey: 'one', payload: 'another' }]);
+    expect(await storedPayloads(queue)).toEqual(['another', 'null', 'null']);
+  });
+
+  it('uses the dedup keys of a queue that was created again, and sees its pause', async () => {
+    const queue = await here.makeQueue();
+    await alone(queue, ['a', { dedupKey: 'one' }]);
+    await deleteQueue(queue);
+    await here.putQueue(queue);
+    const { id } = await here.enqueue(queue, { dedupKey: 'one', payload: 'b' });
+    expect(await alone(queue, ['b', { dedupKey: 'one' }])).toMatchObject({ id, deduplicated: true });
+    await here.pause(queue);
+    expect(await alone(queue, ['c', { dedupKey: 'two' }])).toMatchObject({ phase: 'paused' });
   });
 });

@@ -48,16 +48,21 @@ describe('A call on a warm replica', () => {
     },
   );
 
-  it('takes four packets to enqueue with an Idempotency-Key', async () => {
+  it.each([
+    { keys: 'an Idempotency-Key', hasKey: true, hasDedupKey: false, packets: 3 },
+    { keys: 'a dedupKey', hasKey: false, hasDedupKey: true, packets: 4 },
+    { keys: 'both keys', hasKey: true, hasDedupKey: true, packets: 4 },
+  ])('takes $packets packets to enqueue with $keys', async ({ hasKey, hasDedupKey, packets }) => {
     const queue = await new TaskCalls(faulty().call).makeQueue();
-    const enqueue = (key: string) =>
+    const enqueue = (key: string, threadId: string | null) =>
       faulty().call(
         'POST',
         `/v1/queues/${queue}/tasks`,
-        { payload: 1, threadId: queue },
-        { 'idempotency-key': key },
+        { payload: 1, threadId, dedupKey: hasDedupKey ? key : undefined },
+        hasKey ? { 'idempotency-key': `${queue} ${key}` } : {},
       );
-    await enqueue('first');
-    expect(await packetsOf(() => enqueue('second'))).toMatchObject([4, { status: 201 }]);
+    await enqueue('first', queue);
+    expect(await packetsOf(() => enqueue('member', queue))).toMatchObject([packets, { status: 201 }]);
+    expect(await packetsOf(() => enqueue('free', null))).toMatchObject([packets, { status: 201 }]);
   });
 });

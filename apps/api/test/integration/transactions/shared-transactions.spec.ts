@@ -105,7 +105,8 @@ describe('Enqueues into several queues', () => {
       queues.flatMap((queue) => [enqueue(queue, { dedupKey: 'key' }), enqueue(queue, {}, { key: 'key' })]);
     const firsts = (await together(send)).results;
     const { results, callers } = await together(send);
-    expect([idsOf(results), callers]).toEqual([idsOf(firsts), [4]]);
+    // The first transaction assumes that the keys are new, and is rolled back.
+    expect([idsOf(results), callers]).toEqual([idsOf(firsts), [4, 4]]);
     expect(results.map(({ queue }) => queue)).toEqual([queues[0], queues[0], queues[1], queues[1]]);
   });
 
