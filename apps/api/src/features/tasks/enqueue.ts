@@ -71,7 +71,7 @@ export const enqueueIn = async (
   const isPlain = !calls.some(needsIds);
   const { join, audit, queueName } = at(calls, 0);
   const cached = seenQueuesOf(transaction, calls);
-  const locking = lockQueuesOf(transaction, calls, cached).finally(checkEarlierLocks);
+  const locking = afterCheck(lockQueuesOf(transaction, calls, cached), checkEarlierLocks);
   const seen = (join === undefined ? cached : null) ?? (await locking);
   const joined = seen.get(queueName);
   const joinId =
@@ -104,6 +104,14 @@ export const enqueueIn = async (
     repeated: isPlain ? noRepeated : await recordIds(transaction.sql, await byQueue(inserted)),
     ...inserted,
   };
+};
+
+const afterCheck = async <Result>(work: Promise<Result>, check?: () => Promise<void>): Promise<Result> => {
+  try {
+    return await work;
+  } finally {
+    await check?.();
+  }
 };
 
 const inJoin = <Given extends Arrival>(arrival: Given, joinId: string | null): Given =>
