@@ -104,7 +104,11 @@ export class SchedulesService {
       requireCovered(before, audit.caller);
       checkPrecondition(precondition, { noun: 'schedule', version: current?.version ?? null });
       await this.store(sql, { name, before, configuration, queue, audit });
-      return { schedule: toScheduleResponse(await readAgain(sql, name)), isNew: current === null };
+      const stored = await readAgain(sql, name);
+      const schedule = keepsHiddenPayload({ before, configuration, audit })
+        ? toChangedResponse(stored, audit.caller)
+        : toScheduleResponse(stored);
+      return { schedule, isNew: current === null };
     });
   }
 
@@ -172,7 +176,8 @@ export class SchedulesService {
     const { payload: given, ...taskSettings } = task;
     const stored = { ...times, task: taskSettings };
     requireThread(name, configuration, queue.configuration.threadScope, audit.caller);
-    const payload = await this.restorePayload(given, before?.payload ?? 'null');
+    const original = before?.payload ?? 'null';
+    const payload = keepsHiddenPayload(change) ? original : await this.restorePayload(given, original);
     const current = before?.record ?? null;
     const pause = pauseAfter({ paused, note }, current);
     const tick = pause.isPaused ? neverTick : await nextTick(sql, name, stored, current);
@@ -451,6 +456,14 @@ const mergeSchedule = (
     task: { ...current.task, payload: currentPayload, ...task },
   });
 };
+
+/** A caller without `read` gets a mark in place of the payload. If it sends that back, the mark must not reach a worker. */
+const keepsHiddenPayload = ({
+  before,
+  configuration,
+  audit,
+}: Pick<ScheduleChange, 'before' | 'configuration' | 'audit'>): boolean =>
+  before !== null && configuration.task.payload === hiddenPayload && !mayRead(audit.caller);
 
 const toChangedResponse = (schedule: WholeSchedule, caller: Caller): Schedule =>
   toScheduleResponse(mayRead(caller) ? schedule : { ...schedule, payload: hiddenPayload });

@@ -103,6 +103,31 @@ describe('A key without the scope read', () => {
     }
   });
 
+  it.each(['PUT', 'PATCH'])(
+    'keeps the payload of a schedule when a %s sends its mark back',
+    async (method) => {
+      const schedule = `/v1/schedules/${freshName('schedule')}`;
+      const given = {
+        queue: await calls.makeQueue(),
+        task: { payload: secret },
+        specs: [{ cron: '@yearly' }],
+      };
+      const blind = await callerForQueues(spool, ['*'], ['operate', 'admin']);
+      await blind('PUT', schedule, given);
+      const { task } = (await blind('POST', `${schedule}/pause`, {})).body;
+
+      const changed = await blind(method, schedule, { ...given, task: { ...task, type: 'changed' } });
+      expect(changed).toMatchObject({ status: 200, body: { task: { payload: '[redacted]' } } });
+      expect((await spool.call('GET', schedule)).body.task).toMatchObject({
+        type: 'changed',
+        payload: secret,
+      });
+
+      await blind(method, schedule, { ...given, task: { payload: 'another' } });
+      expect((await spool.call('GET', schedule)).body.task).toMatchObject({ payload: 'another' });
+    },
+  );
+
   it.each([true, false])(
     'cannot search payloads or errors with an operation whose dryRun is %s',
     async (dryRun) => {
