@@ -146,6 +146,9 @@ const tooManyPipelined = (): SpoolError =>
     { retryAfterSeconds: 1 },
   );
 
+/** A client such as `nc -N` closes its sending side at once. A caller that gives up has waited for a while first. */
+const promptHangUpMs = 100;
+
 /**
  * A response that is not finished. Node 20 and 22 emit no `close` on a response that waits behind another one of its
  * connection, so the connection decides whether the caller is still there.
@@ -154,7 +157,8 @@ export class OpenResponse {
   private callbacks: (() => void)[] = [];
   private controller: AbortController | undefined;
   private hasEnded = false;
-  private hasHungUp = false;
+  private readonly openedAtMs = performance.now();
+  private hungUpAtMs: number | null = null;
 
   /** `previous` is the response before it on the connection, which is sent first. */
   constructor(
@@ -165,22 +169,26 @@ export class OpenResponse {
   /** Fires when the caller leaves before its response is sent, or may have left: see {@link hangUp}. */
   get disconnected(): AbortSignal {
     if (this.controller === undefined) {
-      const controller = new AbortController();
-      this.onEnd(() => {
-        if (!this.response.writableFinished) controller.abort();
-      });
-      if (this.hasHungUp) controller.abort();
-      this.controller = controller;
+      this.controller = this.abortedOnClose();
+      if (this.hungUpAtMs !== null) this.controller.abort();
     }
     return this.controller.signal;
   }
 
   /** Fires when the connection closes before the response is sent. Each read makes a new signal. */
   get closed(): AbortSignal {
-    const controller = new AbortController();
-    this.onEnd(() => {
-      if (!this.response.writableFinished) controller.abort();
-    });
+    return this.abortedOnClose().signal;
+  }
+
+  /** Fires like {@link disconnected}, but not for a caller that closes its sending side right behind its request. */
+  get givenUp(): AbortSignal {
+    const { disconnected } = this;
+    const controller = this.abortedOnClose();
+    const check = (): void => {
+      if ((this.hungUpAtMs ?? Infinity) - this.openedAtMs > promptHangUpMs) controller.abort();
+    };
+    if (disconnected.aborted) check();
+    else disconnected.addEventListener('abort', check, { once: true });
     return controller.signal;
   }
 
@@ -189,7 +197,7 @@ export class OpenResponse {
    * response, but nothing waits or is claimed for it.
    */
   hangUp(): void {
-    this.hasHungUp = true;
+    this.hungUpAtMs = performance.now();
     this.controller?.abort();
   }
 
@@ -215,6 +223,14 @@ export class OpenResponse {
     const { callbacks } = this;
     this.callbacks = [];
     for (const callback of callbacks) callback();
+  }
+
+  private abortedOnClose(): AbortController {
+    const controller = new AbortController();
+    this.onEnd(() => {
+      if (!this.response.writableFinished) controller.abort();
+    });
+    return controller;
   }
 }
 

@@ -166,7 +166,11 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
   }
 
   get reads(): Reads {
-    const call = readingCallOf(`${this.caller.name} ${this.route.path}`, this, this.disconnected);
+    const call = readingCallOf(
+      `${this.caller.name} ${this.route.path}`,
+      this,
+      openResponseOf(this.request).givenUp,
+    );
     return this.request.server.longReads.of(call);
   }
 

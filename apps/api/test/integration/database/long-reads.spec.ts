@@ -1,4 +1,7 @@
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
@@ -87,6 +90,31 @@ describe('Long reads', () => {
       expect(new Set(await Promise.all(reads))).toEqual(new Set(['left']));
       await until('the end of the reads', async () => (await countSleeping()) === 0);
       expect(begun.size).toBe(10);
+    },
+  );
+
+  it.each(Object.keys(longReads))(
+    '%s are finished for a caller that closes its sending side at once',
+    async (kind) => {
+      const queue = await here.makeQueue();
+      await makeDead(here, queue, [{ type }]);
+      let slow: Promise<unknown> | undefined;
+      delayReads(
+        (session) =>
+          (slow ??= session.rows(`SELECT SLEEP(${(limits.shortReadMs + 200) / 1_000}) /* scan: no table */`)),
+      );
+      const [path, body] = longReads[kind](queue);
+      const json = body === undefined ? '' : JSON.stringify(body);
+      const request =
+        `${body === undefined ? 'GET' : 'POST'} /v1/${path} HTTP/1.1\r\nHost: spool\r\n` +
+        `Authorization: Bearer ${spool.apiKey}\r\nContent-Type: application/json\r\nContent-Length: ${json.length}\r\n\r\n${json}`;
+      const socket = connect({
+        port: Number(new URL(spool.url).port),
+        host: '127.0.0.1',
+        allowHalfOpen: true,
+      });
+      expect(await text(socket.end(request))).toMatch(/^HTTP\/1\.1 200 .*(\}|\r\n0\r\n\r\n)$/s);
+      expect(slow).toBeDefined();
     },
   );
 
