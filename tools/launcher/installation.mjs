@@ -48,7 +48,12 @@ export async function openInstallation(installation, options) {
     );
   }
   const { url, release } = await usePrivateDatabase(dataDirectory, options);
-  // The private database has no standby, but MariaDB's identity changes with its port.
-  const defaults = { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', SPOOL_RAISE_IDS: 'off' };
+  // The private database has no standby, so no failover can move it.
+  const withoutFailovers = {
+    SPOOL_RAISE_IDS: 'off',
+    SPOOL_PRIMARY_CHECK_MS: '0',
+    SPOOL_DATABASE_IS_PRIVATE: 'on',
+  };
+  const defaults = { SPOOL_PUSH_ALLOW: '127.0.0.0/8,::1', ...withoutFailovers };
   return { environment: { ...defaults, ...environment, DATABASE_URL: url }, release };
 }

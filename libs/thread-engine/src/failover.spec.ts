@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { changeTo, failbackAfterMs, firstIdAfterLoss, standingOf } from './failover.js';
+import { changeTo, failbackAfterMs, firstIdAfterLoss, mayBeBlip, standingOf } from './failover.js';
 
 const primary = (text) => (text === null ? null : { server: text[0], term: Number(text.slice(1)) });
 const seen = (server, stored, more = {}) => ({
@@ -39,6 +39,22 @@ describe('The standing of a server', () => {
 
   it('lets a failback to a stale primary wait for 30 seconds', () => {
     expect(failbackAfterMs).toBe(30_000);
+  });
+});
+
+describe('A new server may be a blip of the address', () => {
+  it.each([
+    ['a writable standby', 'A2', seen('B', 'A2'), false, true],
+    ['a writable standby without the stored primary', 'A1', seen('B', null), false, true],
+    ['the successor of a fenced primary', 'A2', seen('B', 'A2'), true, false],
+    ['a server that another replica has changed to', 'A2', seen('B', 'B3'), false, false],
+    ['its own primary after a crash', 'A2', seen('A', 'A2', { lacksCommit: true }), false, false],
+    ['its own primary, restored from before the first term', 'A1', seen('A', null), false, false],
+    ['a writable standby at a start', null, seen('B', 'A2'), false, true],
+    ['the primary at a start', null, seen('A', 'A2'), false, false],
+    ['a new database', null, seen('A', null), false, false],
+  ])('%s', (_, own, server, isOwnReadOnly, expected) => {
+    expect(mayBeBlip(primary(own), server, isOwnReadOnly)).toBe(expected);
   });
 });
 

@@ -38,6 +38,19 @@ export const standingOf = (own: Primary | null, seen: SeenServer): ServerStandin
   return own !== null && !isOwn && namesItself(seen) && seen.stored.term <= own.term ? 'stale' : 'new';
 };
 
+/** Longer than a blip of a load balancer. With the time between two looks, a failover waits at most 10 seconds. */
+export const changeAfterMs = 9_000;
+
+/**
+ * Whether a replica must wait before it changes to a `new` server. A write to a standby cannot be undone, and the
+ * address may lead there only for a moment. No wait is needed if the replica's own server has been fenced, or if
+ * another replica has made the change.
+ */
+export const mayBeBlip = (own: Primary | null, seen: SeenServer, isOwnReadOnly: boolean): boolean => {
+  if (namesItself(seen)) return false;
+  return own === null ? seen.stored !== null : own.server !== seen.server && !isOwnReadOnly;
+};
+
 export interface ServerChange {
   /**
    * `first`: Spool has known no server. `join`: another replica has made this change already. `raise`: ids may have
@@ -54,7 +67,7 @@ export const changeTo = (own: Primary | null, seen: SeenServer): ServerChange =>
   return { kind: term === 1 ? 'first' : 'raise', primary: { server: seen.server, term } };
 };
 
-/** More than an installation issues, and 15 digits with the clock, which a spreadsheet keeps. */
+/** More than an installation issues, and 15 digits with the clock, which a double holds exactly. */
 const idsPerMs = 100n;
 const marginAboveClock = 1_000_000_000_000n;
 

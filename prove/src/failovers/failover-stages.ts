@@ -1,6 +1,7 @@
 import { canStartPair, oldestMysqlOfPair } from '@spool/test-bed/mysql-pair.js';
 import { type Failover, runFailover } from './failover-run.js';
 import {
+  blip,
   failback,
   frozenPrimary,
   hangingCommits,
@@ -34,6 +35,7 @@ const stageOf = (name: string, failover: Failover): Stage => ({
 export const failoverStages: readonly Stage[] = [
   stageOf('switchover', switchover),
   ...[
+    stageOf('blip', blip),
     stageOf('failback', failback),
     stageOf('writable-old-primary', writableOldPrimary),
     stageOf('lossy-promotion', lossyPromotion),

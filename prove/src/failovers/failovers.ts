@@ -66,6 +66,42 @@ export const failback: Failover = {
 const commitsOf = async (server: DatabaseServer): Promise<string> =>
   JSON.stringify(await queryServer(server, 'SELECT @@GLOBAL.gtid_executed'));
 
+const blipMs = 5_000;
+/** Writes go on within this time after a blip. */
+const afterBlipMs = 5_000;
+
+/** The transactions that a server has committed by itself, and not replicated. */
+const ownCommitsOf = async (server: DatabaseServer): Promise<string> => {
+  const [row] = await queryServer(
+    server,
+    'SELECT @@GLOBAL.gtid_executed AS gtids, @@GLOBAL.server_uuid AS uuid',
+  );
+  return (
+    String(row?.['gtids'])
+      .split(/,\s*/)
+      .find((gtids) => gtids.startsWith(String(row?.['uuid']))) ?? ''
+  );
+};
+
+export const blip: Failover = {
+  fault: 'twice, new connections reach a writable standby for 5 s, and the second time the open ones are cut',
+  async inject(run) {
+    const { pair } = run;
+    await pair.unfence(pair.standby);
+    const commits = await ownCommitsOf(pair.standby);
+    for (const connections of ['stay', 'cut']) {
+      pair.address.moveTo(pair.standby.url);
+      if (connections === 'cut') pair.address.reset();
+      await pause(blipMs);
+      pair.address.moveTo(pair.primary.url);
+      await run.expectWrites(afterBlipMs);
+      await run.expectProgress();
+    }
+    run.expect(commits === (await ownCommitsOf(pair.standby)), 'standby', 'Spool wrote to the standby');
+    await pair.catchUp();
+  },
+};
+
 export const writableOldPrimary: Failover = {
   fault: 'the old primary stays writable after a promotion, and later the address returns to it',
   async inject(run) {

@@ -39,6 +39,8 @@ const configOf = (environment: Environment, variables: Variables) => ({
   databaseWaitMs: environment.SPOOL_DATABASE_WAIT_MS,
   migrations: environment.SPOOL_MIGRATIONS,
   raisesIds: environment.SPOOL_RAISE_IDS === 'on',
+  primaryCheckMs: environment.SPOOL_PRIMARY_CHECK_MS,
+  hasPrivateDatabase: environment.SPOOL_DATABASE_IS_PRIVATE === 'on',
   consoleDirectory: environment.SPOOL_CONSOLE_DIR,
   logLevel: environment.SPOOL_LOG_LEVEL,
   drainDelayMs: environment.SPOOL_DRAIN_DELAY_MS,

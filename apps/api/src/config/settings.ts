@@ -165,6 +165,16 @@ export const environmentSchema = z
       .describe(
         'Whether Spool raises its ids and lease tokens when the database server has changed or has lost commits. Ids then have 15 digits. With `off`, a failover that loses commits can give two tasks one id. The default is `off` for the private database.',
       ),
+    SPOOL_PRIMARY_CHECK_MS: wholeNumber(0, 3_600_000, 'ms')
+      .default(2_000)
+      .describe(
+        'How often a replica opens a connection to see whether the address of the database has [moved](../running/failover.md#the-periodic-check). Raise the value if your database account has a limit of connections per hour. With 0, Spool does not check periodically. The default is 0 for the private database.',
+      ),
+    SPOOL_DATABASE_IS_PRIVATE: oneOf('on', 'off')
+      .default('off')
+      .describe(
+        'The launcher sets this to `on` for the private database, which has no standby. Do not set it yourself.',
+      ),
     SPOOL_CONSOLE_DIR: optional(text('a folder')).describe(
       'The folder from which Spool serves the files of the web console. By default Spool serves the console that comes with it.',
     ),

@@ -43,13 +43,16 @@ const isUnclear = (error: unknown): boolean => {
 /** Probes the database of a data source over a connection of its own, since hanging commits may hold all others. */
 export const commitProbeOf =
   (dataSource: DataSource, liveness: LivenessProbe): CommitProbe =>
-  async (signal) => {
+  async (signal, mayWrite) => {
     let own: DataSource | undefined;
     try {
       const options = dataSourceOptions(serverTypeOf(dataSource), { ...serverOf(dataSource), poolSize: 1 });
       own = await openDataSource({ ...options, entities: [] });
-      await new ConnectionPool(own, liveness).use((connection) => commitMarker(connection, signal));
-      return 'committed';
+      return await new ConnectionPool(own, liveness).use(async (connection) => {
+        if (!(await mayWrite(new PipelinedSession(connection)))) return 'failed';
+        await commitMarker(connection, signal);
+        return 'committed';
+      });
     } catch (error) {
       return isUnclear(error) ? 'unclear' : 'failed';
     } finally {

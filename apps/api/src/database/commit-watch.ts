@@ -2,6 +2,7 @@ import type { Logger } from 'pino';
 import type { Metrics } from '../telemetry/metrics.js';
 import type { BorrowedConnection, PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
+import type { Sql } from './pipelined-session.js';
 
 /** The watch counts checks, not time, so that a paused process does not take its own pause for a stall. */
 export const checkMs = 500;
@@ -10,11 +11,17 @@ const checksUntilProbe = 4;
 /** Longer than it takes to notice a server that does not respond at all, which is an outage of another kind. */
 const checksUntilStall = 18;
 
+/** Whether the server of a session may be written to. */
+export type WriteGuard = (sql: Sql) => Promise<boolean>;
+
 /**
  * Commits a row that nothing else needs, and gives up when the signal fires. `unclear`: the try failed in a way that says
  * nothing about commits. `failed`: writes get an error of their own, so they do not hang.
  */
-export type CommitProbe = (signal: AbortSignal) => Promise<'committed' | 'failed' | 'unclear'>;
+export type CommitProbe = (
+  signal: AbortSignal,
+  mayWrite: WriteGuard,
+) => Promise<'committed' | 'failed' | 'unclear'>;
 
 interface OpenPacket {
   readonly sentAtCheck: number;
@@ -39,6 +46,7 @@ export class CommitWatch {
   private isProbing = false;
   private isClosed = false;
   private sinceMs: number | null = null;
+  private mayWrite: WriteGuard = () => Promise.resolve(true);
 
   constructor(
     private readonly probe: CommitProbe,
@@ -48,6 +56,11 @@ export class CommitWatch {
   reportTo(metrics: Metrics): this {
     metrics.gauge('spool_database_stalled', () => [{ labels: {}, value: this.sinceMs === null ? 0 : 1 }]);
     return this;
+  }
+
+  /** The probe opens a new connection, which may lead to a standby. */
+  guardWith(mayWrite: WriteGuard): void {
+    this.mayWrite = mayWrite;
   }
 
   /** When the commits began to hang; null while there is no stall. */
@@ -144,7 +157,7 @@ export class CommitWatch {
   /** One probe at a time: the server keeps a thread for each commit that hangs, even after its client has left. */
   private async runProbe(): Promise<void> {
     this.isProbing = true;
-    const outcome = await this.probe(this.stopped.signal);
+    const outcome = await this.probe(this.stopped.signal, this.mayWrite);
     this.isProbing = false;
     if (this.stopped.signal.aborted) return;
     // Without a write that still waits, a server that only refuses the probe would look stalled.

@@ -4,10 +4,10 @@ import type { DataSource } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { BorrowedConnection, sessionIds } from './borrowed-connection.js';
 import { resetConnection, resetSocket, serverTypeOf, socketOf } from './data-source.js';
-import { DatabaseUnavailable, hasTimedOut, ServerReadOnly } from './database-error.js';
+import { DatabaseUnavailable, hasTimedOut } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { PipelinedSession } from './pipelined-session.js';
-import type { ServerGate } from './server-gate.js';
+import type { Access, ServerGate } from './server-gate.js';
 import { prepareSession } from './server/settings.js';
 
 /** How long a caller waits for a connection while all are in use. */
@@ -17,7 +17,7 @@ const borrowTimeoutMs = 10_000;
 const changeTimeoutMs = 5_000;
 const maxServerChecks = 3;
 
-type Access = 'read' | 'write';
+type Watcher = (connection: BorrowedConnection) => void;
 
 /** False if the work fails, or takes longer. */
 const endsWithin = (work: Promise<void> | undefined, timeoutMs: number): Promise<boolean> =>
@@ -63,8 +63,13 @@ interface PoolUsage {
 export class ConnectionPool {
   /** The open connections that have been borrowed: their sessions have our settings. */
   private readonly known = new Set<PoolConnection>();
-  /** The epoch in which a connection was found to lead to the replica's server. */
-  private readonly checkedIn = new WeakMap<PoolConnection, number>();
+  /** The epoch in which a connection was found to lead to the replica's server. A check for writes also holds for reads. */
+  private readonly checkedIn = {
+    read: new WeakMap<PoolConnection, number>(),
+    write: new WeakMap<PoolConnection, number>(),
+  };
+  /** The connections that lead to another server, with the gate's confirmations at the time of their check. */
+  private readonly strays = new WeakMap<PoolConnection, number>();
   private gate: ServerGate | null = null;
   private inUse = 0;
   private waiting = 0;
@@ -77,7 +82,7 @@ export class ConnectionPool {
   /** From now on it lends connections for writes only if they lead to the replica's server. */
   guardWith(gate: ServerGate): void {
     this.gate = gate;
-    gate.onLeave(() => {
+    gate.on('leave', () => {
       for (const connection of this.known) resetSocket(connection);
     });
   }
@@ -91,12 +96,13 @@ export class ConnectionPool {
     return { inUse: this.inUse, idle: Math.max(0, this.known.size - this.inUse), waiting: this.waiting };
   }
 
-  /** Runs work over a connection of the pool. Throws `unavailable` where none comes. */
+  /** Runs work over a connection of the pool. Throws `unavailable` where none comes. `watch` also sees the check of its server. */
   async use<Result>(
     work: (connection: BorrowedConnection) => Promise<Result>,
     access: Access = 'write',
+    watch?: Watcher,
   ): Promise<Result> {
-    const borrowed = await this.borrow(access);
+    const borrowed = await this.borrow(access, watch);
     try {
       return await work(borrowed);
     } finally {
@@ -105,20 +111,27 @@ export class ConnectionPool {
     }
   }
 
-  private async borrow(access: Access): Promise<BorrowedConnection> {
+  private async borrow(access: Access, watch?: Watcher): Promise<BorrowedConnection> {
     this.liveness.circuitBreaker.admit();
-    for (let attempt = 1; ; attempt += 1) {
-      const borrowed = await this.lend(await this.connectTrusted(), access);
-      if (borrowed !== null) return borrowed;
-      if (attempt === maxServerChecks || !(await endsWithin(this.gate?.follow(), changeTimeoutMs)))
-        throw new DatabaseUnavailable('The database server is changing: try again shortly.');
+    const { gate } = this;
+    for (let checks = 0; ;) {
+      if (access === 'write' && gate?.isPaused === true) await gate.untilResumed();
+      const lent = await this.lend(await this.connectTrusted(), access, watch);
+      if (lent instanceof BorrowedConnection) return lent;
+      if (lent === 'paused' || gate === null) continue;
+      checks += 1;
+      if (lent !== 'new' || checks === maxServerChecks) throw gate.refuse(lent);
+      const hasLooked = await endsWithin(gate.follow(), changeTimeoutMs);
+      if (!hasLooked) throw gate.refuse(lent);
     }
   }
 
   private async connectTrusted(): Promise<PoolConnection> {
     for (;;) {
       const connection = await this.connect();
-      if (this.liveness.circuitBreaker.isTrusted(connection)) return connection;
+      // After a blip of the address, a connection to the standby would otherwise serve old data for ever.
+      const isLeftOver = (this.strays.get(connection) ?? Infinity) < (this.gate?.confirmations ?? 0);
+      if (!isLeftOver && this.liveness.circuitBreaker.isTrusted(connection)) return connection;
       resetConnection(connection);
     }
   }
@@ -136,13 +149,23 @@ export class ConnectionPool {
   }
 
   /** Prepares a new session, and checks its server. The check may wait for a table, so the session's id is read first. */
-  private async examine(connection: PoolConnection, borrowed: BorrowedConnection): Promise<ServerStanding> {
-    const epoch = this.gate?.epoch ?? 0;
-    if (this.checkedIn.get(connection) === epoch) return 'current';
+  private async examine(
+    connection: PoolConnection,
+    borrowed: BorrowedConnection,
+    access: Access,
+  ): Promise<ServerStanding> {
+    const { epoch = 0, confirmations = 0 } = this.gate ?? {};
+    if (this.checkedIn[access].get(connection) === epoch) return 'current';
     const session = new PipelinedSession(borrowed);
     await this.prepare(connection, session);
-    const standing = (await this.gate?.check(session)) ?? 'current';
-    if (standing === 'current') this.checkedIn.set(connection, epoch);
+    const standing = (await this.gate?.check(session, access)) ?? 'current';
+    if (standing !== 'current') {
+      this.strays.set(connection, confirmations);
+      return standing;
+    }
+    this.strays.delete(connection);
+    this.checkedIn.read.set(connection, epoch);
+    if (access === 'write' || this.gate === null) this.checkedIn.write.set(connection, epoch);
     return standing;
   }
 
@@ -154,25 +177,29 @@ export class ConnectionPool {
     sessionIds.set(connection, await prepareSession(query, serverTypeOf(this.dataSource)));
   }
 
-  /** Null if the connection leads to a server to which the replica has yet to change. */
-  private async lend(connection: PoolConnection, access: Access): Promise<BorrowedConnection | null> {
+  /** Lends a connection, or returns why it cannot be used. */
+  private async lend(
+    connection: PoolConnection,
+    access: Access,
+    watch?: Watcher,
+  ): Promise<BorrowedConnection | Exclude<ServerStanding, 'current'> | 'paused'> {
     const borrowed = new BorrowedConnection(this.dataSource, connection, this.liveness);
+    let standing: ServerStanding | undefined;
     let isLent = false;
     this.inUse += 1;
     try {
-      const standing = await this.examine(connection, borrowed);
-      if (standing === 'stale')
-        throw new DatabaseUnavailable(
-          'The address of the database leads to a former primary: try again shortly.',
-        );
+      watch?.(borrowed);
+      standing = await this.examine(connection, borrowed, access);
       // A read needs no raised ids, so the console also answers while the change of server cannot commit.
-      isLent = standing === 'current' || access === 'read';
-      if (!isLent && standing === 'read-only') throw new ServerReadOnly('The database server is read-only.');
-      return isLent ? borrowed : null;
+      isLent =
+        access === 'read' ? standing !== 'stale' : standing === 'current' && this.gate?.isPaused !== true;
+      if (isLent) return borrowed;
+      return standing === 'current' ? 'paused' : standing;
     } finally {
       if (!isLent) {
         this.inUse -= 1;
-        borrowed.discard();
+        if (standing === 'current') borrowed.release();
+        else borrowed.discard();
       }
     }
   }

@@ -14,6 +14,7 @@ import { ConnectionPool } from './connection-pool.js';
 import { connectDataSource, type DatabaseServer, isPipelinedOn, serverOf } from './data-source.js';
 import {
   adviceOn,
+  adviceOnAccountLimit,
   CommitsStalled,
   errorKindOf,
   isDatabaseDown,
@@ -25,7 +26,7 @@ import { TransactionIdle, unlessIdle } from './idle-watch.js';
 import { LivenessProbe } from './liveness.js';
 import { PipelinedSession, type Sql, type Warning } from './pipelined-session.js';
 import { CommitMarker, CommitMarkerCheck } from './server/commit-markers.js';
-import type { ServerGate } from './server-gate.js';
+import type { ServerGate, WriteRefusal } from './server-gate.js';
 import { beginSnapshot } from './server/settings.js';
 import { type SideRead, StallWatch } from './stall-watch.js';
 
@@ -143,6 +144,7 @@ interface Attempt<Result> {
   readonly commitError: Error | null;
   readonly warnings: readonly Warning[];
   readonly hasWritten: boolean;
+  readonly hasUserChange: boolean;
 }
 
 /** Runs a transaction once. Throws the errors of a transaction that certainly had no effect. */
@@ -155,20 +157,18 @@ const attemptTransaction = async <Result>(
   // TypeORM drops the result when the COMMIT fails, but the transaction may have taken effect.
   let result: Result;
   const run = async (): Promise<Result> => (result = await work(session));
-  return await session.manager.transaction(run).then(
-    () => ({ result, commitError: null, warnings: session.warnings, hasWritten: session.hasWritten }),
+  const readResult = (): Result => result;
+  const commitError = await session.manager.transaction(run).then(
+    () => null,
     (error: unknown) => {
       if (session.commitOutcome === 'none') throw error;
       // After a commit, only a subscriber can have failed.
-      const isKnown = session.commitOutcome === 'committed';
-      return {
-        result,
-        warnings: session.warnings,
-        hasWritten: session.hasWritten,
-        commitError: isKnown ? null : error instanceof Error ? error : new Error(String(error)),
-      };
+      if (session.commitOutcome === 'committed') return null;
+      return error instanceof Error ? error : new Error(String(error));
     },
   );
+  const { warnings, hasWritten, hasUserChange } = session;
+  return { result: readResult(), commitError, warnings, hasWritten, hasUserChange };
 };
 
 /**
@@ -184,6 +184,7 @@ export class Database {
   private logger: Logger | undefined;
   private readonly commitListeners: (() => void)[] = [];
   private commits: CommitWatch | undefined;
+  private readonly waitingReads = new Set<() => void>();
   private sideRead: SideRead = (work) => this.read(work);
 
   constructor(
@@ -199,6 +200,11 @@ export class Database {
   guardWith(gate: ServerGate): void {
     this.gate = gate;
     this.pool.guardWith(gate);
+    const releaseReads = (): void => {
+      if (gate.isPaused) for (const goOn of this.waitingReads) goOn();
+    };
+    gate.on('look', releaseReads);
+    gate.on('leave', releaseReads);
   }
 
   /** Names the log for the warnings of committed transactions. */
@@ -229,9 +235,31 @@ export class Database {
     return this.commits?.stalledSinceMs ?? null;
   }
 
-  /** Waits for a write that only makes the next read more recent. The read goes on without it while commits hang. */
+  /** Why the replica takes no writes, apart from a stall; null while it takes them. */
+  get writeRefusal(): WriteRefusal | null {
+    return this.gate?.refusal ?? null;
+  }
+
+  /**
+   * Waits for a write that only makes the next read more recent. The read goes on without it while commits hang or
+   * writes are refused, so that the console can show why.
+   */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
-    await (this.commits?.beforeRead(writing) ?? writing);
+    await this.unlessHeldUp(writing).catch((error: unknown) => {
+      if (this.writeRefusal === null) throw error;
+    });
+  }
+
+  private async unlessHeldUp(writing: Promise<unknown>): Promise<void> {
+    let goOn!: () => void;
+    const paused = new Promise<void>((resolve) => (goOn = resolve));
+    this.waitingReads.add(goOn);
+    if (this.gate?.isPaused === true) goOn();
+    try {
+      await Promise.race([this.commits?.beforeRead(writing) ?? writing, paused]);
+    } finally {
+      this.waitingReads.delete(goOn);
+    }
   }
 
   /** False on OceanBase and in a Galera cluster. */
@@ -296,9 +324,10 @@ export class Database {
     }
   }
 
-  /** Throws the error that prevents writes. It writes a commit marker only if the last write was refused. */
+  /** Throws the error that prevents writes, unless they only wait. It writes a commit marker if the last write was refused. */
   async requireWrites(): Promise<void> {
-    if (this.isWriteRefused) await this.write(async (sql) => new CommitMarker().write(sql));
+    if (this.isWriteRefused)
+      await this.unlessHeldUp(this.write(async (sql) => new CommitMarker().write(sql)));
   }
 
   private async writeUntilDone<Result>(
@@ -315,15 +344,14 @@ export class Database {
       try {
         this.commits?.admit();
         const marker = new CommitMarker();
-        const attempt = await this.pool.use((connection) => {
-          connection.watch = callersWatch ?? watch;
-          this.commits?.watch(connection);
-          return attemptTransaction(connection, marker, bounded);
-        });
+        const attempt = await this.useForWrite(
+          (connection) => attemptTransaction(connection, marker, bounded),
+          callersWatch ?? watch,
+        );
         if (attempt.commitError !== null && !(await this.wasCommitted(marker))) throw attempt.commitError;
         if (attempt.hasWritten) this.isWriteRefused = false;
         if (attempt.hasWritten) for (const listener of this.commitListeners) listener();
-        if (marker.isWritten) this.gate?.noteCommit(marker.value);
+        if (marker.isWritten) this.gate?.noteCommit(marker.value, attempt.hasUserChange);
         if (attempt.hasWritten) this.commits?.noteCommit();
         for (const { fields, message } of attempt.warnings) this.logger?.warn(fields, message);
         return attempt.result;
@@ -337,10 +365,25 @@ export class Database {
         if (watch?.hasInterrupted === true && isServerError(error) && !isDatabaseDown(error))
           throw new TransactionStalled('The transaction waited for a row.', { cause: error });
         const cause = error instanceof UnknownOutcome ? error.cause : error;
+        if (isServerError(cause) && errorKindOf(cause) === 'read-only') this.gate?.noteReadOnly();
         this.isWriteRefused ||= keepsWritesFromWorking(errorKindOf(cause));
         await this.waitOrGiveUp(policy, error);
       }
     }
+  }
+
+  /** The check of a connection's server reads the commit markers, so that check can hang like a commit. */
+  private useForWrite<Result>(
+    work: (connection: BorrowedConnection) => Promise<Result>,
+    watch: PacketWatch | null,
+  ): Promise<Result> {
+    const watchCommits = (connection: BorrowedConnection): void => this.commits?.watch(connection);
+    const watched = (connection: BorrowedConnection): Promise<Result> => {
+      connection.watch = watch;
+      watchCommits(connection);
+      return work(connection);
+    };
+    return this.pool.use(watched, 'write', watchCommits);
   }
 
   /** Whether the transaction of a marker was committed. Throws {@link UnknownOutcome} while the database cannot say. */
@@ -350,10 +393,7 @@ export class Database {
     for (;;) {
       try {
         this.commits?.admit();
-        return await this.pool.use((connection) => {
-          this.commits?.watch(connection);
-          return check.wasCommitted(connection);
-        });
+        return await this.useForWrite((connection) => check.wasCommitted(connection), null);
       } catch (error) {
         if (error instanceof CommitsStalled)
           throw new CommitOpen(error, async () => {
@@ -373,9 +413,10 @@ export class Database {
     if (decision.action === 'rethrow') throw error;
     if (decision.action !== 'retry') {
       this.observer.transactionGivenUp(kind);
+      const limit = adviceOnAccountLimit(error);
       throw decision.action === 'refuse'
         ? refusedByDatabase(error)
-        : unavailable(unavailableDetails[kind], error);
+        : unavailable(limit === null ? unavailableDetails[kind] : `${limit}.`, error);
     }
     this.observer.transactionRetried(kind);
     await pause(decision.delayMs);

@@ -42,6 +42,8 @@ export interface Sql {
   changeAtEnd(statement: string, parameters?: readonly unknown[]): () => Promise<Change>;
   /** Sends a statement that changes rows, and calls `then` just before the COMMIT. `then` may defer more statements. */
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
+  /** Notes that the transaction changes something that a user would miss if a failover lost the commit. */
+  noteUserChange(): void;
   /** Logs a warning once the transaction is committed, so never for an attempt that was rolled back. */
   warnOnCommit(warning: Warning): void;
   /** The marker of the transaction; null outside of one, once it is written, and where each statement travels alone. */
@@ -97,6 +99,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   readonly warnings: Warning[] = [];
   /** Whether the work has sent anything but reads. */
   hasWritten = false;
+  hasUserChange = false;
   private readonly statements: StatementQueue;
   private readonly lastSteps: (() => Promise<void>)[] = [];
 
@@ -158,6 +161,10 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     // A failure also fails every later statement, so the transaction may end before it looks at this one.
     changing.catch(() => undefined);
     this.lastSteps.push(async () => then(await changing));
+  }
+
+  noteUserChange(): void {
+    this.hasUserChange = true;
   }
 
   warnOnCommit(warning: Warning): void {

@@ -31,7 +31,8 @@ import { Metrics } from '../telemetry/metrics.js';
 export interface Job {
   /** The name in the log and in metrics. */
   readonly name: string;
-  readonly intervalMs: number;
+  /** Null for a job that runs only when it finds work. */
+  readonly intervalMs: number | null;
   /** Does the work that is due. An error is logged, and the job runs again at its next interval. */
   run(): Promise<unknown>;
   /** Calls `start` when there is work before the next interval. */
@@ -67,8 +68,11 @@ export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationSh
 
   onApplicationBootstrap(): void {
     for (const job of this.jobs) {
-      const interval = setInterval(() => this.start(job), job.intervalMs);
-      this.registry.addInterval(job.name, interval);
+      if (job.intervalMs !== null)
+        this.registry.addInterval(
+          job.name,
+          setInterval(() => this.start(job), job.intervalMs),
+        );
       job.listenForWork?.(() => this.startSoon(job));
     }
   }

@@ -68,6 +68,13 @@ export class TaskTransaction {
   }
 }
 
+/**
+ * An empty claim can write without changing a task, and the jobs that prune and repair do their work again if it is
+ * lost. A replaced payload and a new time move no counter.
+ */
+const changesTasks = ({ kind }: TransactionPurpose, { counters }: TaskTransaction): boolean =>
+  kind === 'enqueue' || kind === 'reschedule' || (counters.hasMoves && kind !== 'prune' && kind !== 'repair');
+
 /** Runs every transaction that changes tasks. */
 export class TaskTransactions {
   readonly cache = new RowCache();
@@ -113,6 +120,7 @@ export class TaskTransactions {
         addToOperationCounts(sql, shard, running.operationCounts);
         if (running.quotingQueueIds.size > 0) await dropQuotes(sql, [...running.quotingQueueIds]);
         if (running.storesFirstExactNumber) running.use('exactNumbers');
+        if (changesTasks(purpose, running)) sql.noteUserChange();
         return { transaction: running, result: done };
       }, purpose),
     );

@@ -12,11 +12,12 @@ import { PrimaryServer } from './primary-server.js';
 const primaryServer: Provider = {
   provide: PrimaryServer,
   inject: [Database, CommitWatch, CONFIG, LOGGER],
-  useFactory: ({ dataSource }: Database, commits: CommitWatch, { raisesIds }: Config, logger: Logger) =>
+  useFactory: ({ dataSource }: Database, commits: CommitWatch, config: Config, logger: Logger) =>
     new PrimaryServer({
       server: serverOf(dataSource),
       type: serverTypeOf(dataSource),
-      raisesIds,
+      raisesIds: config.raisesIds,
+      isPrivate: config.hasPrivateDatabase,
       commits,
       logger,
     }),
@@ -28,8 +29,9 @@ export const failoverJobs = [FollowPrimary];
  * Follows the database to its new primary server.
  *
  * `features/failover/primary-server.ts` knows the server that its replica writes to, and the pools lend a
- * connection for a write only if it leads there. The engine's `failover.ts` decides when to change to another
- * server. The change is one transaction, which raises every counter and stores the server in `primary_server`
+ * connection for a write only if it leads there. While the address leads to another server, writes pause
+ * (`write-refusals.ts`), and the engine's `failover.ts` decides when to change to that server.
+ * The change is one transaction, which raises every counter and stores the server in `primary_server`
  * (ADR 54). The prover runs real workers through failovers on a pair of MySQL servers
  * (`libs/test-bed/src/mysql-pair.ts`).
  */

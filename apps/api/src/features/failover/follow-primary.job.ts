@@ -1,37 +1,74 @@
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { setTimeout as pause } from 'node:timers/promises';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { type Config, CONFIG } from '../../config/config.js';
 import { LeaseGrace } from '../../core/lease-grace.js';
 import { TaskTransactions } from '../../core/transaction/task-transactions.js';
+import { adviceOnAccountLimit } from '../../database/database-error.js';
 import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { PrimaryServer } from './primary-server.js';
+
+/** The time between two looks while a decision is open, whatever the setting says. */
+const undecidedIntervalMs = 500;
 
 /** Open connections stay with their server, so only a fresh connection shows that the address has moved. */
 @Injectable()
 export class FollowPrimary implements Job, OnModuleInit {
   readonly name = 'follow-primary';
-  readonly intervalMs = 2_000;
+  readonly intervalMs: number | null;
+  private readonly databases: readonly Database[];
+  private readonly checkingForFence = new Set<Database>();
+  private nextLook: NodeJS.Timeout | undefined;
 
   // oxlint-disable-next-line max-params -- Nest injects each of them.
   constructor(
     private readonly primary: PrimaryServer,
-    private readonly main: Database,
-    private readonly urgent: UrgentDatabase,
+    main: Database,
+    urgent: UrgentDatabase,
     private readonly transactions: TaskTransactions,
     private readonly grace: LeaseGrace,
-  ) {}
+    @Inject(CONFIG) { primaryCheckMs }: Config,
+  ) {
+    this.databases = [main, urgent];
+    this.intervalMs = primaryCheckMs === 0 ? null : primaryCheckMs;
+  }
 
   /** The first look may write. In a factory it would outlive a start that fails, since Nest then waits for no factory. */
   async onModuleInit(): Promise<void> {
-    for (const database of [this.main, this.urgent]) database.guardWith(this.primary);
+    for (const database of this.databases) database.guardWith(this.primary);
     await this.primary.follow();
+    while (this.primary.isPaused) await pause(undecidedIntervalMs).then(() => this.primary.follow());
     // The new server may lack the last keepalives, or a raise of the schema's floor.
-    this.primary.onChange(() => {
+    this.primary.on('change', () => {
       this.grace.noteFailover();
       this.transactions.cache.features.clear();
     });
   }
 
-  run(): Promise<void> {
-    return this.primary.follow();
+  listenForWork(start: () => void): void {
+    this.primary.on('look', () => {
+      clearTimeout(this.nextLook);
+      if (this.primary.isUndecided) this.nextLook = setTimeout(start, undecidedIntervalMs).unref();
+      if (this.primary.isPaused) for (const database of this.databases) this.checkForFence(database);
+    });
+  }
+
+  async run(): Promise<void> {
+    try {
+      await this.primary.follow();
+    } catch (error) {
+      const advice = adviceOnAccountLimit(error);
+      throw advice === null ? error : new Error(advice, { cause: error });
+    }
+  }
+
+  /** Nothing waits for the answer, because the replica's own server may be frozen or gone. */
+  private checkForFence(database: Database): void {
+    if (this.checkingForFence.has(database)) return;
+    this.checkingForFence.add(database);
+    void database
+      .read((sql) => this.primary.checkForFence(sql))
+      .catch(() => undefined)
+      .finally(() => this.checkingForFence.delete(database));
   }
 }

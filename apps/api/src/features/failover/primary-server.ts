@@ -1,22 +1,35 @@
-import { changeTo, failbackAfterMs, type ServerStanding, standingOf } from '@spool/thread-engine';
+import {
+  changeAfterMs,
+  changeTo,
+  failbackAfterMs,
+  mayBeBlip,
+  type ServerStanding,
+  standingOf,
+} from '@spool/thread-engine';
 import type { Logger } from 'pino';
 import type { CommitWatch } from '../../database/commit-watch.js';
 import { type DatabaseServer, withPlainConnection } from '../../database/data-source.js';
+import { isServerError, ServerReadOnly } from '../../database/database-error.js';
 import { withDatabase } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ServerGate } from '../../database/server-gate.js';
+import type { Access, GateEvent, ServerGate, WriteRefusal } from '../../database/server-gate.js';
 import type { ServerType } from '../../database/server/settings.js';
 import {
   type ConfirmedCommit,
+  onPathOfWrites,
   readServerFacts,
+  readServerIdentity,
   type ServerFacts,
 } from '../../store/failover/primary-server.js';
+import { MissingCommits } from './missing-commits.js';
 import { type OwnPrimary, recordChange, type RecordedChange } from './record-change.js';
+import { WriteRefusals } from './write-refusals.js';
 
 export interface PrimarySettings {
   readonly server: DatabaseServer;
   readonly type: ServerType;
   readonly raisesIds: boolean;
+  readonly isPrivate: boolean;
   readonly commits: CommitWatch;
   readonly logger: Logger;
 }
@@ -24,94 +37,208 @@ export interface PrimarySettings {
 /** A look at an address that does not respond must end in time for the next one to find the standby. */
 const lookTimeoutMs = 3_000;
 /** If the address stays with a stale primary, whatever the replica writes to its successor will be lost. */
-const leaveAfterMs = 3_000;
+const pauseForStaleAfterMs = 3_000;
 
 /**
  * The database server that this replica writes to (ADR 54). A pooled connection only compares its server with this one.
  * Every change is decided in {@link follow}, over a fresh connection, since only that shows where the address leads now.
+ *
+ * One look at another writable server pauses the writes, and one look at the replica's own server resumes them. The
+ * change to another server cannot be undone, so it waits until the move of the address has lasted.
  */
 export class PrimaryServer implements ServerGate {
   /** A pool without a gate is in epoch 0. */
   epoch = 1;
+  confirmations = 0;
   private own: OwnPrimary | null = null;
-  /** While this is set, no server takes this replica's writes. */
+  private isOwnReadOnly = false;
+  /** Since when neither a look nor a commit has reached the replica's own server; null while the looks find it. */
+  private missedSinceMs: number | null = null;
   private hasLeft = false;
+  private isChanging = false;
   private lastCommit: ConfirmedCommit | null = null;
+  private lastUserCommit: ConfirmedCommit | null = null;
   /** The database's clock less `performance.now()`. */
   private clockOffsetMs = 0;
   private stale: { readonly server: string; readonly sinceMs: number } | null = null;
   private following: Promise<void> | null = null;
-  private readonly listeners: Record<'leave' | 'change', (() => void)[]> = { leave: [], change: [] };
+  private readonly refusals: WriteRefusals;
+  private readonly missing: MissingCommits;
+  private readonly listeners: Record<GateEvent, (() => void)[]> = { leave: [], change: [], look: [] };
 
-  constructor(private readonly settings: PrimarySettings) {}
-
-  onLeave(listener: () => void): void {
-    this.listeners.leave.push(listener);
+  constructor(private readonly settings: PrimarySettings) {
+    this.refusals = new WriteRefusals(settings.logger);
+    this.missing = new MissingCommits(settings.logger);
+    settings.commits.guardWith(async (sql) => this.isChanging || (await this.isOwn(sql)));
   }
 
-  /** The listener is called before the first write to the next server. */
-  onChange(listener: () => void): void {
-    this.listeners.change.push(listener);
+  get isPaused(): boolean {
+    return this.refusals.isPaused;
   }
 
-  noteCommit(marker: Buffer): void {
-    this.lastCommit = { marker, atMs: Math.round(performance.now() + this.clockOffsetMs) };
+  get refusal(): WriteRefusal | null {
+    return this.refusals.current;
   }
 
-  async check(sql: Sql): Promise<ServerStanding> {
-    if (!this.isFollowed) return 'current';
-    const seen = await readServerFacts(sql, this.lastCommit);
-    const standing = standingOf(this.own, seen);
-    if (standing === 'current' && !this.hasLeft) return standing;
-    // The job reports a failure.
-    if (standing !== 'read-only') this.follow().catch(() => undefined);
-    return standing === 'current' ? 'new' : standing;
+  /** Whether a decision is open, which only further looks can bring about. */
+  get isUndecided(): boolean {
+    return this.isPaused || this.stale !== null || !this.missing.isEmpty;
   }
 
   /** The nodes of Galera and OceanBase agree on every commit, so it does not matter which of them a connection leads to. */
-  get isFollowed(): boolean {
+  private get isFollowed(): boolean {
     const { kind, isClustered } = this.settings.type;
     return kind !== 'oceanbase' && !isClustered;
   }
 
+  on(event: GateEvent, listener: () => void): void {
+    this.listeners[event].push(listener);
+  }
+
+  untilResumed(): Promise<void> {
+    return this.refusals.untilResumed();
+  }
+
+  refuse(standing: Exclude<ServerStanding, 'current'>): Error {
+    this.refusals.note(standing === 'new' ? 'several-servers' : standing);
+    return standing === 'read-only'
+      ? new ServerReadOnly('The database server is read-only.')
+      : this.refusals.error();
+  }
+
+  noteReadOnly(): void {
+    this.isOwnReadOnly = true;
+    this.refusals.note('read-only');
+  }
+
+  noteCommit(marker: Buffer, hasUserChange: boolean): void {
+    const nowMs = performance.now();
+    this.lastCommit = { marker, atMs: Math.round(nowMs + this.clockOffsetMs) };
+    if (hasUserChange) this.lastUserCommit = this.lastCommit;
+    if (this.missedSinceMs !== null) this.missedSinceMs = nowMs;
+    this.isOwnReadOnly = false;
+    this.refusals.end();
+  }
+
+  async check(sql: Sql, access: Access): Promise<ServerStanding> {
+    if (!this.isFollowed) return 'current';
+    if (access === 'read' && (await this.isOwn(sql))) return 'current';
+    const standing = standingOf(this.own, await onPathOfWrites(sql, () => this.readFacts(sql)));
+    // A pause has its own looks. A failed look is repeated by the job, which logs the error.
+    if ((standing === 'new' || standing === 'stale') && !this.isPaused) this.follow().catch(() => undefined);
+    return standing;
+  }
+
+  /**
+   * Asks the replica's own server whether it has been fenced, over a connection that may still lead there. An idle
+   * replica can otherwise miss that, and would delay a switchover.
+   */
+  async checkForFence(sql: Sql): Promise<void> {
+    const wasReadOnly = this.isOwnReadOnly;
+    if (!(await this.isOwn(sql)) || wasReadOnly || !this.isOwnReadOnly) return;
+    this.follow().catch(() => undefined);
+  }
+
   follow(): Promise<void> {
     if (!this.isFollowed) return Promise.resolve();
-    this.following ??= this.look().finally(() => (this.following = null));
+    this.following ??= this.look().finally(() => {
+      this.following = null;
+      this.emit('look');
+    });
     return this.following;
   }
 
-  private async look(): Promise<void> {
+  private emit(event: GateEvent): void {
+    for (const listener of this.listeners[event]) listener();
+  }
+
+  /** Whether a session leads to the replica's own server. Also notes whether that server is read-only. */
+  private async isOwn(sql: Sql): Promise<boolean> {
+    if (!this.isFollowed || this.settings.isPrivate) return true;
+    const { server, isWritable } = await onPathOfWrites(sql, () => readServerIdentity(sql));
+    if (server !== this.own?.server) return false;
+    this.isOwnReadOnly = !isWritable;
+    return true;
+  }
+
+  private async readFacts(
+    sql: Pick<Sql, 'rows' | 'serverKind'>,
+    commit = this.lastCommit,
+  ): Promise<ServerFacts> {
+    const seen = await readServerFacts(sql, commit);
+    // The private database has no standby, but MariaDB's identity changes with the port, which is random.
+    return this.settings.isPrivate ? { ...seen, server: seen.stored?.server ?? seen.server } : seen;
+  }
+
+  private async readAddress(): Promise<ServerFacts> {
     const { server, type } = this.settings;
-    const seen = await withPlainConnection(server, lookTimeoutMs, (rows) =>
-      readServerFacts({ rows, serverKind: type.kind }, this.lastCommit),
-    );
-    const offsetMs = seen.nowMs - performance.now();
-    const standing = standingOf(this.own, seen);
-    const staleMs = this.timeStale(standing === 'stale' ? seen : null);
-    if (standing === 'current') this.hasLeft = false;
-    if (standing === 'new' || staleMs >= leaveAfterMs) this.leave();
-    if (standing === 'new' || staleMs >= failbackAfterMs) await this.change(seen);
-    if (seen.server === this.own?.server) this.clockOffsetMs = offsetMs;
-  }
-
-  /** For how long every look has found this stale primary. */
-  private timeStale(seen: ServerFacts | null): number {
-    if (seen === null) this.stale = null;
-    else if (this.stale?.server !== seen.server) {
-      this.stale = { server: seen.server, sinceMs: performance.now() };
-      this.settings.logger.warn(
-        { server: seen.name, waitMs: failbackAfterMs },
-        'the database address leads to a former primary that lacks later commits; Spool changes to it if that lasts',
+    const startedAtMs = performance.now();
+    // The look's snapshot may lack a later commit.
+    const { lastCommit } = this;
+    try {
+      return await withPlainConnection(server, lookTimeoutMs, (rows) =>
+        this.readFacts({ rows, serverKind: type.kind }, lastCommit),
       );
+    } catch (error) {
+      // A locked table or a limit of the account does not suggest that the server is gone.
+      if (!isServerError(error)) this.missedSinceMs ??= startedAtMs;
+      throw error;
     }
-    return this.stale === null ? 0 : performance.now() - this.stale.sinceMs;
   }
 
-  private leave(): void {
-    if (this.hasLeft || this.own === null) return;
+  private async look(): Promise<void> {
+    const seen = await this.readAddress();
+    const nowMs = performance.now();
+    const standing = standingOf(this.own, seen);
+    if (seen.server === this.own?.server) this.isOwnReadOnly = !seen.isWritable;
+    if (standing !== 'stale') this.stale = null;
+    else if (this.stale?.server !== seen.server) this.stale = { server: seen.server, sinceMs: nowMs };
+    if (standing === 'current') this.confirm(seen);
+    else if (this.decide(seen, standing, nowMs) === 'change') await this.change(seen);
+    if (seen.server === this.own?.server) this.clockOffsetMs = seen.nowMs - nowMs;
+    if (standing === 'current' && seen.isWritable) await this.missing.reportDue((work) => this.write(work));
+  }
+
+  private confirm({ isWritable }: ServerFacts): void {
+    this.confirmations += 1;
+    this.missedSinceMs = null;
+    this.hasLeft = false;
+    this.refusals.resume();
+    if (isWritable) this.refusals.endReadOnly();
+  }
+
+  /** Decides about a look that has not found the replica's own server, and pauses the writes during a wait. */
+  private decide(seen: ServerFacts, standing: ServerStanding, nowMs: number): 'wait' | 'change' {
+    const missedMs = nowMs - (this.missedSinceMs ??= nowMs);
+    if (standing === 'read-only') {
+      // A replica can start on a read-only server, so its start must not go on waiting.
+      if (this.own === null) this.refusals.resume();
+      return 'wait';
+    }
+    if (this.stale !== null) {
+      const staleMs = nowMs - this.stale.sinceMs;
+      if (staleMs >= failbackAfterMs) return 'change';
+      if (staleMs >= pauseForStaleAfterMs) this.refusals.pauseFor('stale', seen.name);
+      return 'wait';
+    }
+    if (missedMs >= changeAfterMs || !mayBeBlip(this.own, seen, this.isOwnReadOnly)) return 'change';
+    this.refusals.pauseFor('other-server', seen.name);
+    return 'wait';
+  }
+
+  /** Writes over a connection of its own, since the pools lend none during a pause. */
+  private write<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
+    const { server, commits } = this.settings;
+    // A promoted standby often waits for a semi-synchronous standby of its own, so this commit can hang.
+    return withDatabase(server, (database) => database.watchCommits(commits).write(work));
+  }
+
+  private leave({ name }: ServerFacts): void {
+    if (this.own === null || this.hasLeft) return;
+    this.refusals.pauseForChange(name);
     this.hasLeft = true;
     this.epoch += 1;
-    for (const listener of this.listeners.leave) listener();
+    this.emit('leave');
   }
 
   private async record(seen: ServerFacts): Promise<RecordedChange> {
@@ -122,38 +249,33 @@ export class PrimaryServer implements ServerGate {
       return {
         primary: { ...primary, name: seen.name, firstId: seen.firstId },
         previousName: null,
-        lostSince: null,
+        missing: null,
       };
-    const { server, raisesIds, commits } = this.settings;
-    // A promoted standby often waits for a semi-synchronous standby of its own, so this commit can hang.
-    return await withDatabase(server, (database) =>
-      database
-        .watchCommits(commits)
-        .write((sql) => recordChange(sql, { from, to: seen.server, lastCommit: this.lastCommit, raisesIds })),
+    const { raisesIds } = this.settings;
+    const departure = { from, to: seen.server, raisesIds, readFacts: (sql: Sql) => this.readFacts(sql) };
+    return await this.write((sql) =>
+      recordChange(sql, { lastUserCommit: this.lastUserCommit, ...departure }),
     );
   }
 
   private async change(seen: ServerFacts): Promise<void> {
-    const change = await this.record(seen);
-    this.own = change.primary;
+    this.leave(seen);
+    this.isChanging = true;
+    const { primary, previousName, missing } = await this.record(seen).finally(
+      () => (this.isChanging = false),
+    );
+    this.own = primary;
+    this.isOwnReadOnly = false;
     this.lastCommit = null;
+    this.lastUserCommit = null;
     this.stale = null;
-    this.hasLeft = false;
-    for (const listener of this.listeners.change) listener();
-    this.report(change);
-  }
-
-  private report({ primary, previousName, lostSince }: RecordedChange): void {
-    const { logger } = this.settings;
+    this.emit('change');
     if (previousName !== null)
-      logger.warn(
+      this.settings.logger.warn(
         { from: previousName, to: primary.name, term: primary.term },
         'the database server has changed',
       );
-    if (lostSince !== null)
-      logger.error(
-        { server: primary.name, since: lostSince },
-        'the database has lost commits that Spool confirmed',
-      );
+    if (missing !== null) this.missing.add(missing);
+    this.confirm(seen);
   }
 }

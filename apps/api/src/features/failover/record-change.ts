@@ -2,18 +2,16 @@ import { changeTo, type Primary } from '@spool/thread-engine';
 import { DatabaseUnavailable } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { systemAuditContext } from '../../shared/caller.js';
-import { isoTime } from '../../shared/time.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import {
   type ConfirmedCommit,
+  lacksCommit,
   lockPrimary,
-  readLostCommits,
-  readServerFacts,
   type ServerFacts,
-  storeLoss,
   storePrimary,
 } from '../../store/failover/primary-server.js';
 import { raiseIds } from '../../store/failover/raise-ids.js';
+import type { MissingCommit } from './missing-commits.js';
 
 /** The server that this replica writes to. */
 export interface OwnPrimary extends Primary {
@@ -26,7 +24,9 @@ export interface Departure {
   readonly from: OwnPrimary | null;
   /** The server that the replica has decided to change to. */
   readonly to: string;
-  readonly lastCommit: ConfirmedCommit | null;
+  /** The replica's last commit that changed something of a user. */
+  readonly lastUserCommit: ConfirmedCommit | null;
+  readonly readFacts: (sql: Sql) => Promise<ServerFacts>;
   readonly raisesIds: boolean;
 }
 
@@ -34,26 +34,15 @@ export interface RecordedChange {
   readonly primary: OwnPrimary;
   /** The name of the server that Spool wrote to before; null at a start that finds nothing changed. */
   readonly previousName: string | null;
-  /** Null unless the server lacks a commit that this replica has confirmed. */
-  readonly lostSince: string | null;
+  /** Null unless the server lacks the replica's last commit that changed something of a user. */
+  readonly missing: MissingCommit | null;
 }
-
-const recordLoss = async (sql: Sql, missing: ConfirmedCommit, { name }: ServerFacts): Promise<string> => {
-  storeLoss(sql, missing);
-  const since = isoTime((await readLostCommits(sql))?.sinceMs ?? missing.atMs);
-  recordAudit(sql, systemAuditContext('database.lose-commits'), {
-    target: { type: 'database', id: null },
-    reason: 'The database lacks changes that Spool has confirmed.',
-    after: { server: name, since },
-  });
-  return since;
-};
 
 /** The transaction that precedes the first write to a server. Replicas take turns, so only the first raises the ids. */
 export const recordChange = async (sql: Sql, departure: Departure): Promise<RecordedChange> => {
-  const { from, lastCommit, raisesIds } = departure;
+  const { from, lastUserCommit: commit, raisesIds } = departure;
   lockPrimary(sql);
-  const seen = await readServerFacts(sql, lastCommit);
+  const seen = await departure.readFacts(sql);
   if (seen.server !== departure.to || !seen.isWritable)
     throw new DatabaseUnavailable('The database server is changing: try again shortly.');
   const { kind, primary } = changeTo(from, seen);
@@ -68,6 +57,7 @@ export const recordChange = async (sql: Sql, departure: Departure): Promise<Reco
     });
   }
   if (kind !== 'join') storePrimary(sql, primary, seen.name, firstId);
-  const lostSince = seen.lacksCommit && lastCommit !== null ? await recordLoss(sql, lastCommit, seen) : null;
-  return { primary: { ...primary, name: seen.name, firstId }, previousName, lostSince };
+  const isMissing = commit !== null && (await lacksCommit(sql, commit));
+  const missing = isMissing ? { commit, server: seen.name, changedAtMs: seen.nowMs } : null;
+  return { primary: { ...primary, name: seen.name, firstId }, previousName, missing };
 };

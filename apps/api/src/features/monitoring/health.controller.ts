@@ -1,6 +1,6 @@
 import { Controller, Injectable } from '@nestjs/common';
 import { routes } from '@spool/contracts';
-import { adviceOn, errorKindOf, stallCauses } from '../../database/database-error.js';
+import { adviceOn, adviceOnAccountLimit, errorKindOf, stallCauses } from '../../database/database-error.js';
 import { Database, UrgentDatabase } from '../../database/database.js';
 import { readSchema, type Schema } from '../../database/server/schema.js';
 import { requireSuitableServer } from '../../database/server/settings.js';
@@ -46,7 +46,7 @@ const reasonOf = (error: unknown): string => {
     case 'cannot-write':
       return 'cannot write; its disk may be full';
     default:
-      return 'cannot be reached';
+      return adviceOnAccountLimit(cause) ?? 'cannot be reached';
   }
 };
 
@@ -67,13 +67,17 @@ export class Readiness {
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
       const { status, checks } = reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
-      // A stall hits every replica. If it made them unready, a load balancer would cut off reads and the console too.
-      const stall =
-        this.database.stalledSinceMs === null ? {} : { database: `does not commit. ${stallCauses}` };
-      return { status, checks: { ...checks, ...stall } };
+      // These causes hit every replica. If they made it unready, a load balancer would cut off reads and the console too.
+      return { status, checks: { ...checks, ...this.obstacleToWrites() } };
     } catch (error) {
       return { status: 'unavailable', checks: { database: reasonOf(error) } };
     }
+  }
+
+  private obstacleToWrites(): { readonly database?: string } {
+    const { stalledSinceMs, writeRefusal } = this.database;
+    if (stalledSinceMs !== null) return { database: `does not commit. ${stallCauses}` };
+    return writeRefusal === null ? {} : { database: `takes no writes. ${writeRefusal.reason}` };
   }
 
   /** Concurrent checks share one read: they are public, and use the connections of credentials and keepalives. */
@@ -88,7 +92,7 @@ export class Readiness {
     const [schema] = await this.urgent.read((sql) =>
       Promise.all([readSchema(sql), requireSuitableServer((statement) => sql.rows(statement))]),
     );
-    await this.database.beforeRead(this.database.requireWrites());
+    await this.database.requireWrites();
     return schema;
   }
 }

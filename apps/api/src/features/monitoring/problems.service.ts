@@ -6,6 +6,7 @@ import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-s
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
 import { stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
+import type { WriteRefusal } from '../../database/server-gate.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { SharedRead } from '../../shared/shared-read.js';
@@ -129,6 +130,11 @@ const commitStallOf = (sinceMs: number): HealthProblems['commitStall'] => ({
   message: `The database does not commit, so no task can be enqueued, started or completed. ${stallCauses}`,
 });
 
+const writesRefusedOf = ({ sinceMs, reason }: WriteRefusal): HealthProblems['writesRefused'] => ({
+  since: isoTime(sinceMs),
+  message: `Spool takes no writes, so no task can be enqueued, started or completed. ${reason}`,
+});
+
 /** Finds problems in all queues, threads, leases and error groups. */
 @Injectable()
 export class ProblemsService {
@@ -148,7 +154,7 @@ export class ProblemsService {
     const visible = visibleFacts(facts, caller, queue);
     const found = withCauses(findProblems(visible), visible);
     const failingChannels = queue === undefined && coversEveryQueue(caller) ? findFailingChannels(facts) : [];
-    const { stalledSinceMs } = this.database;
+    const { stalledSinceMs, writeRefusal } = this.database;
     return {
       items: mostTelling(found, limits.problems),
       more: Math.max(0, found.length - limits.problems),
@@ -156,6 +162,7 @@ export class ProblemsService {
       checkedAt: isoTime(facts.nowMs),
       ...(failingChannels.length > 0 ? { failingChannels } : {}),
       ...(stalledSinceMs === null ? {} : { commitStall: commitStallOf(stalledSinceMs) }),
+      ...(writeRefusal === null ? {} : { writesRefused: writesRefusedOf(writeRefusal) }),
     };
   }
 

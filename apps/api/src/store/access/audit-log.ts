@@ -78,6 +78,20 @@ const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
 const jsonOrNull = (state: State | null | undefined): string | null =>
   state === null || state === undefined ? null : JSON.stringify(state);
 
+/** Nobody has to repeat these actions if a failover loses their commits. */
+const actionsWithoutChange: ReadonlySet<AuditAction> = new Set([
+  'alert-channel.read-secret',
+  'alert-channel.test',
+  'database.change-server',
+  'database.lose-commits',
+  'dead-task.export',
+  'queue.read-push-secret',
+  'queue.test-push',
+  'schema.raise-floor',
+  'session.begin',
+  'session.refuse',
+]);
+
 /**
  * Records a change, in its own transaction: without the entry the change does not happen. Writes nothing for a call
  * that is not audited.
@@ -88,6 +102,7 @@ export const recordAudit = (
   { target, action = context.action, queue = null, reason = null, before, after }: AuditedAction,
 ): void => {
   if (!isAudited) return;
+  if (!actionsWithoutChange.has(action)) sql.noteUserChange();
   sql.defer(insert, [
     Buffer.from(caller.name, 'utf8'),
     caller.actor.type,

@@ -10,13 +10,16 @@ export interface ConfirmedCommit {
   readonly atMs: number;
 }
 
-export interface ServerFacts extends SeenServer {
+export interface ServerIdentity extends Pick<SeenServer, 'server' | 'isWritable'> {
   /** Its host and port, for people. */
   readonly name: string;
+  readonly nowMs: number;
+}
+
+export interface ServerFacts extends SeenServer, ServerIdentity {
   readonly storedName: string | null;
   /** The first id of the last raise that it knows of. */
   readonly firstId: bigint;
-  readonly nowMs: number;
 }
 
 type Reader = Pick<Sql, 'rows' | 'serverKind'>;
@@ -24,23 +27,26 @@ type Reader = Pick<Sql, 'rows' | 'serverKind'>;
 /** The session may be unprepared, so no time depends on its zone. */
 const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
 
-const selectFacts = (identity: string): string => `
-  SELECT ${identity} AS server, CONCAT(@@hostname, ':', @@port) AS name,
-    CONCAT(@@read_only, ' ', @@innodb_read_only) AS read_only, ${msOf('UTC_TIMESTAMP(3)')} AS now_ms,
-    (SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) AS markers,
+const selectIdentity = ({ serverKind }: Reader): string => `
+  SELECT ${traitsOf[serverKind].identity} AS server, CONCAT(@@hostname, ':', @@port) AS name,
+    CONCAT(@@read_only, ' ', @@innodb_read_only) AS read_only, ${msOf('UTC_TIMESTAMP(3)')} AS now_ms`;
+const markerColumns = `(SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) AS markers,
     (SELECT ${msOf('MAX(made_at)')} FROM transaction_marks) AS newest_marker_ms`;
 const selectStored =
   'SELECT server, name, term, CONCAT(first_id) AS first_id FROM primary_server WHERE id = 1';
-/** The variable exists only where the plugin is loaded. */
-const showGroup = "SHOW GLOBAL VARIABLES LIKE 'group\\_replication\\_group\\_name'";
+/** The variable exists only where the plugin is loaded. An escaped underscore would depend on the server's `sql_mode`. */
+const showGroup = "SHOW GLOBAL VARIABLES LIKE 'group_replication_group_name'";
 
 type Amount = number | string;
 
-interface FactsRow {
+interface IdentityRow {
   readonly server: string;
   readonly name: string;
   readonly read_only: string;
   readonly now_ms: Amount;
+}
+
+interface MarkerRow {
   readonly markers: Amount;
   readonly newest_marker_ms: Amount | null;
 }
@@ -56,30 +62,68 @@ interface StoredRow {
 const clockMarginMs = 60_000;
 
 /** A job deletes old markers. Its transaction leaves a marker too, so without a much newer marker no job has done that. */
-const isLost = (commit: ConfirmedCommit, row: FactsRow): boolean =>
+const isLost = (commit: ConfirmedCommit, row: MarkerRow): boolean =>
   Number(row.markers) === 0 && Number(row.newest_marker_ms) < commit.atMs + markersKeptMs - clockMarginMs;
 
-/** All statements are sent in one turn, so that they can share the packet that prepares a session. */
-export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
-  const [[row], [stored], [group]] = await Promise.all([
-    sql.rows<FactsRow>(selectFacts(traitsOf[sql.serverKind].identity), [commit?.marker ?? null]),
-    sql.rows<StoredRow>(selectStored),
+/** Describes the server with a statement that begins with {@link selectIdentity}. Also returns the statement's row. */
+const describe = async <Row extends IdentityRow>(
+  sql: Reader,
+  reading: Promise<Row[]>,
+): Promise<[ServerIdentity, Row]> => {
+  const [[row], [group]] = await Promise.all([
+    reading,
     sql.serverKind === 'mysql' ? sql.rows<{ Value: string }>(showGroup) : [],
   ]);
   if (row === undefined) throw new Error('The database server did not describe itself.');
-  return {
+  const identity = {
     // The members of a replication group agree on every commit, so they count as one server.
     server: group === undefined || group.Value === '' ? row.server : group.Value,
     name: row.name,
     isWritable: row.read_only.split(' ').every((value) => value === '0' || value === 'OFF'),
+    nowMs: Number(row.now_ms),
+  };
+  return [identity, row];
+};
+
+/** Reads no table. */
+export const readServerIdentity = async (sql: Reader): Promise<ServerIdentity> =>
+  (await describe(sql, sql.rows<IdentityRow>(selectIdentity(sql))))[0];
+
+/** All statements are sent in one turn, so that they can share the packet that prepares a session. */
+export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
+  const statement = `${selectIdentity(sql)}, ${markerColumns}`;
+  const [[identity, row], [stored]] = await Promise.all([
+    describe(sql, sql.rows<IdentityRow & MarkerRow>(statement, [commit?.marker ?? null])),
+    sql.rows<StoredRow>(selectStored),
+  ]);
+  return {
     stored:
       stored === undefined || stored.server === null ? null : { server: stored.server, term: stored.term },
     storedName: stored?.name ?? null,
     lacksCommit: commit !== null && isLost(commit, row),
     firstId: BigInt(stored?.first_id ?? 0),
-    nowMs: Number(row.now_ms),
+    ...identity,
   };
 };
+
+/** A proxy that splits reads from writes sends a lone SELECT to a standby, but a transaction to the primary. */
+export const onPathOfWrites = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Result> => {
+  const [, result] = await Promise.all([sql.rows('START TRANSACTION'), read(), sql.rows('ROLLBACK')]);
+  return result;
+};
+
+const readMarker = async (sql: Sql, { marker }: ConfirmedCommit): Promise<MarkerRow> => {
+  const [row] = await sql.rows<MarkerRow>(`SELECT ${markerColumns}`, [marker]);
+  if (row === undefined) throw new Error('The database server did not count a marker.');
+  return row;
+};
+
+/** Whether the server lacks a commit whose marker no job can have deleted yet. */
+export const lacksCommit = async (sql: Sql, commit: ConfirmedCommit): Promise<boolean> =>
+  isLost(commit, await readMarker(sql, commit));
+
+export const hasMarkerOf = async (sql: Sql, commit: ConfirmedCommit): Promise<boolean> =>
+  Number((await readMarker(sql, commit)).markers) > 0;
 
 const lockRow = 'INSERT INTO primary_server (id) VALUES (1) ON DUPLICATE KEY UPDATE id = 1';
 const updatePrimary = `
@@ -107,7 +151,7 @@ const updateLoss = `
     lost_since = LEAST(COALESCE(kept_until, NOW(3)),
       COALESCE((SELECT made_at FROM transaction_marks WHERE made_at <= ? ORDER BY made_at DESC LIMIT 1), ?),
       IF(loss_noticed_at > NOW(3) - INTERVAL ${sameLossSeconds} SECOND, lost_since, NOW(3))),
-    loss_noticed_at = NOW(3)
+    loss_noticed_at = GREATEST(COALESCE(loss_noticed_at, ?), ?)
   WHERE id = 1`;
 const selectLoss = 'SELECT lost_since, loss_noticed_at FROM primary_server WHERE id = 1';
 
@@ -118,5 +162,9 @@ export const readLostCommits = async (sql: Sql): Promise<LostCommits | null> => 
   return { sinceMs: row.lost_since.getTime(), noticedAtMs: row.loss_noticed_at.getTime() };
 };
 
-export const storeLoss = (sql: Sql, missing: ConfirmedCommit): void =>
-  sql.defer(updateLoss, [new Date(missing.atMs), new Date(missing.atMs)]);
+/** `changedAtMs` is the end of the lost period. */
+export const storeLoss = (sql: Sql, missing: ConfirmedCommit, changedAtMs: number): void =>
+  sql.defer(
+    updateLoss,
+    [missing.atMs, missing.atMs, changedAtMs, changedAtMs].map((ms) => new Date(ms)),
+  );

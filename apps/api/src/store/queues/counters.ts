@@ -32,6 +32,8 @@ const zero: CounterTotals = { live: 0, inProgress: 0, waiting: 0, dead: 0, compl
 
 /** The changes that one transaction makes to the counters of its queues. */
 export class CounterDelta {
+  /** Whether any task has changed its place, even if the changes cancel each other out. */
+  hasMoves = false;
   private readonly byQueue = new Map<number, Record<CounterName, number>>();
 
   /** Adds to a counter of a queue; a negative number subtracts. */
@@ -42,6 +44,7 @@ export class CounterDelta {
       this.byQueue.set(queueId, totals);
     }
     totals[counter] += count;
+    this.hasMoves ||= count !== 0;
   }
 
   /** The changes by queue, lowest id first; queues whose counters stay the same are left out. */

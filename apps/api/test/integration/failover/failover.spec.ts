@@ -1,10 +1,8 @@
 // @slow It starts two database servers.
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { NetworkProxy } from '@spool/test-bed/database-proxies.js';
+import { describe, expect, it } from '@jest/globals';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { eventually, until } from '@spool/test-bed/support/eventually.js';
 import { stopJobs } from '@spool/test-bed/support/jobs.js';
-import { forAllTests, startSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createConnection } from 'mysql2/promise';
 import { connectDataSource } from '../../../src/database/data-source.js';
@@ -14,63 +12,18 @@ import { LivenessProbe } from '../../../src/database/liveness.js';
 import { tablesWithHeldIds } from '../../../src/database/server/held-ids.js';
 import { interruptStatement } from '../../../src/database/server/running-statements.js';
 import { prepareSession } from '../../../src/database/server/settings.js';
-import { FollowPrimary } from '../../../src/features/failover/follow-primary.job.js';
-import { dumpOf, runOn, startTwoServers } from '../../support/copied-servers.js';
+import { dumpOf, runOn } from '../../support/copied-servers.js';
+import {
+  countTasks,
+  follow,
+  followFor10s,
+  name,
+  raised,
+  setUpMovingAddress,
+  skip,
+} from '../../support/moving-address.js';
 
-const servers = forAllTests(
-  () => startTwoServers(process.env['SPOOL_TEST_DATABASE_URL']),
-  async (both) => void (await Promise.all(both.map((server) => server.close()))),
-);
-const cleanUps = [];
-afterEach(async () => {
-  jest.restoreAllMocks();
-  for (const cleanUp of cleanUps.splice(0).toReversed()) await cleanUp();
-});
-
-const name = 'moved';
-const raised = /^\d{15}$/;
-const follow = ({ application }) => application.app.get(FollowPrimary).run();
-
-/** Spool on the first server, behind an address that can move. It looks at the address only when the test says so. */
-const setUp = async (environment = {}) => {
-  const [first, second] = servers();
-  for (const server of servers())
-    await runOn(
-      server,
-      '',
-      'SET GLOBAL read_only = OFF',
-      `DROP DATABASE IF EXISTS ${name}`,
-      `CREATE DATABASE ${name}`,
-    );
-  const address = await NetworkProxy.start(first.rootUrl + name);
-  const spool = await startSpool({
-    environment: { DATABASE_URL: address.url, SPOOL_LOG_LEVEL: 'silent', ...environment },
-  });
-  cleanUps.push(
-    () => address.close(),
-    () => spool.close(),
-  );
-  await stopJobs(spool.application);
-  const tasks = new TaskCalls(spool.call);
-  return {
-    first,
-    second,
-    address,
-    spool,
-    tasks,
-    queue: await tasks.makeQueue(),
-    copy: async (from, to) => await runOn(to, '', ...(await dumpOf(from, name))),
-    moveTo: (server) => address.moveTo(server.rootUrl),
-    audit: async (action) => (await spool.call('GET', `/v1/audit?action=database.${action}`)).body.items,
-    losses: async () =>
-      (await spool.call('GET', '/v1/problems')).body.items.filter(({ kind }) => kind === 'lost-commits'),
-    enqueueStatus: async (queue) =>
-      (await spool.call('POST', `/v1/queues/${queue}/tasks`, { payload: 1 })).status,
-  };
-};
-
-const countTasks = async (server) =>
-  Number((await runOn(server, name, 'SELECT COUNT(*) AS n FROM tasks'))[0].n);
+const { servers, cleanUps, setUp } = setUpMovingAddress();
 
 describe('After a promotion that lacks the last commits', () => {
   it('no id or token names two things, and the operator learns from when on', async () => {
@@ -86,6 +39,7 @@ describe('After a promotion that lacks the last commits', () => {
     for (const table of tablesWithHeldIds) await snapshot.query(`SELECT * FROM ${table}`);
     moveTo(second);
     address.reset();
+    await followFor10s(spool);
 
     await tasks.enqueue(other);
     const next = await tasks.takeOne(other);
@@ -95,6 +49,7 @@ describe('After a promotion that lacks the last commits', () => {
     ]);
     expect(await tasks.complete([lost])).toMatchObject([{ status: 'error' }]);
     expect(await tasks.complete([next])).toMatchObject([{ status: 'ok' }]);
+    await followFor10s(spool);
     const problems = await losses();
     expect(problems).toMatchObject([{ severity: 'warning', folded: 1 }, { group: problems[0].group }]);
     expect(Date.parse(problems[0].since)).toBeLessThanOrEqual(lostFromMs);
@@ -113,7 +68,8 @@ describe('After a promotion that lacks the last commits', () => {
     await Promise.all([tasks.enqueue(lostQueue), tasks.enqueue(queue)]);
     moveTo(second);
 
-    const sibling = await spool.startSibling();
+    const skipping = setInterval(() => skip(5), 500);
+    const sibling = await spool.startSibling().finally(() => clearInterval(skipping));
     const there = new TaskCalls(sibling.call);
     const later = await there.makeQueue();
     await there.putQueue(queue, { maxAttempts: 7 });
@@ -130,8 +86,9 @@ describe('After a promotion that lacks the last commits', () => {
     await copy(first, second);
     await tasks.enqueue(queue);
     moveTo(second);
-    await follow(spool);
+    await followFor10s(spool);
     expect((await tasks.enqueue(queue)).id).toBe('1');
+    await followFor10s(spool);
     expect(await losses()).toHaveLength(1);
   });
 });
@@ -145,11 +102,12 @@ describe('When the address moves and the old primary stays writable', () => {
     await Promise.all(both.map((calls) => calls.enqueue(queue)));
     await copy(first, second);
     moveTo(second);
-    await Promise.all([spool, sibling].map(follow));
+    await followFor10s(spool, sibling);
 
     for (const calls of both) expect((await calls.enqueue(queue)).id).toMatch(raised);
     expect([await countTasks(first), await countTasks(second)]).toEqual([2, 4]);
     expect(await audit('change-server')).toHaveLength(1);
+    await followFor10s(spool, sibling);
     expect(await losses()).toEqual([]);
     await until('no connection to the old server', async () => {
       const open = await runOn(first, '', 'SHOW PROCESSLIST');
@@ -168,7 +126,7 @@ describe('When the address moves and the old primary stays writable', () => {
       (await runOn(first, '', 'SHOW PROCESSLIST')).some(({ State }) => /metadata lock/.test(State)),
     );
     moveTo(second);
-    await follow(spool);
+    await followFor10s(spool);
     expect((await enqueueing).id).toMatch(raised);
     expect(await countTasks(second)).toBe(1);
   });
@@ -185,6 +143,7 @@ describe('When the address moves and the old primary stays writable', () => {
 
     await tasks.queue(queue);
     await runOn(second, '', 'SET GLOBAL read_only = OFF');
+    skip(10);
     expect((await tasks.enqueue(queue)).id).toMatch(raised);
   });
 });
@@ -197,11 +156,17 @@ it('while the change of server cannot commit, the problems say so, and writes re
   await backup.query('FLUSH TABLES WITH READ LOCK');
   moveTo(second);
   address.reset();
+  await follow(spool);
+  skip(10);
+  follow(spool).catch(() => undefined);
   expect(await enqueueStatus(queue)).toBe(503);
   await until('the stall', async () => 'commitStall' in (await spool.call('GET', '/v1/problems')).body);
 
   await backup.query('UNLOCK TABLES');
-  await until('a write', async () => (await enqueueStatus(queue)) === 201);
+  await until('a write', async () => {
+    await follow(spool).catch(() => undefined);
+    return (await enqueueStatus(queue)) === 201;
+  });
   expect(await audit('change-server')).toHaveLength(1);
 });
 
@@ -210,54 +175,58 @@ describe('A failback', () => {
     const stage = await setUp();
     await stage.copy(stage.first, stage.second);
     stage.moveTo(stage.second);
-    await follow(stage.spool);
+    await followFor10s(stage.spool);
     return { ...stage, lastId: BigInt((await stage.tasks.enqueue(stage.queue)).id) };
   };
 
-  it('to a server that has caught up needs no wait', async () => {
+  it('from a fenced server to one that has caught up needs no wait', async () => {
     const { first, second, spool, tasks, queue, copy, moveTo, lastId, losses } = await movedOnce();
     await copy(second, first);
+    await runOn(second, '', 'SET GLOBAL read_only = ON');
+    await follow(spool);
     moveTo(first);
     await follow(spool);
     expect(BigInt((await tasks.enqueue(queue)).id)).toBeGreaterThan(lastId + 1n);
     expect(await countTasks(first)).toBe(2);
+    await followFor10s(spool);
     expect(await losses()).toEqual([]);
   });
 
   it('to a stale primary waits until the address has led there for 30 seconds without a break', async () => {
     const { first, second, spool, tasks, queue, moveTo, lastId, losses, enqueueStatus } = await movedOnce();
-    const now = performance.now.bind(performance);
-    let skippedMs = 0;
-    jest.spyOn(performance, 'now').mockImplementation(() => now() + skippedMs);
     const lookAfter = async (seconds, server) => {
       moveTo(server);
-      skippedMs += seconds * 1_000;
+      skip(seconds);
       await follow(spool);
     };
     await lookAfter(0, first);
-    await lookAfter(20, first);
+    await lookAfter(10, first);
+    await lookAfter(10, first);
     expect(await enqueueStatus(queue)).toBe(503);
     await lookAfter(1, second);
     expect(await enqueueStatus(queue)).toBe(201);
     await lookAfter(1, first);
-    await lookAfter(20, first);
+    await lookAfter(10, first);
+    await lookAfter(10, first);
     expect([await enqueueStatus(queue), await countTasks(first)]).toEqual([503, 0]);
 
     await lookAfter(10, first);
     expect(BigInt((await tasks.enqueue(queue)).id)).toBeGreaterThan(lastId + 1n);
     expect(await countTasks(first)).toBe(1);
+    await followFor10s(spool);
     expect(await losses()).toHaveLength(1);
   });
 });
 
 describe('On one and the same server', () => {
   it('a return to a snapshot raises the ids, and the raise survives a crash', async () => {
-    const { first, address, tasks, queue, losses, enqueueStatus } = await setUp();
+    const { first, address, spool, tasks, queue, losses, enqueueStatus } = await setUp();
     const snapshot = await dumpOf(first, name);
     await tasks.enqueue(queue);
     address.reset();
     await runOn(first, '', ...snapshot);
     await tasks.pause(await tasks.makeQueue());
+    await followFor10s(spool);
     expect(await losses()).toHaveLength(1);
 
     await first.kill();
