@@ -60,6 +60,8 @@ CREATE TABLE tasks (
   `expiry` DATETIME(3),
   -- How many times in a row its lease has lapsed, which can make the task a suspect (R33).
   `lapses` TINYINT UNSIGNED NOT NULL DEFAULT 0,
+  -- The idempotency key that a restart or a forward has passed on. Otherwise the key is derived from `id` and `enqueued_at` (R9).
+  `idempotency_key` VARCHAR(48) CHARACTER SET ascii,
   PRIMARY KEY (id),
   -- The tasks of each thread in their order.
   KEY tasks_line (thread_key, scheduled_at, id),
@@ -163,6 +165,7 @@ CREATE TABLE dead_tasks (
   `join_id` BIGINT,
   `ended_join` TEXT,
   `expiry` DATETIME(3),
+  `idempotency_key` VARCHAR(48) CHARACTER SET ascii,
   PRIMARY KEY (id),
   KEY dead_tasks_by_death (died_at, id),
   KEY dead_tasks_by_group (error_group, died_at, id),
@@ -219,6 +222,7 @@ CREATE TABLE finished_tasks (
   -- The hour of `finished_at`, counted from 1970; 0 in rows of older releases. It leads the index by thread,
   -- so that completions write to few pages (ADR 53).
   `finished_hour` MEDIUMINT UNSIGNED NOT NULL DEFAULT 0,
+  `idempotency_key` VARCHAR(48) CHARACTER SET ascii,
   PRIMARY KEY (id),
   KEY finished_tasks_by_end (queue_id, state, finished_at, id, thread_key),
   KEY finished_tasks_by_queue (queue_id, id),

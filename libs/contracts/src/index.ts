@@ -9,6 +9,7 @@ export * from './dead-task.js';
 export * from './error-summary.js';
 export * from './explanation.js';
 export * from './forecast.js';
+export * from './idempotency-key.js';
 export * from './join.js';
 export * from './json.js';
 export * from './lease.js';

@@ -50,6 +50,12 @@ export type EndedJoin = z.infer<typeof endedJoin>;
 
 /** What every response with a task shows of its attributes, to workers too. */
 export const shownAttributes = {
+  idempotencyKey: z
+    .string()
+    .optional()
+    .describe(
+      'A key that a handler can send to other systems, so that they recognise a repeated request. It stays the same through retries, restarts and forwards, unless a restart changes the payload. It has at most 40 letters, digits and underscores, and is unrelated to the `Idempotency-Key` header of an enqueue.',
+    ),
   priority: z
     .int()
     .describe(`How urgent the task is, from 0 (most urgent) to ${limits.leastUrgentPriority}.`),

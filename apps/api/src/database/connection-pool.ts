@@ -1,10 +1,11 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { ServerStanding } from '@spool/thread-engine';
 import type { PoolConnection } from 'mysql2';
 import type { DataSource } from 'typeorm';
 import type { Metrics, Sample } from '../telemetry/metrics.js';
 import { BorrowedConnection, sessionIds } from './borrowed-connection.js';
 import { resetConnection, resetSocket, serverTypeOf, socketOf } from './data-source.js';
-import { DatabaseUnavailable, hasTimedOut } from './database-error.js';
+import { DatabaseUnavailable, hasTimedOut, isConnectionLimit } from './database-error.js';
 import type { LivenessProbe } from './liveness.js';
 import { PipelinedSession } from './pipelined-session.js';
 import type { Access, ServerGate } from './server-gate.js';
@@ -12,6 +13,8 @@ import { prepareSession } from './server/settings.js';
 
 /** How long a caller waits for a connection while all are in use. */
 const borrowTimeoutMs = 10_000;
+
+const limitDelayMs = 50;
 
 /** How long a write waits for a change of the server, and how many connections it tries meanwhile. */
 const changeTimeoutMs = 5_000;
@@ -139,12 +142,24 @@ export class ConnectionPool {
   private async connect(): Promise<PoolConnection> {
     this.waiting += 1;
     try {
-      return await connectInTime(this.dataSource);
+      return await this.connectWithinLimits();
     } catch (error) {
       if (hasTimedOut(error)) this.liveness.circuitBreaker.trip();
       throw error;
     } finally {
       this.waiting -= 1;
+    }
+  }
+
+  /** If the server allows no further connection, the caller waits for one of those that the pool has. */
+  private async connectWithinLimits(): Promise<PoolConnection> {
+    for (const untilMs = performance.now() + borrowTimeoutMs; ;) {
+      try {
+        return await connectInTime(this.dataSource);
+      } catch (error) {
+        if (!isConnectionLimit(error) || this.known.size === 0 || performance.now() > untilMs) throw error;
+        await pause(limitDelayMs);
+      }
     }
   }
 

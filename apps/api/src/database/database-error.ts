@@ -224,6 +224,10 @@ export const adviceOnAccountLimit = (error: unknown): string | null => {
   return error instanceof Error && error.cause !== undefined ? adviceOnAccountLimit(error.cause) : null;
 };
 
+/** Whether a connection was refused because the account has as many as it may have. */
+export const isConnectionLimit = (error: unknown): boolean =>
+  errorNumberOf(error) === 1203 || errorNumberOf(error) === 1226;
+
 /** Whether the server does not accept the user of DATABASE_URL. */
 export const isConnectionRefused = (error: unknown): boolean =>
   refusedConnections.some((number) => number === errorNumberOf(error));

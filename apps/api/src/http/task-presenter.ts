@@ -21,7 +21,7 @@ import { type Caller, coversQueue } from '../shared/caller.js';
 import { SpoolError } from '../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import type { FailedAttempt } from '../store/tasks/failed-attempts.js';
-import type { TaskAttributes } from '../store/tasks/task-attributes.js';
+import { idempotencyKeyOf, type TaskAttributes } from '../store/tasks/task-attributes.js';
 import { parseTags } from '../store/tasks/task-tags.js';
 import type { TaskRecord, TaskTexts } from '../store/tasks/task-views.js';
 import type { HoldRecord } from '../store/threads/thread-holds.js';
@@ -56,26 +56,24 @@ const toLeaseResponse = (lease: NonNullable<TaskRecord['lease']>): NonNullable<T
 type ShownAttributes = { [Name in keyof typeof shownAttributes]: TaskSummary[Name] };
 
 /** The attributes that every response with a task shows. The JSON writer leaves out those that are undefined. */
-export const toAttributesResponse = ({
-  priority,
-  limitKey,
-  tags,
-  schedule,
-  followsFrom,
-  joinId,
-  endedJoin,
-  expiresAtMs,
-}: TaskAttributes): ShownAttributes => ({
-  priority,
-  limitKey: limitKey ?? undefined,
-  tags: parseTags(tags) ?? undefined,
-  // This service wrote it from the contract's own type.
-  schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
-  followsFrom: followsFrom ?? undefined,
-  joinId: joinId ?? undefined,
-  join: endedJoin === null ? undefined : toEndedJoin(endedJoin),
-  expiresAt: expiresAtMs === null ? undefined : isoTime(expiresAtMs),
-});
+export const toAttributesResponse = (
+  task: Pick<TaskRecord, 'id' | 'enqueuedAtMs'>,
+  attributes: TaskAttributes,
+): ShownAttributes => {
+  const { priority, limitKey, tags, schedule, followsFrom, joinId, endedJoin, expiresAtMs } = attributes;
+  return {
+    idempotencyKey: idempotencyKeyOf(task, attributes),
+    priority,
+    limitKey: limitKey ?? undefined,
+    tags: parseTags(tags) ?? undefined,
+    // This service wrote it from the contract's own type.
+    schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
+    followsFrom: followsFrom ?? undefined,
+    joinId: joinId ?? undefined,
+    join: endedJoin === null ? undefined : toEndedJoin(endedJoin),
+    expiresAt: expiresAtMs === null ? undefined : isoTime(expiresAtMs),
+  };
+};
 
 /** A task in a list. */
 export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
@@ -91,7 +89,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   maxAttempts: task.maxAttempts,
   scheduledAt: isoTime(task.scheduledAtMs),
   enqueuedAt: isoTime(task.enqueuedAtMs),
-  ...toAttributesResponse(task),
+  ...toAttributesResponse(task, task),
   expiresBeforeDue: (task.state === 'ENQUEUED' && isExpiredAt(task, task.scheduledAtMs)) || undefined,
   expired: task.hasExpired || undefined,
   ...optional('finishedAt', task.state === 'DEAD' ? null : isoTimeOrNull(task.endedAtMs)),
@@ -257,7 +255,7 @@ export const toLeasedTaskResponse = (
   possiblyRun: task.isPossiblyRun || undefined,
   reservation: task.reservation?.map((member) => toLeasedTaskResponse(member, call, keepaliveTimeoutMs)),
   waitedMs: task.reservation && waitedMsOf(task.confirmedAtMs, call),
-  ...toAttributesResponse(task.attributes),
+  ...toAttributesResponse(task, task.attributes),
 });
 
 /** The refusal of an item as the error of a call on one task. */

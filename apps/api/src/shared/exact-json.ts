@@ -3,6 +3,7 @@
  * through the native parser as a marked string. Strings and the order of keys thus come out as they do for any request.
  */
 import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { isPlainNumber, PreparedJson, replaceNumbers, withComparableNumbers } from '@spool/contracts';
 
 /** It is random and never leaves the process, so no input contains it. */
@@ -34,3 +35,8 @@ export const hasExactNumber = (json: string): boolean => hasMarked && markNumber
 
 /** A text from a request as it goes into a digest (N4). */
 export const comparableText = (json: string): string => (hasMarked ? withComparableNumbers(json) : json);
+
+/** Whether two valid JSON texts have the same value, whatever their white space, escapes and order of keys. */
+export const isSameJson = (left: string, right: string): boolean =>
+  left === right ||
+  isDeepStrictEqual(parseExact(withComparableNumbers(left)), parseExact(withComparableNumbers(right)));

@@ -21,6 +21,7 @@ import { readFirstTokens } from '../../store/dead-tasks/first-runs.js';
 import { keepJoinsOpen } from '../../store/joins/joins.js';
 import { type CoveredTask, storeUndone } from '../../store/operations/operation-tasks.js';
 import { lockQueueShared, type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { knownIds } from '../../store/tasks/task-inserts.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import { loadLockedTasks, type LockedTask, type LockedTasks } from '../transaction/locked-tasks.js';
@@ -138,7 +139,12 @@ const arrivalOfDead = (
     type: dead.type,
     maxAttempts: dead.maxAttempts,
     payloadBytes: payload === null ? dead.payloadBytes : Buffer.byteLength(payload),
-    attributes: { ...dead, restartedFrom: dead.id, expiresAtMs: null },
+    attributes: {
+      ...dead,
+      restartedFrom: dead.id,
+      expiresAtMs: null,
+      inheritedKey: idempotencyKeyOf(dead, dead),
+    },
     dead: { id: dead.id, scheduledAtMs: dead.scheduledAtMs },
     requestedAtMs,
     delayMs: null,

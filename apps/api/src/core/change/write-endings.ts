@@ -8,6 +8,7 @@ import {
   insertAwaitedOutcomes,
   mayLoseOutcomes,
 } from '../../store/tasks/awaited-outcomes.js';
+import { idempotencyKeyOf } from '../../store/tasks/task-attributes.js';
 import { insertDead } from '../../store/dead-tasks/dead-tasks.js';
 import { deleteChecks } from '../../store/tasks/expiry-checks.js';
 import { deleteFailedAttempts, insertFailedAttempts } from '../../store/tasks/failed-attempts.js';
@@ -113,6 +114,7 @@ const forwardedCopyOf = (locked: LockedTasks, { task, queue, failure }: ChangeTo
       followsFrom: null,
       joinId: null,
       expiresAtMs: null,
+      inheritedKey: idempotencyKeyOf(task, task),
     },
     isParked: false,
   };

@@ -56,6 +56,7 @@ import { SeparateSuspects1764792000000 } from './1764792000000-separate-suspects
 import { CreateShardBlocks1764793000000 } from './1764793000000-create-shard-blocks.js';
 import { IndexFinishedTasks1764794000000 } from './1764794000000-index-finished-tasks.js';
 import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary-server.js';
+import { KeepIdempotencyKeys1764796000000 } from './1764796000000-keep-idempotency-keys.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -119,4 +120,5 @@ export const migrations: readonly Migration[] = [
   CreateShardBlocks1764793000000,
   IndexFinishedTasks1764794000000,
   CreatePrimaryServer1764795000000,
+  KeepIdempotencyKeys1764796000000,
 ];

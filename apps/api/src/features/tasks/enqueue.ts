@@ -215,7 +215,7 @@ const toEnqueuedResponse = (
   enqueuedAt: isoTime(enqueuedAtMs),
   payload: new RawJson(payload),
   expiresBeforeDue: isExpiredAt(attributes, scheduledAtMs) || undefined,
-  ...toAttributesResponse(attributes),
+  ...toAttributesResponse({ id, enqueuedAtMs }, attributes),
 });
 
 /** The first task of a repeated key in its present state; only its id if it was deleted, or has left the queue. */

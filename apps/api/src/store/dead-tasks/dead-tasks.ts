@@ -32,6 +32,7 @@ export interface DeadTaskRecord extends TaskAttributes {
   /** As it was enqueued, without refunds (B5). */
   readonly maxAttempts: number;
   readonly scheduledAtMs: number;
+  readonly enqueuedAtMs: number;
   readonly payloadBytes: number;
   readonly settledToken: string | null;
 }
@@ -45,6 +46,7 @@ interface DeadTaskRow {
   max_attempts: number;
   refunded_attempts: number;
   scheduled_at: Date;
+  enqueued_at: Date;
   payload_bytes: number;
   settled_token: string | null;
 }
@@ -63,7 +65,7 @@ const copyLiveToDead = `
   FROM ${rowTable(deathColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 const joinById = `${idTable} j STRAIGHT_JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id`;
 const columns =
-  'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.scheduled_at, d.payload_bytes, ' +
+  'd.id, d.queue_id, d.thread_id, d.type, d.max_attempts, d.scheduled_at, d.enqueued_at, d.payload_bytes, ' +
   `d.refunded_attempts, d.settled_token, ${attributesFrom('d')}`;
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
@@ -82,6 +84,7 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
   type: textOrNull(row.type),
   maxAttempts: row.max_attempts - row.refunded_attempts,
   scheduledAtMs: row.scheduled_at.getTime(),
+  enqueuedAtMs: row.enqueued_at.getTime(),
   payloadBytes: row.payload_bytes,
   settledToken: row.settled_token,
   ...attributesOfRow(row),

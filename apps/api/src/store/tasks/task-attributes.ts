@@ -1,5 +1,5 @@
 /** The optional fields that a task keeps from its enqueue on. A field of the type that the table lacks is a type error. */
-import { defaultPriority, type NewTask } from '@spool/contracts';
+import { defaultPriority, derivedIdempotencyKey, type NewTask } from '@spool/contracts';
 import { sqlTimeOrNull } from '../../shared/time.js';
 import { textOrNull } from '../sql/column-values.js';
 import { storedTags } from './task-tags.js';
@@ -24,6 +24,8 @@ export interface TaskAttributes {
   /** The join whose final task it is, as JSON. */
   readonly endedJoin: string | null;
   readonly expiresAtMs: number | null;
+  /** The key that a restart or a forward has passed on (R9). Read a task's key with {@link idempotencyKeyOf}. */
+  readonly inheritedKey: string | null;
 }
 
 type Name = keyof TaskAttributes;
@@ -57,6 +59,7 @@ const table: { readonly [Each in Name]: Attribute<TaskAttributes[Each]> } = {
   joinId: { column: 'join_id', unset: null, given: setBySpool },
   endedJoin: { column: 'ended_join', unset: null, given: setBySpool },
   expiresAtMs: { column: 'expiry', unset: null, given: ({ expiresAt }) => expiresAt, isTime: true },
+  inheritedKey: { column: 'idempotency_key', unset: null, given: setBySpool },
 };
 
 const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...table[name] }));
@@ -102,6 +105,11 @@ export const attributeValues = (task: TaskAttributes): unknown[] =>
   attributes.map(({ name, isTime }) =>
     isTime === true ? sqlTimeOrNull(task[name] as number | null) : task[name],
   );
+
+export const idempotencyKeyOf = (
+  { id, enqueuedAtMs }: { readonly id: string; readonly enqueuedAtMs: number },
+  { inheritedKey }: TaskAttributes,
+): string => inheritedKey ?? derivedIdempotencyKey(id, enqueuedAtMs);
 
 export const hasAttributes = (task: TaskAttributes): boolean =>
   task !== noAttributes && attributes.some(({ name, unset }) => task[name] !== unset);

@@ -146,6 +146,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
     joinId: attributes.joinId,
     endedJoin: attributes.endedJoin,
     expiresAtMs: attributes.expiresAtMs,
+    inheritedKey: attributes.inheritedKey,
   };
 };
 

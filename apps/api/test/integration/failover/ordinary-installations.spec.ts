@@ -1,6 +1,7 @@
 // @slow It starts two database servers.
 import { describe, expect, it, jest } from '@jest/globals';
 import { until } from '@spool/test-bed/support/eventually.js';
+import { stopJobs } from '@spool/test-bed/support/jobs.js';
 import { startSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { createConnection } from 'mysql2/promise';
@@ -245,6 +246,22 @@ it('takes writes behind a proxy that sends a lone SELECT to a read-only standby'
     expect((await tasks.enqueue(queue)).id).toBe('1');
     expect(await reasonsOf(spool)).toEqual(noReasons);
   });
+});
+
+it('a call waits for a connection of the pool if the account may open no further one', async () => {
+  const url = new URL(await newDatabase());
+  const [first] = servers();
+  await runOn(first, '', "CREATE USER tight IDENTIFIED BY 'tight'", `GRANT ALL ON ${name}.* TO tight`);
+  Object.assign(url, { username: 'tight', password: 'tight' });
+  const spool = await start(url.href);
+  await stopJobs(spool.application);
+  const database = spool.application.app.get(Database);
+  await database.read((sql) => sql.rows('SELECT 1'));
+  await runOn(first, '', 'ALTER USER tight WITH MAX_USER_CONNECTIONS 1');
+  const reads = Array.from({ length: database.pool.size }, () =>
+    database.read((sql) => sql.rows('SELECT SLEEP(0.1)')),
+  );
+  expect(await Promise.all(reads)).toHaveLength(database.pool.size);
 });
 
 describe('SPOOL_PRIMARY_CHECK_MS', () => {

@@ -1,0 +1,22 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
+
+/** The key that a task keeps through restarts and forwards (R9). An older replica only drops it, so the floor stays. */
+export class KeepIdempotencyKeys1764796000000 implements MigrationInterface {
+  readonly name = 'KeepIdempotencyKeys1764796000000';
+
+  async up(runner: QueryRunner): Promise<void> {
+    for (const table of tables)
+      if (!(await runner.hasColumn(table, 'idempotency_key')))
+        await runner.query(
+          `ALTER TABLE ${table} ADD COLUMN idempotency_key VARCHAR(48) CHARACTER SET ascii NULL`,
+        );
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    for (const table of tables)
+      if (await runner.hasColumn(table, 'idempotency_key'))
+        await runner.query(`ALTER TABLE ${table} DROP COLUMN idempotency_key`);
+  }
+}
