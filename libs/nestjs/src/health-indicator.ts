@@ -1,7 +1,7 @@
 import { Inject, Injectable, Optional } from '@nestjs/common';
 import { SpoolClient, SpoolProblem, type Worker } from '@spool/client';
 import { SpoolDeclarations } from './declarations.js';
-import { SpoolWorkers } from './workers.js';
+import { shuttingDown, SpoolWorkers, waitingForQueue } from './workers.js';
 
 /** The result of a health check, in the form of `@nestjs/terminus`. */
 export type SpoolHealth = Record<string, { status: 'up' } | { status: 'down'; message: string }>;
@@ -69,11 +69,9 @@ export class SpoolHealthIndicator {
 
   #readinessProblemOf(worker: Worker): Error | null {
     const { problem, dequeueProblem } = worker;
-    if (isStoppedOnRequest(worker)) return this.#workers?.isShuttingDown === true ? dequeueProblem : null;
+    if (isStoppedOnRequest(worker)) return shuttingDown.has(worker) ? dequeueProblem : null;
     if (problem !== null || dequeueProblem === null) return problem;
-    return isQueueMissing(dequeueProblem) && this.#workers?.waitsForQueue(worker) === true
-      ? null
-      : dequeueProblem;
+    return isQueueMissing(dequeueProblem) && waitingForQueue.has(worker) ? null : dequeueProblem;
   }
 
   #healthOf(key: string, problemOf: (worker: Worker) => Error | null): SpoolHealth {

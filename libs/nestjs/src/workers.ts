@@ -67,13 +67,16 @@ const start = (worker: Worker, logger: Logger): Promise<void> =>
     throw error;
   });
 
+/** The workers whose processors have the option `waitForQueue`. */
+export const waitingForQueue = new WeakSet<Worker>();
+/** The workers of an application that has begun its shutdown. */
+export const shuttingDown = new WeakSet<Worker>();
+
 /** Runs a worker for each `@Processor`, from the end of the application's start to its shutdown. */
 @Injectable()
 export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #workers = new Map<Worker, Logger>();
-  readonly #waitingForQueue = new Set<Worker>();
   #starting: Promise<void> | null = null;
-  #isShuttingDown = false;
   #isStopped = false;
   #restoreClient: (() => void) | null = null;
 
@@ -96,16 +99,6 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     return [...this.#workers.keys()];
   }
 
-  /** Whether the application has begun its shutdown. */
-  get isShuttingDown(): boolean {
-    return this.#isShuttingDown;
-  }
-
-  /** Whether the processor of a worker has the option `waitForQueue`. */
-  waitsForQueue(worker: Worker): boolean {
-    return this.#waitingForQueue.has(worker);
-  }
-
   async onApplicationBootstrap(): Promise<void> {
     if (this.options.workers === false) return;
     const processors = this.discovery.getProviders().flatMap((provider) => this.#processorsOf(provider));
@@ -115,12 +108,12 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
     const startAll = AsyncResource.bind(() => (this.#starting ??= this.#startAll()));
     this.#restoreClient = beforeWaits(this.client, startAll);
     const modules = this.moduleRef.get(ModulesContainer, { strict: false });
-    beforeShutdown(modules, () => void (this.#isShuttingDown = true));
+    beforeShutdown(modules, () => this.#noteShutdown());
     if (!afterBootstrap(modules, { start: startAll, onFailure: () => this.stop() })) await startAll();
   }
 
   onModuleDestroy(): Promise<void> {
-    this.#isShuttingDown = true;
+    this.#noteShutdown();
     return this.stop();
   }
 
@@ -128,6 +121,10 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all(this.all.map((worker) => worker.stop(this.options)));
+  }
+
+  #noteShutdown(): void {
+    for (const worker of this.all) shuttingDown.add(worker);
   }
 
   async #startAll(): Promise<void> {
@@ -160,7 +157,7 @@ export class SpoolWorkers implements OnApplicationBootstrap, OnModuleDestroy {
       methods.map(({ method }) => method),
     ))
       warn(warning);
-    if (options.waitForQueue === true) this.#waitingForQueue.add(worker);
+    if (options.waitForQueue === true) waitingForQueue.add(worker);
     this.#workers.set(worker, options.logger);
   }
 

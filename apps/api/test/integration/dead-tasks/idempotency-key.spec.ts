@@ -1,10 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { byHand } from '@spool/test-bed/support/database-faults.js';
 import { makeDead, setUpOperations } from '@spool/test-bed/support/operation-calls.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import { noBackoff, okOf } from '@spool/test-bed/support/task-calls.js';
 
-const { spool, here, operations } = setUpOperations();
+const { here, operations } = setUpOperations();
 
 const keyOf = async (id: string) => (await here.task(id)).idempotencyKey;
 const restart = async (id: string) => okOf(await here.restart({ ids: [id] })).newId;
@@ -20,11 +19,12 @@ describe("R9: A task's idempotency key", () => {
     );
   });
 
-  it('survives retries, restarts, an undo, a move, a forward and the loss of all old records', async () => {
+  it('survives retries, restarts, an undo, a move, a forward and the deletion of all old records', async () => {
     const last = await here.makeQueue({ maxAttempts: 1 });
     const forwarding = await here.makeQueue({ deadLetter: { mode: 'forward', queue: last } });
     const queue = await here.makeQueue({ maxAttempts: 2, backoff: noBackoff });
     const { id, idempotencyKey } = await here.enqueue(queue);
+    const attempted = new Set<string>();
     const failTwice = async (from: string) => {
       for (const _ of [1, 2]) await failOnce(from);
     };
@@ -32,6 +32,7 @@ describe("R9: A task's idempotency key", () => {
       const task = await here.takeOne(from);
       expect(task.idempotencyKey).toBe(idempotencyKey);
       await here.fail([task], { retryAfterMs: 0 });
+      attempted.add(task.id);
       return task.id;
     };
     await failTwice(queue);
@@ -42,7 +43,7 @@ describe("R9: A task's idempotency key", () => {
     await operations.run({ action: 'move', filter: { queue }, toQueue: forwarding });
     await failTwice(forwarding);
     const forwarded = await failOnce(last);
-    await byHand(spool, 'DELETE FROM finished_tasks WHERE successor_id IS NOT NULL');
+    await here.delete([...attempted].filter((earlier) => earlier !== forwarded));
     await restart(forwarded);
     const completed = await here.takeOne(last);
     await here.complete([completed], { followUps: [{ payload: 1 }] });
