@@ -68,14 +68,23 @@ const checkOf = (released: Declarations, entry: string, currentFile: string): st
     .filter(
       (name) => !new RegExp(`^export (?:interface|type) ${name}<\\w+(?:[>,]| extends)`, 'm').test(everything),
     )
-    .map((name) => `| \`.${name}\${Gains<released.${name}, current.${name}>}\``);
+    .map((name) => `\`.${name}\${Gains<released.${name}, current.${name}>}\``);
+  const keys = names.map((name) => `'${name}'`);
+  const values = [...keys, `Exclude<keyof typeof released, ${keys.join(' | ')}>`].map(
+    (key) => `ExportBreaks<typeof released, typeof current, ${key}>`,
+  );
+  // The compiler limits the depth of a type, and a comparison of whole modules would exceed that limit.
+  const checks = [...values, ...gains].map(
+    (breaks, index) => `
+    declare const breaks${index}: \`BREAK ${entry}\${${breaks}}\`;
+    export const none${index}: [never] = [breaks${index}];`,
+  );
   return `
     import type * as released from './released/${file}';
     import type * as current from './current/${currentFile}';
-    import type { Breaks, Gains } from './type-breaks.js';
+    import type { ExportBreaks, Gains } from './type-breaks.js';
     export type { ${names.join(', ')} } from './current/${currentFile}';
-    declare const breaks: \`BREAK ${entry}\${Breaks<typeof released, typeof current> ${gains.join(' ')}}\`;
-    export const none: [never] = [breaks];`;
+    ${checks.join('')}`;
 };
 
 const markInstances = (text: string): string =>

@@ -147,3 +147,10 @@ type GainedMembers<Released, Current, Depth extends unknown[]> = Depth['length']
 
 /** For a type that is known only by its name, so that its direction is unknown. */
 export type Gains<Released, Current> = Extract<Breaks<Released, Current, 'out', [0, 0, 0]>, Gain>;
+
+/** The breaks of the values that a module exports under these names. */
+export type ExportBreaks<Released, Current, Name> = Name extends keyof Released & string
+  ? Name extends keyof Current
+    ? Prefixed<`.${Name}`, Breaks<Released[Name], Current[Name], 'out', [0]>>
+    : `.${Name} is removed`
+  : never;
