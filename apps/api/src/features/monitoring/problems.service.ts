@@ -4,7 +4,7 @@ import { type HealthProblem, type HealthProblemQuery, type HealthProblems, limit
 import { LeaseGrace } from '../../core/lease-grace.js';
 import type { ProblemFactsSource, ThreadFacts } from '../../core/problem-facts-source.js';
 import { QueueStatsRecorder } from '../../core/transaction/stats-recorder.js';
-import { stallCauses } from '../../database/database-error.js';
+import { isDatabaseDown, stallCauses } from '../../database/database-error.js';
 import { Database } from '../../database/database.js';
 import type { WriteRefusal } from '../../database/server-gate.js';
 import { findOldestTransaction } from '../../database/server/open-transactions.js';
@@ -135,6 +135,18 @@ const writesRefusedOf = ({ sinceMs, reason }: WriteRefusal): HealthProblems['wri
   message: `Spool takes no writes, so no task can be enqueued, started or completed. ${reason}`,
 });
 
+type ProblemsOfQueues = Omit<HealthProblems, 'commitStall' | 'writesRefused'>;
+
+/** While a replica takes no writes, a list of problems waits this long for its facts. */
+const factsWaitMs = 3_000;
+
+const noProblemsRead = (): ProblemsOfQueues => ({
+  items: [],
+  more: 0,
+  complete: false,
+  checkedAt: isoTime(Date.now()),
+});
+
 /** Finds problems in all queues, threads, leases and error groups. */
 @Injectable()
 export class ProblemsService {
@@ -144,7 +156,32 @@ export class ProblemsService {
   ) {}
 
   /** The problems in the queues that the caller covers. Throws `queue_not_found`. */
-  async list({ queue }: HealthProblemQuery, caller: Caller): Promise<HealthProblems> {
+  async list(query: HealthProblemQuery, caller: Caller): Promise<HealthProblems> {
+    let timer: NodeJS.Timeout | undefined;
+    // The lock that stops all writes can also stop the reads of the facts, and the operator must still learn why.
+    const withoutFacts = new Promise<ProblemsOfQueues>((resolve) => {
+      timer = setInterval(() => {
+        if (this.takesNoWrites) resolve(noProblemsRead());
+      }, factsWaitMs);
+    });
+    const withFacts = this.findInQueues(query, caller).catch((error: unknown) => {
+      if (this.takesNoWrites && isDatabaseDown(error)) return noProblemsRead();
+      throw error;
+    });
+    const found = await Promise.race([withFacts, withoutFacts]).finally(() => clearInterval(timer));
+    const { stalledSinceMs, writeRefusal } = this.database;
+    return {
+      ...found,
+      ...(stalledSinceMs === null ? {} : { commitStall: commitStallOf(stalledSinceMs) }),
+      ...(writeRefusal === null ? {} : { writesRefused: writesRefusedOf(writeRefusal) }),
+    };
+  }
+
+  private get takesNoWrites(): boolean {
+    return this.database.stalledSinceMs !== null || this.database.writeRefusal !== null;
+  }
+
+  private async findInQueues({ queue }: HealthProblemQuery, caller: Caller): Promise<ProblemsOfQueues> {
     if (queue !== undefined) {
       const isKnown =
         coversQueue(caller, queue) && (await this.database.read((sql) => findQueue(sql, queue))) !== null;
@@ -154,15 +191,12 @@ export class ProblemsService {
     const visible = visibleFacts(facts, caller, queue);
     const found = withCauses(findProblems(visible), visible);
     const failingChannels = queue === undefined && coversEveryQueue(caller) ? findFailingChannels(facts) : [];
-    const { stalledSinceMs, writeRefusal } = this.database;
     return {
       items: mostTelling(found, limits.problems),
       more: Math.max(0, found.length - limits.problems),
       complete: facts.isComplete,
       checkedAt: isoTime(facts.nowMs),
       ...(failingChannels.length > 0 ? { failingChannels } : {}),
-      ...(stalledSinceMs === null ? {} : { commitStall: commitStallOf(stalledSinceMs) }),
-      ...(writeRefusal === null ? {} : { writesRefused: writesRefusedOf(writeRefusal) }),
     };
   }
 

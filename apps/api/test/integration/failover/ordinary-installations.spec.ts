@@ -206,6 +206,15 @@ it.each(['transaction_marks', 'primary_server'])(
   },
 );
 
+it('the problems name a stall whose lock also holds up their own reads', async () => {
+  const { first, spool, queue, enqueueStatus } = await setUp();
+  const holder = await createConnection(first.rootUrl + name);
+  cleanUps.push(() => holder.destroy());
+  await holder.query('LOCK TABLES transaction_marks WRITE, tasks WRITE');
+  const [status, { body }] = await Promise.all([enqueueStatus(queue), spool.call('GET', '/v1/problems')]);
+  expect([status, body]).toMatchObject([503, { commitStall: expect.anything(), complete: false }]);
+});
+
 const start = async (url: string, environment = {}) => {
   const spool = await startSpool({
     environment: { DATABASE_URL: url, SPOOL_LOG_LEVEL: 'silent', ...environment },
