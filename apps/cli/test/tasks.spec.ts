@@ -594,6 +594,21 @@ describe('spool work', () => {
     });
   });
 
+  it('gives a command the idempotency key that a restarted task has kept, and shows that key', async () => {
+    const queue = await tasks.makeQueue();
+    const [id = ''] = idsOf(await tasks.enqueueBatch(queue, [{ payload: 1 }]));
+    const key = `task_${id}_${Date.parse((await tasks.task(id)).enqueuedAt)}`;
+    await cli.run(['work', queue, '--once', '--exec', 'exit 65']);
+    await cli.run(['dead', 'restart', id]);
+    const { restartedAs = '' } = await tasks.task(id);
+    await cli.run(['work', queue, '--once', '--exec', 'echo "$SPOOL_TASK_IDEMPOTENCY_KEY"']);
+
+    expect((await tasks.task(restartedAs)).result).toBe(key);
+    expect((await cli.run(['tasks', 'show', restartedAs])).stdout).toMatch(
+      new RegExp(`^idempotency key:? +${key}$`, 'm'),
+    );
+  });
+
   it('kills the command of a deleted task, goes on, and stops at Ctrl-C', async () => {
     const queue = await tasks.makeQueue();
     const [stuck = '', next] = idsOf(await tasks.enqueueBatch(queue, [{ payload: 600 }, { payload: 0 }]));

@@ -22,6 +22,7 @@ export {
   type ProblemDescription,
   type SpoolProblemCode,
 } from './errors.js';
+export { idempotencyKeyOf } from './idempotency-key.js';
 export {
   defineJobs,
   JobFailedError,

@@ -28,6 +28,7 @@ const printLeased = async (output: Output, task: LeasedTask): Promise<void> => {
   await output.details([
     ['task', task.id],
     ['token', task.leaseToken],
+    ['idempotency key', task.idempotencyKey],
     ['type', task.type],
     ['thread', task.threadId],
     ['attempt', `${task.attempt} of ${task.maxAttempts}`],
@@ -78,8 +79,10 @@ const runHelp = `
 Input:
   Your command gets the payload as JSON on standard input, with each number as
   it is stored. These variables describe the task: SPOOL_TASK_ID,
-  SPOOL_TASK_QUEUE, SPOOL_TASK_TYPE, SPOOL_TASK_THREAD_ID, SPOOL_TASK_ATTEMPT
-  and SPOOL_TASK_LEASE_TOKEN.
+  SPOOL_TASK_QUEUE, SPOOL_TASK_TYPE, SPOOL_TASK_THREAD_ID, SPOOL_TASK_ATTEMPT,
+  SPOOL_TASK_LEASE_TOKEN and SPOOL_TASK_IDEMPOTENCY_KEY. Send the idempotency
+  key to other systems, so that they can recognise a repeated request. Unlike
+  the id, it stays the same when a dead task is restarted.
 
 Outcome:
   Exit code 0 completes the task. Exit code ${finalFailureCode} makes the task dead at once. Any

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
-import { NonRetryableError, type WorkerTask } from '@spool/client';
+import { idempotencyKeyOf, NonRetryableError, type WorkerTask } from '@spool/client';
 import { limits } from '@spool/contracts';
 import {
   everyNumber,
@@ -41,6 +41,7 @@ const environmentOf = (task: WorkerTask, followUps: FollowUpFile): NodeJS.Proces
   SPOOL_TASK_THREAD_ID: task.threadId ?? '',
   SPOOL_TASK_ATTEMPT: String(task.attempt),
   SPOOL_TASK_LEASE_TOKEN: task.leaseToken,
+  SPOOL_TASK_IDEMPOTENCY_KEY: idempotencyKeyOf(task),
   SPOOL_FOLLOW_UPS_FILE: followUps.path,
 });
 

@@ -249,7 +249,8 @@ const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
     backoff: undefined,
   };
   task.state = 'FORWARDED';
-  task.links.forwardedAs = insert(store, target, arrival, { deadLetter, join: task.links.join }).id;
+  const links = { deadLetter, join: task.links.join };
+  task.links.forwardedAs = insert(store, target, arrival, links, task.idempotencyKey).id;
 };
 
 /** Routes a dead task (R6), and holds its thread if its queue says so (R23). */

@@ -13,6 +13,7 @@ const basicsOf = ({
   attempt,
   scheduledAtMs,
   enqueuedAtMs,
+  idempotencyKey,
   expiresAtMs,
   links,
 }: TaskRecord) => ({
@@ -25,6 +26,7 @@ const basicsOf = ({
   priority: fields.priority,
   limitKey: fields.limitKey ?? undefined,
   tags: fields.tags?.length === 0 ? undefined : fields.tags,
+  idempotencyKey,
   schedule: links.schedule,
   followsFrom: links.followsFrom,
   joinId: links.joinId,

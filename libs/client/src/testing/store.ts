@@ -76,6 +76,8 @@ export interface TaskRecord {
   readonly queue: QueueRecord;
   readonly thread: ThreadRecord | null;
   readonly enqueuedAtMs: number;
+  /** A restart or a forward takes it over from the dead task (R9). */
+  readonly idempotencyKey: string;
   readonly history: TaskAttempt[];
   readonly log: TaskLog;
   readonly outcomeByToken: Map<string, SettledOutcome>;

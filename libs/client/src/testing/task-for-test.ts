@@ -1,4 +1,4 @@
-import { defaultPriority, queueConfiguration, type LogLevel } from '@spool/contracts';
+import { defaultPriority, derivedIdempotencyKey, queueConfiguration, type LogLevel } from '@spool/contracts';
 import { silentLogger } from '../logger.js';
 import type { FollowUp } from '../tasks.js';
 import { FollowUps } from '../worker/follow-ups.js';
@@ -26,9 +26,9 @@ export interface TestTask<Payload = unknown> extends WorkerTask<Payload> {
 export const createTestTask = <Payload>(
   fields: Partial<WorkerTask<Payload>> & { readonly payload: Payload },
 ): TestTask<Payload> => {
-  const { id = '1' } = fields;
-  const { maxAttempts, keepaliveTimeoutMs } = queueConfiguration.parse({});
   const now = new Date();
+  const { id = '1', enqueuedAt = now.toISOString() } = fields;
+  const { maxAttempts, keepaliveTimeoutMs } = queueConfiguration.parse({});
   const checked = new FollowUps(id);
   const recorded: TestTask['recorded'] = { followUps: [], logs: [], progress: [] };
   return {
@@ -39,7 +39,8 @@ export const createTestTask = <Payload>(
     attempt: 1,
     maxAttempts,
     priority: defaultPriority,
-    enqueuedAt: now.toISOString(),
+    idempotencyKey: derivedIdempotencyKey(id, Date.parse(enqueuedAt)),
+    enqueuedAt,
     scheduledAt: now.toISOString(),
     leaseToken: '1',
     leaseExpiresAt: new Date(now.getTime() + keepaliveTimeoutMs).toISOString(),

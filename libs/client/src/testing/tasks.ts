@@ -1,5 +1,6 @@
 import {
   defaultPriority,
+  derivedIdempotencyKey,
   isLive,
   withComparableNumbers,
   type EnqueuedTask,
@@ -21,6 +22,7 @@ import {
 import { firstTokenOf } from './first-runs.js';
 import { holdsOf, lastErrorOf, toDetail, toItemResult, toSummary, toTask } from './responses.js';
 import { pageOf, Refusal, requireSupported, Unsupported, type RouteHandlers } from './router.js';
+import { isSameJson } from './same-json.js';
 import { isoTime, type QueueRecord, type Store, type TaskRecord } from './store.js';
 
 const supportedFields: readonly (keyof NewTask)[] = [
@@ -67,6 +69,7 @@ export const insert = (
   queue: QueueRecord,
   fields: NewTask,
   links: TaskRecord['links'] = {},
+  keptKey: string | null = null,
 ): TaskRecord => {
   const { nowMs } = store;
   const {
@@ -82,8 +85,10 @@ export const insert = (
     lastArrivalMs: null,
   });
   const isReturning = links.restartedFrom !== undefined || links.deadLetter !== undefined;
+  const id = store.nextId();
   const task: TaskRecord = {
-    id: store.nextId(),
+    id,
+    idempotencyKey: keptKey ?? derivedIdempotencyKey(id, nowMs),
     queue,
     thread,
     links,
@@ -267,6 +272,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
     { restartedFrom: id, followsFrom, join, deadLetter, schedule, joinId: store.openJoinOf(dead)?.id },
+    isSameJson(payload, dead.fields.payload) ? dead.idempotencyKey : null,
   ).id;
   return dead.links.restartedAs;
 };

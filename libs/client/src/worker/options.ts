@@ -56,8 +56,8 @@ export interface WorkerTask<Payload = unknown> extends Omit<LeasedTask, 'reserva
  * Processes a task. Its return value is the task's result, and an exception fails the attempt. If it returns an
  * Observable, the worker subscribes once, and the last value is the result.
  *
- * A task runs at least once. Send `task.id` to other systems, so that they can recognise a repeated request. A dead
- * task that you restart gets a new id, so use an id from your payload if they must recognise restarts too. Also send
+ * A task runs at least once. Send other systems an id from your payload, or else `idempotencyKeyOf(task)`, so that
+ * they can recognise a repeated request. Do not send `task.id`, because a restart changes it. Also send
  * `task.leaseToken`, so that they can refuse a run that has lost its lease.
  *
  * @see `docs/specification/node.md#results-and-errors`

@@ -80,6 +80,7 @@ export const showTask = async ({ output }: CommandContext, task: TaskDetail): Pr
     ['attempts', `${task.attempt} of ${task.maxAttempts}`],
     ['priority', task.priority],
     ['limit key', task.limitKey],
+    ['idempotency key', task.idempotencyKey],
     ['refunded attempts', task.refundedAttempts],
     ['tags', task.tags?.join(', ')],
     ['scheduled', formatTime(task.scheduledAt)],

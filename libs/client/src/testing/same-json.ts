@@ -1,0 +1,17 @@
+import { replaceNumbers, withComparableNumbers } from '@spool/contracts';
+import { isRecord } from '../json.js';
+
+const withSortedKeys = (_name: string, value: unknown): unknown =>
+  isRecord(value) && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)))
+    : value;
+
+const canonicalText = (json: string): string => {
+  // Parsing would round long numbers, so each becomes a string. The 0 before it tells it from a string of the payload.
+  const quoted = replaceNumbers(withComparableNumbers(json), (number) => `[0,"${number}"]`);
+  return JSON.stringify(JSON.parse(quoted), withSortedKeys);
+};
+
+/** Whether two JSON texts have the same value, whatever the order of their keys is (R9). */
+export const isSameJson = (left: string, right: string): boolean =>
+  left === right || canonicalText(left) === canonicalText(right);
