@@ -8,6 +8,7 @@ from .. import _checks
 from .._errors import SpoolError
 from .._json import Fields, parse, write
 from .._runtime.attempt_state import AttemptState
+from .._task_fields import derived_idempotency_key
 
 _STATES = ("ENQUEUED", "IN_PROGRESS", "COMPLETED", "DEAD", "RESTARTED", "FORWARDED", "CANCELLED")
 
@@ -95,6 +96,8 @@ class Memory:
             "attempt": 1,
             "maxAttempts": self.max_attempts.get(task.get("queue", str, queue), 5),
             "scheduledAt": due.isoformat(),
+            # A restart brings the key of the dead task.
+            "idempotencyKey": derived_idempotency_key(task_id, now),
             **task.members,
             "id": task_id,
             "enqueuedAt": now.isoformat(),

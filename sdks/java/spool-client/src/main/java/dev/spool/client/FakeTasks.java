@@ -42,6 +42,7 @@ final class FakeTasks implements MemoryOutbox {
           declaredQueues.getOrDefault(queue, new QueueSettings()).get("maxAttempts"));
     }
     return task.put("id", id)
+        .put("idempotencyKey", TaskFields.derivedIdempotencyKey(id, now))
         .put("leaseToken", id)
         .put("queue", queue)
         .put("state", "ENQUEUED")
@@ -120,7 +121,9 @@ final class FakeTasks implements MemoryOutbox {
     }
     Json again = dead.copy();
     List.of("attempt", "error", "scheduledAt", "delayMs").forEach(name -> again.put(name, null));
-    String newId = add(create(dead.string("queue"), again)).string("id");
+    Json restarted =
+        create(dead.string("queue"), again).put("idempotencyKey", dead.string("idempotencyKey"));
+    String newId = add(restarted).string("id");
     add(dead.copy().put("state", "RESTARTED").put("restartedAs", newId));
     return newId;
   }
