@@ -11,7 +11,10 @@ import java.util.concurrent.Executors;
 
 /** An endpoint for push delivery. See docs/guides/push.md. */
 public class Receiver {
-  /** Your work. What it returns is the task's result. */
+  /**
+   * Your work. What it returns is the task's result. A task can arrive twice: recognise a repeat by
+   * an id from the payload, or else by the field idempotencyKey.
+   */
   static Object handle(JsonObject task) {
     return Map.of("shipped", task.getAsJsonObject("payload").get("order"));
   }

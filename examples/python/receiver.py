@@ -10,7 +10,11 @@ webhook = Webhook(os.environ["SPOOL_PUSH_SECRET"])
 
 
 def handle(task):
-    """Your work. What it returns is the task's result."""
+    """Your work. What it returns is the task's result.
+
+    A task can arrive twice: recognise a repeat by an id from the payload, or else by the field
+    idempotencyKey.
+    """
     return {"shipped": task["payload"]["order"]}
 
 

@@ -12,7 +12,8 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 )
 
-// handle is your work. What it returns is the task's result.
+// handle is your work. What it returns is the task's result. A task can arrive twice: recognise a repeat by an id
+// from the payload, or else by the field idempotencyKey.
 func handle(body []byte) (any, error) {
 	var task struct{ Payload struct{ Order string } }
 	if err := json.Unmarshal(body, &task); err != nil {

@@ -36,11 +36,14 @@ type object = map[string]any
 type task struct {
 	ID, LeaseToken string
 	Payload        json.RawMessage
+	// Unlike ID, the key stays the same when a dead task is restarted. Spool 0.6.0 and earlier send none.
+	IdempotencyKey string
 	// The lease lasts at least until leaseEnd. At the dequeue, the queue's maxRunMs allowed it until maxEnd.
 	leaseEnd, maxEnd time.Time
 }
 
-// handle is your work. It must end soon after ctx.
+// handle is your work. It must end soon after ctx. A task can run twice, so send other systems an id from the
+// payload, or else t.IdempotencyKey.
 func handle(ctx context.Context, t task) (any, error) {
 	fmt.Println("started", t.ID)
 	var payload struct{ Seconds float64 }

@@ -40,6 +40,10 @@ export class Installation {
     return this.running;
   }
 
+  get apiKey(): string {
+    return this.options.apiKey;
+  }
+
   /** An administrator who bypasses the proxy, and reads payloads and results as text. */
   get client(): SpoolClient {
     return new SpoolClient({

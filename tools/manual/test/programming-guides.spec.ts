@@ -23,7 +23,7 @@ const startBank = async () => {
     if (cents === 1) return response.writeHead(500).end();
     if (cents === 2) {
       response.once('close', aborted.send);
-      return makeClient().tasks.delete(String(headers['idempotency-key']));
+      return makeClient().tasks.delete(String(/^task_(\d+)_/.exec(String(headers['idempotency-key']))?.[1]));
     }
     if (transfers.push(headers) === 1) return response.writeHead(429, { 'Retry-After': '1' }).end();
     return response.end(JSON.stringify({ booked: cents }));
@@ -86,7 +86,7 @@ describe('The guides on programming', () => {
           `{
             receipt,
             label: await spool.tasks.waitFor((await spool.tasks.list({ queue: 'shipping' })).items[0]!.id),
-            transfer: await spool.tasks.waitFor(transfer.id),
+            transfer: await spool.tasks.enqueueAndWait('transfers', { threadId: 'account-3', payload: { cents: 500 } }),
             refused: await spool.tasks.enqueueAndWait('transfers', { payload: { cents: 0 } }),
             failed: await spool.tasks.enqueueAndWait('transfers', { payload: { cents: 1 }, maxAttempts: 1 }),
             deleted: await spool.tasks
@@ -116,10 +116,10 @@ describe('The guides on programming', () => {
     () => ({ BANK_URL: bank().url }),
   );
 
-  it('workers.md repeats a transfer with the same id and a larger token', () => {
+  it('workers.md repeats a transfer with the same key and a larger token', () => {
     const [first, second] = bank().transfers;
     expect(bank().transfers).toHaveLength(2);
-    expect(first?.['idempotency-key']).toMatch(/^\d+$/);
+    expect(first?.['idempotency-key']).toMatch(/^task_\d+_\d+$/);
     expect(second?.['idempotency-key']).toBe(first?.['idempotency-key']);
     expect(BigInt(String(second?.['fencing-token']))).toBeGreaterThan(
       BigInt(String(first?.['fencing-token'])),
