@@ -35,6 +35,18 @@ describe('The command line', () => {
     expect(await calls.deadTasks({ queue })).toEqual([]);
   });
 
+  it('restarts the tasks that hold threads with a canary for each error', async () => {
+    const queue = await calls.makeQueue({ onDeath: 'hold' });
+    await makeDead(calls, queue, [{ threadId: queue }, {}]);
+    const line = `dead restart --queue ${queue} --holds-thread --canary-per-group 5 --no-wait`;
+    expect(await answer(line, 'y')).toEqual({
+      code: 0,
+      shown: expect.stringContaining('Restart 1 dead task'),
+    });
+    const { items } = await operations.list(`?queue=${queue}`);
+    expect(items).toMatchObject([{ total: 1, canaryPerGroup: 5, filter: { holdsThread: true } }]);
+  });
+
   it('deletes no more than its question said', async () => {
     const queue = await calls.makeQueue();
     const [, ...ids] = await makeDead(calls, queue, repeat(5));

@@ -93,6 +93,10 @@ export const threadForecast = z.object({
   heldBefore: z.boolean(),
   heldAfter: z.boolean(),
   overtakes: z.array(z.object({ taskId, passes: z.array(taskId) })),
+  types: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('The types of the tasks in `before` and `after`, by task id. Absent if none has a type.'),
   omitted: z
     .int()
     .describe(

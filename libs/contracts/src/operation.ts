@@ -134,7 +134,10 @@ export const operationState = z
 export type OperationState = z.infer<typeof operationState>;
 
 const liveTaskSelection = liveTaskFilter.extend({ joinId: joinId.optional() });
-const deadTaskSelection = deadTaskFilter.extend(liveTaskSelection.pick({ ids: true, joinId: true }).shape);
+const deadTaskSelection = deadTaskFilter.extend({
+  ...liveTaskSelection.pick({ ids: true, joinId: true }).shape,
+  holdsThread: z.literal(true).optional().describe('Only the dead tasks whose deaths hold their threads.'),
+});
 
 /** The filters that apply to each subject. */
 export const filterNames: Readonly<Record<OperationSubject, readonly string[]>> = {
@@ -183,6 +186,7 @@ const filterOut = z.object({
   group: z.string().optional(),
   groups: z.array(z.string()).optional(),
   queues: z.array(queueName).optional(),
+  holdsThread: z.literal(true).optional(),
   q: z.string().optional(),
   from: timestampOut.optional(),
   to: timestampOut.optional(),
@@ -221,7 +225,10 @@ export const operationRequest = z
         `You can set "canary" only for actions that run dead tasks again, and "${action}" does not.`,
       );
     if (given.canaryPerGroup !== undefined && action !== 'restart')
-      refuse(['canaryPerGroup'], 'You can set "canaryPerGroup" only for the action "restart".');
+      refuse(
+        ['canaryPerGroup'],
+        `You can set "canaryPerGroup" only for the action "restart".${action === 'retry' ? ' To restart held threads with it, add "holdsThread": true to the filter of a restart.' : ''}`,
+      );
     if (given.canaryPerGroup !== undefined && canary !== undefined)
       refuse(['canaryPerGroup'], 'Set either "canary" or "canaryPerGroup", not both.');
     if (given.first !== undefined && action !== 'restart')
@@ -447,14 +454,15 @@ export type OperationTask = z.infer<typeof operationTask>;
 export const previewedTask = z.object({
   id: taskId,
   queue: queueName,
+  type: z.string().optional(),
   scheduledAt: timestampOut,
   diedAt: timestampOut,
 });
 
 /**
  * A thread that an operation would change. `tasks`: its first ten dead tasks in restart order; `ahead` and `behind`:
- * the members that would run before and after them, at most 1,000; `ranPast`: the members that were behind the first
- * dead task and completed after its death.
+ * the members that would run before and after them, at most 1,000; `ranPast`: the later tasks that completed after
+ * the death of one of `tasks`. A restart has the place of the task that it restarts (R29).
  */
 export const previewedThread = z.object({
   threadId: z.string(),
@@ -466,6 +474,11 @@ export const previewedThread = z.object({
   ahead: count,
   behind: count,
   ranPast: count,
+  laterAhead: count
+    .optional()
+    .describe(
+      'How many later tasks are waiting or running, and would run before a restarted task. Absent if there are none.',
+    ),
 });
 export type PreviewedThread = z.infer<typeof previewedThread>;
 
@@ -542,7 +555,9 @@ export const operationPreview = z.object({
   earlierDead: z
     .object({
       threadCount: count,
-      sample: z.array(z.object({ id: taskId, queue: queueName, threadId: z.string() })),
+      sample: z.array(
+        previewedTask.pick({ id: true, queue: true, type: true }).extend({ threadId: z.string() }),
+      ),
     })
     .optional()
     .describe(

@@ -4,6 +4,7 @@ import {
   compareTaskIds,
   earliestArrival,
   hasRunPast,
+  isLaterTask,
   overtakeOf,
   scheduleRetryInFront,
   type Turn,
@@ -77,4 +78,20 @@ it.each([
 ])('Whether a dead task was passed by a member %s', (_title, id, endedAtMs, expected) => {
   const dead = { id: '5', scheduledAtMs: 10, diedAtMs: 100 };
   expect(hasRunPast(dead, { id, scheduledAtMs: 10, endedAtMs })).toBe(expected);
+});
+
+it.each([
+  ['that first ran before it', { firstToken: '10' }, { firstToken: '9' }, false],
+  ['that first ran after it', { firstToken: '9' }, { id: '4', firstToken: '10' }, true],
+  ['that had not run at its death', { firstToken: '9' }, { id: '4', scheduledAtMs: 1 }, true],
+  ['that restarts an earlier task that never ran', { firstToken: '9' }, { restartedFrom: '4' }, false],
+  ['that has borrowed its token', { firstToken: '9' }, { firstToken: '9', restartedFrom: '4' }, false],
+  ['that restarts a later task, if neither ran', {}, { restartedFrom: '6' }, true],
+  ['that arrived earlier and was retried, if it never ran', {}, { id: '4', firstToken: '9' }, false],
+  ['that was due earlier, if it never ran', {}, { scheduledAtMs: 1 }, false],
+  ['that arrived before its restart', { restartedFrom: '2' }, { id: '3', scheduledAtMs: 1 }, true],
+])('Whether a dead task is followed by a task %s', (_title, dead, task, expected) => {
+  expect(isLaterTask({ id: '5', scheduledAtMs: 10, ...dead }, { id: '8', scheduledAtMs: 20, ...task })).toBe(
+    expected,
+  );
 });

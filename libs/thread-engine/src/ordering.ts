@@ -151,11 +151,30 @@ export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
 };
 
+/** A task with the traces of its first place in the thread. A retry or a restart gives it another time. */
+export interface PlacedTask extends Member {
+  /** The token of its first run, or of that of the task that it restarts. Null unless such a run has failed. */
+  readonly firstToken?: string | null;
+  readonly restartedFrom?: string | null;
+}
+
 /**
- * Whether a member that was behind a dead task has completed since its death. This compares places in the thread,
- * while {@link overtakeOf} compares arrivals.
+ * Whether a task belongs behind a dead task of its thread. The first runs decide that, as they decide the order of
+ * restarts (R29). The task must be live, or have completed after the death.
  */
+export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
+  const { firstToken: deadToken = null, restartedFrom: deadOrigin = null } = dead;
+  const { firstToken = null, restartedFrom = null } = task;
+  if (firstToken !== null && deadToken !== null && firstToken !== deadToken)
+    return compareTaskIds(firstToken, deadToken) > 0;
+  const hasFirstPlace = firstToken === null && restartedFrom === null;
+  if (hasFirstPlace && deadToken !== null) return true;
+  if (hasFirstPlace && deadOrigin === null) return compareMembers(task, dead) > 0;
+  return compareTaskIds(restartedFrom ?? task.id, deadOrigin ?? dead.id) > 0;
+};
+
+/** Whether a later task has completed since the death of a task. */
 export const hasRunPast = (
-  dead: Member & { readonly diedAtMs: number },
-  completed: Member & { readonly endedAtMs: number },
-): boolean => completed.endedAtMs >= dead.diedAtMs && compareMembers(completed, dead) > 0;
+  dead: PlacedTask & { readonly diedAtMs: number },
+  completed: PlacedTask & { readonly endedAtMs: number },
+): boolean => completed.endedAtMs >= dead.diedAtMs && isLaterTask(dead, completed);

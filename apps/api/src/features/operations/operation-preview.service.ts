@@ -18,6 +18,7 @@ import { readSomeMessages } from '../../store/dead-tasks/dead-task-samples.js';
 import { countHeldBySelected } from '../../store/threads/death-holds.js';
 import { findEarlierDead } from '../../store/operations/earlier-dead.js';
 import type { WaitingFinalTask } from '../../store/operations/final-tasks.js';
+import { countLaterAhead, countRanPast } from '../../store/operations/later-tasks.js';
 import { readLeases } from '../../store/leases/leases.js';
 import {
   countByQueue,
@@ -32,14 +33,13 @@ import { hidePending } from '../../store/operations/pending-operations.js';
 import { selectGroupsTouched } from '../../store/operations/previewed-groups.js';
 import { listQueues } from '../../store/queues/queues.js';
 import {
-  countRanPast,
   readSurroundings,
   type SelectedThread,
   selectFirstOfThreads,
   selectThreadsTouched,
 } from '../../store/operations/restart-previews.js';
 import { readClock } from '../../store/sql/clock.js';
-import { readThreads, threadKeyOf } from '../../store/threads/threads.js';
+import { threadKeyOf } from '../../store/threads/threads.js';
 import { findFinalTasks, sideEffectsOf } from './future-tasks.js';
 import { resolveFilter, selectionOf, withSearchedIds } from './operation-selection.js';
 
@@ -201,25 +201,28 @@ const previewThreads = async (
   const firsts = [...tasks.values()].flatMap(([first]) => first ?? []);
   const surroundings = await readSurroundings(sql, firsts, nowMs);
   const leases = await readLeases(sql, keys);
-  const rows = await readThreads(sql, keys);
-  const ranPast = await countRanPast(sql, firsts, queueIds);
+  const ranPast = await countRanPast(sql, tasks, queueIds);
+  const withDueMembers = new Map([...tasks].filter(([key]) => (surroundings.get(key)?.ahead ?? 0) > 0));
+  const laterAhead = await countLaterAhead(sql, withDueMembers, nowMs);
   const previewed = threads.map(({ key, threadId, queueName, count }): PreviewedThread => {
     const lease = leases.get(key);
     const { ahead = 0, behind = 0 } = surroundings.get(key) ?? {};
-    const returnsInFront = tasks.get(key)?.some(({ id }) => id === rows.get(key)?.deadTaskId) === true;
+    const returnsInFront = tasks.get(key)?.some(({ holdsThread }) => holdsThread) === true;
     return {
       threadId,
       queue: threadKeyOf(0, threadId) === key ? null : queueName,
       count,
-      tasks: (tasks.get(key) ?? []).map(({ id, queue, scheduledAtMs, diedAtMs }) => ({
+      tasks: (tasks.get(key) ?? []).map(({ id, queue, type, scheduledAtMs, diedAtMs }) => ({
         id,
         queue,
+        type,
         scheduledAt: isoTime(scheduledAtMs),
         diedAt: isoTime(diedAtMs),
       })),
       inProgress: lease !== undefined && queueIds.includes(lease.queueId) ? lease.taskId : null,
       ...(returnsInFront ? { ahead: 0, behind: ahead + behind } : { ahead, behind }),
       ranPast: ranPast.counts.get(key) ?? 0,
+      laterAhead: laterAhead.get(key) || undefined,
     };
   });
   return { threads: previewed, lookedBackTo: isoTimeOrNull(ranPast.lookedBackToMs) };

@@ -273,7 +273,7 @@ const proposalOf = ({ action, scheduledAt }: ForecastRequest, { tasks }: Selecte
 };
 
 const playThread = (
-  { threadId, queue, row, hold, members }: CopiedThread,
+  { threadId, queue, row, hold, members, tasks }: CopiedThread,
   proposal: Proposal,
   nowMs: number,
   caller: Caller,
@@ -289,9 +289,14 @@ const playThread = (
   const { before, after, isHeld, overtakes } = forecastThread(copy, proposal, nowMs);
   const hidden = new Set(idsOf(members.filter((member) => !coversQueue(caller, member.queue))));
   const shown = (ids: readonly string[]): string[] => ids.filter((id) => !hidden.has(id));
+  const listed = new Set(shown([...before, ...after]));
+  const types = [...members, ...tasks].flatMap(({ id, type }) =>
+    type !== null && listed.has(id) ? [[id, type] as const] : [],
+  );
   return {
     threadId,
     queue,
+    types: types.length === 0 ? undefined : Object.fromEntries(types),
     before: shown(before),
     after: shown(after),
     heldBefore: copy.isHeld,

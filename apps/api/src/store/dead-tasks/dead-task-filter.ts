@@ -8,7 +8,7 @@ import { listQueues, visibleQueueIds } from '../queues/queues.js';
 import { readClock } from '../sql/clock.js';
 import { threadKeysOf } from '../threads/thread-scopes.js';
 
-type Filter = DeadTaskFilter & Pick<DeadTaskSelection, 'ids' | 'joinId'>;
+type Filter = DeadTaskFilter & Pick<DeadTaskSelection, 'ids' | 'joinId' | 'holdsThread'>;
 type FlatFilter = Filter & Pick<DeadTaskSelection, 'texts'>;
 
 const bound = (choose: typeof Math.min, left?: number, right?: number): number | undefined =>

@@ -34,6 +34,7 @@ export interface DeadTaskSelection
   /** Only these tasks. */
   readonly ids?: readonly string[] | undefined;
   readonly joinId?: string | undefined;
+  readonly holdsThread?: true | undefined;
   readonly before: DeadTaskPosition | null;
   readonly rows: number;
 }
@@ -95,11 +96,16 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
   return ['t.died_at >= ? AND (t.died_at > ? OR t.id >= ?)', at, at, id];
 };
 
+/** Whether the death of a task `t` holds its thread (R23). */
+export const holdsItsThread =
+  '((SELECT th.dead_task_id FROM thread_holds th WHERE th.thread_key = t.thread_key) <=> t.id)';
+
 const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] => {
   const { ids, errorType, expired, group, groups, from, to, before, texts = [] } = selection;
   const conditions = sharedConditions({ ...selection, texts, from: undefined, to: undefined });
   if (ids !== undefined) conditions.push(ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', ids.map(BigInt)]);
   if (expired === true) conditions.push([hasExpired.dead_tasks]);
+  if (selection.holdsThread === true) conditions.push([holdsItsThread]);
   if (errorType !== undefined) conditions.push(['t.error_type = ?', errorType]);
   if (group !== undefined) conditions.push(['t.error_group = ?', Buffer.from(group, 'hex')]);
   if (groups !== undefined)

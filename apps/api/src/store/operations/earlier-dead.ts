@@ -100,6 +100,7 @@ const passedByRetry = async (sql: Sql, selection: OperationSelection): Promise<P
 interface EarlierRow {
   id: string;
   name: string;
+  type: Buffer | null;
   thread_id: Buffer;
   threads: string | number;
 }
@@ -117,7 +118,7 @@ export const findEarlierDead = async (
       ? await passedByRestart(sql, selection, selected)
       : await passedByRetry(sql, selection);
   const statement = `
-    SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.thread_id, e.threads FROM (
+    SELECT /* scan: every dead task of the selected threads */ t.id, q.name, t.type, t.thread_id, e.threads FROM (
       SELECT g.id, COUNT(*) OVER () AS threads FROM (${passed}) g ORDER BY g.id LIMIT ${threadsInSample}) e
     STRAIGHT_JOIN dead_tasks t FORCE INDEX (PRIMARY) ON t.id = e.id
     STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id ORDER BY t.id`;
@@ -125,6 +126,7 @@ export const findEarlierDead = async (
   const sample = rows.map((row) => ({
     id: row.id,
     queue: row.name,
+    type: row.type?.toString('utf8'),
     threadId: row.thread_id.toString('utf8'),
   }));
   return rows[0] && { threadCount: Number(rows[0].threads), sample };

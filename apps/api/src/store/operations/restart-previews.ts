@@ -1,16 +1,12 @@
-import { limits } from '@spool/contracts';
-import { hasRunPast } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import { deadTaskSearch } from '../dead-tasks/dead-task-search.js';
-import { readFinishedHours, selectCompletions } from '../search/finished-by-thread.js';
-import { byFirstRun, firstRunColumns, withFirstTokens } from '../dead-tasks/first-runs.js';
+import { deadTaskSearch, holdsItsThread } from '../dead-tasks/dead-task-search.js';
+import { byFirstRun, firstRunColumns, firstTokenOf, withFirstTokens } from '../dead-tasks/first-runs.js';
 import type { OperationSelection } from './operation-subjects.js';
 import { isDeadTaskTaken } from './pending-operations.js';
 import { keyValues } from '../sql/key-lists.js';
-import { latestRun } from '../threads/thread-runs.js';
 
 /** How many of a thread's dead tasks a dry run names. */
-const tasksAThread = 10;
+export const tasksAThread = 10;
 
 /** A thread of which tasks would be restarted. */
 export interface SelectedThread {
@@ -25,6 +21,11 @@ export interface SelectedTask {
   readonly threadKey: string;
   readonly id: string;
   readonly queue: string;
+  readonly type: string | undefined;
+  readonly holdsThread: boolean;
+  /** Null if it never ran. */
+  readonly firstToken: string | null;
+  readonly restartedFrom: string | null;
   readonly scheduledAtMs: number;
   readonly diedAtMs: number;
 }
@@ -66,6 +67,10 @@ interface TaskRow {
   thread_key: Buffer;
   id: string;
   name: string;
+  type: Buffer | null;
+  holds: string | number;
+  own_token: string | null;
+  restarted_from: string | null;
   scheduled_at: Date;
   died_at: Date;
 }
@@ -84,22 +89,28 @@ export const selectFirstOfThreads = async (
   const others = ['queue_id', 'scheduled_at', 'died_at'];
   const [select, values] = await withFirstTokens(sql, [dead, [keyValues(threadKeys), ...parameters]], others);
   const statement = `
-    SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at FROM (
+    SELECT /* scan: every dead task of the threads */ c.thread_key, c.id, q.name, c.scheduled_at, c.died_at, c.holds,
+      s.type, s.restarted_from, ${firstTokenOf('s')} AS own_token FROM (
       SELECT d.*, ROW_NUMBER() OVER (PARTITION BY d.thread_key ORDER BY d.holds DESC, ${byFirstRun('d')}) AS place FROM (
-        SELECT t.*, (SELECT h.dead_task_id FROM thread_holds h WHERE h.thread_key = t.thread_key) <=> t.id AS holds
+        SELECT t.*, ${holdsItsThread} AS holds
         FROM (${select}) t) d) c
+    STRAIGHT_JOIN dead_tasks s FORCE INDEX (PRIMARY) ON s.id = c.id
     JOIN queues q ON q.id = c.queue_id WHERE c.place <= ${tasksAThread} ORDER BY c.thread_key, c.place`;
   return (await sql.rows<TaskRow>(statement, values)).map((row) => ({
     threadKey: row.thread_key.toString('hex'),
     id: row.id,
     queue: row.name,
+    type: row.type?.toString('utf8'),
+    holdsThread: Number(row.holds) === 1,
+    firstToken: row.own_token,
+    restartedFrom: row.restarted_from,
     scheduledAtMs: row.scheduled_at.getTime(),
     diedAtMs: row.died_at.getTime(),
   }));
 };
 
 /** The most members of a thread that are counted. */
-const membersCounted = 1_000;
+export const membersCounted = 1_000;
 
 /** The other tasks of a thread in a preview. */
 export interface ThreadSurroundings {
@@ -135,40 +146,4 @@ export const readSurroundings = async (
   return new Map(
     rows.map(({ hex, ahead, behind }) => [hex.toString(), { ahead: Number(ahead), behind: Number(behind) }]),
   );
-};
-
-/** The tasks that have run past the dead ones. */
-export interface RanPast {
-  readonly counts: ReadonlyMap<string, number>;
-  /** Set if a thread had too many completions: those before this time are not all counted. */
-  readonly lookedBackToMs: number | null;
-}
-
-/** The number of tasks of these queues behind each dead one in its thread that completed after its death, by thread. */
-export const countRanPast = async (
-  sql: Sql,
-  firsts: readonly SelectedTask[],
-  queueIds: readonly number[],
-): Promise<RanPast> => {
-  const counts = new Map<string, number>();
-  if (firsts.length === 0 || queueIds.length === 0) return { counts, lookedBackToMs: null };
-  const hours = await readFinishedHours(sql);
-  const rows = Math.min(membersCounted * tasksAThread, Math.ceil(limits.historyCompletions / firsts.length));
-  const reaches: number[] = [];
-  await Promise.all(
-    firsts.map(async (dead) => {
-      const { threadKey, diedAtMs: fromMs } = dead;
-      const completions = await selectCompletions(sql, hours, {
-        threadKey,
-        queueIds,
-        fromMs,
-        before: latestRun,
-        rows,
-      });
-      counts.set(threadKey, completions.filter((completed) => hasRunPast(dead, completed)).length);
-      const last = completions[rows - 1];
-      if (last !== undefined) reaches.push(last.endedAtMs);
-    }),
-  );
-  return { counts, lookedBackToMs: reaches.length === 0 ? null : Math.max(...reaches) };
 };

@@ -42,6 +42,7 @@ export interface Completion {
   readonly id: string;
   readonly queueId: number;
   readonly attempt: number;
+  readonly restartedFrom: string | null;
   readonly workerId: string;
   readonly scheduledAtMs: number;
   readonly startedAtMs: number;
@@ -60,6 +61,7 @@ interface CompletionRow {
   id: string;
   queue_id: number;
   attempt: number;
+  restarted_from: string | null;
   worker_id: Buffer | null;
   scheduled_at: Date;
   started_at: Date | null;
@@ -67,7 +69,7 @@ interface CompletionRow {
 }
 
 const selectCompleted = `
-  SELECT t.id, t.queue_id, t.attempt, t.worker_id, t.scheduled_at, t.started_at, t.finished_at FROM (
+  SELECT t.id, t.queue_id, t.attempt, t.restarted_from, t.worker_id, t.scheduled_at, t.started_at, t.finished_at FROM (
     SELECT id FROM finished_tasks ${byThread}
     WHERE finished_hour IN (?) AND thread_key = ? AND state = ${finishedState.COMPLETED}
       AND finished_at >= ? AND finished_at <= ? AND (finished_at < ? OR id < ?) AND queue_id IN (?)
@@ -78,6 +80,7 @@ const toCompletion = (row: CompletionRow): Completion => ({
   id: row.id,
   queueId: row.queue_id,
   attempt: row.attempt,
+  restartedFrom: row.restarted_from,
   workerId: textOrNull(row.worker_id) ?? '',
   scheduledAtMs: row.scheduled_at.getTime(),
   startedAtMs: msOrNull(row.started_at) ?? 0,

@@ -58,6 +58,7 @@ interface DeadFilterOptions {
   readonly search?: string;
   readonly from?: string;
   readonly to?: string;
+  readonly holdsThread?: true;
 }
 
 type OperationOptions = DeadFilterOptions & RunOptions;
@@ -92,6 +93,7 @@ const withOperationOptions = (command: Command): Command =>
   withRunOptions(
     withDeadFilter(command)
       .option('--join <id>', 'only tasks of this join')
+      .option('--holds-thread', 'only tasks whose deaths hold their threads')
       .option('--all', 'all dead tasks, without a filter'),
   );
 
@@ -107,6 +109,7 @@ const filterOf = ({
   search,
   from,
   to,
+  holdsThread,
 }: DeadFilterOptions) => {
   const filter = {
     ...oneOrSeveral('queue', queue),
@@ -119,6 +122,7 @@ const filterOf = ({
     q: search,
     from,
     to,
+    holdsThread,
   };
   return Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
 };
@@ -261,7 +265,7 @@ const addRestart = (dead: Command): void => {
     .addOption(exactNumbersOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type HTTP_503 --canary 5 --rate 50',
+      '\nExamples:\n  spool dead restart 4812 4813\n  spool dead restart --queue orders --error-type HTTP_503 --canary 5 --rate 50\n  spool dead restart --holds-thread --canary-per-group 5',
     )
     .action(
       withContext(async (context, ids: readonly string[], options: RestartOptions) => {
