@@ -131,6 +131,7 @@ describe('The search of dead tasks', () => {
     await button(page, 'Remove attempts:x').click();
     await button(page, 'Restart matching…').click();
     await expectShown(button(page, 'Restart 4 tasks'));
+    await page.getByText('Options', { exact: true }).click();
     await page.getByLabel('Only the first').fill('3');
     await button(page, 'Restart 3 tasks').click();
 

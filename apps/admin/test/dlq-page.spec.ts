@@ -118,10 +118,7 @@ describe('the page of dead tasks', () => {
     await expectShown(page.getByRole('heading', { name: 'Restart dead tasks' }));
     await expectShown(page.getByRole('button', { name: 'Restart 130 tasks' }));
     await expectShown(page.getByText('died before'));
-    const affected = page.getByRole('table', { name: 'Affected threads' });
     await expectShown(page.getByText('The same is true of 37 more threads. Widen the filter'));
-    await page.evaluate(`document.querySelector('table[aria-label="Affected threads"]').scrollIntoView()`);
-    await expectShown(affected.getByRole('link', { name: 'customer-0', exact: true }));
     await expectShown(page.getByText(/^It is unknown whether .* before 2026-01-02 .* were not searched/));
   });
 });
@@ -296,7 +293,7 @@ describe('the page of dead tasks in both schemes, on a desk and on a phone', () 
     await expectSoundPage(page, 'Restart all 70…');
 
     await stage.open(`/dlq/plan?${search}`);
-    await expectSoundPage(page, 'Affected threads', picturesOf('bulk-action'));
+    await expectSoundPage(page, 'Restart 70 tasks', picturesOf('bulk-action'));
   });
 });
 

@@ -66,6 +66,7 @@ describe('an operation', () => {
     await expectShown(page.getByText(/^(died|enqueued) before/));
     await makeDead(calls, 'all', repeat(100, { type: 'late' }), failure);
 
+    await page.getByText('Options', { exact: true }).click();
     await page.getByLabel('Canary').fill('');
     await start.click();
 
@@ -143,6 +144,8 @@ describe('an operator with a keyboard', () => {
     await tabTo(page, outages.getByRole('link', { name: /^Restart all/ }));
     await page.keyboard.press('Enter');
     const start = page.getByRole('button', { name: 'Restart 213 tasks' });
+    await tabTo(page, page.getByText('Options', { exact: true }));
+    await page.keyboard.press('Enter');
     await tabTo(page, page.getByLabel('Reason'));
     await page.keyboard.type('the bank is back');
     await tabTo(page, start);
@@ -231,9 +234,9 @@ describe('an operation on threads', () => {
     const page = await stage.open(`/threads?show=held&queue=${queue}`);
     await action(page, 'Change all').click();
     await page.getByRole('menuitem', { name: 'Restart failed threads' }).click();
-    await expectShown(action(page, 'Restart 3 threads'));
+    await expectShown(action(page, 'Restart 3 tasks'));
     await page.getByLabel('Error group').selectOption({ label: `${queue}: Late no answer` });
-    await action(page, 'Restart 2 threads').click();
+    await action(page, 'Restart 2 tasks').click();
     await expectShown(status(page).getByText('All are restarted'));
     await work(queue, { max: 3 });
     await expectShown(status(page).getByText('All have finished: 2 completed.'));

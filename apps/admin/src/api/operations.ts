@@ -20,6 +20,9 @@ import { findEarlierDead } from './earlier-dead.js';
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;
 
+/** How many tasks of each error a bulk restart tries first, unless the operator chooses another number. */
+export const defaultCanary = 5;
+
 /** Operations, newest first. */
 export const useOperations = () =>
   useLiveList(['operations', 'list'], (page, options) => client.operations.list(page, options), idOf, {

@@ -3,6 +3,7 @@ import { useEarlierDead, type EarlierDead } from '../api/earlier-dead.js';
 import { formatCounted } from '../format.js';
 import { TaskLink, ThreadLink } from './links.js';
 import { PartUnknown } from './query-result.js';
+import { IsolatedText } from './text.js';
 import './death-hold.css';
 
 const shownThreads = 3;
@@ -30,9 +31,16 @@ export const EarlierDeadWarning = ({
         {isRetry &&
           ' To keep the order, pause the queue, restart its dead tasks, retry the failed tasks, and then resume the queue.'}
       </p>
-      {sample.slice(0, shownThreads).map(({ id, queue, threadId }) => (
+      {sample.slice(0, shownThreads).map(({ id, queue, type, threadId }) => (
         <p key={id}>
-          Task <TaskLink id={id} /> ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
+          Task <TaskLink id={id} />
+          {type !== undefined && (
+            <>
+              {' '}
+              (<IsolatedText text={type} />)
+            </>
+          )}{' '}
+          ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
           {hasLinks && (
             <Link to="/dlq/plan" search={{ action: 'restart', thread: threadId }}>
               Restart the whole thread in order

@@ -75,7 +75,7 @@ const PayloadForm = ({ task, isDeleted, onDone }: PayloadFormProps) => {
     >
       <Textarea
         label="Payload"
-        description="The restarted task gets this payload. The dead task keeps its own."
+        description="The restarted task gets this payload. The dead task keeps its own. A changed payload gets a new idempotency key, so other systems take it as new work. An unchanged payload keeps the key."
         autosize
         minRows={8}
         maxRows={20}

@@ -6,7 +6,7 @@ import {
   type TaskSummary,
   type ThreadForecast,
 } from '@spool/contracts';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { useNextTasks } from '../api/queues.js';
 import { useForecast } from '../api/threads.js';
 import { formatCount } from '../format.js';
@@ -14,36 +14,64 @@ import { DialogAction } from './buttons.js';
 import { TaskLink, ThreadLink } from './links.js';
 import { PartResult } from './query-result.js';
 import { SideEffectsWarning } from './side-effects.js';
-import { UntrustedText } from './text.js';
+import { IsolatedText, UntrustedText } from './text.js';
 import { RelativeTime } from './time.js';
 
 const shownIds = 8;
 const shownOvertakes = 3;
 
-const describeOrder = (ids: readonly string[], omitted = 0): string => {
-  const more = Math.max(0, ids.length - shownIds) + omitted;
+type Types = ThreadForecast['types'];
+
+const nameOf = (id: string, types: Types): ReactNode =>
+  types?.[id] === undefined ? (
+    `task ${id}`
+  ) : (
+    <>
+      <IsolatedText text={types[id]} /> ({id})
+    </>
+  );
+
+const describeOrder = (ids: readonly string[], types?: Types, omitted = 0): ReactNode => {
   if (ids.length === 0) return 'no task';
-  const noun = ids.length + omitted === 1 ? 'task' : 'tasks';
-  return `${noun} ${ids.slice(0, shownIds).join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''}`;
+  const more = Math.max(0, ids.length - shownIds) + omitted;
+  return (
+    <>
+      {types === undefined && (ids.length + omitted === 1 ? 'task ' : 'tasks ')}
+      {ids.slice(0, shownIds).map((id, index) => (
+        <Fragment key={id}>
+          {index > 0 && ', '}
+          {types === undefined ? id : nameOf(id, types)}
+        </Fragment>
+      ))}
+      {more > 0 && ` and ${formatCount(more)} more`}
+    </>
+  );
 };
 
-const describeThread = (isHeld: boolean, ids: readonly string[], omitted: number): string => {
-  const order = describeOrder(ids, omitted);
-  return isHeld ? `is held, and ${order} ${ids.length + omitted > 1 ? 'wait' : 'waits'}` : `runs ${order}`;
-};
+const describeThread = (
+  isHeld: boolean,
+  ids: readonly string[],
+  { types, omitted }: ThreadForecast,
+): ReactNode => (
+  <>
+    {isHeld ? 'is held, and' : 'runs'} {describeOrder(ids, types, omitted)}
+    {isHeld && (ids.length + omitted > 1 ? ' wait' : ' waits')}
+  </>
+);
 
 const ThreadOrder = ({ thread }: { readonly thread: ThreadForecast }) => (
   <>
     <li>
       Now thread <UntrustedText text={thread.threadId} />{' '}
-      {describeThread(thread.heldBefore, thread.before, thread.omitted)}.
+      {describeThread(thread.heldBefore, thread.before, thread)}.
     </li>
     <li>
-      <strong>Afterwards it {describeThread(thread.heldAfter, thread.after, thread.omitted)}.</strong>
+      <strong>Afterwards it {describeThread(thread.heldAfter, thread.after, thread)}.</strong>
     </li>
     {thread.overtakes.slice(0, shownOvertakes).map(({ taskId, passes }) => (
       <li key={taskId}>
-        Task {taskId} overtakes {describeOrder(passes)}.
+        {thread.types?.[taskId] === undefined ? `Task ${taskId}` : nameOf(taskId, thread.types)} overtakes{' '}
+        {describeOrder(passes, thread.types)}.
       </li>
     ))}
   </>

@@ -24,7 +24,9 @@ const PendingSentence = ({
       <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
         <IsolatedText text={describePending(operation)} />
       </Link>
-      .{data?.state === 'paused' && ' That operation is paused. Resume it, or cancel it to free its tasks.'}
+      .
+      {data?.state === 'paused' &&
+        ' That operation is paused. Open it to go on, or to cancel it and free its tasks.'}
     </p>
   );
 };

@@ -264,8 +264,10 @@ const useRowKeys = <Row,>(table: DataTableProps<Row>, scrollTo: (index: number) 
   ];
   if (selection !== undefined && row !== undefined) {
     const key = rowKey(row);
-    const toggle = () => selection.setAll([key], !selection.has(key));
-    commands.push({ keys: 'x', description: 'Select or deselect the row', run: toggle });
+    commands.push(
+      { keys: 'x', description: 'Select or deselect the row', run: () => selection.toggle(key, false) },
+      { keys: 'X', description: 'Select or deselect a range', run: () => selection.toggle(key, true) },
+    );
   }
   if (onOpen !== undefined && row !== undefined) {
     commands.push({ keys: 'Enter', description: 'Open the row', run: () => onOpen(row) });
@@ -315,7 +317,11 @@ const SelectCell = ({ rowId, name, selection }: SelectCellProps) => (
       tabIndex={-1}
       aria-label={`Select ${name}`}
       checked={selection.has(rowId)}
-      onChange={(event) => selection.setAll([rowId], event.currentTarget.checked)}
+      // The browser would select the text between the two rows.
+      onMouseDown={(event) => event.shiftKey && event.preventDefault()}
+      onChange={({ nativeEvent }) =>
+        selection.toggle(rowId, 'shiftKey' in nativeEvent && nativeEvent.shiftKey === true)
+      }
     />
   </td>
 );

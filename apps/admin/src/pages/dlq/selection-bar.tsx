@@ -1,6 +1,7 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useDeathHistogram, useDeleteDeadTasks } from '../../api/dead-tasks.js';
+import { defaultCanary } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { DeletionWarning } from '../../components/death-hold.js';
@@ -13,7 +14,7 @@ import { deadTaskFilterOf, deadTaskQueryOf, type DlqSearch } from '../../routes/
 import type { Selection } from '../../table/selection.js';
 import { ExportMenu } from './export-menu.js';
 
-/** More tasks than this are restarted or deleted by a plan. */
+/** More tasks than this are deleted by a plan. A restart needs one as soon as it is larger than a canary. */
 const maxWithoutPreview = 10;
 
 /** The address of the plan of selected tasks. */
@@ -103,7 +104,7 @@ export const SelectionBar = ({ selection, list, search, filterIssue }: Selection
     <div className="selection-bar" role="toolbar" aria-label="Selected tasks">
       <span>{formatCounted(keys.length, 'task')} selected</span>
       {list.hasMore && areAllLoadedSelected && filterIssue === null && <SelectAllMatching search={search} />}
-      {keys.length > maxWithoutPreview ? (
+      {keys.length > defaultCanary ? (
         <ActionButton
           label="Plan the restart"
           variant="filled"

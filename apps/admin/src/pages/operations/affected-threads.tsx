@@ -1,24 +1,25 @@
 import { Button } from '@mantine/core';
 import type { PreviewedThread } from '@spool/contracts';
-import { taskColumn, TaskLink, threadColumn } from '../../components/links.js';
+import { TaskLink, threadColumn } from '../../components/links.js';
 import { Section } from '../../components/page.js';
+import { IsolatedText } from '../../components/text.js';
 import { AbsoluteTime } from '../../components/time.js';
-import { formatCount } from '../../format.js';
+import { formatCount, formatCounted } from '../../format.js';
 import { DataTable, type Column } from '../../table/data-table.js';
 
 const maxCount = 1_000;
 const formatBounded = (count: number): string => (count >= maxCount ? '1,000+' : String(count));
 
 const BoundedCount = ({ count }: { readonly count: number }) => (
-  <span className={count === 0 ? 'faint' : undefined}>{formatBounded(count)}</span>
+  <span className={count === 0 ? 'faint' : 'overtaken'}>{formatBounded(count)}</span>
 );
 
 const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: PreviewedThread }) => (
-  <span className="preview-order">
-    {tasks.map(({ id }, index) => (
+  <span>
+    {tasks.map(({ id, queue, type }, index) => (
       <span key={id}>
         {index > 0 && <span className="faint"> → </span>}
-        <TaskLink id={id} isShort />
+        <IsolatedText text={type ?? queue} /> <TaskLink id={id} isShort />
       </span>
     ))}
     {count > tasks.length && <span className="faint"> and {count - tasks.length} more</span>}
@@ -27,38 +28,39 @@ const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: Previewed
 
 const threadColumns: readonly Column<PreviewedThread>[] = [
   threadColumn({ width: 190 }),
-  taskColumn('In progress', ({ inProgress }) => inProgress, { width: 100, showsOnPhone: false }),
-  { name: 'Ahead', width: 72, align: 'end', cell: ({ ahead }) => <BoundedCount count={ahead} /> },
-  { name: 'New order', cell: (thread) => <RestartOrder thread={thread} /> },
+  { name: 'Restarted tasks', cell: (thread) => <RestartOrder thread={thread} /> },
   {
-    name: 'Behind',
+    name: 'Completed',
+    meaning: 'The later tasks of the thread that have completed since one of these tasks died.',
+    width: 96,
+    align: 'end',
+    cell: ({ ranPast }) => <BoundedCount count={ranPast} />,
+  },
+  {
+    name: 'Ahead',
+    meaning: 'The later tasks of the thread that are waiting or running, and run before the restarted ones.',
     width: 72,
     align: 'end',
-    showsOnPhone: false,
-    cell: ({ behind }) => <BoundedCount count={behind} />,
-  },
-  {
-    name: 'Overtaken',
-    width: 90,
-    align: 'end',
-    cell: ({ ranPast }) => (
-      <span className={ranPast === 0 ? 'faint' : 'overtaken'}>{formatBounded(ranPast)}</span>
-    ),
+    cell: ({ laterAhead = 0 }) => <BoundedCount count={laterAhead} />,
   },
 ];
+
+const isOvertaken = ({ ranPast }: PreviewedThread): boolean => ranPast > 0;
+const hasLaterAhead = ({ laterAhead = 0 }: PreviewedThread): boolean => laterAhead > 0;
 
 interface OvertakenProps extends Pick<AffectedThreadsProps, 'threads' | 'hasMore'> {
   /** The time of the oldest completion that was searched; undefined when the search reached every death. */
   readonly lookedBackTo: string | undefined;
 }
 
-/** Whether later members have already run past the tasks: above the button that starts the restart. */
+/** Whether later tasks run before the restarted ones: above the button that starts the restart. */
 export const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) => {
   const which = hasMore ? `the first ${formatCount(threads.length)} threads` : 'these threads';
-  const overtaken = threads.filter(({ ranPast }) => ranPast > 0).length;
+  const overtaken = threads.filter(isOvertaken).length;
+  const withLaterAhead = threads.filter(hasLaterAhead).length;
   const isWhole = lookedBackTo === undefined;
   return (
-    <p className={overtaken === 0 && isWhole ? 'section-text' : 'section-text overtaken'}>
+    <p className={overtaken + withLaterAhead === 0 && isWhole ? 'section-text' : 'section-text overtaken'}>
       {overtaken > 0 &&
         `In ${overtaken} of ${which}, later tasks have already completed: the restarted tasks would run after them.`}
       {overtaken === 0 &&
@@ -71,36 +73,42 @@ export const Overtaken = ({ threads, hasMore, lookedBackTo }: OvertakenProps) =>
           Completions before <AbsoluteTime at={lookedBackTo} /> were not searched.
         </>
       )}
+      {withLaterAhead > 0 &&
+        ` In ${formatCounted(withLaterAhead, 'thread')}, later tasks are waiting or running, and would run first.`}
     </p>
   );
 };
 
 interface AffectedThreadsProps {
+  /** The threads that the preview has checked so far. */
   readonly threads: readonly PreviewedThread[];
   readonly hasMore: boolean;
   readonly isLoadingMore: boolean;
   readonly onLoadMore: () => void;
 }
 
-export const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => (
-  <Section title="Affected threads">
-    <p className="section-text faint">
-      <strong>Ahead</strong> counts the tasks of the thread that run before the restarted ones, and{' '}
-      <strong>Behind</strong> those that run after them. <strong>Overtaken</strong> counts the later tasks
-      that have already completed since the first of these tasks died.
-    </p>
-    <DataTable
-      label="Affected threads"
-      columns={threadColumns}
-      rows={threads}
-      rowKey={({ threadId, queue }) => `${queue ?? ''} ${threadId}`}
-    />
-    {hasMore && (
-      <div className="load-more">
-        <Button variant="default" loading={isLoadingMore} onClick={onLoadMore}>
-          Load more
-        </Button>
-      </div>
-    )}
-  </Section>
-);
+/** The threads in which later tasks run before the restarted ones. */
+export const AffectedThreads = ({ threads, hasMore, isLoadingMore, onLoadMore }: AffectedThreadsProps) => {
+  const changed = threads.filter((thread) => isOvertaken(thread) || hasLaterAhead(thread));
+  return (
+    <>
+      {changed.length > 0 && (
+        <Section title="Threads in which later tasks run first">
+          <DataTable
+            label="Threads in which later tasks run first"
+            columns={threadColumns}
+            rows={changed}
+            rowKey={({ threadId, queue }) => `${queue ?? ''} ${threadId}`}
+          />
+        </Section>
+      )}
+      {hasMore && (
+        <div className="page-section">
+          <Button variant="default" size="xs" loading={isLoadingMore} onClick={onLoadMore}>
+            Check the order of more threads
+          </Button>
+        </div>
+      )}
+    </>
+  );
+};

@@ -12,20 +12,20 @@ import {
   type OperationPreview,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useController, useForm, useWatch, type Control, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
-import { useCreateOperation, type NewOperation } from '../../api/operations.js';
+import { defaultCanary, useCreateOperation, type NewOperation } from '../../api/operations.js';
 import { useQueueNames } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
-import { Section } from '../../components/page.js';
+import { FormFold } from '../../components/form-panel.js';
 import { SideEffectsNotice } from '../../components/side-effects.js';
 import { priorityChoices } from '../../components/task-actions.js';
 import { incompleteTimeText, TimeField } from '../../components/time-field.js';
 import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showFailure } from '../../components/toasts.js';
 import { guardPageForm, releaseEdits } from '../../edits/unsaved-edits.js';
-import { formatCount } from '../../format.js';
+import { formatCount, formatCounted } from '../../format.js';
 import { ExcessNotice, StartButton } from './bulk-action-start.js';
 
 export const optionalInteger = (max: number) =>
@@ -58,12 +58,10 @@ const schemaOf = ({ action }: NewOperation): typeof formSchema => {
     : formSchema.extend({ value: value.refine((text) => text !== '', 'Choose the new value.') });
 };
 
-const defaultCanary = 5;
-
 /** The default is a small canary, when there are more tasks than that. */
 const defaultValues = ({ action }: NewOperation, { eligible }: OperationPreview): FormValues => ({
   value: '',
-  canary: actionTraits[action].awaitsEnds === true && eligible > defaultCanary ? String(defaultCanary) : '',
+  canary: action === 'restart' && eligible > defaultCanary ? String(defaultCanary) : '',
   ratePerSecond: '',
   reason: '',
 });
@@ -80,9 +78,7 @@ const withOptions = (
 ): NewOperation => ({
   ...operation,
   ...parameterOf(actionTraits[operation.action], value),
-  ...(canary === ''
-    ? {}
-    : { [operation.action === 'restart' ? 'canaryPerGroup' : 'canary']: Number(canary) }),
+  ...(canary === '' ? {} : { canaryPerGroup: Number(canary) }),
   ...(ratePerSecond === '' ? {} : { ratePerSecond: Number(ratePerSecond) }),
   ...(reason === '' ? {} : { reason }),
 });
@@ -170,16 +166,16 @@ const OptionFields = ({
   action,
   form,
 }: Pick<NewOperation, 'action'> & { readonly form: UseFormReturn<FormValues> }) => {
-  const { parameter, awaitsEnds = false } = actionTraits[action];
+  const { parameter } = actionTraits[action];
   const { register, control } = form;
   const { errors } = form.formState;
   return (
     <>
       {parameter !== undefined && <ValueField parameter={parameter} control={control} />}
-      {awaitsEnds && (
+      {action === 'restart' && (
         <TextInput
           {...register('canary')}
-          label={action === 'restart' ? 'Canary for each error' : 'Canary'}
+          label="Canary for each error"
           description="How many tasks to restart first. The rest follow once all of these have completed."
           placeholder="none"
           inputMode="numeric"
@@ -207,7 +203,40 @@ const OptionFields = ({
   );
 };
 
+/** The field that limits a restart. It changes the preview, so the page owns it. */
+export interface FirstTasksField {
+  readonly field: ReactNode;
+  readonly isChanged: boolean;
+  readonly hasError: boolean;
+}
+
+interface RestartOptionsProps {
+  readonly form: UseFormReturn<FormValues>;
+  readonly first: FirstTasksField;
+}
+
+const RestartOptions = ({ form, first }: RestartOptionsProps) => {
+  const { errors, dirtyFields } = form.formState;
+  return (
+    <FormFold
+      title="Options"
+      isChanged={first.isChanged || Object.keys(dirtyFields).length > 0}
+      hasError={first.hasError || Object.keys(errors).length > 0}
+    >
+      {first.field}
+      <OptionFields action="restart" form={form} />
+    </FormFold>
+  );
+};
+
+/** The options are folded, so the text beside the button says what the canary does. */
+const describeCanary = (canary: string): string =>
+  Number(canary) > 0
+    ? `Spool first tries ${formatCounted(Number(canary), 'task')} of each error.`
+    : 'Spool uses no canary.';
+
 interface BulkActionFormProps {
+  readonly first: FirstTasksField;
   readonly operation: NewOperation;
   readonly preview: OperationPreview;
   /** Whether the preview is not that of the selection which the page shows. */
@@ -216,7 +245,7 @@ interface BulkActionFormProps {
 }
 
 /** The options of a bulk action, and the button that starts it. Enter in a field starts nothing. */
-export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: BulkActionFormProps) => {
+export const BulkActionForm = ({ operation, preview, first, isOutdated, onPreview }: BulkActionFormProps) => {
   const { action } = operation;
   const navigate = useNavigate();
   const missing = useMissingPermission('operate');
@@ -224,9 +253,13 @@ export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: Bu
   const [refused, setRefused] = useState<OperationPreview | null>(null);
   const form = useForm<FormValues>({
     resolver: zodResolver(schemaOf(operation), { error: issueMessage }),
-    defaultValues: defaultValues(operation, preview),
+    // A selection that grows gets a canary, unless the operator has changed that field.
+    values: defaultValues(operation, preview),
+    resetOptions: { keepDirtyValues: true },
   });
   const { control } = form;
+  const canary = useWatch({ control, name: 'canary' });
+  const isRestart = action === 'restart';
   const incomplete = useWatch({ control, name: 'value' }) === null ? incompleteTimeText : null;
   const outdated = isOutdated || refused === preview ? 'The preview is out of date.' : null;
   const submit = form.handleSubmit((values) =>
@@ -240,20 +273,22 @@ export const BulkActionForm = ({ operation, preview, isOutdated, onPreview }: Bu
     }),
   );
   return (
-    <Section title="3. Options">
+    <div className="page-section bulk-action-confirmation">
       <form className="bulk-action-form" ref={guardPageForm} onSubmit={(event) => event.preventDefault()}>
-        <OptionFields action={action} form={form} />
+        {!isRestart && <OptionFields action={action} form={form} />}
         <StartButton
           action={action}
           count={preview.eligible}
           mustType={needsTypedCount(withoutEnd(operation), preview.eligible)}
           disabledReason={missing ?? incomplete ?? outdated ?? describeNoMatch(operation, preview)}
           isBusy={create.isPending}
+          note={isRestart ? describeCanary(canary) : undefined}
           onStart={() => void submit()}
         />
+        {isRestart && <RestartOptions form={form} first={first} />}
       </form>
       {refused === preview && <ExcessNotice action={action} count={preview.eligible} onPreview={onPreview} />}
       {action === 'reschedule' && <ExpiringTasks operation={operation} control={control} />}
-    </Section>
+    </div>
   );
 };

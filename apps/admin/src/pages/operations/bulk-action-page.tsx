@@ -4,12 +4,13 @@ import {
   actionTraits,
   coversEverything,
   describeSideEffects,
+  limits,
   unitOf,
   withFixedAges,
   type OperationPreview,
 } from '@spool/contracts';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
-import { useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import { useDeathHistogram, useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
 import { EarlierDeadWarning } from '../../components/earlier-dead.js';
@@ -33,6 +34,7 @@ import { DataTable, type Column } from '../../table/data-table.js';
 import { describeMatches } from '../dlq/search-text.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
 import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
+import { SkipToConfirmation } from './bulk-action-start.js';
 import { useFirstTasks } from './first-tasks.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
@@ -45,30 +47,33 @@ const exclusionReasons = {
   held_by_death: 'a dead task holds each of them, so restart, skip or drop that task',
 } as const;
 
-const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'queues'>) => (
-  <ul className="preview-queues">
-    {queues.map(({ queue, count, paused }) => (
-      <li key={queue}>
-        {formatCount(count)} of <QueueLink queue={queue} />
-        {paused && (
-          <>
-            {' '}
-            <StatusBadge status="paused" />
-            {actionTraits[action].awaitsEnds && ' they would wait until it is resumed'}
-          </>
-        )}
-      </li>
-    ))}
-  </ul>
-);
+const PreviewQueues = ({ action, queues }: Pick<OperationPreview, 'action' | 'queues'>) =>
+  queues.length > 0 && (
+    <ul className="preview-queues">
+      {queues.map(({ queue, count, paused }) => (
+        <li key={queue}>
+          {formatCount(count)} of <QueueLink queue={queue} />
+          {paused && (
+            <>
+              {' '}
+              <StatusBadge status="paused" />
+              {actionTraits[action].awaitsEnds && ' they would wait until it is resumed'}
+            </>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
 
 const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => {
   const { action, eligible, total, notEligible, queues, withoutThread, threadCount, groups = [] } = preview;
-  const listsErrors = groups.length > 1;
-  const listed = groups.map((group) => (group.rootCause ?? group).message);
+  const paused = queues.filter((queue) => queue.paused);
   const returning = describeReturning(preview);
   const sums = {
     [`would be ${doneWord(action)}`]: formatCount(eligible),
+    ...(groups.length > 1 && {
+      errors: `${groups.length}${groups.length === limits.filterValues ? '+' : ''}`,
+    }),
     ...(unitOf(action) === 'task' && {
       'threads affected': formatCount(threadCount),
       'without a thread': formatCount(withoutThread),
@@ -92,17 +97,21 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
         </p>
       ))}
       <PendingNotice lead="Excluded tasks wait for their turn in" operations={preview.pendingIn} />
-      {groups.length > 0 && <PreviewedErrors groups={groups} />}
-      {!listsErrors && (
-        <SampleMessages
-          label="Other messages"
-          messages={preview.messages?.filter((message) => !listed.includes(message))}
-        />
-      )}
-      {((queues.length > 1 && !listsErrors) || queues.some(({ paused }) => paused)) && (
-        <PreviewQueues action={action} queues={queues} />
-      )}
+      <PreviewQueues action={action} queues={groups.length === 0 && queues.length > 1 ? queues : paused} />
     </>
+  );
+};
+
+/** The errors follow the button, so that no number of them moves it off the screen. */
+const Errors = ({ groups = [], messages }: Pick<OperationPreview, 'groups' | 'messages'>) => {
+  const listed = groups.map((group) => (group.rootCause ?? group).message);
+  return (
+    <div className="page-section preview-errors">
+      {groups.length > 0 && <PreviewedErrors groups={groups} />}
+      {groups.length <= 1 && (
+        <SampleMessages label="Other messages" messages={messages?.filter((one) => !listed.includes(one))} />
+      )}
+    </div>
   );
 };
 
@@ -130,7 +139,10 @@ const newOperationOf = (search: BulkActionSearch, nowMs: number): NewOperation =
     errorType: error,
     priority: priority === undefined ? undefined : Number(priority),
   };
-  return { action, filter: ids === undefined ? filter : { ...filter, ids: ids.split(',') } };
+  const selected = ids === undefined ? filter : { ...filter, ids: ids.split(',') };
+  // The action `retry` has no canary for each error. A restart of the tasks that hold the threads does the same work.
+  if (action === 'retry') return { action: 'restart', filter: { ...selected, holdsThread: true } };
+  return { action, filter: selected };
 };
 
 type Sample = NonNullable<OperationPreview['sample']>;
@@ -196,34 +208,32 @@ interface SubjectsProps {
   readonly operation: NewOperation;
   readonly search: BulkActionSearch;
   readonly isErrorListed: boolean;
-  readonly children: ReactNode;
 }
 
-const Subjects = ({ operation: { action, filter }, search, isErrorListed, children }: SubjectsProps) => (
-  <Section
-    title={unitOf(action) === 'task' ? '1. Tasks' : '1. Threads'}
-    aside={
-      isOnDeadTasks(action) &&
-      (search.ids ?? search.joinId) === undefined && (
-        <Link to="/dlq" search={{ ...deadTaskFilterOf(search), view: 'tasks' }}>
-          Change the times or the filter
-        </Link>
-      )
-    }
-  >
-    {actionTraits[action].subject === 'failed thread' && <GroupChoice {...filter} />}
-    <OperationFilter action={action} filter={filter} isErrorListed={isErrorListed} />
-    <p className="section-text faint">
-      {isOnDeadTasks(action)
-        ? 'Tasks that die after this time are not included.'
-        : `${unitOf(action) === 'task' ? 'Tasks' : 'Threads'} that are added after this time are not included.`}{' '}
-      {actionWords[action].effect}
-      {filter.q !== undefined &&
-        'The search looks at the error of which a task died, and not at its earlier errors.'}
-    </p>
-    {children}
-  </Section>
-);
+const Subjects = ({ operation: { action, filter }, search, isErrorListed }: SubjectsProps) => {
+  const isOnHeldThreads = filter.holdsThread === true || actionTraits[action].subject === 'failed thread';
+  return (
+    <div className="preview-subjects">
+      {isOnHeldThreads && <GroupChoice {...filter} />}
+      <div className="preview-filter">
+        <OperationFilter action={action} filter={filter} isErrorListed={isErrorListed} />
+        {isOnDeadTasks(action) && !isOnHeldThreads && (search.ids ?? search.joinId) === undefined && (
+          <Link to="/dlq" search={{ ...deadTaskFilterOf(search), view: 'tasks' }}>
+            Change the times or the filter
+          </Link>
+        )}
+      </div>
+      <p className="section-text faint">
+        {isOnDeadTasks(action)
+          ? 'Tasks that die after this time are not included.'
+          : `${unitOf(action) === 'task' ? 'Tasks' : 'Threads'} that are added after this time are not included.`}{' '}
+        {actionWords[search.action ?? action].effect}
+        {filter.q !== undefined &&
+          'The search looks at the error of which a task died, and not at its earlier errors.'}
+      </p>
+    </div>
+  );
+};
 
 /** The form has the value that an action sets. An action without a value selects the same tasks, and stands in. */
 const previewedAs = (operation: NewOperation): NewOperation =>
@@ -244,77 +254,105 @@ const EarlyCount = ({ search }: { readonly search: BulkActionSearch }) => {
   return data !== undefined && data.total > 0 && <p className="section-text">{describeMatches(data)}.</p>;
 };
 
-const AwaitedPreview = ({ search }: { readonly search: BulkActionSearch & Pick<NewOperation, 'action'> }) => (
-  <Section title="2. Preview">
+const AwaitedPreview = ({ search }: { readonly search: BulkActionSearch }) => (
+  <>
     {counting}
-    {isOnDeadTasks(search.action) && (search.ids ?? search.joinId ?? search.asOf) === undefined && (
-      <EarlyCount search={search} />
-    )}
-  </Section>
+    {isOnDeadTasks(search.action ?? 'restart') &&
+      (search.ids ?? search.joinId ?? search.asOf) === undefined && <EarlyCount search={search} />}
+  </>
 );
 
-/** A bulk action before it starts: its tasks, its preview and its options. */
+interface WarningsProps {
+  readonly action: NewOperation['action'];
+  readonly preview: OperationPreview;
+  readonly search: BulkActionSearch;
+}
+
+const Warnings = ({ action, preview, search }: WarningsProps) => (
+  <>
+    {preview.action === action && <SideEffectsWarning sentences={describeSideEffects(preview)} />}
+    {preview.heldThreads !== undefined && <HeldThreadsWarning held={preview.heldThreads} search={search} />}
+    {preview.earlierDead !== undefined && (
+      <EarlierDeadWarning earlier={preview.earlierDead} isRetry={preview.action === 'retry-now'} />
+    )}
+  </>
+);
+
+const Parent = ({ action, filter }: NewOperation) => {
+  if (filter.holdsThread === true)
+    return (
+      <Link to="/threads" search={{ show: 'held', queue: filter.queue }}>
+        Held threads
+      </Link>
+    );
+  return isOnDeadTasks(action) ? <Link to="/dlq">Dead tasks</Link> : <Link to="/operations">Operations</Link>;
+};
+
+/** A bulk action before it starts: its tasks, its warnings, its button and its errors, on one screen. */
 export const BulkActionPage = () => {
   const search = bulkActionSearch.parse(useSearch({ strict: false }));
   const [openedAtMs] = useState(Date.now);
   const first = useFirstTasks(search.first);
   const selected = newOperationOf(search, openedAtMs);
   const { action } = selected;
-  const operation = action === 'restart' ? { ...selected, first: first.count } : selected;
+  const isRestart = action === 'restart';
+  const operation = isRestart ? { ...selected, first: first.count } : selected;
   const query = usePreview(previewedAs(operation));
   const preview = query.data?.pages[0];
   const isLoading = query.isFetching && !query.isFetchingNextPage;
-  const threads = query.data?.pages.flatMap((page) => page.threads.items) ?? [];
+  const threads = isRestart ? (query.data?.pages.flatMap((page) => page.threads.items) ?? []) : [];
   const lookedBackTo = query.data?.pages.flatMap((page) => page.lookedBackTo ?? []).at(-1);
   return (
     <Page
-      title={actionTitle(action)}
-      parent={
-        isOnDeadTasks(action) ? <Link to="/dlq">Dead tasks</Link> : <Link to="/operations">Operations</Link>
-      }
+      title={actionTitle(search.action ?? action)}
+      parent={<Parent {...selected} />}
+      aside={preview !== undefined && isLoading && counting}
     >
-      <Subjects
-        operation={preview === undefined ? operation : asPreviewed(operation, preview)}
-        search={search}
-        isErrorListed={isOnDeadTasks(action) && (preview === undefined || (preview.groups ?? []).length > 0)}
-      >
+      <section className="page-section preview" aria-label="Preview">
+        {(preview?.earlierDead ?? preview?.heldThreads) !== undefined && <SkipToConfirmation />}
+        <Subjects
+          operation={preview === undefined ? operation : asPreviewed(operation, preview)}
+          search={search}
+          isErrorListed={
+            isOnDeadTasks(action) && (preview === undefined || (preview.groups ?? []).length > 0)
+          }
+        />
         <EverythingWarning operation={operation} />
-        {action === 'restart' && first.field}
-      </Subjects>
+        {/* A selection that is too large for a preview may still be restarted in part. */}
+        {isRestart && preview === undefined && (query.error !== null || first.isChanged) && first.field}
+        {query.error === null && preview === undefined && <AwaitedPreview search={search} />}
+        {preview !== undefined && (
+          <>
+            <PreviewSummary preview={{ ...preview, action }} />
+            <Warnings action={action} preview={preview} search={search} />
+          </>
+        )}
+        {threads.length > 0 && (
+          <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
+        )}
+      </section>
       {query.error !== null && <ErrorNotice error={query.error} onRetry={() => void query.refetch()} />}
-      {query.error === null && preview === undefined && <AwaitedPreview search={{ ...search, action }} />}
       {preview !== undefined && (
         <>
-          <Section title="2. Preview" aside={isLoading && counting}>
-            <PreviewSummary preview={{ ...preview, action }} />
-            {preview.action === action && <SideEffectsWarning sentences={describeSideEffects(preview)} />}
-            {preview.heldThreads !== undefined && (
-              <HeldThreadsWarning held={preview.heldThreads} search={search} />
-            )}
-            {preview.earlierDead !== undefined && (
-              <EarlierDeadWarning earlier={preview.earlierDead} isRetry={preview.action === 'retry-now'} />
-            )}
-            {action === 'restart' && threads.length > 0 && (
-              <Overtaken threads={threads} hasMore={query.hasNextPage} lookedBackTo={lookedBackTo} />
-            )}
-          </Section>
           <BulkActionForm
             key={action}
             operation={operation}
             preview={preview}
+            first={first}
             isOutdated={isLoading || query.isPlaceholderData || !first.isApplied}
             onPreview={() => void query.refetch()}
           />
+          {isOnDeadTasks(action) && <Errors groups={preview.groups} messages={preview.messages} />}
           <Examples sample={preview.sample} />
-          {action === 'restart' && threads.length > 0 && (
-            <AffectedThreads
-              threads={threads}
-              hasMore={query.hasNextPage}
-              isLoadingMore={query.isFetchingNextPage}
-              onLoadMore={() => void query.fetchNextPage()}
-            />
-          )}
         </>
+      )}
+      {threads.length > 0 && (
+        <AffectedThreads
+          threads={threads}
+          hasMore={query.hasNextPage}
+          isLoadingMore={query.isFetchingNextPage}
+          onLoadMore={() => void query.fetchNextPage()}
+        />
       )}
     </Page>
   );

@@ -14,6 +14,7 @@ interface StartButtonProps extends CountProps {
   readonly mustType: boolean;
   readonly disabledReason: string | null;
   readonly isBusy: boolean;
+  readonly note: string | undefined;
   readonly onStart: () => void;
 }
 
@@ -25,6 +26,7 @@ export const StartButton = ({
   mustType,
   disabledReason,
   isBusy,
+  note,
   onStart,
 }: StartButtonProps) => {
   const [typed, setTyped] = useState('');
@@ -51,11 +53,25 @@ export const StartButton = ({
           isDestructive={isFinal}
           onClick={onStart}
         />
+        {note !== undefined && <span>{note}</span>}
         <span className="faint">{isFinal ? 'The deletion is permanent.' : reversibleText}</span>
       </div>
     </>
   );
 };
+
+/** Lets the keyboard pass the links of the warnings. It is shown only while it has the focus. */
+export const SkipToConfirmation = () => (
+  <button
+    type="button"
+    className="skip-to-confirmation"
+    onClick={() =>
+      document.querySelector<HTMLElement>('.bulk-action-form :is(input, select, textarea, button)')?.focus()
+    }
+  >
+    Skip to the confirmation
+  </button>
+);
 
 /** The new preview needs a click of its own. Otherwise the second half of a double click could confirm the new count. */
 export const ExcessNotice = ({

@@ -22,6 +22,8 @@ export const useFirstTasks = (ofAddress = '') => {
   return {
     count: digits === '' ? undefined : Number(digits),
     isApplied: text === settled && error === undefined,
+    isChanged: text !== '',
+    hasError: error !== undefined,
     field: (
       <TextInput
         className="first-tasks"

@@ -64,6 +64,7 @@ const partsOf = (
 ): Readonly<Record<string, ReactNode>> => {
   const { ids, queue, threadId, type, tag, errorType, group, from, to } = filter;
   return {
+    'tasks that hold': filter.holdsThread === true && 'their threads',
     task: ids?.length === 1 && ids[0],
     'selected tasks:': ids !== undefined && ids.length > 1 && ids.length,
     queue: queue !== undefined && <QueueLink queue={queue} />,

@@ -46,6 +46,9 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         ),
         Type: task.type !== null && <UntrustedText text={task.type} />,
         Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
+        'Idempotency key': task.idempotencyKey !== undefined && (
+          <CopiedId label="idempotency key" text={task.idempotencyKey} />
+        ),
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
         'Refunded attempts': task.refundedAttempts,
         Priority: task.priority,
