@@ -183,13 +183,14 @@ describe('The command line: the DLQ and operations', () => {
     await cli.json('operations', 'resume', id, '--group', group);
     await failCanary();
     expect((await cli.run(['operations', 'resume', id, '--anyway'])).stderr).toContain('needs --group');
+    expect((await cli.run(['operations', 'resume', id, '--dead-first'])).stderr).toContain('needs --group');
     await cli.json('operations', 'resume', id, '--group', group, '--anyway');
     expect((await cli.run(['operations', 'follow', id])).stdout).toMatch(
       /forced +4 +2 died again, 2 not ended yet/,
     );
   });
 
-  it('names the commands that restart dead canary tasks and keep the order of their threads', async () => {
+  it('names the command that restarts dead canary tasks and keeps the order of their threads', async () => {
     await tasks.putQueue('in-order', {});
     await tasks.enqueueBatch(
       'in-order',
@@ -203,13 +204,16 @@ describe('The command line: the DLQ and operations', () => {
     await kill();
     const { stderr } = await following.ended();
     expect(stderr).toContain('--anyway (1 task would then run before an earlier task');
-    for (const command of /in order: spool (.+) && spool (.+)/.exec(stderr).slice(1))
-      await cli.json(...command.split(' '));
+    const [, command, id] = /in order: spool (operations resume (\d+) .+)/.exec(stderr);
+    await cli.json(...command.split(' '));
     for (const payload of [0, 1]) {
       const held = await take();
       expect(held.payload).toBe(payload);
       await tasks.complete([held]);
     }
+    const { stdout } = await cli.run(['operations', 'show', id]);
+    expect(stdout).toMatch(/now +2 completed, nothing is dead/);
+    expect(stdout).toMatch(/in-order +passed +2 +2 completed /);
   });
 
   it('leaves an operation running when the command is interrupted', async () => {

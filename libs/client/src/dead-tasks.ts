@@ -129,7 +129,10 @@ export class Operations {
     return this.transport.call(routes.resumeOperation, { params: { id }, body: {} }, options);
   }
 
-  /** Tries more tasks of an error group that its canary has stopped, or restarts the rest of the group anyway. */
+  /**
+   * Tries more tasks of an error group that its canary has stopped, or restarts the rest of the group anyway.
+   * With `deadFirst`, it begins with the canary tasks that died again.
+   */
   resumeGroup(
     id: string,
     group: string,

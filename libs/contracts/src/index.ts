@@ -20,6 +20,7 @@ export * from './operation.js';
 export * from './operator.js';
 export * from './paging.js';
 export * from './pending-operation.js';
+export * from './restart-result.js';
 export * from './problem-harm.js';
 export * from './problem.js';
 export * from './push.js';

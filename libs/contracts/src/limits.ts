@@ -170,4 +170,6 @@ export const limits = {
   operationRatePerSecond: 10_000,
   operationCanary: 1_000,
   operationGroups: 1_000,
+  /** The tasks that the result of a restart follows through later restarts. */
+  followedTasks: 10_000,
 } as const;

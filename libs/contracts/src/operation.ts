@@ -5,6 +5,7 @@ import { limits } from './limits.js';
 import { pageOf, paging } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
 import { pauseRequest, queueParams } from './queue.js';
+import { currentCounts, retryingTask } from './restart-result.js';
 import { listQuery, noMembers, route, type AuditAction } from './route.js';
 import {
   decimalId,
@@ -283,6 +284,11 @@ export const operation = z.object({
   ),
   undone: count,
   verified: verification,
+  current: currentCounts
+    .optional()
+    .describe(
+      'For `restart` and `retry`: what has become of the tasks by now, also through later restarts. The counts add up to `total`. Only reads have this field, and a list leaves it out where over 100 tasks would have to be followed.',
+    ),
   undo: z.enum(['running', 'completed']).nullable(),
   ratePerSecond: z.int().nullable(),
   canary: z.int().nullable(),
@@ -364,6 +370,7 @@ export const operationGroup = z.object({
   failed: count.describe('The tasks that were deleted or restarted by another call before their turn.'),
   undone: count,
   verified: verification,
+  current: currentCounts.optional(),
   blocked: count.describe(
     'The pending tasks that wait in their threads behind a task of another, stopped group, or behind a canary task that died. A stopped group has none. Spool counts among the first 50,000 pending tasks.',
   ),
@@ -373,7 +380,7 @@ export const operationGroup = z.object({
   deadCanaries: z
     .array(taskId)
     .describe(
-      'The present ids of the canary tasks that are dead again. To keep the order of their threads, restart them and resume the operation. A forced group has none.',
+      'The present ids of the canary tasks that are dead again. To keep the order of their threads, resume the group with `deadFirst`. A forced group has none.',
     ),
   triable: count.describe('How many tasks a new canary of a stopped group would restart now.'),
   wouldPass: count.describe(
@@ -383,11 +390,22 @@ export const operationGroup = z.object({
 export type OperationGroup = z.infer<typeof operationGroup>;
 
 /** How a stopped error group goes on. */
-export const operationGroupRequest = z.strictObject({
-  restart: z
-    .enum(['canary', 'rest'])
-    .describe('`canary` tries as many tasks again as at first. `rest` restarts all that are left.'),
-});
+export const operationGroupRequest = z
+  .strictObject({
+    restart: z
+      .enum(['canary', 'rest'])
+      .describe('`canary` tries as many tasks again as at first. `rest` restarts all that are left.'),
+    deadFirst: z
+      .boolean()
+      .optional()
+      .describe(
+        'Only with `canary`. Restarts the canary tasks that are dead again, in an operation of their own. They are the new canary, so the rest follows when they have completed.',
+      ),
+  })
+  .refine(({ restart, deadFirst }) => restart === 'canary' || deadFirst !== true, {
+    path: ['deadFirst'],
+    message: 'You can set "deadFirst" only with "restart": "canary".',
+  });
 export type OperationGroupRequest = z.output<typeof operationGroupRequest>;
 
 /** An operation with its failures by code, and the repeated failures by error, largest first. */
@@ -395,6 +413,16 @@ export const operationDetail = z.object({
   ...operation.shape,
   failures: z.array(z.object({ code: operationFailureCode, count })),
   failedAgain: z.array(repeatedFailure),
+  deadIds: z
+    .array(taskId)
+    .optional()
+    .describe('The present ids of the first 1,000 tasks of `current.dead`, in the order of the operation.'),
+  retrying: z
+    .array(retryingTask)
+    .optional()
+    .describe(
+      'The restarted tasks that have failed and have attempts left. Spool looks at up to 100 unfinished tasks, and at canary tasks first.',
+    ),
   groups: z
     .array(operationGroup)
     .optional()

@@ -56,8 +56,13 @@ export class OperationCalls {
     return parseResponse(operation, 200, await this.call('POST', `${path}/${id}/${command}`, {}));
   }
 
-  async resumeGroup(id: string, group: string, restart: 'canary' | 'rest'): Promise<Operation> {
-    const response = await this.call('POST', `${path}/${id}/groups/${group}/resume`, { restart });
+  async resumeGroup(
+    id: string,
+    group: string,
+    restart: 'canary' | 'rest',
+    deadFirst?: true,
+  ): Promise<Operation> {
+    const response = await this.call('POST', `${path}/${id}/groups/${group}/resume`, { restart, deadFirst });
     return parseResponse(operation, 200, response);
   }
 

@@ -9,6 +9,7 @@ import {
   groupStateOf,
   pickRestarts,
   resumeGroup,
+  retryGroup,
 } from './group-canary.js';
 
 const size = 2;
@@ -133,5 +134,43 @@ describe('A canary task that died again', () => {
     const tasks = pendingOf(['a x', 'b z', 'a y other', 'a y', 'a z', 'a -', 'c -']);
     const triable = findTriable(tasks, [stopped('a'), passed('b'), group('c')], size);
     expect(triable.map(({ index }) => index)).toEqual([2, 4]);
+  });
+});
+
+describe('a group whose dead canary tasks are restarted', () => {
+  const retried = (restart?: string) => ({ ...tried('failed_again'), isRetried: true, restart });
+  const groupOf = (...canaries: object[]) => group('a', canaries, { superseded: canaries.length });
+  const countPicked = (one) =>
+    pickRestarts(pendingOf(['a -', 'a -', 'a -']), [one], { size, limit: 9, triesHeld: true }).length;
+
+  it('has them as its canary, with those that still run', () => {
+    const canaries = [
+      tried('failed_again', null, true),
+      tried('passed'),
+      tried('restarted'),
+      tried('failed_again'),
+    ];
+    const after = retryGroup(group('a', canaries, { superseded: 1 }), size);
+    expect(after.superseded).toBe(4);
+    expect(after.canaries.map(({ isRetried }) => isRetried)).toEqual([true, false, true, false]);
+  });
+
+  it.each([
+    [[retried('running')], 'canary', 0],
+    [[retried('completed')], 'waiting', 1],
+    [[retried('completed'), retried('completed'), retried('running')], 'canary', 0],
+    [[retried('completed'), retried('completed')], 'passed', 3],
+    [[retried('completed'), retried()], 'stopped', 0],
+  ])('with %j is %s, and restarts %i more', (canaries, state, count) => {
+    const one = groupOf(...canaries);
+    expect([groupStateOf(one, size, true), countPicked(one)]).toEqual([state, count]);
+  });
+
+  it('stays as it is if it is past its canary, or has nothing to try again', () => {
+    const past = group('a', [tried('failed_again', null, true), tried('passed'), tried('passed')], {
+      superseded: 1,
+    });
+    for (const one of [past, stopped('a', { isForced: true }), group('a', [tried('restarted')])])
+      expect(retryGroup(one, size)).toBe(one);
   });
 });

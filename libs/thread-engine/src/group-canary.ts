@@ -8,13 +8,15 @@ export interface CanaryTask {
   readonly isDead: boolean;
   /** Set if somebody has restarted it after that death, and the latest restart is live or has completed. */
   readonly restart?: 'running' | 'completed' | undefined;
+  /** Whether it belongs to the latest canary although it is superseded. Its latest restart then decides. */
+  readonly isRetried?: boolean;
 }
 
 /** An error group of a restart, with every task that was tried. */
 export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
   readonly group: string;
   readonly canaries: readonly Task[];
-  /** How many of the canary tasks came before an operator asked for more. They decide nothing. */
+  /** How many of the canary tasks came before an operator asked for more. They decide nothing, unless they are retried. */
   readonly superseded: number;
   readonly isForced: boolean;
 }
@@ -29,9 +31,20 @@ export interface PendingRestart {
 
 export type GroupState = 'waiting' | 'canary' | 'passed' | 'stopped' | 'forced' | 'untested';
 
-/** The tasks that decide about a group. */
+const isLatest = (group: CanaryGroup, task: CanaryTask, index: number): boolean =>
+  index >= group.superseded || task.isRetried === true;
+
+const outcomeOfRestart = { running: 'restarted', completed: 'passed' } as const;
+
+/** The tasks that decide about a group. A retried task has the outcome of its latest restart. */
 export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>): readonly Task[] =>
-  group.canaries.slice(group.superseded);
+  group.canaries
+    .filter((task, index) => isLatest(group, task, index))
+    .map((task) =>
+      task.isRetried === true && task.restart !== undefined
+        ? { ...task, outcome: outcomeOfRestart[task.restart] }
+        : task,
+    );
 
 const countLatest = (group: CanaryGroup, outcome: CanaryTask['outcome']): number =>
   latestCanaries(group).filter((task) => task.outcome === outcome).length;
@@ -62,15 +75,21 @@ export const deathsOf = <Task extends CanaryTask>(group: CanaryGroup<Task>): Tas
   group.isForced
     ? []
     : group.canaries.filter(
-        ({ outcome, isDead, restart }, index) =>
-          outcome === 'failed_again' && (isDead || (index >= group.superseded && restart === undefined)),
+        (task, index) =>
+          task.outcome === 'failed_again' &&
+          (task.isDead || (isLatest(group, task, index) && task.restart === undefined)),
       );
 
 /** How many more tasks a group may restart now. */
 const allowanceOf = (group: CanaryGroup, size: number): number => {
   const state = groupStateOf(group, size, true);
   if (state === 'passed' || state === 'forced') return Infinity;
-  return state === 'stopped' ? 0 : size - countLatest(group, 'passed') - countLatest(group, 'restarted');
+  const awaitsRetry = group.canaries.some(
+    ({ isRetried, restart }) => isRetried === true && restart === 'running',
+  );
+  return state === 'stopped' || awaitsRetry
+    ? 0
+    : size - countLatest(group, 'passed') - countLatest(group, 'restarted');
 };
 
 export interface PickedRestart<Task> {
@@ -141,6 +160,26 @@ export const findBlocked = (
 export const hasDeaths = (groups: readonly CanaryGroup[]): boolean =>
   groups.some((group) => deathsOf(group).length > 0 || countLatest(group, 'failed_again') > 0);
 
+const supersede = <Group extends CanaryGroup>(
+  group: Group,
+  isRetried: (task: CanaryTask) => boolean,
+): Group => ({
+  ...group,
+  superseded: group.canaries.length,
+  canaries: group.canaries.map((task) => ({ ...task, isRetried: isRetried(task) })),
+});
+
+/**
+ * The group once its dead canary tasks are restarted. They are its new canary, together with those that still run. A
+ * group that is past its canary stays so.
+ */
+export const retryGroup = <Group extends CanaryGroup>(group: Group, size: number): Group => {
+  const state = groupStateOf(group, size, true);
+  if (state === 'passed' || state === 'forced') return group;
+  if (state !== 'stopped' && !group.canaries.some(({ isDead }) => isDead)) return group;
+  return supersede(group, (task) => task.isDead || isRunning(task));
+};
+
 /** The group after an operator's command, or null if it is refused. A command whose effect holds already succeeds again. */
 export const resumeGroup = <Group extends CanaryGroup>(
   group: Group,
@@ -149,7 +188,7 @@ export const resumeGroup = <Group extends CanaryGroup>(
 ): Group | null => {
   if (restart === 'rest') return { ...group, isForced: true };
   const state = groupStateOf(group, size, true);
-  if (state === 'stopped') return { ...group, superseded: group.canaries.length };
+  if (state === 'stopped') return supersede(group, () => false);
   return state === 'passed' || state === 'forced' ? null : group;
 };
 

@@ -11,6 +11,7 @@ import {
   type PickedRestart,
   pickRestarts,
   resumeGroup,
+  retryGroup,
 } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
@@ -61,17 +62,24 @@ export const findNextRestarts = async (
   }
 };
 
-/** Applies an operator's decision to a group of a locked operation. Throws `conflict`. */
+/**
+ * Applies an operator's decision to a group of a locked operation. Returns the dead tasks that the caller must restart
+ * in the same transaction. Throws `conflict`.
+ */
 export const resumeGroupIn = async (
   sql: Sql,
   { id, parameters }: OperationRecord,
-  { group, restart }: OperationGroupRequest & { readonly group: string },
-): Promise<void> => {
+  { group, restart, deadFirst }: OperationGroupRequest & { readonly group: string },
+): Promise<string[]> => {
   const size = parameters?.canaryPerGroup;
   if (size === undefined)
     throw new SpoolError('conflict', `Operation ${id} has no "canaryPerGroup". Resume the whole operation.`);
   const before = (await readOperationGroups(sql, id)).find((one) => one.group === group);
   if (before === undefined) throw new SpoolError('conflict', `Operation ${id} has no error group ${group}.`);
+  if (deadFirst === true) {
+    storeOperationGroup(sql, id, retryGroup(before, size));
+    return before.canaries.flatMap(({ deadId }) => deadId ?? []);
+  }
   const after = resumeGroup(before, size, restart);
   if (after === null)
     throw new SpoolError(
@@ -81,6 +89,7 @@ export const resumeGroupIn = async (
   if (restart === 'canary' && (await countGroupOutcomes(sql, id))(group, 'pending') === 0)
     throw new SpoolError('conflict', `The error group ${group} has no task left to try.`);
   storeOperationGroup(sql, id, after);
+  return [];
 };
 
 /** The pending tasks among which the blocked ones are counted, so that a page that polls stays cheap. */

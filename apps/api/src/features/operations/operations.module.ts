@@ -13,7 +13,8 @@ export const operationsJobs = [StepOperations];
  * 40).
  *
  * A restart can try each error group with a canary of its own (`group-canaries.ts`). It follows the restarts
- * of its dead canary tasks, and keeps their threads back until those have ended.
+ * of its dead canary tasks, and keeps their threads back until those have ended. `restart-results.ts`
+ * follows the tasks that a restart has left behind, so that its result says what is true now.
  *
  * A deletion goes through `core/change/note-deleted.ts`, and its transaction drops the task's errors from
  * `recent_attempts`. The task's error text leaves its error group when a job next updates that group.

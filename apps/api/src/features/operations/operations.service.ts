@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   actionTraits,
   describeExcess,
+  describePending,
   isKnownAction,
   limits,
   type Operation,
@@ -74,6 +75,7 @@ import {
   withSearchedIds,
 } from './operation-selection.js';
 import { awaitsEnds, snapshotOf, usedUntilUsFrom } from './operation-steps.js';
+import { withCurrentCounts, withResult } from './restart-results.js';
 
 const maxRepeatedFailures = 50;
 
@@ -113,8 +115,9 @@ export class OperationsService {
       if (query.queue !== undefined) await visibleQueueIds(sql, caller, query.queue);
       const { queuePatterns } = caller;
       const records = await selectOperations(sql, { ...query, queuePatterns, belowId, rows });
+      const operations = await toOperationResponses(sql, records, caller);
       return page.of(
-        await toOperationResponses(sql, records, caller),
+        await Promise.all(operations.map((operation) => withCurrentCounts(sql, operation))),
         (operation) => operation,
         ({ id }) => [id],
       );
@@ -128,12 +131,13 @@ export class OperationsService {
       const counts = (await readOperationCounts(sql, [id])).get(id);
       const failures = failureCodes.map((code) => ({ code, count: counts?.[code] ?? 0 }));
       const size = operation.canaryPerGroup;
-      return {
+      const detail = {
         ...operation,
         groups: size === undefined ? undefined : await describeGroups(sql, id, size),
         failures: failures.filter(({ count }) => count > 0),
         failedAgain: await readRepeatedFailures(sql, id, maxRepeatedFailures),
       };
+      return await withResult(sql, detail, caller);
     });
   }
 
@@ -363,6 +367,33 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
   });
 };
 
+/** An operation restarts the dead canary tasks, so that their ends are on record whatever their queue retains. */
+const restartCanaries = async (
+  sql: Sql,
+  { id, ratePerSecond }: OperationRecord,
+  deadIds: readonly string[],
+  audit: AuditContext,
+): Promise<void> => {
+  for (let from = 0; from < deadIds.length; from += limits.batchItems) {
+    const ids = deadIds.slice(from, from + limits.batchItems);
+    const request: SearchedRequest = {
+      action: 'restart',
+      filter: { ids },
+      ratePerSecond: ratePerSecond ?? undefined,
+      reason: `Canary tasks of operation ${id} that died again`,
+      dryRun: false,
+      searchedIds: null,
+    };
+    const { total, pendingIn } = await createIn(sql, request, audit);
+    if (total === ids.length) continue;
+    const cause =
+      pendingIn === undefined
+        ? 'are no longer dead, or are in a queue that you cannot access. Read the operation again'
+        : `wait for their turn in ${pendingIn.map(describePending).join(' and in ')}. Let it finish, or cancel it`;
+    throw new SpoolError('conflict', `Some of the dead canary tasks ${cause}.`);
+  }
+};
+
 const refusals = {
   'has-ended': (state: string) =>
     `The operation has ended (${state}): it cannot be paused, resumed or cancelled.`,
@@ -395,7 +426,7 @@ const commandIn = async (
   if (counts === undefined) throw operationNotFound(id);
   const decision = decideCommand(snapshotOf(before, counts), command);
   if ('refusal' in decision) throw new SpoolError('conflict', refusals[decision.refusal](before.state));
-  if (group !== undefined) await resumeGroupIn(sql, before, group);
+  if (group !== undefined) await restartCanaries(sql, before, await resumeGroupIn(sql, before, group), audit);
   const nowMs = await readClock(sql);
   const after = { ...before, ...decision };
   if (hasEnded(after) && !hasEnded(before)) {

@@ -5,14 +5,14 @@
 import type { OperationOutcome } from '@spool/contracts';
 import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
+import { type LatestRestart, readLatestRestarts } from './latest-restarts.js';
 import { countKind, noGroup, outcomeNumber } from './operation-tasks.js';
 import { namesByNumber } from '../sql/column-values.js';
-import { readTasksInAnyState, type TaskRecord } from '../tasks/task-views.js';
 
 const rowKind = {
   /** `count` is the number of superseded canary tasks, and `sample_id` the place of the group's last task. */
   group: 30,
-  /** `slot` numbers the canary tasks of a group, and `sample_id` is the place of the task. */
+  /** `slot` numbers the canary tasks of a group, `sample_id` is the place of the task, and `count` is 1 if it is retried. */
   canary: 31,
   /** The row exists for a group that is restarted anyway. */
   forced: 32,
@@ -20,6 +20,7 @@ const rowKind = {
 
 export interface StoredCanary extends CanaryTask {
   readonly id: string;
+  /** The id of its restart. For a retried task, that of its latest restart. */
   readonly newId: string | null;
   /** The id under which it is in the DLQ now. */
   readonly deadId: string | null;
@@ -44,11 +45,10 @@ const insertGroups = `
 const upsertRows = `INSERT ${intoCounts} VALUES ? ON DUPLICATE KEY UPDATE count = VALUES(count)`;
 const selectRows = `
   SELECT /* scan: the groups of the operation */ c.kind, LOWER(HEX(c.error_group)) AS \`group\`, c.count, o.task_id, o.new_id,
-    o.outcome, LOWER(HEX(o.thread_key)) AS thread_key, n.name AS queue, d.id AS dead_id
+    o.outcome, LOWER(HEX(o.thread_key)) AS thread_key, n.name AS queue
   FROM operation_counts c FORCE INDEX (PRIMARY)
   LEFT JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = c.operation_id AND o.place = c.sample_id
   LEFT JOIN operation_queues n FORCE INDEX (PRIMARY) ON n.operation_id = c.operation_id AND n.queue_id = o.queue_id
-  LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = o.new_id
   WHERE c.operation_id = ? AND c.kind BETWEEN ${rowKind.group} AND ${rowKind.forced} AND (o.place IS NOT NULL OR c.kind = ${rowKind.forced})
   ORDER BY c.kind, c.error_group, c.slot`;
 const selectPending = `
@@ -84,52 +84,35 @@ interface Row {
   readonly outcome: number;
   readonly thread_key: string | null;
   readonly queue: string;
-  readonly dead_id: string | null;
 }
 
-/** Follows tasks through their restarts, and returns the last task of each by its first id. */
-const readLatestRestarts = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskRecord>> => {
-  const latest = new Map<string, TaskRecord>();
-  let firstIds = new Map(ids.map((id) => [id, id]));
-  while (firstIds.size > 0) {
-    const next = new Map<string, string>();
-    for (const task of await readTasksInAnyState(sql, [...firstIds.keys()])) {
-      const firstId = firstIds.get(task.id) ?? task.id;
-      latest.set(firstId, task);
-      if (task.state === 'RESTARTED' && task.successorId !== null) next.set(task.successorId, firstId);
-    }
-    firstIds = next;
-  }
-  return latest;
+const restartStates: Partial<Record<LatestRestart['state'], CanaryTask['restart']>> = {
+  restarting: 'running',
+  live: 'running',
+  completed: 'completed',
 };
 
-const restartStates: Partial<Record<TaskRecord['state'], CanaryTask['restart']>> = {
-  ENQUEUED: 'running',
-  IN_PROGRESS: 'running',
-  COMPLETED: 'completed',
-};
-
-const canaryOf = (row: Row, latest: TaskRecord | undefined): StoredCanary => ({
+const canaryOf = (row: Row, latest: LatestRestart | undefined): StoredCanary => ({
   id: row.task_id,
-  newId: row.new_id,
+  newId: row.count === 1 ? (latest?.id ?? row.new_id) : row.new_id,
   threadKey: row.thread_key,
   // Only a task that was restarted is stored as a canary task.
   outcome: outcomeByNumber.get(row.outcome) as CanaryTask['outcome'],
-  isDead: row.dead_id !== null || latest?.state === 'DEAD',
-  deadId: latest?.state === 'DEAD' ? latest.id : row.dead_id,
+  isDead: latest?.state === 'dead',
+  deadId: latest?.state === 'dead' ? latest.id : null,
   restart: latest && restartStates[latest.state],
+  isRetried: row.count === 1,
 });
 
 export const readOperationGroups = async (sql: Sql, operationId: string): Promise<StoredGroup[]> => {
   const groups = new Map<string, StoredGroup & { canaries: StoredCanary[]; isForced: boolean }>();
   const rows = await sql.rows<Row>(selectRows, [operationId]);
-  const leftDlq = rows.filter(
-    ({ kind, outcome, dead_id }) =>
-      kind === rowKind.canary && outcome === outcomeNumber.failed_again && dead_id === null,
+  const died = rows.filter(
+    ({ kind, outcome }) => kind === rowKind.canary && outcome === outcomeNumber.failed_again,
   );
   const latest = await readLatestRestarts(
     sql,
-    leftDlq.flatMap(({ new_id }) => new_id ?? []),
+    died.flatMap(({ new_id }) => new_id ?? []),
   );
   for (const row of rows) {
     const { kind, group, queue, count: superseded, task_id: sampleTaskId } = row;
@@ -188,7 +171,17 @@ export const storeCanaries = (
 /** Stores what an operator has decided about a group. */
 export const storeOperationGroup = (sql: Sql, operationId: string, group: StoredGroup): void => {
   const kind = group.isForced ? rowKind.forced : rowKind.group;
-  sql.defer(upsertRows, [[[operationId, kind, Buffer.from(group.group, 'hex'), 0, group.superseded, 0]]]);
+  const key = Buffer.from(group.group, 'hex');
+  // These rows exist, so only their counts change.
+  const canaries = group.canaries.map(({ isRetried }, slot) => [
+    operationId,
+    rowKind.canary,
+    key,
+    slot,
+    isRetried === true ? 1 : 0,
+    0,
+  ]);
+  sql.defer(upsertRows, [[[operationId, kind, key, 0, group.superseded, 0], ...canaries]]);
 };
 
 /** Stores how many restarted tasks had ended when a step found nothing to restart. */

@@ -260,6 +260,35 @@ const readCovered = async (
 export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
   readCovered(sql, selectPending, [operationId, limit]);
 
+/** A covered task with only what is needed to follow it. */
+export interface BriefTask {
+  readonly place: number;
+  readonly id: string;
+  readonly newId: string | null;
+  readonly group: string;
+  readonly outcome: OperationOutcome;
+}
+
+const selectBrief = `
+  SELECT o.place, o.task_id AS id, o.new_id AS newId, COALESCE(LOWER(HEX(o.error_group)), '${noGroup}') AS \`group\`
+  FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
+  WHERE o.operation_id = ? AND o.outcome = ? ORDER BY o.outcome, o.place LIMIT ?`;
+
+/** The first tasks of an operation with an outcome, in its order. */
+export const readBriefTasks = async (
+  sql: Sql,
+  operationId: string,
+  outcome: OperationOutcome,
+  limit: number,
+): Promise<BriefTask[]> => {
+  const rows = await sql.rows<Omit<BriefTask, 'outcome'>>(selectBrief, [
+    operationId,
+    outcomeNumber[outcome],
+    limit,
+  ]);
+  return rows.map((row) => ({ outcome, ...row }));
+};
+
 const selectAtPlaces = `
   SELECT ${columns} FROM operation_tasks o FORCE INDEX (PRIMARY)
   WHERE o.operation_id = ? AND o.place IN (?) ORDER BY o.place`;

@@ -1,9 +1,21 @@
 /** Says what a restart with a canary for each error group has done about each error. */
-import { limits, type OperationDetail, type OperationGroup } from '@spool/contracts';
+import {
+  changedCounts,
+  currentPhrases,
+  type OperationDetail,
+  type OperationGroup,
+  type RetryingTask,
+} from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
-import { formatCounted, formatError, type Column } from '../../terminal.js';
+import { formatCounted, formatError, formatTime, type Column } from '../../terminal.js';
 
-const describeResult = ({ verified, pending, blocked, behind, failed, undone }: OperationGroup): string => {
+const describeResult = (group: OperationGroup): string => {
+  const { verified, pending, blocked, behind, failed, undone } = group;
+  const current = changedCounts(group);
+  if (current !== null) {
+    const rest = current.pending === 0 ? [] : [`${current.pending.toLocaleString('en')} not restarted yet`];
+    return [...currentPhrases(current), ...rest].join(', ');
+  }
   const counts = [
     [verified.passed, 'completed'],
     [verified.failedAgain, 'died again'],
@@ -20,10 +32,14 @@ const describeResult = ({ verified, pending, blocked, behind, failed, undone }: 
   return `${own.join(', ')}; ${formatCounted(behind, 'task')} behind this group in all`;
 };
 
+/** A group stays `stopped` when others restart its tasks, which would mislead once all of them have completed. */
+const stateOf = ({ state, total, current }: OperationGroup): string =>
+  state === 'stopped' && current?.completed === total ? 'passed' : state;
+
 const groupColumns: readonly Column<OperationGroup>[] = [
   { title: 'GROUP', value: ({ group }) => group },
   { title: 'QUEUE', value: ({ queue }) => queue },
-  { title: 'STATE', value: ({ state }) => state },
+  { title: 'STATE', value: stateOf },
   { title: 'TASKS', value: ({ total }) => total, align: 'right' },
   { title: 'RESULT', value: describeResult },
   {
@@ -40,6 +56,25 @@ export const printGroups = async ({ output }: CommandContext, { groups = [] }: O
   await output.table(groupColumns, groups);
 };
 
+const retryingColumns: readonly Column<RetryingTask>[] = [
+  { title: 'RETRYING', value: ({ id }) => id, align: 'right' },
+  {
+    title: 'FAILED ATTEMPTS',
+    value: ({ failedAttempts, maxAttempts }) => `${failedAttempts}/${maxAttempts}`,
+  },
+  { title: 'NEXT RETRY', value: ({ nextAttemptAt: at }) => (at === null ? 'running' : formatTime(at)) },
+  { title: 'ERROR', value: ({ errorType, message }) => formatError(errorType, message) },
+];
+
+const maxRetryingRows = 10;
+
+/** Prints the first restarted tasks that have failed and have attempts left. */
+export const printRetrying = async ({ output }: CommandContext, { retrying = [] }: OperationDetail) => {
+  if (retrying.length === 0) return;
+  await output.line('');
+  await output.table(retryingColumns, retrying.slice(0, maxRetryingRows));
+};
+
 const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): string =>
   `To go on without a canary: ${resume} --group ${group} --anyway` +
   (wouldPass === 0
@@ -51,10 +86,15 @@ export const describePause = ({ id, groups = [] }: OperationDetail): string => {
   const resume = `spool operations resume ${id}`;
   const stopped = groups.filter(({ state }) => state === 'stopped');
   const next = stopped.find(({ triable }) => triable > 0);
+  const again = ({ group }: OperationGroup): string =>
+    `After a fix, begin with the tasks that died and go on in order: ${resume} --group ${group} --dead-first`;
   if (next !== undefined)
     return (
-      `Operation ${id} is paused, because tasks of ${stopped.length} of ${formatCounted(groups.length, 'error group')} died again. ` +
-      `After a fix, try more tasks: ${resume} --group ${next.group}\n${describeAnyway(resume, next)}`
+      `Operation ${id} is paused, because tasks of ${stopped.length} of ${formatCounted(groups.length, 'error group')} died again.\n` +
+      (next.deadCanaries.length === 0
+        ? 'After a fix, try more tasks'
+        : `${again(next)}\nTo try more tasks instead`) +
+      `: ${resume} --group ${next.group}\n${describeAnyway(resume, next)}`
     );
   const blockers = groups.filter(
     ({ state, pending, behind }) => behind > 0 || (state === 'stopped' && pending > 0),
@@ -62,11 +102,6 @@ export const describePause = ({ id, groups = [] }: OperationDetail): string => {
   const blocker = blockers.find(({ deadCanaries }) => deadCanaries.length > 0) ?? blockers[0];
   if (blocker === undefined)
     return `Operation ${id} is paused. Show it: spool operations show ${id}; resume it: ${resume}`;
-  const { group, state, pending, deadCanaries } = blocker;
-  const goOn = state === 'stopped' && pending > 0 ? `${resume} --group ${group}` : resume;
-  const inOrder =
-    deadCanaries.length === 0
-      ? ''
-      : `\nAfter a fix, restart those and go on in order: spool dead restart ${deadCanaries.slice(0, limits.batchItems).join(' ')} && ${goOn}`;
+  const inOrder = blocker.deadCanaries.length === 0 ? '' : `\n${again(blocker)}`;
   return `Operation ${id} is paused, because tasks wait in their threads behind canary tasks that died again.${inOrder}\n${describeAnyway(resume, blocker)}`;
 };

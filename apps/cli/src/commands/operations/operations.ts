@@ -1,5 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import {
+  changedCounts,
+  currentPhrases,
   describeUndoEffects,
   operationAction,
   operationOutcome,
@@ -26,7 +28,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
-import { describePause, printGroups } from './operation-groups.js';
+import { describePause, printGroups, printRetrying } from './operation-groups.js';
 import { ifReadable } from './side-effects.js';
 
 /** A filter of a later release can have any JSON. */
@@ -71,6 +73,16 @@ const repeatedFailureColumns: readonly Column<RepeatedFailure>[] = [
   { title: 'SAMPLE', value: ({ sampleTaskId }) => sampleTaskId, align: 'right' },
 ];
 
+/** What has become of the tasks of a restart, also through later restarts. */
+const describeCurrent = ({ current }: Operation): string | null => {
+  if (current === undefined) return null;
+  const { dead, pending, unchecked } = current;
+  const phrases = currentPhrases(current);
+  if (pending > 0) phrases.push(`${pending.toLocaleString('en')} not restarted yet`);
+  if (dead + pending + unchecked === 0) phrases.push('nothing is dead');
+  return phrases.join(', ');
+};
+
 const showOperation = async (context: CommandContext, operation: OperationDetail): Promise<void> => {
   const { output } = context;
   if (output.isJson) return await output.document(operation);
@@ -81,6 +93,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
     ['action', operation.action],
     ['to', operation.scheduledAt ?? operation.priority ?? operation.toQueue ?? null],
     ['state', operation.state],
+    ['now', describeCurrent(operation)],
     ['undo', operation.undo],
     ['filter', describeFilter(operation.filter)],
     ['first', operation.first ?? null],
@@ -104,7 +117,8 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
     ...failures.map(({ code, count }) => [code, count] as const),
   ]);
   await printGroups(context, operation);
-  if (failedAgain.length === 0) return;
+  await printRetrying(context, operation);
+  if (failedAgain.length === 0 || operation.current?.completed === operation.total) return;
   await output.line('');
   await output.table(repeatedFailureColumns, failedAgain);
 };
@@ -116,7 +130,8 @@ export const printOutcome = async (context: CommandContext, operation: Operation
   const { passed, failedAgain } = verified;
   const since = passed + failedAgain === 0 ? '' : `, ${passed} passed and ${failedAgain} failed again since`;
   const not = failed === 0 ? '' : `, ${failed} not`;
-  const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.`;
+  const now = changedCounts(operation) === null ? '' : ` Now: ${describeCurrent(operation)}.`;
+  const sentence = `Operation ${id}: ${formatCounted(done, unitOf(action))} ${verb}${since}${not}.${now}`;
   await context.output.result(operation, sentence);
   await printGroups(context, operation);
   if (state === 'cancelled') throw new CommandError(`Operation ${id} was cancelled.`, exitCodes.refused);
@@ -226,6 +241,7 @@ const addReadCommands = (operations: Command): void => {
 interface ResumeOptions {
   readonly group?: string;
   readonly anyway?: true;
+  readonly deadFirst?: true;
 }
 
 const addControlCommands = (operations: Command): void => {
@@ -240,16 +256,20 @@ const addControlCommands = (operations: Command): void => {
     'Resume a paused bulk operation, even if its trial run (canary) failed',
   )
     .option('--group <group>', 'after --canary-per-group: try more tasks of this stopped error group')
+    .option('--dead-first', 'with --group: restart the canary tasks that died, and then the rest in order')
     .option('--anyway', 'with --group: restart the rest of the group without another trial')
     .action(
-      withContext(async ({ client, output }, id: string, { group, anyway }: ResumeOptions) => {
+      withContext(async ({ client, output }, id: string, { group, anyway, deadFirst }: ResumeOptions) => {
         if (group === undefined && anyway === true) throw usageError('--anyway needs --group.');
+        if (deadFirst === true && (group === undefined || anyway === true))
+          throw usageError('--dead-first needs --group, and excludes --anyway.');
         if (group === undefined)
           return await output.result(await client.operations.resume(id), `Operation ${id} is resumed.`);
         const restart = anyway === true ? 'rest' : 'canary';
-        const doing = anyway === true ? 'restarts the rest' : 'tries more tasks';
+        const trying = deadFirst === true ? 'tries the dead canary tasks' : 'tries more tasks';
+        const doing = anyway === true ? 'restarts the rest' : trying;
         await output.result(
-          await client.operations.resumeGroup(id, group, { restart }),
+          await client.operations.resumeGroup(id, group, { restart, deadFirst }),
           `Operation ${id} ${doing} of the group ${group}.`,
         );
       }),

@@ -1,0 +1,152 @@
+/** Finds what has become of the tasks of a restart. Its own counts stop at the first end of each task. */
+import {
+  type CurrentCounts,
+  limits,
+  type Operation,
+  type OperationDetail,
+  type OperationGroup,
+  type OperationOutcome,
+  type RetryingTask,
+} from '@spool/contracts';
+import { hasEnded } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { listedMessage } from '../../shared/attempt-summary.js';
+import { type Caller, coversQueue } from '../../shared/caller.js';
+import { groupBy } from '../../shared/collections.js';
+import { isoTime } from '../../shared/time.js';
+import { type LatestRestart, readLatestRestarts } from '../../store/operations/latest-restarts.js';
+import { type BriefTask, readBriefTasks } from '../../store/operations/operation-tasks.js';
+import { selectLiveTasks } from '../../store/tasks/task-views.js';
+import { awaitsEnds } from './operation-steps.js';
+
+type FollowedTask = BriefTask & { readonly latest: LatestRestart };
+
+/** On average, a followed task may have been restarted this many times. */
+const lookupsPerTask = 10;
+/** A list follows only the restarts that left at most this many tasks behind, because it has many operations. */
+const maxFollowedInList = 100;
+/** The restarted tasks among which the failing ones are searched. */
+const maxWatchedTasks = 100;
+
+const pendingOf = ({ total, done, failed, undone }: Operation): number => total - done - failed - undone;
+
+/** The outcomes that leave a task to others, each with its number of tasks. */
+const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])[] => [
+  ['failed_again', operation.verified.failedAgain],
+  ['undone', operation.undone],
+  ['pending', hasEnded(operation) ? pendingOf(operation) : 0],
+  ['failed', operation.failed],
+  ['removed', operation.verified.deleted],
+];
+
+/** An undo deletes the restart, so its task goes on under the old id. */
+const lastIdOf = ({ id, newId, outcome }: BriefTask): string => (outcome === 'undone' ? id : (newId ?? id));
+
+const followTasks = async (sql: Sql, operation: Operation): Promise<FollowedTask[]> => {
+  let tasks: BriefTask[] = [];
+  for (const [outcome, count] of leftBehind(operation)) {
+    const limit = Math.min(count, limits.followedTasks - tasks.length);
+    if (limit > 0) tasks = tasks.concat(await readBriefTasks(sql, operation.id, outcome, limit));
+  }
+  const latestOf = await readLatestRestarts(sql, tasks.map(lastIdOf), limits.followedTasks * lookupsPerTask);
+  return tasks
+    .toSorted((left, right) => left.place - right.place)
+    .flatMap((task) => {
+      const latest = latestOf.get(lastIdOf(task));
+      return latest === undefined ? [] : { latest, ...task };
+    });
+};
+
+const countCurrent = (
+  { total, verified }: Pick<Operation, 'total' | 'verified'>,
+  pending: number,
+  followed: readonly FollowedTask[],
+): CurrentCounts => {
+  const countOf = (state: LatestRestart['state']): number =>
+    followed.filter(({ latest }) => latest.state === state).length;
+  return {
+    completed: verified.passed + countOf('completed'),
+    waiting: verified.waiting + countOf('live') + countOf('restarting'),
+    dead: countOf('dead'),
+    removed: countOf('removed'),
+    pending,
+    unchecked: Math.max(0, total - verified.passed - verified.waiting - pending - followed.length),
+  };
+};
+
+const currentOf = (operation: Operation, followed: readonly FollowedTask[]): CurrentCounts =>
+  countCurrent(operation, hasEnded(operation) ? 0 : pendingOf(operation), followed);
+
+/** An operation of a list, with its present counts if it is a restart that has left a few tasks behind. */
+export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise<Operation> => {
+  const count = leftBehind(operation).reduce((sum, [, tasks]) => sum + tasks, 0);
+  if (!awaitsEnds(operation) || count > maxFollowedInList) return operation;
+  return { ...operation, current: currentOf(operation, await followTasks(sql, operation)) };
+};
+
+/** The failing ones among the first live tasks of a restart. Canary tasks come first, because the rest waits for them. */
+const findRetrying = async (
+  sql: Sql,
+  { id, verified, groups = [] }: OperationDetail,
+  followed: readonly FollowedTask[],
+  caller: Caller,
+): Promise<RetryingTask[]> => {
+  const restarted = verified.waiting === 0 ? [] : await readBriefTasks(sql, id, 'restarted', maxWatchedTasks);
+  const live = [
+    ...groups.flatMap(({ group, canaries }) =>
+      canaries.flatMap(({ newId, outcome }) =>
+        outcome === 'restarted' && newId !== null ? { newId, group } : [],
+      ),
+    ),
+    ...followed.flatMap(({ latest, group }) => (latest.state === 'live' ? { newId: latest.id, group } : [])),
+    ...restarted.map((task) => ({ newId: lastIdOf(task), group: task.group })),
+  ];
+  const groupOf = new Map(live.map(({ newId, group }) => [newId, group]));
+  const tasks = await selectLiveTasks(sql, [...groupOf.keys()].slice(0, maxWatchedTasks));
+  return tasks
+    .toSorted((left, right) => left.scheduledAtMs - right.scheduledAtMs)
+    .flatMap(({ error, lease, ...task }) =>
+      // A task may have been moved to a queue that the caller does not cover.
+      error === null || !coversQueue(caller, task.queue)
+        ? []
+        : {
+            id: task.id,
+            group: groupOf.get(task.id) ?? null,
+            failedAttempts: task.attempt - (lease === null ? 0 : 1),
+            maxAttempts: task.maxAttempts,
+            errorType: error.type,
+            message: listedMessage(error.message),
+            nextAttemptAt: lease === null ? isoTime(task.scheduledAtMs) : null,
+          },
+    );
+};
+
+const withCurrentGroups = (
+  operation: Operation,
+  groups: readonly OperationGroup[],
+  followed: readonly FollowedTask[],
+): OperationGroup[] => {
+  const byGroup = groupBy(followed, ({ group }) => group);
+  return groups.map((group) => ({
+    ...group,
+    current: countCurrent(group, hasEnded(operation) ? 0 : group.pending, byGroup.get(group.group) ?? []),
+  }));
+};
+
+/** Adds to a restart what is true now. It needs a snapshot, so that its counts add up. */
+export const withResult = async (
+  sql: Sql,
+  operation: OperationDetail,
+  caller: Caller,
+): Promise<OperationDetail> => {
+  if (!awaitsEnds(operation)) return operation;
+  const followed = await followTasks(sql, operation);
+  const dead = followed.filter(({ latest }) => latest.state === 'dead');
+  return {
+    ...operation,
+    current: currentOf(operation, followed),
+    groups: operation.groups && withCurrentGroups(operation, operation.groups, followed),
+    deadIds: dead.slice(0, limits.batchItems).map(({ latest }) => latest.id),
+    retrying: await findRetrying(sql, operation, followed, caller),
+  };
+};

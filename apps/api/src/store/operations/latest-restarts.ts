@@ -1,0 +1,73 @@
+/** Follows tasks through their later restarts, whether an operation or a single call made them. */
+import type { Sql } from '../../database/pipelined-session.js';
+import { idList, idTable } from '../sql/key-lists.js';
+import { finishedState } from '../tasks/finished-tasks.js';
+import { outcomeNumber } from './operation-tasks.js';
+
+/** The last task of a series of restarts. */
+export interface LatestRestart {
+  readonly id: string;
+  /** `restarting`: it is dead, and a running restart is about to take it. `removed` includes the end of its retention. */
+  readonly state: 'live' | 'dead' | 'restarting' | 'completed' | 'removed';
+}
+
+interface Row {
+  readonly id: string;
+  readonly live_id: string | null;
+  readonly dead_id: string | null;
+  readonly is_taken: number | string;
+  readonly state: number | null;
+  readonly successor_id: string | null;
+  readonly outcome: number | null;
+  readonly new_id: string | null;
+}
+
+/**
+ * One statement reads all tables, so it finds a task that moves between them. The record of the operation that
+ * restarted a task is read too, because it usually outlasts the completed task.
+ */
+const selectStates = `
+  SELECT j.id, t.id AS live_id, d.id AS dead_id, f.state, f.successor_id, o.outcome, o.new_id,
+    d.id IS NOT NULL AND EXISTS (
+      SELECT 1 FROM operation_tasks p FORCE INDEX (operation_tasks_by_task)
+      STRAIGHT_JOIN operations w FORCE INDEX (PRIMARY) ON w.id = p.operation_id
+      WHERE p.task_id = d.id AND p.outcome = ${outcomeNumber.pending} AND w.state = 'running' AND w.action = 'restart'
+    ) AS is_taken
+  FROM ${idTable} j
+  LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
+  LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
+  LEFT JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id
+  LEFT JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
+    AND o.outcome BETWEEN ${outcomeNumber.restarted} AND ${outcomeNumber.removed}`;
+
+/** The state of a task, or the id under which it goes on. */
+const stepOf = (row: Row): LatestRestart | string => {
+  const { id } = row;
+  if (row.live_id !== null) return { id, state: 'live' };
+  if (row.dead_id !== null) return { id, state: Number(row.is_taken) === 1 ? 'restarting' : 'dead' };
+  if (row.state === finishedState.COMPLETED) return { id, state: 'completed' };
+  if (row.outcome === outcomeNumber.passed) return { id: row.new_id ?? id, state: 'completed' };
+  const successorId = row.state === finishedState.RESTARTED ? row.successor_id : row.new_id;
+  return successorId ?? { id, state: 'removed' };
+};
+
+/** The latest restart of each task by its given id. A task is missing if `maxLookups` did not reach its end. */
+export const readLatestRestarts = async (
+  sql: Sql,
+  ids: readonly string[],
+  maxLookups = Infinity,
+): Promise<Map<string, LatestRestart>> => {
+  const latest = new Map<string, LatestRestart>();
+  let firstIds = new Map(ids.map((id) => [id, id]));
+  for (let lookups = firstIds.size; firstIds.size > 0 && lookups <= maxLookups; lookups += firstIds.size) {
+    const next = new Map<string, string>();
+    for (const row of await sql.rows<Row>(selectStates, [idList([...firstIds.keys()])])) {
+      const firstId = firstIds.get(row.id) ?? row.id;
+      const step = stepOf(row);
+      if (typeof step === 'string') next.set(step, firstId);
+      else latest.set(firstId, step);
+    }
+    firstIds = next;
+  }
+  return latest;
+};
