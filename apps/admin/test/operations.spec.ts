@@ -108,14 +108,21 @@ describe('an operation', () => {
     const page = await stage.open('/operations');
     await page.getByRole('link', { name: `Restart ${id}` }).click();
 
-    await action(page, 'Pause').click();
+    await action(page, 'Pause').press('Enter');
     await expectShown(status(page).getByText('wait until you resume the operation'));
     await operations.untilState(id, 'paused');
-    await action(page, 'Resume').click();
-    await expectShown(action(page, 'Pause'));
+    await expectShown(action(page, 'Resume').and(page.locator(':focus[aria-disabled=false]')));
+    await page.keyboard.press('Enter');
+    await expectShown(action(page, 'Pause').and(page.locator(':focus')));
     await action(page, 'Cancel').click();
+    await page.getByRole('button', { name: 'Keep the operation' }).click();
+    await expectGone(page.getByRole('dialog'));
+    expect(await operations.get(id)).toMatchObject({ state: 'running' });
+    await action(page, 'Cancel').click();
+    await page.getByRole('button', { name: 'Cancel the operation' }).click();
 
     await expectShown(status(page).getByText(/^Cancelled: \d+ tasks stay dead/));
+    await expectGone(page.getByRole('dialog'));
     await expectGone(action(page, 'Cancel'));
   });
 });

@@ -96,10 +96,12 @@ describe('the recovery from a bad deploy', () => {
     await expectShown(rowOf('invoices').getByText('All 30 completed'));
     await expectShown(rowOf('webhooks').getByText('Waiting for 2 canary tasks'));
     expect(await rowOf('crm').getByRole('button').allTextContents()).toEqual([
+      'Restart the 5 that died and go on',
       'Try 5 more',
       'Restart 15 anyway',
     ]);
-    await stage.load(new URL(page.url()).pathname);
+    const address = new URL(page.url()).pathname;
+    await stage.load(address);
     await expectSoundPage(page, '1 of 4 errors is not fixed', picturesOf('recovery'));
     await page.setViewportSize(desk);
 
@@ -111,11 +113,20 @@ describe('the recovery from a bad deploy', () => {
     await work('orders', 2);
     await work('webhooks', 7);
     await expectShown(page.getByText('All have finished: 90 completed and 10 failed again.'));
+    await expectShown(page.getByText('10 tasks are still dead.'));
     await expectGone(page.getByText(/verif/i));
     expect(await calls.deadTasks({ queue: 'emails' })).toHaveLength(6);
 
     await stage.open('/dlq?view=tasks&queue=crm');
     await expectCount(rowsOf(page, 'Dead tasks').getByText('Restarted before.'), 10);
+
+    await stage.open(address);
+    await page.getByRole('button', { name: 'Restart 10 tasks…' }).click();
+    await page.getByRole('button', { name: 'Restart 10 tasks', exact: true }).click();
+    await work('crm', 10);
+    await stage.open(address);
+    await expectShown(page.getByText('All have finished: 100 completed. Nothing is dead.'));
+    await expectGone(page.getByText(/failed again\.|not fixed|Stopped/));
   });
 
   it('offers first to restart the dead canary tasks, asks before it passes them, and keeps the order', async () => {
@@ -147,7 +158,10 @@ describe('the recovery from a bad deploy', () => {
     const page = await stage.open(`/operations/${id}`);
     const buttons = page.getByRole('list', { name: 'Progress of each error' }).getByRole('button');
     await expectShown(page.getByText('Stopped: all 2 died again'));
-    expect(await buttons.allTextContents()).toEqual(['Restart 2 canary tasks and go on', 'Restart 4 anyway']);
+    expect(await buttons.allTextContents()).toEqual([
+      'Restart the 2 that died and go on',
+      'Restart 4 anyway',
+    ]);
 
     await buttons.last().click();
     const dialog = page.getByRole('dialog');
@@ -157,9 +171,57 @@ describe('the recovery from a bad deploy', () => {
     await buttons.first().click();
     await expectCount(buttons, 0);
     await calls.fail(await takeBoth(0), failure);
-    await expectShown(page.getByText('4 tasks wait behind this error in their threads', { exact: true }));
-    await page.getByRole('button', { name: 'Restart 2 canary tasks and go on' }).click();
+    await expectShown(page.getByText('Stopped: all 2 died again'));
+    await page.getByRole('button', { name: 'Restart the 2 that died and go on' }).click();
     for (const payload of [0, 1, 2]) await calls.complete(await takeBoth(payload));
-    await expectShown(page.getByText('All have finished'));
+    await expectShown(page.getByText('All have finished: 6 completed. Nothing is dead.'));
+  });
+
+  it('finishes 60 threads that two errors hold with one button after the second fix', async () => {
+    const queue = 'ledger';
+    await calls.putQueue(queue, {
+      onDeath: 'hold',
+      retryOrder: 'block',
+      maxAttempts: 2,
+      backoff: { type: 'fixed', initialMs: 600_000 },
+    });
+    const threadIds = Array.from({ length: 60 }, (_, index) => `account-${index}`);
+    const tasksOf = (ids: string[], payload: number) => ids.map((threadId) => ({ threadId, payload }));
+    await makeDead(calls, queue, tasksOf(threadIds.slice(0, 10), 0), { error: errors.invoices });
+    await makeDead(calls, queue, tasksOf(threadIds.slice(10), 0), { error: errors.crm });
+    await calls.enqueueBatch(queue, [...tasksOf(threadIds, 1), ...tasksOf(threadIds, 2)]);
+    const completed = new Map(threadIds.map((threadId) => [threadId, []]));
+    const failed = [];
+    const workUntil = (completions: number, failures: number, failure?: object) =>
+      until(`${completions} completions`, async () => {
+        for (const task of await calls.dequeue(queue, { max: 100 })) {
+          const isBroken = failure !== undefined && threadIds.indexOf(task.threadId) >= 10;
+          await (isBroken ? calls.fail([task], { error: errors.crm, ...failure }) : calls.complete([task]));
+          if (isBroken) failed.push(task.id);
+          else completed.get(task.threadId).push(task.payload);
+        }
+        return [...completed.values()].flat().length === completions && failed.length === failures;
+      });
+    const page = await stage.open(`/dlq/plan?action=restart&queue=${queue}`);
+    await page.getByRole('button', { name: 'Restart 60 tasks' }).click();
+
+    await workUntil(30, 5, {});
+    await expectShown(page.getByText('5 canary tasks are failing: 5 failed attempts so far'));
+    await expectCount(
+      rowsOf(page, 'Failing attempts').filter({ hasText: /CRM responded 401.*1 of 2.*in \d+/ }),
+      5,
+    );
+    await stage.client.operations.create({ action: 'retry-now', filter: { ids: [...failed] } });
+    await workUntil(30, 10, {});
+    await expectShown(page.getByText('Stopped: all 5 died again'));
+    await expectGone(page.getByRole('table', { name: 'Failing attempts' }));
+    expect(await calls.deadTasks({ queue })).toHaveLength(50);
+
+    await page.getByRole('button', { name: 'Restart the 5 that died and go on' }).click();
+    await workUntil(180, 10);
+    await expectShown(page.getByText('All have finished: 60 completed. Nothing is dead.'));
+    await expectShown(page.getByText('All 50 completed'));
+    expect([...completed.values()]).toEqual(threadIds.map(() => [0, 1, 2]));
+    expect(await calls.deadTasks({ queue })).toEqual([]);
   });
 });

@@ -23,9 +23,12 @@ describe('the page of dead tasks', () => {
     await movePointerAway(page);
     await expectGone(deadRow(page, first));
     expect(await deadRow(page, second).isVisible()).toBe(true);
-    const newId = await toast(page, 'Restarted').getByRole('link').innerText();
+    const newId = await toast(page, 'Restarted').getByRole('link').first().innerText();
     expect(await stage.client.tasks.get(newId)).toMatchObject({ restartedFrom: first, state: 'ENQUEUED' });
     expect(await takeOne(stage.client, 'restart-one')).toMatchObject({ id: newId, attempt: 1 });
+
+    await toast(page, 'Restarted').getByRole('link', { name: 'See the result' }).click();
+    await expectShown(page.getByText('All are restarted: 0 completed and 1 has not finished.'));
   });
 
   it('undoes a restart from the toast: the task is dead again', async () => {

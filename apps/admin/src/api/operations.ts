@@ -1,10 +1,8 @@
 import {
   createConfirmed,
   describePending,
-  limits,
   selectionTimeoutMs,
   type Operation,
-  type OperationGroup,
   type OperationGroupRequest,
   type OperationOutcome,
   type OperationPreview,
@@ -35,13 +33,22 @@ const activePollMs = 1_000;
 const isActive = ({ state, verified, verifiedAt, undo }: Operation): boolean =>
   undo === 'running' || (verifiedAt === null && (state !== 'paused' || verified.waiting > 0));
 
-/** An operation with its failures; polled every second while it is active. */
+const restingPollMs = 5_000;
+
+/** Others can restart or delete the tasks that a restart has left dead, which is no change of the operation. */
+const pollMsOf = (operation: Operation): number | false => {
+  const { waiting = 0, dead = 0 } = operation.current ?? {};
+  if (isActive(operation) || waiting > 0) return activePollMs;
+  return dead > 0 && restingPollMs;
+};
+
+/** An operation with its failures; polled while its result can change. */
 export const useOperation = (id: string) =>
   useQuery({
     queryKey: ['operations', 'detail', id],
     queryFn: ({ signal }) => client.operations.get(id, { signal }),
     meta: { changes: ['operations'] },
-    refetchInterval: ({ state: { data } }) => (data !== undefined && isActive(data) ? activePollMs : false),
+    refetchInterval: ({ state: { data } }) => data !== undefined && pollMsOf(data),
   });
 
 const keyOfTask = ({ place }: OperationTask): string => String(place);
@@ -96,19 +103,7 @@ export const useOperationCommand = (id: string) =>
   useChange((command: OperationCommand) => client.operations[command](id));
 
 export const useResumeGroup = (id: string, group: string) =>
-  useChange((restart: OperationGroupRequest['restart']) =>
-    client.operations.resumeGroup(id, group, { restart }),
-  );
-
-/** Restarts the dead canary tasks of a group, and lets the operation go on. It keeps their threads back until they complete. */
-export const useRestartCanaries = (id: string) =>
-  useChange(async ({ group, state, pending, deadCanaries }: OperationGroup) => {
-    for (let from = 0; from < deadCanaries.length; from += limits.batchItems)
-      await client.deadTasks.restart({ ids: deadCanaries.slice(from, from + limits.batchItems) });
-    return state === 'stopped' && pending > 0
-      ? await client.operations.resumeGroup(id, group, { restart: 'canary' })
-      : await client.operations.resume(id);
-  });
+  useChange((request: OperationGroupRequest) => client.operations.resumeGroup(id, group, request));
 
 const pollIntervalMs = 120;
 const timeoutMs = 8_000;

@@ -10,7 +10,7 @@ import {
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { Children, useEffect, type ReactNode } from 'react';
+import { Children, useEffect, type ComponentProps, type ReactNode } from 'react';
 import { dismissDialog, openDialog, type HostedDialog } from '../edits/dialog-host.js';
 import { guardDialogForm } from '../edits/unsaved-edits.js';
 import { useMenuEntry } from './action-menu.js';
@@ -31,7 +31,12 @@ export interface ActionButtonProps extends Pick<ButtonProps, 'variant' | 'size'>
   readonly isHidden?: boolean;
 }
 
-/** A button that can be focused while it is disabled, and shows why. */
+/** Mantine disables a busy button, and the browser then takes the keyboard's focus from it. */
+const focusableButton = (props: ComponentProps<'button'>) => (
+  <button type="button" {...props} disabled={false} />
+);
+
+/** A button that can be focused while it is disabled or busy, and shows why it is disabled. */
 export const ActionButton = (props: ActionButtonProps) => {
   const {
     label,
@@ -60,14 +65,15 @@ export const ActionButton = (props: ActionButtonProps) => {
         size={size}
         loading={isBusy}
         aria-label={name}
-        aria-disabled={!isEnabled}
+        renderRoot={focusableButton}
+        aria-disabled={!isEnabled || isBusy}
         {...(isEnabled ? {} : { 'data-disabled': true })}
         {...(isDestructive && isEnabled
           ? variant === 'filled'
             ? { className: 'button-destructive' }
             : { c: 'var(--state-dead)' }
           : {})}
-        onClick={(event) => (isEnabled ? onClick() : event.preventDefault())}
+        onClick={(event) => (isEnabled && !isBusy ? onClick() : event.preventDefault())}
       >
         {visibleNode(label)}
       </Button>
@@ -77,13 +83,14 @@ export const ActionButton = (props: ActionButtonProps) => {
 
 interface DialogButtonsProps {
   readonly onCancel: () => void;
+  readonly label?: string | undefined;
   readonly children: ReactNode;
 }
 
-const DialogButtons = ({ onCancel, children }: DialogButtonsProps) => (
+const DialogButtons = ({ onCancel, label = 'Cancel', children }: DialogButtonsProps) => (
   <Group justify="flex-end" gap="xs" mt="md">
     <Button variant="default" onClick={onCancel}>
-      Cancel
+      {label}
     </Button>
     {children}
   </Group>
@@ -131,6 +138,8 @@ export const DialogAction = ({ title, dialogSize, children, ...button }: DialogA
 
 interface ConfirmedActionProps extends Omit<DialogActionProps, 'isBusy' | 'children'> {
   readonly confirmLabel: string;
+  /** Replaces "Cancel" on the button that closes the dialog, where the action itself is a cancellation. */
+  readonly dismissLabel?: string;
   readonly isBusy: boolean;
   /** Called with the function that closes the dialog. */
   readonly onConfirm: (close: () => void) => void;
@@ -139,7 +148,16 @@ interface ConfirmedActionProps extends Omit<DialogActionProps, 'isBusy' | 'child
 
 /** A button whose action is confirmed in a dialog. The question goes with the button, so typed text needs a {@link DialogAction}. */
 export const ConfirmedAction = (props: ConfirmedActionProps) => {
-  const { title, dialogSize = 'md', confirmLabel, isBusy, onConfirm, children, ...button } = props;
+  const {
+    title,
+    dialogSize = 'md',
+    confirmLabel,
+    dismissLabel,
+    isBusy,
+    onConfirm,
+    children,
+    ...button
+  } = props;
   const [isOpen, { open, close }] = useDisclosure(false);
   return (
     <>
@@ -153,7 +171,7 @@ export const ConfirmedAction = (props: ConfirmedActionProps) => {
       >
         <DialogContent>
           {Children.map(children, visibleNode)}
-          <DialogButtons onCancel={close}>
+          <DialogButtons onCancel={close} label={dismissLabel}>
             <ActionButton
               label={confirmLabel}
               variant="filled"

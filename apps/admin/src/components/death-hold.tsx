@@ -6,7 +6,7 @@ import { formatCounted } from '../format.js';
 import { ActionButton, ConfirmedAction, type ActionButtonProps } from './buttons.js';
 import { EarlierDeadNotice } from './earlier-dead.js';
 import { Forecast } from './forecast.js';
-import { ThreadLink } from './links.js';
+import { TaskLink, ThreadLink } from './links.js';
 import { type NamedTask, taskNameAndId } from './task-name.js';
 import { showFailure, showSuccess } from './toasts.js';
 import './death-hold.css';
@@ -75,7 +75,16 @@ export const EndHoldAction = ({
         end.run(action, {
           onSuccess: () => onEnded?.(),
           onSettled: close,
-          notify: () => showSuccess('The thread goes on'),
+          notify: ({ newId }) =>
+            showSuccess(
+              newId === undefined ? (
+                'The thread goes on'
+              ) : (
+                <span>
+                  The thread goes on with task <TaskLink id={newId} />
+                </span>
+              ),
+            ),
           notifyFailure: (error) => showFailure('The hold was not ended', error),
         })
       }

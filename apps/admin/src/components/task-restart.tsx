@@ -48,14 +48,11 @@ const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
   const missing = ids.length - operation.total;
   return (
     <span>
-      Restarted{' '}
-      <Link to="/operations/$operationId" params={{ operationId: operation.id }}>
-        {formatCounted(operation.done, 'task')}
-      </Link>
+      Restarted {formatCounted(operation.done, 'task')}
       {missing > 0 &&
         (operation.pendingIn === undefined
           ? `; ${missing} were no longer dead`
-          : `; ${missing} were left out. See ${operation.pendingIn.map(describePending).join(' and ')}.`)}
+          : `; ${missing} were left out. See ${operation.pendingIn.map(describePending).join(' and ')}`)}
     </span>
   );
 };
@@ -63,7 +60,14 @@ const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
 /** Shows the result of a restart, and offers to undo it. */
 const showRestart = (restart: RestartResult): void =>
   showUndoable({
-    message: <RestartMessage {...restart} />,
+    message: (
+      <>
+        <RestartMessage {...restart} />.{' '}
+        <Link to="/operations/$operationId" params={{ operationId: restart.operation.id }}>
+          See the result
+        </Link>
+      </>
+    ),
     undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
   });
 

@@ -1,4 +1,9 @@
-import type { Operation, OperationGroup } from '@spool/contracts';
+import {
+  changedCounts,
+  type OperationDetail,
+  type OperationGroup,
+  type RetryingTask,
+} from '@spool/contracts';
 import { formatCount, formatCounted } from '../../format.js';
 import { describeResults, isFinished } from './operation-text.js';
 
@@ -20,14 +25,37 @@ const describeStop = (group: OperationGroup): string => {
   return `Stopped: ${died === group.canaries.length ? 'all' : `${formatCount(died)} of`} ${formatCount(group.canaries.length)} died again`;
 };
 
-const headlineOf = (group: OperationGroup, hasEnded: boolean): Omit<ErrorProgress, 'notes'> => {
-  const { state, total, pending, failed, undone, verified } = group;
-  if (verified.passed === total)
+/** Whether a canary has stopped an error, and its tasks that died have not completed since. */
+const isUnfixed = ({ state, verified, current }: OperationGroup): boolean =>
+  state === 'stopped' &&
+  (current === undefined || current.completed < verified.passed + verified.failedAgain);
+
+/** Whether an error is worth a warning. One whose tasks were all restarted or removed by others is not. */
+const isOpen = (group: OperationGroup): boolean => {
+  const current = changedCounts(group);
+  return isUnfixed(group) && (current === null || current.dead + current.pending + current.unchecked > 0);
+};
+
+const describeFailing = (retrying: readonly RetryingTask[]): string => {
+  const attempts = retrying.reduce((sum, { failedAttempts }) => sum + failedAttempts, 0);
+  return `${formatCounted(retrying.length, 'canary task is', 'canary tasks are')} failing: ${formatCounted(attempts, 'failed attempt')} so far`;
+};
+
+const headlineOf = (group: OperationGroup, operation: OperationDetail): Omit<ErrorProgress, 'notes'> => {
+  const { state, total, pending, failed, undone, verified, canaries } = group;
+  const hasEnded = isFinished(operation);
+  const current = changedCounts(group);
+  if ((current?.completed ?? verified.passed) === total)
     return { headline: total === 1 ? 'Completed' : `All ${formatCount(total)} completed`, tone: 'done' };
-  if (state === 'stopped') return { headline: describeStop(group), tone: 'dead' };
+  if (isOpen(group) && (current === null || !hasEnded))
+    return { headline: describeStop(group), tone: 'dead' };
+  const failing = (operation.retrying ?? []).filter(({ id }) => canaries.some(({ newId }) => newId === id));
+  if (state === 'canary' && failing.length > 0) return { headline: describeFailing(failing), tone: 'dead' };
   const running = countCanaries(group, 'restarted');
   if (state === 'canary' && !hasEnded)
     return { headline: `Waiting for ${formatCounted(running, 'canary task')}`, tone: 'plain' };
+  if (current !== null)
+    return { headline: describeResults(group), tone: current.dead > 0 ? 'dead' : 'plain' };
   if (pending + failed + undone === total)
     return {
       headline: hasEnded || pending === 0 ? 'None is restarted' : 'Waiting for its turn',
@@ -36,9 +64,11 @@ const headlineOf = (group: OperationGroup, hasEnded: boolean): Omit<ErrorProgres
   return { headline: describeResults(group), tone: verified.failedAgain > 0 ? 'dead' : 'plain' };
 };
 
-export const describeErrorProgress = (group: OperationGroup, operation: Operation): ErrorProgress => {
+export const describeErrorProgress = (group: OperationGroup, operation: OperationDetail): ErrorProgress => {
   const { state, pending, blocked, behind, failed, undone } = group;
   const hasEnded = isFinished(operation);
+  // The headline then counts every task as it is now.
+  if (hasEnded && changedCounts(group) !== null) return { ...headlineOf(group, operation), notes: [] };
   const notes: readonly (readonly [count: number, one: string, several: string])[] = [
     [hasEnded || state === 'stopped' ? pending : 0, 'stays dead', 'stay dead'],
     [
@@ -56,7 +86,7 @@ export const describeErrorProgress = (group: OperationGroup, operation: Operatio
     [failed, 'was not processed', 'were not processed'],
   ];
   return {
-    ...headlineOf(group, hasEnded),
+    ...headlineOf(group, operation),
     notes: notes.flatMap(([count, one, several]) => (count === 0 ? [] : formatCounted(count, one, several))),
   };
 };
@@ -76,7 +106,7 @@ export const describeAnyway = ({ wouldPass }: OperationGroup): string => {
 
 /** Null while no canary has stopped an error. */
 export const describeUnfixed = (groups: readonly OperationGroup[] = []): string | null => {
-  const stopped = groups.filter(({ state }) => state === 'stopped').length;
+  const stopped = groups.filter(isOpen).length;
   if (stopped === 0) return null;
   if (groups.length === 1) return 'The error is not fixed.';
   return `${formatCount(stopped)} of ${formatCount(groups.length)} errors ${stopped === 1 ? 'is' : 'are'} not fixed.`;

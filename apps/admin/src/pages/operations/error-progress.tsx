@@ -1,16 +1,16 @@
-import type { OperationDetail, OperationGroup } from '@spool/contracts';
+import { changedCounts, type OperationDetail, type OperationGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
-import { useRestartCanaries, useResumeGroup } from '../../api/operations.js';
+import { useResumeGroup } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
 import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
 import { ErrorCause } from '../../components/error-cause.js';
 import { OutcomeBar } from '../../components/outcome-bar.js';
 import { Section } from '../../components/page.js';
 import { showFailure } from '../../components/toasts.js';
-import { formatCount, formatCounted } from '../../format.js';
+import { formatCount } from '../../format.js';
 import { describeAnyway, describeErrorProgress } from './error-progress-text.js';
-import { restartOutcomes } from './operation-progress.js';
+import { currentOutcomes, restartOutcomes } from './operation-progress.js';
 import { isFinished } from './operation-text.js';
 import './error-progress.css';
 
@@ -54,42 +54,45 @@ const Canaries = ({ canaries }: Pick<OperationGroup, 'canaries'>) => (
   </div>
 );
 
-/** A canary task that stays dead keeps its thread back, also when its error has no task left or has passed since. */
+/** A canary task that stays dead needs a restart, also when its error has no task left or has passed since. */
 const ErrorActions = ({ operation, group }: GroupProps) => {
   const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
   const disabledReason = useMissingPermission('operate');
   const resume = useResumeGroup(operation.id, group.group);
-  const restartCanaries = useRestartCanaries(operation.id);
   const hasRest = state === 'stopped' && pending > 0;
-  const keepsOthersBack = behind > 0 && state !== 'canary';
-  if (isFinished(operation) || !(hasRest || keepsOthersBack)) return null;
-  const shared = { disabledReason, isBusy: resume.isPending || restartCanaries.isPending };
+  const isBlocking = hasRest || (behind > 0 && state !== 'canary');
+  const hasDead = deadCanaries.length > 0 && state !== 'canary';
+  if (isFinished(operation) || !(isBlocking || hasDead)) return null;
+  const shared = { disabledReason, isBusy: resume.isPending };
   const notifyFailure = (error: Error) => showFailure('The operation did not go on', error);
   const anyway = hasRest ? `Restart ${formatCount(pending)} anyway` : 'Go on anyway';
   return (
     <div className="error-progress-actions">
+      {hasDead && (
+        <ActionButton
+          {...shared}
+          label={`Restart the ${deadCanaries.length === 1 ? 'task' : formatCount(deadCanaries.length)} that died${isBlocking ? ' and go on' : ''}`}
+          variant="filled"
+          isHidden={false}
+          onClick={() => resume.run({ restart: 'canary', deadFirst: true }, { notifyFailure })}
+        />
+      )}
       {triable > 0 && (
         <ActionButton
           {...shared}
           label={`Try ${formatCount(triable)} more`}
-          variant="filled"
-          onClick={() => resume.run('canary', { notifyFailure })}
-        />
-      )}
-      {triable === 0 && deadCanaries.length > 0 && (
-        <ActionButton
-          {...shared}
-          label={`Restart ${formatCounted(deadCanaries.length, 'canary task')} and go on`}
-          variant="filled"
-          onClick={() => restartCanaries.run(group, { notifyFailure })}
+          variant={hasDead ? 'default' : 'filled'}
+          isHidden={false}
+          onClick={() => resume.run({ restart: 'canary' }, { notifyFailure })}
         />
       )}
       <ConfirmedAction
         {...shared}
         label={anyway}
+        isHidden={!isBlocking}
         title={`${anyway}?`}
         confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
-        onConfirm={(close) => resume.run('rest', { notify: close, notifyFailure })}
+        onConfirm={(close) => resume.run({ restart: 'rest' }, { notify: close, notifyFailure })}
       >
         {describeAnyway(group)}
       </ConfirmedAction>
@@ -100,6 +103,7 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
 const ErrorRow = ({ operation, group }: GroupProps) => {
   const { queue, errorType, message, rootCause, pending, failed, undone } = group;
   const { headline, tone, notes } = describeErrorProgress(group, operation);
+  const current = changedCounts(group);
   return (
     <li>
       <Link to="/dlq" search={{ group: group.group, queue }} className="plain-link error-link">
@@ -109,12 +113,16 @@ const ErrorRow = ({ operation, group }: GroupProps) => {
       <Canaries canaries={group.canaries} />
       <OutcomeBar
         isSlim={false}
-        outcomes={[
-          ...restartOutcomes(group),
-          { name: 'dead again', tone: 'returned', count: undone },
-          { name: 'not processed', tone: 'failed', count: failed },
-          { name: 'not restarted', tone: 'pending', count: pending },
-        ]}
+        outcomes={
+          current === null
+            ? [
+                ...restartOutcomes(group),
+                { name: 'dead again', tone: 'returned', count: undone },
+                { name: 'not processed', tone: 'failed', count: failed },
+                { name: 'not restarted', tone: 'pending', count: pending },
+              ]
+            : currentOutcomes(current)
+        }
       />
       <div className="error-progress-result">
         <div>

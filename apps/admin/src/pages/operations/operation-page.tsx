@@ -46,6 +46,7 @@ import {
   operationTitle,
   pendingCount,
 } from './operation-text.js';
+import { RetryingNotice, RetryingTasks, StillDead } from './restart-result.js';
 import './operations.css';
 
 const route = getRouteApi('/console/operations/$operationId');
@@ -111,6 +112,31 @@ const UndoAction = ({ operation }: OperationProps) => {
   );
 };
 
+const CancelAction = ({ operation }: OperationProps) => {
+  const { id, action } = operation;
+  const command = useOperationCommand(id);
+  const pending = formatCounted(pendingCount(operation), `pending ${unitOf(action)}`);
+  return (
+    <ConfirmedAction
+      label="Cancel"
+      title={`Cancel operation ${id}?`}
+      confirmLabel="Cancel the operation"
+      dismissLabel="Keep the operation"
+      disabledReason={useMissingPermission('operate')}
+      isHidden={isFinished(operation)}
+      isBusy={command.isPending}
+      onConfirm={(close) =>
+        command.run('cancel', {
+          onSettled: close,
+          notifyFailure: (error) => showFailure(commandFailures.cancel, error),
+        })
+      }
+    >
+      {`${pending} will not be ${doneWord(action)}. The changes so far are kept, and you cannot resume a cancelled operation.`}
+    </ConfirmedAction>
+  );
+};
+
 const OperationActions = ({ operation }: OperationProps) => {
   const { id, state, action } = operation;
   const disabledReason = useMissingPermission('operate');
@@ -120,18 +146,23 @@ const OperationActions = ({ operation }: OperationProps) => {
     isBusy: isPending,
     onClick: () => run(command, { notifyFailure: (error) => showFailure(commandFailures[command], error) }),
   });
+  const isPaused = state === 'paused';
   return (
     <>
-      {(state === 'running' || state === 'canary') && <ActionButton label="Pause" {...button('pause')} />}
-      {((state === 'paused' && !awaitsDecision(operation)) ||
-        (state === 'canary' && operation.canaryPerGroup === undefined)) && (
-        <ActionButton
-          label={state === 'canary' ? 'Continue now' : 'Resume'}
-          variant="filled"
-          {...button('resume')}
-        />
-      )}
-      {!isFinished(operation) && <ActionButton label="Cancel" {...button('cancel')} />}
+      {/* Pause and Resume are one button, which keeps the focus. */}
+      <ActionButton
+        label={isPaused ? 'Resume' : 'Pause'}
+        variant={isPaused ? 'filled' : 'default'}
+        isHidden={isFinished(operation) || (isPaused && awaitsDecision(operation))}
+        {...button(isPaused ? 'resume' : 'pause')}
+      />
+      <ActionButton
+        label="Continue now"
+        variant="filled"
+        isHidden={state !== 'canary' || operation.canaryPerGroup !== undefined}
+        {...button('resume')}
+      />
+      <CancelAction operation={operation} />
       {actionTraits[action].isFinal !== true && <UndoAction operation={operation} />}
     </>
   );
@@ -232,7 +263,8 @@ const Unfixed = ({ operation }: OperationProps) => {
 };
 
 const OperationFailures = ({ operation }: OperationProps) => {
-  const { failures, groups } = operation;
+  const { failures, groups, current, total } = operation;
+  if (current?.completed === total) return null;
   // The row of each error already counts the tasks that died of it again.
   const failedAgain = operation.failedAgain.filter(({ isNew }) => isNew || groups === undefined);
   if (failedAgain.length === 0 && failures.length === 0) return null;
@@ -287,7 +319,7 @@ const columnsOf = (operation: Operation): readonly Column<OperationTask>[] => [
   { name: 'Position', width: 64, align: 'end', showsOnPhone: false, cell: ({ place }) => formatCount(place) },
   ...(awaitsEnds(operation) ? restartColumns : [task]),
   {
-    name: 'Outcome',
+    name: awaitsEnds(operation) ? 'First outcome' : 'Outcome',
     width: 130,
     cell: ({ outcome }) => <StatusBadge status={outcomes[outcome].icon} label={outcomes[outcome].label} />,
   },
@@ -350,8 +382,10 @@ export const OperationPage = () => {
             <div className="operation-summary">
               <output className="operation-sentence" aria-label="Operation status">
                 <Unfixed operation={operation} />
+                <RetryingNotice operation={operation} />
                 {describeOperation(operation)}
               </output>
+              <StillDead operation={operation} />
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"
                 operations={operation.pendingIn}
@@ -360,6 +394,7 @@ export const OperationPage = () => {
               <OperationReport operation={operation} />
             </div>
             <ErrorProgressList operation={operation} />
+            <RetryingTasks operation={operation} />
             <OperationFailures operation={operation} />
             <OperationFacts operation={operation} />
             <OperationTasks operation={operation} />

@@ -1,4 +1,4 @@
-import type { Operation } from '@spool/contracts';
+import { changedCounts, type CurrentCounts, type Operation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { OutcomeBar, type OutcomeCount } from '../../components/outcome-bar.js';
 import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
@@ -66,6 +66,16 @@ const otherOutcomes = (operation: Operation): OutcomeCount[] => [
   },
 ];
 
+/** The tasks as they are now, once others have restarted or removed some of them. */
+export const currentOutcomes = (current: CurrentCounts): OutcomeCount[] => [
+  { name: 'completed', tone: 'done', count: current.completed },
+  { name: 'still dead', tone: 'dead', count: current.dead },
+  { name: 'still waiting', tone: 'waiting', count: current.waiting },
+  { name: 'removed or not kept', tone: 'failed', count: current.removed },
+  { name: 'not looked up', tone: 'returned', count: current.unchecked },
+  { name: 'pending', tone: 'pending', count: current.pending },
+];
+
 const isPresent = ({ count }: OutcomeCount): boolean => count > 0;
 
 interface ProgressBarProps extends OperationProps {
@@ -74,6 +84,8 @@ interface ProgressBarProps extends OperationProps {
 
 /** The outcomes of all tasks of an operation as one bar. */
 export const ProgressBar = ({ operation, isSlim = false }: ProgressBarProps) => {
+  const current = changedCounts(operation);
+  if (current !== null) return <OutcomeBar outcomes={currentOutcomes(current)} isSlim={isSlim} />;
   const processed: OutcomeCount[] = awaitsEnds(operation)
     ? restartOutcomes(operation)
     : [{ name: doneWord(operation.action), tone: 'done', count: operation.done }];
@@ -99,9 +111,24 @@ const ReportTerm = ({ name, count, tone, sign }: ReportTermProps) => (
   </div>
 );
 
+const CurrentReport = ({ total, current }: { readonly total: number; readonly current: CurrentCounts }) => (
+  <div className="report">
+    <dl className="report-sum" aria-label="The tasks as they are now">
+      <ReportTerm name="total" count={total} />
+      {currentOutcomes(current)
+        .filter(({ tone, count }) => count > 0 || tone === 'done' || tone === 'dead')
+        .map((outcome, index) => (
+          <ReportTerm key={outcome.name} {...outcome} sign={index === 0 ? '=' : '+'} />
+        ))}
+    </dl>
+  </div>
+);
+
 /** The restarted tasks as the sum of their outcomes, and the other tasks. */
 export const OperationReport = ({ operation }: OperationProps) => {
   const { action, done, total } = operation;
+  const current = changedCounts(operation);
+  if (current !== null) return <CurrentReport total={total} current={current} />;
   const restarted = restartOutcomes(operation).filter(
     ({ name, count }) => count > 0 || name !== 'deleted since',
   );

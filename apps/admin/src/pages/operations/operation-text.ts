@@ -1,5 +1,8 @@
 import {
   actionTraits,
+  changedCounts,
+  currentPhrases,
+  type CurrentCounts,
   unitOf,
   type Operation,
   type OperationAction,
@@ -95,19 +98,22 @@ export const awaitsEnds = ({ action }: Pick<Operation, 'action'>): boolean =>
 const haveAllFailed = ({ passed, failedAgain }: Operation['verified']): boolean =>
   passed === 0 && failedAgain > 0;
 
+/** The status of a restart whose tasks were restarted or removed by others since. */
+const currentStatus = ({ completed, waiting, dead, unchecked }: CurrentCounts): OperationStatus => {
+  if (waiting > 0) return 'restarted';
+  if (dead + unchecked === 0) return 'completed';
+  return completed === 0 ? 'failed again' : 'some failed';
+};
+
 /** Returns the status of an operation. */
-export const operationStatus = ({
-  state,
-  undo,
-  action,
-  total,
-  verified,
-  verifiedAt,
-}: Operation): OperationStatus => {
+export const operationStatus = (operation: Operation): OperationStatus => {
+  const { state, undo, action, total, verified, verifiedAt } = operation;
   if (undo !== null) return undo === 'running' ? 'undoing' : 'undone';
   if (state !== 'completed') return state;
   if (total === 0 && action !== 'erase') return 'nothing done';
   if (!awaitsEnds({ action })) return actionTraits[action].done === 'deleted' ? 'deleted' : 'completed';
+  const current = changedCounts(operation);
+  if (current !== null) return currentStatus(current);
   if (verifiedAt === null) return 'restarted';
   if (verified.failedAgain === 0) return 'completed';
   return haveAllFailed(verified) ? 'failed again' : 'some failed';
@@ -126,15 +132,18 @@ const joinList = (parts: readonly string[]): string =>
 const unfinished = (count: number): string =>
   `${formatCount(count)} ${count === 1 ? 'has' : 'have'} not finished`;
 
-export const describeResults = ({
-  verified: { passed, failedAgain, deleted, waiting },
-}: Pick<Operation, 'verified'>): string =>
-  joinList([
+/** How the tasks of a restart or of one of its errors have ended, or what has become of them since. */
+export const describeResults = (counts: Pick<Operation, 'verified' | 'current'>): string => {
+  const current = changedCounts(counts);
+  if (current !== null) return joinList(currentPhrases(current));
+  const { passed, failedAgain, deleted, waiting } = counts.verified;
+  return joinList([
     `${formatCount(passed)} completed`,
     ...(failedAgain === 0 ? [] : [`${formatCount(failedAgain)} failed again`]),
     ...(deleted === 0 ? [] : [`${formatCount(deleted)} were deleted`]),
     ...(waiting === 0 ? [] : [unfinished(waiting)]),
   ]);
+};
 
 const describeProgress = (operation: Operation): string => {
   const { action, done, total } = operation;
@@ -157,7 +166,7 @@ const describePaused = (operation: DescribedOperation): string => {
   if (awaitsDecision(operation)) return describeProgress(operation);
   const { canary, done, verified } = operation;
   const pending = formatCount(pendingCount(operation));
-  if (canary !== null && done <= canary && verified.failedAgain > 0)
+  if (canary !== null && done <= canary && verified.failedAgain > 0 && changedCounts(operation) === null)
     return `${formatCount(verified.failedAgain)} of the first ${formatCount(done)} failed again. The other ${pending} wait until you resume the operation.`;
   return `Paused: ${pending} wait until you resume the operation. ${describeProgress(operation)}`;
 };
@@ -196,8 +205,7 @@ const describeUndoneRestart = ({ undo, undone, done, verified: { waiting } }: Op
   return `${formatCounted(undone, 'task is', 'tasks are')} dead again${kept}.${rest}`;
 };
 
-/** Describes the progress and the results of an operation in one or two sentences. */
-export const describeOperation = (operation: DescribedOperation): string => {
+const describeState = (operation: DescribedOperation): string => {
   if (operation.undo !== null)
     return awaitsEnds(operation) ? describeUndoneRestart(operation) : describeUndo(operation);
   switch (operation.state) {
@@ -214,6 +222,24 @@ export const describeOperation = (operation: DescribedOperation): string => {
     case 'failed':
       return 'None of its tasks could be processed.';
   }
+};
+
+/** An ended restart whose own counts are out of date. */
+const describeSince = (operation: Operation, { waiting, dead, unchecked }: CurrentCounts): string => {
+  const results = describeResults(operation);
+  if (operation.undo !== null) return `The restart was undone. Now ${results}.`;
+  if (operation.state === 'cancelled') return `The restart was cancelled. Now ${results}.`;
+  return `${waiting + dead + unchecked === 0 ? 'All have finished' : 'So far'}: ${results}.`;
+};
+
+/** Describes the progress and the results of an operation. A restart ends with what is true now. */
+export const describeOperation = (operation: DescribedOperation): string => {
+  const { current, total, undo } = operation;
+  if (current === undefined || total === 0 || !isFinished(operation) || undo === 'running')
+    return describeState(operation);
+  const text =
+    changedCounts(operation) === null ? describeState(operation) : describeSince(operation, current);
+  return current.waiting + current.dead + current.unchecked === 0 ? `${text} Nothing is dead.` : text;
 };
 
 /** Returns the heading of an operation. */
