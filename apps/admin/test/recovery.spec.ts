@@ -4,7 +4,7 @@ import { describe, expect, it } from '@jest/globals';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead } from '@spool/test-bed/support/operation-calls.js';
 import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
-import { rowsOf, setUpConsole } from './support/console.js';
+import { chooseAction, rowsOf, setUpConsole } from './support/console.js';
 import {
   expectCount,
   expectGone,
@@ -202,7 +202,8 @@ describe('the recovery from a bad deploy', () => {
         }
         return [...completed.values()].flat().length === completions && failed.length === failures;
       });
-    const page = await stage.open(`/dlq/plan?action=restart&queue=${queue}`);
+    const page = await stage.open(`/threads?show=held&queue=${queue}`);
+    await chooseAction(page, 'Restart failed threads', 'Change all');
     await page.getByRole('button', { name: 'Restart 60 tasks' }).click();
 
     await workUntil(30, 5, {});

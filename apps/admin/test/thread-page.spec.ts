@@ -167,8 +167,8 @@ describe('a ledger whose task died', () => {
     await page.emulateMedia({ colorScheme: 'light' });
     await part(page, 'Hold').getByRole('button', { name: 'Restart in front' }).click();
     await expectShown(dialog.getByText(`Restart in front: deposit · ledger-7 (task ${dead})?`));
-    await expectShown(dialog.getByText(`Afterwards it runs tasks ${dead}, ${next}.`));
-    await expectShown(dialog.getByText(`Now thread ledger-7 is held, and task ${next} waits.`));
+    await expectShown(dialog.getByText(`Afterwards it runs deposit (${dead}), withdraw (${next}).`));
+    await expectShown(dialog.getByText(`Now thread ledger-7 is held, and withdraw (${next}) waits.`));
     await takePicture(page, 'console-held-thread');
     await confirm('Restart in front');
     await expectShown(panel(page).getByText('no task overtakes it'));

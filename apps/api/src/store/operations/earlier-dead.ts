@@ -126,7 +126,7 @@ export const findEarlierDead = async (
   const sample = rows.map((row) => ({
     id: row.id,
     queue: row.name,
-    type: row.type?.toString('utf8'),
+    ...(row.type !== null && { type: row.type.toString('utf8') }),
     threadId: row.thread_id.toString('utf8'),
   }));
   return rows[0] && { threadCount: Number(rows[0].threads), sample };

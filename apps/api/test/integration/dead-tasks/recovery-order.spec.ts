@@ -213,7 +213,8 @@ describe('The preview of a restart', () => {
 
   it('names the earliest task that stays dead before a restarted one', async () => {
     const { queue, threadId, create, pay, ship } = await deadThread();
-    const named = (id: string) => ({ threadCount: 1, sample: [{ id, queue, threadId }] });
+    const types = { [create]: 'create', [pay]: 'pay' };
+    const named = (id: string) => ({ threadCount: 1, sample: [{ id, queue, type: types[id], threadId }] });
     expect(await earlierDeadOf({ ids: [ship] })).toEqual(named(create));
     expect(await earlierDeadOf({ queue, type: 'pay' })).toEqual(named(create));
     expect(await earlierDeadOf({ ids: [create, ship] })).toEqual(named(pay));
@@ -296,7 +297,7 @@ describe('R30: retry now', () => {
     await here.fail([await here.takeOne(queue)]);
     const { earlierDead } = await operations.preview({ action: 'retry-now', filter: { queue } });
     expect(earlierDead).toEqual(
-      warns ? { threadCount: 1, sample: [{ id: thread.create, queue, threadId }] } : undefined,
+      warns ? { threadCount: 1, sample: [{ id: thread.create, queue, type: 'create', threadId }] } : undefined,
     );
   });
 
