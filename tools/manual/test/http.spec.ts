@@ -15,7 +15,7 @@ const jsonOf = (page: string): object[] =>
     .map(({ code }) => JSON.parse(code) as object);
 
 /** The values that differ from run to run, although the database is new. */
-const varying = /At$|^(leaseToken|leaseMs|requestId|createdBy)$/;
+const varying = /At$|^(leaseToken|leaseMs|idempotencyKey|requestId|createdBy)$/;
 
 const parseResponse = (text: string) => {
   const [head = '', body = ''] = text.replaceAll('\r', '').trim().split('\n\n');

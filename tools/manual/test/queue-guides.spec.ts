@@ -134,7 +134,8 @@ describe('The guides on queues', () => {
     expect(Object.entries(headers).map(([name, value]) => formOf(`${name}: ${String(value)}`))).toEqual(
       expect.arrayContaining(shownHeaders.map(formOf)),
     );
-    expect(comparable(body, ['id', 'leaseToken'])).toEqual(comparable(shownBody, ['id', 'leaseToken']));
+    const varying = ['id', 'leaseToken', 'idempotencyKey'];
+    expect(comparable(body, varying)).toEqual(comparable(shownBody, varying));
     expect(new Webhook(pushSecret).verify(body, headers)).toMatchObject({ payload: 'ship' });
   });
 
