@@ -64,7 +64,7 @@ describe('The NestJS shop', () => {
     expect(await (await fetch(`${url}/health`)).json()).toEqual({ spool: { status: 'up' } });
   });
 
-  it('fails its probes with the status 503', async () => {
+  it('fails its health probe with 503 while Spool is away, and no probe after a deliberate stop', async () => {
     let isAway = false;
     const client = spool.client.child({
       fetch: (url: string, init) => (isAway ? Promise.reject(new Error('Away.')) : spool.fetch(url, init)),
@@ -81,6 +81,6 @@ describe('The NestJS shop', () => {
     expect(await statuses()).toEqual([503, 200]);
     isAway = false;
     await app.get(SpoolWorkers).stop();
-    expect(await statuses()).toEqual([503, 503]);
+    expect(await statuses()).toEqual([200, 200]);
   });
 });
