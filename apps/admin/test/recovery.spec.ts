@@ -173,7 +173,13 @@ describe('the recovery from a bad deploy', () => {
     await calls.fail(await takeBoth(0), failure);
     await expectShown(page.getByText('Stopped: all 2 died again'));
     await page.getByRole('button', { name: 'Restart the 2 that died and go on' }).click();
-    for (const payload of [0, 1, 2]) await calls.complete(await takeBoth(payload));
+    for (const payload of [0, 1]) await calls.complete(await takeBoth(payload));
+    // The canary has five tasks, so the sixth is restarted only once the fifth has completed.
+    for (const threadId of threadIds) {
+      const task = await calls.takeOne('steps', { waitMs: 20_000 });
+      expect(task).toMatchObject({ threadId, payload: 2 });
+      await calls.complete([task]);
+    }
     await expectShown(page.getByText('All have finished: 6 completed. Nothing is dead.'));
   });
 

@@ -69,7 +69,7 @@ describe('the restart of held threads', () => {
   it('gets a canary when the selection grows', async () => {
     const queue = await calls.makeQueue({ onDeath: 'hold' });
     await makeDead(calls, queue, threadsOf('few', 2, 'charge'), failureOf('Few'));
-    const [{ group = '' } = {}] = await calls.deadTasks({ queue });
+    const [{ group }] = await calls.deadTasks({ queue });
     await makeDead(calls, queue, threadsOf('many', 6, 'charge'), failureOf('Many'));
     const page = await stage.open(`/operations/plan?action=retry&queue=${queue}&group=${group}`);
     await expectShown(button(page, 'Restart 2 tasks'));

@@ -53,7 +53,7 @@ describe('A new server may be a blip of the address', () => {
     ['a writable standby at a start', null, seen('B', 'A2'), false, true],
     ['the primary at a start', null, seen('A', 'A2'), false, false],
     ['a new database', null, seen('A', null), false, false],
-  ])('%s', (_, own, server, isOwnReadOnly, expected) => {
+  ])('%s', (_, own, server, ...[isOwnReadOnly, expected]) => {
     expect(mayBeBlip(primary(own), server, isOwnReadOnly)).toBe(expected);
   });
 });

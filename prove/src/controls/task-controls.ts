@@ -253,11 +253,7 @@ export const taskControls: readonly Control[] = [
   },
   {
     name: 'a restarted task loses its payload',
-    layers: wrongApi(
-      'core/change/task-copies.js',
-      "payload ?? payloads.get(sourceId) ?? 'null'",
-      "payload ?? 'null'",
-    ),
+    layers: wrongApi('core/change/task-copies.js', "payloads.get(sourceId) ?? 'null'", "'null'"),
     reason: /^R13: .*with the payload null/,
     trouble: 'none',
   },

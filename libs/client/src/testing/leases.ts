@@ -250,7 +250,7 @@ const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
   };
   task.state = 'FORWARDED';
   const links = { deadLetter, join: task.links.join };
-  task.links.forwardedAs = insert(store, target, arrival, links, task.idempotencyKey).id;
+  task.links.forwardedAs = insert(store, target, arrival, { ...links, keptKey: task.idempotencyKey }).id;
 };
 
 /** Routes a dead task (R6), and holds its thread if its queue says so (R23). */

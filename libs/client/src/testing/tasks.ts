@@ -68,8 +68,7 @@ export const insert = (
   store: Store,
   queue: QueueRecord,
   fields: NewTask,
-  links: TaskRecord['links'] = {},
-  keptKey: string | null = null,
+  { keptKey = null, ...links }: TaskRecord['links'] & { readonly keptKey?: string | null } = {},
 ): TaskRecord => {
   const { nowMs } = store;
   const {
@@ -267,12 +266,20 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   const { followsFrom, join, deadLetter, schedule } = dead.links;
   dead.firstToken = firstTokenOf(store, id);
   dead.state = 'RESTARTED';
+  const keptKey = isSameJson(payload, dead.fields.payload) ? dead.idempotencyKey : null;
   dead.links.restartedAs = insert(
     store,
     dead.queue,
     { ...dead.fields, payload, scheduledAt },
-    { restartedFrom: id, followsFrom, join, deadLetter, schedule, joinId: store.openJoinOf(dead)?.id },
-    isSameJson(payload, dead.fields.payload) ? dead.idempotencyKey : null,
+    {
+      restartedFrom: id,
+      followsFrom,
+      join,
+      deadLetter,
+      schedule,
+      joinId: store.openJoinOf(dead)?.id,
+      keptKey,
+    },
   ).id;
   return dead.links.restartedAs;
 };

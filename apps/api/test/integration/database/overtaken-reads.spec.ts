@@ -45,6 +45,7 @@ const happeningAfter = (
     manager: sql.manager,
     marker: sql.marker,
     serverKind: sql.serverKind,
+    noteUserChange: () => sql.noteUserChange(),
     changeAtEnd: (statement, parameters) => sql.changeAtEnd(statement, parameters),
     rowsAtEnd: (statement, parameters) => sql.rowsAtEnd(statement, parameters),
     change: (statement, parameters) => sql.change(statement, parameters),

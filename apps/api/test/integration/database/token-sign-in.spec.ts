@@ -76,7 +76,7 @@ describe('With the cleartext plugin', () => {
       const { dataSource } = spool.database;
       const server = serverOf(dataSource);
       const probe = commitProbeOf(dataSource, new LivenessProbe(server));
-      expect(await probe(new AbortController().signal)).toBe('committed');
+      expect(await probe(new AbortController().signal, () => Promise.resolve(true))).toBe('committed');
       expect(await withPlainConnection(server, 5_000, (rows) => rows('SELECT 1'))).toHaveLength(1);
     } finally {
       await spool.close();

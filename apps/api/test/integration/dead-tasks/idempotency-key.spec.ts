@@ -88,7 +88,7 @@ describe("R9: A task's idempotency key", () => {
     await here.call(
       'POST',
       '/v1/dead-tasks/restart',
-      `{"ids":["${body.id}"],"payload":9007199254740992}`,
+      `{"ids":["${String(body.id)}"],"payload":9007199254740992}`,
       exact,
     );
     expect((await here.takeOne(queue)).idempotencyKey).not.toBe(body.idempotencyKey);

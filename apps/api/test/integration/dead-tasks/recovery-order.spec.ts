@@ -297,7 +297,9 @@ describe('R30: retry now', () => {
     await here.fail([await here.takeOne(queue)]);
     const { earlierDead } = await operations.preview({ action: 'retry-now', filter: { queue } });
     expect(earlierDead).toEqual(
-      warns ? { threadCount: 1, sample: [{ id: thread.create, queue, type: 'create', threadId }] } : undefined,
+      warns
+        ? { threadCount: 1, sample: [{ id: thread.create, queue, type: 'create', threadId }] }
+        : undefined,
     );
   });
 
