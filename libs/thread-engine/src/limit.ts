@@ -1,3 +1,6 @@
+/** Stands for a queue itself among its limit keys, none of which is empty. */
+export const wholeQueue = '';
+
 /** `tasks` dequeues every `perMs`, and at most `burst` more in any window of that length (L2). */
 export interface Rate {
   readonly tasks: number;
@@ -11,7 +14,7 @@ export interface Limit {
   readonly rate?: Rate | undefined;
 }
 
-/** The token bucket of a rate: how many tokens it lacked at a time. A dequeue takes one token. */
+/** The token bucket of a rate: how many tokens it lacked at a time, less its credit. A dequeue takes one token. */
 export interface Bucket {
   readonly missingTokens: number;
   readonly atMs: number;
@@ -31,22 +34,50 @@ export const isLimiting = (limit: Limit | undefined): boolean =>
 /** A claim may be this late, but at most a tenth of the window, before tokens are lost. */
 const latenessMs = 50;
 
+/** The lateness that a bucket of one token makes up for. A rate with fewer `tasks` gets less, as it would pay more. */
+const credited = { latenessMs: 35, fullFromTasks: 11, mostTokens: 0.7, shareOfRefill: 0.035 } as const;
+/** A credit is a multiple of a power of two, so that sums of tokens stay exact. */
+const creditUnit = 2 ** -10;
+
+const creditOf = ({ tasks, perMs }: Rate): number => {
+  const wanted = Math.min(
+    (tasks * credited.latenessMs) / perMs,
+    tasks * credited.shareOfRefill,
+    credited.mostTokens,
+  );
+  const share = Math.min(1, (tasks - 1) / (credited.fullFromTasks - 1));
+  return Math.floor((wanted * share) / creditUnit) * creditUnit;
+};
+
+interface BucketShape {
+  /** How many tasks can start at once. */
+  readonly capacity: number;
+  /** The fraction of a token that the bucket holds beyond its capacity. */
+  readonly credit: number;
+  /** The tokens that the bucket gains in `perMs`. */
+  readonly refill: number;
+}
+
 /**
- * The size of a rate's bucket, and the tokens that it gains in `perMs`. A window has fewer dequeues than both together.
- * A bucket of one token loses what a late claim misses, so a fast rate gets a larger one and pays with a slower refill.
+ * A window has fewer dequeues than the three numbers together (L2). A full bucket gains nothing, so a bucket of one token
+ * would lose the time by which each claim is late. A fast rate therefore gets a larger bucket, and a slow rate gets a
+ * credit, which never lets two tasks start at once. Both pay with a slower refill.
  */
-const bucketShapeOf = ({ tasks, perMs, burst }: Rate): { capacity: number; refill: number } => {
+const bucketShapeOf = (rate: Rate): BucketShape => {
+  const { tasks, perMs, burst } = rate;
   const capacity = Math.max(burst, Math.ceil(Math.min((tasks * latenessMs) / perMs, tasks / 10)));
-  return { capacity, refill: Math.min(tasks, tasks + burst + 1 - capacity) };
+  const credit = capacity === 1 ? creditOf(rate) : 0;
+  return { capacity, credit, refill: Math.min(tasks, tasks + burst + 1 - capacity - credit) };
 };
 
 /** A bucket as it is now. It gains nothing while the clock repeats a time, and fits a rate that has changed (L6). */
 const refilled = (rate: Rate, bucket: Bucket | null, nowMs: number): Bucket => {
-  if (bucket === null) return { missingTokens: 0, atMs: nowMs };
-  const { capacity, refill } = bucketShapeOf(rate);
+  const { capacity, credit, refill } = bucketShapeOf(rate);
+  const full = 0 - credit;
+  if (bucket === null) return { missingTokens: full, atMs: nowMs };
   const atMs = Math.max(bucket.atMs, nowMs);
   const gained = ((atMs - bucket.atMs) * refill) / rate.perMs;
-  return { missingTokens: Math.max(0, Math.min(bucket.missingTokens, capacity) - gained), atMs };
+  return { missingTokens: Math.max(full, Math.min(bucket.missingTokens, capacity) - gained), atMs };
 };
 
 const tokensOf = (rate: Rate, bucket: Bucket | null, nowMs: number): number =>
@@ -65,7 +96,7 @@ export const takeTokens = (
 ): Bucket & { readonly fullAtMs: number } => {
   const before = refilled(rate, bucket, nowMs);
   const after = { missingTokens: before.missingTokens + count, atMs: before.atMs };
-  return { ...after, fullAtMs: refilledAtMs(rate, after, 0) };
+  return { ...after, fullAtMs: refilledAtMs(rate, after, -bucketShapeOf(rate).credit) };
 };
 
 /** When a limit's rate allows the next dequeue; null if it does now. */

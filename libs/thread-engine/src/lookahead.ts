@@ -65,7 +65,7 @@ export interface Reservation {
 export interface ReservationState {
   readonly nowMs: number;
   readonly queueId: number;
-  /** The thread is held, or its queue is paused, has an open breaker or no lookahead. */
+  /** The thread is held, its limit key is paused, or its queue is paused, has an open breaker or no lookahead. */
   readonly isStopped: boolean;
   /** The first members besides the one in progress, in order. */
   readonly others: readonly Pick<ReservableMember, 'id' | 'scheduledAtMs' | 'queueId'>[];

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { newBreaker } from './breaker.js';
+import { wholeQueue } from './limit.js';
 import { rankOf } from './ordering.js';
-import { Room, wholeQueue } from './room.js';
+import { Room } from './room.js';
 
 const nowMs = 100_000;
 const rate = { tasks: 1, perMs: 1_000, burst: 3 };

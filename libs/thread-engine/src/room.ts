@@ -16,11 +16,11 @@ import {
   rateFreeAtMs,
   takeTokens,
   type Usage,
+  wholeQueue,
 } from './limit.js';
 import { splitRank } from './ordering.js';
-
-/** Stands for a queue itself among its limit keys, none of which is empty. */
-export const wholeQueue = '';
+import { limitOfKey, noOverride, type Overridden, type Override, overrideAt } from './override.js';
+import { type Yield, Yields } from './yields.js';
 
 export interface QueueLimits extends Limit {
   readonly perKey?: Limit | undefined;
@@ -32,58 +32,128 @@ export interface QueueUsage {
   /** A full bucket is null. The buckets of keys may be added later. */
   readonly buckets: ReadonlyMap<string, Bucket | null>;
   readonly breaker: { readonly policy: BreakerPolicy; readonly breaker: Breaker } | null;
+  readonly yields?: readonly Yield[] | undefined;
   readonly nowMs: number;
 }
+
+const noUsage: QueueUsage = { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs: 0 };
+
+/** Few keys can wait for a shorter time at once, because each of them has just started a task. */
+const longWaitMs = 2_000;
 
 export interface Keyed {
   readonly limitKey: string | null;
 }
 
-/** How many tasks the limits and the breaker of a queue let start (L1 to L3, B2, B4). Without them, the room is unlimited. */
-export class Room {
+/**
+ * How many tasks the limits, the overrides and the breaker of a queue let start (L1 to L3, L10, L11, B2, B4). Without
+ * them, the room is unlimited.
+ */
+export class Room<KeyOverride extends Override = Override> {
   readonly nowMs: number;
   readonly inProgress: Map<string, number>;
   breaker: QueueUsage['breaker'];
   /** The buckets from which tokens were taken, by limit key. */
   readonly changedBuckets = new Map<string, ReturnType<typeof takeTokens>>();
   hasStartedProbe = false;
+  readonly yields: Yields;
+  /** The limits of which the present caller must leave one slot or token to other task types (L9). */
+  readonly leftFree = new Set<string>();
   private readonly buckets: Map<string, Bucket | null>;
+  /** The overrides that were read, and the time of each read. */
+  private readonly overrides = new Map<
+    string,
+    { readonly stored: KeyOverride; readonly atMs: number } | null
+  >();
 
   constructor(
     private readonly limits: QueueLimits,
-    usage: QueueUsage = { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs: 0 },
+    usage = noUsage,
+    private readonly overridden: Overridden = 'none',
   ) {
     this.nowMs = usage.nowMs;
     this.inProgress = new Map(usage.inProgress);
     this.buckets = new Map(usage.buckets);
     this.breaker = usage.breaker;
+    this.yields = new Yields(usage.yields ?? [], usage.nowMs);
   }
 
   /** How many more tasks may start in the queue. */
   get ofQueue(): number {
     const usage = this.usageOf(wholeQueue);
     const ofLimit = allowanceOf(this.limits, usage, this.nowMs);
-    if (this.breaker === null) return ofLimit;
+    if (this.breaker === null) return this.afterYield(wholeQueue, ofLimit);
     const { policy, breaker } = this.breaker;
-    return Math.min(ofLimit, breakerAllowance(policy, breaker, usage.inProgress, this.nowMs));
+    const ofBreaker = breakerAllowance(policy, breaker, usage.inProgress, this.nowMs);
+    return this.afterYield(wholeQueue, Math.min(ofLimit, ofBreaker));
   }
 
-  /** How many more tasks of a key may start. Its bucket must have been added. */
+  /** How many more tasks of a key may start. Its bucket and its override must have been added. */
   ofKey(key: string): number {
+    if (this.overrideOf(key).pause !== null) return 0;
     const ofLimit = allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
     // Only one of the candidates for a probe starts, so a key with any room admits them all.
-    return this.probe !== null && ofLimit > 0 ? Infinity : ofLimit;
+    return this.probe !== null && ofLimit > 0 ? Infinity : this.afterYield(key, ofLimit);
   }
 
   /** Of tasks in order, those that their keys allow. */
   admit<Task extends Keyed>(tasks: readonly Task[]): readonly Task[] {
-    return isLimiting(this.limits.perKey) ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
+    const mayRefuse = isLimiting(this.limits.perKey) || this.overridden !== 'none';
+    return mayRefuse ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
+  }
+
+  /** For each key whose room these tasks use up, and for the {@link wholeQueue} if they use that up, the last such task. */
+  lastAllowed<Task extends Keyed>(tasks: readonly Task[]): Map<string, Task> {
+    const counts = countsOf(tasks);
+    const lastTasks = new Map(tasks.map((task) => [task.limitKey ?? wholeQueue, task]));
+    const last = tasks.at(-1);
+    if (last !== undefined) lastTasks.set(wholeQueue, last);
+    for (const [key, count] of counts)
+      if (count < (key === wholeQueue ? this.ofQueue : this.ofKey(key))) lastTasks.delete(key);
+    return lastTasks;
   }
 
   /** The keys of these tasks whose buckets are needed, and have not been added. */
   keysWithoutBucket(tasks: readonly Keyed[]): string[] {
-    if (this.limits.perKey?.rate === undefined) return [];
-    return tasks.flatMap(({ limitKey }) => (limitKey === null || this.buckets.has(limitKey) ? [] : limitKey));
+    const mayHaveRate = this.limits.perKey?.rate !== undefined || this.overridden === 'limits';
+    return mayHaveRate ? keysMissingIn(this.buckets, tasks) : [];
+  }
+
+  /** The same for overrides. */
+  keysWithoutOverride(tasks: readonly Keyed[]): string[] {
+    return this.overridden === 'none' ? [] : keysMissingIn(this.overrides, tasks);
+  }
+
+  /** Adds the override of a key as it was read at a time, or null if the key has none. */
+  addOverride(key: string, read: { readonly stored: KeyOverride; readonly atMs: number } | null): void {
+    this.overrides.set(key, read);
+  }
+
+  forgetOverrides(): void {
+    this.overrides.clear();
+  }
+
+  /** The parts of a key's override that apply. */
+  overrideOf(key: string): Override<NonNullable<KeyOverride['pause']>, NonNullable<KeyOverride['limits']>> {
+    const read = this.overrides.get(key) ?? null;
+    if (read === null) return noOverride;
+    const { pause, limits } = read.stored;
+    // A claim that expects only pauses has not locked the queue's limits, so it must not take tokens.
+    return overrideAt(
+      { pause: pause ?? null, limits: this.overridden === 'limits' ? (limits ?? null) : null },
+      read.atMs,
+    );
+  }
+
+  /**
+   * The time before which a key cannot start a task, unless `perKey` or its override changes. Null if that time is near.
+   * The limits of an override count only until they end.
+   */
+  longWaitUntilMsOf(key: string): number | null {
+    const { pause, limits } = this.overrideOf(key);
+    const ofRate = Math.min(this.rateFreeAtMsOf(key) ?? 0, limits?.untilMs ?? Infinity);
+    const untilMs = Math.max(pause?.untilMs ?? 0, ofRate);
+    return untilMs - (this.overrides.get(key)?.atMs ?? this.nowMs) >= longWaitMs ? untilMs : null;
   }
 
   addBucket(key: string, bucket: Bucket | null): void {
@@ -121,12 +191,14 @@ export class Room {
     return { breaker, dueForMs: this.nowMs - nextProbeAtMs(policy, breaker) };
   }
 
-  /** The time until the next probe, or until an empty bucket gets a token; undefined if neither is ahead (L6). */
+  /** The time until the next probe, the next token of an empty bucket, or the end of a yield; undefined for none (L6). */
   get retryInMs(): number | undefined {
     const dueForMs = this.probe?.dueForMs ?? 0;
     let firstMs = dueForMs < 0 ? -dueForMs : Infinity;
     for (const key of this.buckets.keys())
       firstMs = Math.min(firstMs, (this.rateFreeAtMsOf(key) ?? Infinity) - this.nowMs);
+    for (const { limitKey, untilMs } of this.yields.current)
+      if (this.leftFree.has(limitKey)) firstMs = Math.min(firstMs, untilMs - this.nowMs);
     return firstMs === Infinity ? undefined : firstMs;
   }
 
@@ -136,11 +208,17 @@ export class Room {
   }
 
   limitOf(key: string): Limit {
-    return key === wholeQueue ? this.limits : (this.limits.perKey ?? {});
+    return key === wholeQueue
+      ? this.limits
+      : limitOfKey(this.limits.perKey ?? {}, this.overrideOf(key).limits);
   }
 
   usageOf(key: string): Usage {
     return { inProgress: this.inProgress.get(key) ?? 0, bucket: this.buckets.get(key) ?? null };
+  }
+
+  private afterYield(key: string, allowance: number): number {
+    return this.leftFree.has(key) ? Math.max(0, allowance - 1) : allowance;
   }
 
   private takeTokens(counts: ReadonlyMap<string, number>, atMs: number): void {
@@ -157,6 +235,9 @@ export class Room {
     return freeTokens(this.limitOf(key), this.usageOf(key), this.nowMs);
   }
 }
+
+const keysMissingIn = (known: ReadonlyMap<string, unknown>, tasks: readonly Keyed[]): string[] =>
+  tasks.flatMap(({ limitKey }) => (limitKey === null || known.has(limitKey) ? [] : limitKey));
 
 /** The number of tasks of each key, and of the {@link wholeQueue}. */
 const countsOf = (tasks: readonly Keyed[]): Map<string, number> => {

@@ -101,6 +101,25 @@ describe('L2: a rate', () => {
     expect(dequeueGreedily({ tasks: 1_000, perMs: 1_000, burst: 0 }, timesMs).length).toBeGreaterThan(9_500);
   });
 
+  it.each([1, 8, 30])('of 20 per second is nearly reached by claims that are each %i ms late', (lateMs) => {
+    const twenty = { tasks: 20, perMs: 1_000, burst: 0 };
+    const timesMs = [0];
+    for (let bucket = takeTokens(twenty, null, 1, 0); bucket.atMs < 60_000;) {
+      const nowMs = rateFreeAtMs({ rate: twenty }, { inProgress: 0, bucket }, bucket.atMs) + lateMs;
+      expect(allowanceOf({ rate: twenty }, { inProgress: 0, bucket }, nowMs)).toBe(1);
+      bucket = takeTokens(twenty, bucket, 1, nowMs);
+      timesMs.push(nowMs);
+    }
+    expect([violationOfRate(twenty, timesMs), timesMs.length > 0.96 * 1_200]).toEqual([null, true]);
+  });
+
+  it('is not exceeded by workers that call in every millisecond, after any rest', () => {
+    const timesMs = Array.from({ length: 5_000 }, (_, index) => index + (index < 100 ? 0 : 700));
+    for (const tasks of [1, 2, 5, 10, 11, 19, 20, 21])
+      for (const given of [0, 1].flatMap((burst) => [100, 1_000].map((perMs) => ({ tasks, perMs, burst }))))
+        expect([given, violationOfRate(given, dequeueGreedily(given, timesMs))]).toEqual([given, null]);
+  });
+
   it('has a full bucket again when all that was taken is refilled', () => {
     expect(takeTokens(rate, empty, 1, 5_200)).toEqual({ missingTokens: 3, atMs: 5_200, fullAtMs: 5_500 });
   });

@@ -1,0 +1,97 @@
+import { describe, expect, it } from '@jest/globals';
+import { exceedsPerKey, longerPause, overrideAt } from './override.js';
+import { Room } from './room.js';
+
+const nowMs = 100_000;
+const perHour = { tasks: 1, perMs: 3_600_000, burst: 0 };
+const endless = { untilMs: Infinity };
+
+const roomWith = (override, { perKey, overridden = 'limits' } = {}) => {
+  const room = new Room(
+    { perKey },
+    { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs },
+    overridden,
+  );
+  room.addOverride('a', { stored: { pause: null, limits: null, ...override }, atMs: nowMs });
+  return room;
+};
+
+describe('An override', () => {
+  it('loses each part at the end of that part', () => {
+    const override = { pause: { untilMs: 10 }, limits: { maxInProgress: 1, untilMs: 20 } };
+    expect([9, 10, 19, 20].map((atMs) => overrideAt(override, atMs))).toEqual([
+      override,
+      { ...override, pause: null },
+      { ...override, pause: null },
+      { pause: null, limits: null },
+    ]);
+  });
+
+  it('L10: keeps the pause that ends later', () => {
+    const [short, long, same] = [{ untilMs: 1 }, { untilMs: 2 }, { untilMs: 2, reason: 'new' }];
+    expect([
+      longerPause(null, short),
+      longerPause(long, short),
+      longerPause(short, long),
+      longerPause(long, same),
+    ]).toEqual([short, long, long, same]);
+  });
+
+  it.each([
+    [{ maxInProgress: 5 }, false],
+    [{ maxInProgress: 6 }, true],
+    [{ rate: { tasks: 600, perMs: 60_000, burst: 2 } }, false],
+    [{ rate: { tasks: 11, perMs: 1_000, burst: 0 } }, true],
+    [{ rate: { tasks: 1, perMs: 1_000, burst: 11 } }, false],
+    [{ rate: { tasks: 1, perMs: 1_000, burst: 12 } }, true],
+  ])('L11: with %j exceeds perKey: %s', (own, expected) => {
+    const perKey = { maxInProgress: 5, rate: { tasks: 10, perMs: 1_000, burst: 2 } };
+    expect([exceedsPerKey(own, perKey), exceedsPerKey(own, {})]).toEqual([expected, false]);
+  });
+});
+
+describe('The room of a queue with overrides', () => {
+  const tasks = ['a', 'b', 'a', null].map((limitKey) => ({ limitKey }));
+
+  it('L10: refuses a paused key, and asks once for each override', () => {
+    const room = roomWith({ pause: endless }, { overridden: 'pauses' });
+    expect([room.admit(tasks), room.keysWithoutOverride(tasks), room.keysWithoutBucket(tasks)]).toEqual([
+      [tasks[1], tasks[3]],
+      ['b'],
+      [],
+    ]);
+    room.forgetOverrides();
+    expect([room.keysWithoutOverride(tasks), new Room({}).keysWithoutOverride(tasks)]).toEqual([
+      ['a', 'b', 'a'],
+      [],
+    ]);
+  });
+
+  it('L11: replaces only the limits that a key has of its own, and only under the lock of the limits', () => {
+    const [limits, perKey] = [
+      { maxInProgress: 9, ...endless },
+      { maxInProgress: 2, rate: { ...perHour, burst: 5 } },
+    ];
+    const room = roomWith({ limits }, { perKey });
+    expect([room.ofKey('a'), room.ofKey('b')]).toEqual([5, 2]);
+    expect(roomWith({ limits: { rate: perHour, ...endless } }, { perKey }).limitOf('a')).toEqual({
+      ...perKey,
+      rate: perHour,
+    });
+    expect(roomWith({ limits }, { overridden: 'pauses' }).ofKey('a')).toBe(Infinity);
+    expect(roomWith({ limits }).keysWithoutBucket(tasks)).toEqual(['a', 'b', 'a']);
+  });
+
+  it.each([
+    [{ pause: endless }, Infinity],
+    [{ pause: { untilMs: nowMs + 2_000 } }, nowMs + 2_000],
+    [{ pause: { untilMs: nowMs + 1_999 } }, null],
+    [{ limits: { rate: perHour, ...endless } }, nowMs + 3_600_000],
+    [{ limits: { rate: perHour, untilMs: nowMs + 5_000 } }, nowMs + 5_000],
+    [{ limits: { maxInProgress: 1, ...endless } }, null],
+  ])('knows how long a key with %j certainly waits', (override, untilMs) => {
+    const room = roomWith(override);
+    room.addBucket('a', { missingTokens: 1, atMs: nowMs });
+    expect(room.longWaitUntilMsOf('a')).toBe(untilMs);
+  });
+});

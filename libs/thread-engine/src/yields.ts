@@ -1,0 +1,85 @@
+/**
+ * Workers of one task type could keep every slot or token of a limit, because they ask for the next task at the moment at
+ * which they free a slot. So a claim that passes an earlier task of another type yields: it leaves the last slot or token
+ * free for a moment (L9). The claim cannot know whether a worker waits for that task. Each yield is therefore followed by
+ * a pause without yields, which is many times as long as the room was left free.
+ */
+import { wholeQueue } from './limit.js';
+import { comparePositions, type ReadyPosition } from './ordering.js';
+
+export interface Yield {
+  /** The key whose limit is left free, or the whole queue. */
+  readonly limitKey: string;
+  /** A digest of the types that the yielding workers take. */
+  readonly types: number;
+  /** The task that those workers did not get. The free room is only for earlier tasks. */
+  readonly position: ReadyPosition;
+  readonly fromMs: number;
+  /** When the yield ends, or when a worker took the room. */
+  readonly untilMs: number;
+}
+
+/** A waiting worker at another replica learns of the free room within 50 ms. One yield in each minute waits for slower replicas. */
+export const yieldMs = { usual: 75, longest: 250 } as const;
+const pause = { factor: 12, longestMs: 900 } as const;
+const minuteMs = 60_000;
+/** Bounds the stored list. So many keys of one queue can yield or pause at once. */
+const maxYields = 20;
+
+const pauseEndMs = ({ fromMs, untilMs }: Yield): number =>
+  untilMs + Math.min(pause.longestMs, pause.factor * (untilMs - fromMs));
+
+/** The latest yields of a queue, which all replicas share. */
+export class Yields {
+  hasChanged = false;
+  private latest: readonly Yield[];
+
+  constructor(
+    stored: readonly Yield[],
+    private readonly nowMs: number,
+  ) {
+    // A yield begins in the future only if the clock has stepped back.
+    this.latest = stored.filter(({ fromMs }) => fromMs <= nowMs);
+  }
+
+  get all(): readonly Yield[] {
+    return this.latest;
+  }
+
+  /** The yields that have not ended. */
+  get current(): Yield[] {
+    return this.latest.filter(({ untilMs }) => this.nowMs < untilMs);
+  }
+
+  mayStart(limitKey: string): boolean {
+    const unfinished = this.unfinished();
+    const isCrowded = limitKey !== wholeQueue && unfinished.length >= maxYields;
+    return !isCrowded && !unfinished.some((one) => one.limitKey === limitKey);
+  }
+
+  start(yielding: Omit<Yield, 'fromMs' | 'untilMs'>): void {
+    const { nowMs } = this;
+    const isFirstOfMinute = this.latest.every(({ fromMs }) => fromMs < nowMs - (nowMs % minuteMs));
+    const untilMs = nowMs + (isFirstOfMinute ? yieldMs.longest : yieldMs.usual);
+    this.latest = [...this.unfinished(), { fromMs: nowMs, untilMs, ...yielding }];
+    this.hasChanged = true;
+  }
+
+  /** Ends the yields whose room these tasks have taken, which shortens the pause that follows. */
+  noteTaken(types: number, tasks: readonly (ReadyPosition & { readonly limitKey: string | null })[]): void {
+    for (const one of this.current) {
+      const earlier = tasks.filter((task) => comparePositions(task, one.position) < 0);
+      if (
+        one.types === types ||
+        !earlier.some(({ limitKey }) => [limitKey, wholeQueue].includes(one.limitKey))
+      )
+        continue;
+      this.latest = this.latest.map((other) => (other === one ? { ...one, untilMs: this.nowMs } : other));
+      this.hasChanged = true;
+    }
+  }
+
+  private unfinished(): Yield[] {
+    return this.latest.filter((one) => this.nowMs < pauseEndMs(one));
+  }
+}
