@@ -346,8 +346,35 @@ CREATE TABLE queues (
   `paused_at` DATETIME(3),
   -- Whether the queue has or ever had limits. Tasks stay parked when a limit is removed.
   `had_limits` TINYINT NOT NULL DEFAULT 0,
+  -- What claims must expect in `overrides`: 0 for nothing, 1 for pauses only, 2 for limits too.
+  `overridden` TINYINT NOT NULL DEFAULT 0,
+  -- Grows with each change of the queue's overrides.
+  `overrides_version` INT UNSIGNED NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
   UNIQUE KEY queues_by_name (name)
+);
+
+-- The pause and the own limits of a limit key (L10, L11). A part that the key does not have is NULL, and a part without
+-- an end lasts until the year 9999.
+CREATE TABLE overrides (
+  `queue_id` INT UNSIGNED NOT NULL,
+  `limit_key` VARBINARY(255) NOT NULL,
+  `paused_at` DATETIME(3),
+  `paused_until` DATETIME(3),
+  `paused_by` VARBINARY(420),
+  `pause_reason` VARCHAR(500),
+  `max_in_progress` INT UNSIGNED,
+  `rate_tasks` INT UNSIGNED,
+  `rate_per_ms` INT UNSIGNED,
+  `rate_burst` INT UNSIGNED,
+  `limited_at` DATETIME(3),
+  `limited_until` DATETIME(3),
+  `limited_by` VARBINARY(420),
+  `limit_reason` VARCHAR(500),
+  -- When both parts have ended, and the row can be deleted.
+  `expires_at` DATETIME(3) NOT NULL,
+  PRIMARY KEY (queue_id, limit_key),
+  KEY overrides_by_expiry (expires_at)
 );
 
 -- One row for each limit key that has parked tasks (ADR 37). No task of the lane is before the position
@@ -360,8 +387,13 @@ CREATE TABLE lanes (
   `ready_at` DATETIME(3) NOT NULL,
   -- The id of the task at that position.
   `id` BIGINT NOT NULL,
+  -- The `perKey` rate for which `wait_until_ms` is valid. Empty for a lane without a wait.
+  `wait_rate` VARBINARY(40) NOT NULL DEFAULT '',
+  -- No task of the lane can start before this time, because of its rate or its pause. 0 for a lane without a wait.
+  `wait_until_ms` BIGINT NOT NULL DEFAULT 0,
   PRIMARY KEY (queue_id, lane),
-  KEY lanes_by_position (queue_id, ready_priority, ready_at, id)
+  KEY lanes_by_position (queue_id, ready_priority, ready_at, id),
+  KEY lanes_by_wait (queue_id, wait_rate, wait_until_ms, ready_priority, ready_at, id)
 );
 
 -- The token buckets of rate limits.
@@ -369,13 +401,15 @@ CREATE TABLE rate_buckets (
   `queue_id` INT UNSIGNED NOT NULL,
   -- Empty for the whole queue. That row is also the lock under which a claim checks the limits (L1).
   `limit_key` VARBINARY(255) NOT NULL,
-  -- How many tokens the bucket lacked at `counted_at`.
+  -- How many tokens the bucket lacked at `counted_at`. A slow rate can have a credit of less than one token.
   `missing_tokens` DOUBLE NOT NULL,
   `counted_at` DATETIME(3) NOT NULL,
   -- When the bucket of a key is full again, and its row can be deleted.
   `expires_at` DATETIME(3),
   -- Grows with each lock, so that claims on two nodes of a cluster conflict (ADR 34).
   `claims` BIGINT UNSIGNED NOT NULL DEFAULT 0,
+  -- In the row of the whole queue: as JSON, when workers last left a slot or token to other task types (L9).
+  `yields` TEXT,
   PRIMARY KEY (queue_id, limit_key),
   KEY rate_buckets_by_expiry (expires_at)
 );

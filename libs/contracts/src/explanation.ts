@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { describedEnum } from './descriptions.js';
+import { overrideTerms } from './override.js';
 import { queueName, taskId } from './scalars.js';
 import { taskState, taskPhase, deadTaskGone } from './task.js';
 import { timestampOut } from './time.js';
@@ -10,7 +11,7 @@ export const nextStep = z.object({
     ready: 'A worker only has to dequeue the task.',
     at_time: 'The task must wait until the time `next.at`.',
     after_task: 'The task `next.taskId` must end.',
-    after_resume: 'Somebody must resume the queue.',
+    after_resume: 'Somebody must resume the queue, or the limit key of the task.',
     after_release: 'The hold of the thread must end.',
     after_slot: 'A running task must end, so that the limit allows another task.',
     after_probe: 'A trial task must complete, so that the breaker closes.',
@@ -31,7 +32,7 @@ export const cause = z.object({
       'The first task of the thread is waiting for its retry, and `retryOrder: "block"` makes the other tasks wait too.',
     thread_held: 'The thread is on hold.',
     in_progress: 'A worker is running the task `taskId`.',
-    queue_paused: 'The queue is paused.',
+    queue_paused: 'The queue is paused. If the cause has a `limitKey`, only that key of the queue is paused.',
     no_worker_seen: 'No worker has recently asked for tasks of this queue.',
     no_worker_for_type: 'Workers ask for tasks of this queue, but not for tasks of this type.',
     in_progress_limit:
@@ -51,7 +52,8 @@ export const cause = z.object({
   until: timestampOut.optional(),
   reason: z.string().optional().describe('Why the thread is on hold.'),
   deadTaskGone,
-  limitKey: z.string().optional().describe('Present if the limit is a `perKey` limit.'),
+  limitKey: z.string().optional().describe('Present if the limit or the pause is that of one key.'),
+  override: overrideTerms.optional().describe('Present if the key is paused, or if the limit is its own.'),
   suspect: z
     .literal(true)
     .optional()

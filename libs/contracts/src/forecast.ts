@@ -21,6 +21,7 @@ export const laterTask = z.object({
     .nullable()
     .describe('When the reason stops applying. Null if that does not depend on the time.'),
   suspect: cause.shape.suspect,
+  override: cause.shape.override,
 });
 export type LaterTask = z.infer<typeof laterTask>;
 

@@ -61,6 +61,8 @@ export const limits = {
   maxLive: 1_000_000_000,
   rateTasks: 1_000_000,
   ratePerMs: 86_400_000,
+  /** The limit keys of a queue that are paused or have their own limits. */
+  overrides: 10_000,
   breakerAttempts: 1_000_000,
   /** Of the window, the time between probes, and the ramp. */
   breakerMs: 86_400_000,

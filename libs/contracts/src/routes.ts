@@ -9,6 +9,7 @@ import { leaseRoutes } from './lease.js';
 import { healthProblemRoutes, monitoringRoutes } from './monitoring.js';
 import { operationRoutes } from './operation.js';
 import { operatorRoutes } from './operator.js';
+import { overrideRoutes } from './override.js';
 import { pushRoutes } from './push.js';
 import { queueRoutes } from './queue.js';
 import { recentErrorRoutes } from './recent-errors.js';
@@ -23,6 +24,7 @@ import { threadHoldRoutes, threadRoutes } from './thread.js';
 /** Every call of the API: the service serves it, the OpenAPI document describes it, the client calls it. */
 export const routes = {
   ...queueRoutes,
+  ...overrideRoutes,
   ...pushRoutes,
   ...taskRoutes,
   ...leaseRoutes,

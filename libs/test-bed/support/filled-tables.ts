@@ -79,6 +79,8 @@ const copies = [
    SELECT t.queue_id, t.id, t.id % 10, t.scheduled_at, t.id FROM tasks t`,
   `INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at, expires_at)
    SELECT t.queue_id, t.id, 1, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
+  `INSERT INTO overrides (queue_id, limit_key, paused_at, paused_until, paused_by, expires_at)
+   SELECT t.queue_id, t.id, NOW(3), NOW(3) + INTERVAL t.id - 100 SECOND, 'key:1', NOW(3) + INTERVAL t.id - 100 SECOND FROM tasks t`,
   `INSERT INTO task_tags (tag, task_id) SELECT CONCAT('order:', t.id % 5000), t.id FROM tasks t`,
   `INSERT INTO joins (queue_id, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at, closed_at)
    SELECT t.queue_id, IF(t.id % 2, 'open', 'closed'), 1, t.queue_id, '{}', '1', NOW(3), IF(t.id % 2, NULL, NOW(3)) FROM tasks t`,
@@ -136,6 +138,7 @@ const filledTables = [
   'recent_attempts',
   'lanes',
   'rate_buckets',
+  'overrides',
   // It keeps its one row. MySQL would count the first opening of the table among the reads of a statement.
   'primary_server',
 ];

@@ -1,8 +1,9 @@
 /** Tells operators how the limits and the breaker of a queue hold its tasks back (L7). */
-import { type Cause, type LaterTask, limits, type LimitUsage } from '@spool/contracts';
+import { type Cause, type LaterTask, limits, type LimitUsage, type OverrideTerms } from '@spool/contracts';
 import {
   freeSlots,
   type Keyed,
+  type Limit,
   nextProbeAtMs,
   rampOf,
   rateFreeAtMs,
@@ -14,9 +15,28 @@ import {
 import type { Sql } from '../database/pipelined-session.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import { findSlotHolders } from '../store/claim/limit-usage.js';
+import type { StoredTerms } from '../store/queues/overrides.js';
 import type { QueueRecord } from '../store/queues/queues.js';
 import { ReadyReader } from '../store/claim/ready-reader.js';
-import { admit, readRoom } from './claim/rooms.js';
+import { admit, readRoom, type StoredRoom } from './claim/rooms.js';
+
+export const toTermsResponse = ({ reason, setBy, sinceMs, untilMs }: StoredTerms): OverrideTerms => ({
+  reason,
+  setBy,
+  since: isoTime(sinceMs),
+  until: untilMs === Infinity ? null : isoTime(untilMs),
+});
+
+/** The field `override` of a cause, if one of a key's two limits is the key's own. */
+const ownLimitOf = (room: StoredRoom, key: string, limit: keyof Limit): Pick<Cause, 'override'> => {
+  const own = room.overrideOf(key).limits;
+  return own?.[limit] === undefined ? {} : { override: toTermsResponse(own) };
+};
+
+const pauseOf = (room: StoredRoom, { limitKey }: Keyed): OverrideTerms | null => {
+  const pause = limitKey === null ? null : room.overrideOf(limitKey).pause;
+  return pause && toTermsResponse(pause);
+};
 
 /** The limits that hold a ready task back, those of its key first. `sql` must read one snapshot. */
 export const explainLimits = async (
@@ -27,6 +47,17 @@ export const explainLimits = async (
   const room = await readRoom(sql, queue);
   await admit({ reader: new ReadyReader(sql), queue, room }, [task]);
   const causes: Cause[] = [];
+  const pause = pauseOf(room, task);
+  if (pause !== null)
+    causes.push({
+      code: 'queue_paused',
+      taskId: task.id,
+      queue: queue.name,
+      limitKey: task.limitKey ?? undefined,
+      since: pause.since,
+      until: pause.until ?? undefined,
+      override: pause,
+    });
   for (const key of task.limitKey === null ? [wholeQueue] : [task.limitKey, wholeQueue]) {
     const subject = { taskId: task.id, queue: queue.name, ...(key === wholeQueue ? {} : { limitKey: key }) };
     if (freeSlots(room.limitOf(key), room.usageOf(key)) === 0) {
@@ -37,10 +68,17 @@ export const explainLimits = async (
         holders: holders.map(({ taskId, workerId }) => ({ taskId, workerId })),
         until: isoTime(Math.min(...holders.map(({ expiresAtMs }) => expiresAtMs))),
         ...subject,
+        ...ownLimitOf(room, key, 'maxInProgress'),
       });
     }
     const freeAtMs = room.rateFreeAtMsOf(key);
-    if (freeAtMs !== null) causes.push({ code: 'rate_limit', ...subject, until: isoTime(freeAtMs) });
+    if (freeAtMs !== null)
+      causes.push({
+        code: 'rate_limit',
+        ...subject,
+        until: isoTime(freeAtMs),
+        ...ownLimitOf(room, key, 'rate'),
+      });
   }
   const ofBreaker = breakerCauseAfter(room, 0);
   if (ofBreaker !== null) causes.push({ ...ofBreaker, taskId: task.id, queue: queue.name });
@@ -49,10 +87,12 @@ export const explainLimits = async (
 
 /** The limit that refuses a ready task once the tasks before it have started, and when its rate allows another. */
 export const refusalByLimits = (
-  room: Room,
+  room: StoredRoom,
   { limitKey }: Keyed,
   started: readonly Keyed[],
-): Pick<LaterTask, 'reason' | 'at'> => {
+): Pick<LaterTask, 'reason' | 'at' | 'override'> => {
+  const pause = pauseOf(room, { limitKey });
+  if (pause !== null) return { reason: 'queue_paused', at: pause.until, override: pause };
   const ofBreaker = breakerCauseAfter(room, started.length);
   if (ofBreaker !== null) return { reason: ofBreaker.code, at: ofBreaker.until ?? null };
   const ofKey = started.filter((task) => task.limitKey === limitKey).length;
@@ -60,9 +100,13 @@ export const refusalByLimits = (
     limitKey !== null && ofKey >= room.ofKey(limitKey) ? [limitKey, ofKey] : [wholeQueue, started.length];
   const [limit, usage] = [room.limitOf(key), room.usageOf(key)];
   if (limit.rate === undefined || count >= freeSlots(limit, usage))
-    return { reason: 'in_progress_limit', at: null };
+    return { reason: 'in_progress_limit', at: null, ...ownLimitOf(room, key, 'maxInProgress') };
   const bucket = takeTokens(limit.rate, usage.bucket, count, room.nowMs);
-  return { reason: 'rate_limit', at: isoTimeOrNull(rateFreeAtMs(limit, { ...usage, bucket }, room.nowMs)) };
+  return {
+    reason: 'rate_limit',
+    at: isoTimeOrNull(rateFreeAtMs(limit, { ...usage, bucket }, room.nowMs)),
+    ...ownLimitOf(room, key, 'rate'),
+  };
 };
 
 export const readLimitUsage = async (sql: Sql, queue: QueueRecord): Promise<LimitUsage> => {

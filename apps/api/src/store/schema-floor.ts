@@ -13,6 +13,7 @@ const floors = {
   exactNumbers: 1_764_787_000_000,
   erasure: 1_764_788_000_000,
   maxLive: 1_764_789_000_000,
+  overrides: 1_764_797_000_000,
 } as const;
 
 export type Feature = keyof typeof floors;

@@ -117,6 +117,22 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   purgeQueue: { params: { queue: 'scratch' }, body: { reason: 'a load test' } },
   openBreaker: { params: { queue: 'scratch' }, body: { reason: 'repairs' } },
   closeBreaker: { params: { queue: 'scratch' }, body: { reason: 'repaired' } },
+  pauseLimitKey: {
+    params: { queue: 'scratch' },
+    body: { limitKey: 'acme', reason: 'floods', forMs: 1_000, shorten: true },
+  },
+  resumeLimitKey: { params: { queue: 'scratch' }, body: { limitKey: 'acme', reason: 'calm' } },
+  setKeyLimits: {
+    params: { queue: 'scratch' },
+    body: {
+      limitKey: 'acme',
+      maxInProgress: 1,
+      rate: { tasks: 1, perMs: 1_000, burst: 0 },
+      until: '2100-01-01T00:00:00Z',
+    },
+  },
+  removeKeyLimits: { params: { queue: 'scratch' }, body: { limitKey: 'acme' } },
+  listOverrides: { query: { ...byQueue, limitKey: 'acme', ...paged } },
   getPushSecret: { params: { queue: 'scratch' } },
   rotatePushSecret: { params: { queue: 'scratch' }, body: {} },
   testPush: { params: { queue: 'scratch' }, body: { payload: { order: 1 } } },
@@ -487,6 +503,12 @@ const oneItem = ({ id, leaseToken }: { id: string; leaseToken: string }, fields:
   items: [{ id, leaseToken, ...fields }],
 });
 
+const withOverride = async (given, action: string, more: object) => {
+  const queue = await given.queue();
+  await given.tasks.call('POST', `/v1/queues/${queue}/overrides/${action}`, { limitKey: 'acme', ...more });
+  return { params: { queue } };
+};
+
 /** One for each changing route, which `routes.spec.ts` checks. */
 export const preparations: Readonly<Record<string, (given: Preparation) => Promise<PreparedCall>>> = {
   putQueue: async () => ({ params: { queue: freshName('audited') }, body: {} }),
@@ -496,6 +518,10 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
   purgeQueue: async (given) => ({ params: { queue: await given.queue() } }),
   openBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
   closeBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
+  pauseLimitKey: async (given) => ({ params: { queue: await given.queue() } }),
+  resumeLimitKey: (given) => withOverride(given, 'pause', {}),
+  setKeyLimits: async (given) => ({ params: { queue: await given.queue() } }),
+  removeKeyLimits: (given) => withOverride(given, 'set-limits', { maxInProgress: 1 }),
   rotatePushSecret: async (given) => ({ params: { queue: await given.pushQueue() } }),
   testPush: async (given) => ({ params: { queue: await given.pushQueue() } }),
   deleteQueue: async (given) => ({ params: { queue: await given.queue() } }),

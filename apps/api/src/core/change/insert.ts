@@ -118,7 +118,7 @@ export const placeTasks = async <Given extends Arrival>(
     arrival,
     row: rowOf(arrival, index, schedule, threadPlans),
   }));
-  return { tasks: withExcessParked(tasks), threads, batches, threadPlans, schedule };
+  return { tasks: withExcessParked(transaction, tasks), threads, batches, threadPlans, schedule };
 };
 
 /** The second step. Unless the transaction itself needs the ids, they come with its commit, which saves a packet. */
@@ -155,10 +155,8 @@ export const joinThreads = async (
   );
 };
 
-const countInserts = (
-  { counters, stats, ready, lanes, joins }: TaskTransaction,
-  tasks: readonly PlacedTask<Arrival>[],
-): void => {
+const countInserts = (transaction: TaskTransaction, tasks: readonly PlacedTask<Arrival>[]): void => {
+  const { counters, stats, ready, joins } = transaction;
   for (const { row } of tasks) {
     const { queueId, type, eligibleAtMs, isParked, attributes } = row;
     counters.add(queueId, 'live', 1);
@@ -166,7 +164,7 @@ const countInserts = (
     if (attributes.joinId !== null) joins.add(attributes, { live: 1 });
     if (eligibleAtMs === null) counters.add(queueId, 'waiting', 1);
     else ready.add(queueId, type, rankOf(attributes.priority, eligibleAtMs));
-    if (attributes.limitKey !== null && isParked) lanes.add(queueId, attributes.limitKey);
+    if (attributes.limitKey !== null && isParked) transaction.noteParked(queueId, attributes.limitKey, type);
   }
 };
 
@@ -272,10 +270,17 @@ const rowOf = (
 /**
  * Parks the ready tasks that their key would refuse even if none of its tasks were running, so that no claim has to pass a
  * large batch of one key (L3). Other tasks are parked only when a claim is refused, because a lane costs more to read.
+ * Nothing is parked while a frozen claim may hold the rows of the queue's lanes, because the enqueue would wait for those.
  */
-const withExcessParked = <Given extends Arrival>(tasks: PlacedTask<Given>[]): PlacedTask<Given>[] => {
+const withExcessParked = <Given extends Arrival>(
+  { limitWaits }: TaskTransaction,
+  tasks: PlacedTask<Given>[],
+): PlacedTask<Given>[] => {
   const keyed = tasks.filter(
-    ({ row }) => row.attributes.limitKey !== null && (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs,
+    ({ row }) =>
+      row.attributes.limitKey !== null &&
+      (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
+      !limitWaits.isSuspected(row.queueId),
   );
   if (keyed.length === 0) return tasks;
   const startable = new Set<PlacedTask<Given>>();

@@ -19,6 +19,8 @@ export interface ClaimRequest {
   readonly dequeueDigest?: string;
   /** Set for an exchange in a queue that is known to be empty. The callers that wait there get what others enqueue. */
   readonly wantsOnlySuccessors?: true;
+  /** Set where the caller may be kept waiting for a moment, in favour of the workers of other types (L9). */
+  readonly mayYield?: true;
   /** Set where the audit log records the claim: it records operators, but no workers with keys. */
   readonly audit?: AuditContext;
 }

@@ -1,6 +1,7 @@
 /** A claim works with its queues as this replica read them last, which saves a round trip, and checks them afterwards. */
+import { isDeepStrictEqual } from 'node:util';
 import { TransactionConflict } from '../../database/database-error.js';
-import { findQueue, type QueueRecord, readQueues } from '../../store/queues/queues.js';
+import { findQueue, type QueueRecord, readQueues, revisionOf } from '../../store/queues/queues.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimGroup } from './claim-request.js';
 
@@ -25,18 +26,40 @@ export const findClaimedQueues = async (
   return queues;
 };
 
-/** Returns the queue as it is now. The transaction starts over if the queue is gone, or its limits may have changed. */
-export const requireSameLimits = (
-  { cache }: TaskTransaction,
+/** The most queues that a transaction reads again after it has met a changed one. */
+const maxReadAgain = 1_000;
+
+const limitsOf = ({
+  name,
+  configuration: { limits, breaker },
+  hasHadLimits,
+  overridden,
+}: QueueRecord): unknown => [name, limits, breaker, hasHadLimits, overridden];
+
+/** Whether a claim that assumed one state of a queue has taken the right locks, and has applied the right limits. */
+export const hasSameLimits = (
   assumed: QueueRecord,
   current: QueueRecord | undefined,
-): QueueRecord => {
-  if (current?.name !== assumed.name) {
-    cache.forgetQueue(assumed.name);
-    throw new TransactionConflict(`Queue ${assumed.name} was deleted.`);
-  }
-  cache.noteQueue(current);
-  if (current.hasHadLimits && current.version !== assumed.version)
-    throw new TransactionConflict(`The limits of queue ${assumed.name} may have changed.`);
-  return current;
+): current is QueueRecord =>
+  current !== undefined &&
+  ((current.name === assumed.name &&
+    (revisionOf(current) === revisionOf(assumed) || !current.hasHadLimits)) ||
+    isDeepStrictEqual(limitsOf(assumed), limitsOf(current)));
+
+/**
+ * Returns the error with which a transaction starts over, because a queue is gone or has other limits. Users change many
+ * queues at a time, so the cached queues are all read again, and one rollback is enough.
+ */
+export const conflictOverLimits = async (
+  { sql, cache }: TaskTransaction,
+  changed: QueueRecord,
+): Promise<TransactionConflict> => {
+  const assumed = [changed, ...cache.queues.slice(0, maxReadAgain)];
+  const current = await readQueues(
+    sql,
+    assumed.map(({ id }) => id),
+  );
+  for (const { id, name } of assumed) if (current.get(id)?.name !== name) cache.forgetQueue(name);
+  cache.noteQueues(current.values());
+  return new TransactionConflict(`Queue ${changed.name} was deleted, or its limits have changed.`);
 };

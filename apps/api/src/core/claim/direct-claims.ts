@@ -2,6 +2,7 @@ import { errorKindOf } from '../../database/database-error.js';
 import { groupBy } from '../../shared/collections.js';
 import type { Arrival, PlacedTask } from '../change/insert.js';
 import { QueueSeparated } from '../transaction/batch-errors.js';
+import type { LimitWaits } from '../transaction/limit-waits.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type ClaimGroup, mayReserve } from './claim-request.js';
 import { type Claim, claimTasks } from './claim.js';
@@ -25,6 +26,7 @@ export class DirectClaims {
   constructor(
     private readonly longPolls: ReadonlyMap<string, LongPollQueue>,
     private readonly calls: WorkerCalls,
+    private readonly limitWaits: LimitWaits,
   ) {}
 
   /** Takes over the callers that wait for these tasks, and returns whether there are any. */
@@ -35,14 +37,15 @@ export class DirectClaims {
       ({ arrival: { queue }, row }) =>
         (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
         row.payloadBytes <= maxSharedPayloadBytes &&
-        !queue.isPaused,
+        !queue.isPaused &&
+        !(queue.hasHadLimits && this.limitWaits.isSuspected(queue.id)),
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {
       const wanted = byQueue
         .get(longPoll.queue?.id ?? 0)
         ?.find(({ row }) => longPoll.types?.has(row.type) ?? true);
-      // In a blocked queue, the enqueue would only wait for the lock of the limits, and then get nothing.
+      // In a blocked queue, the claim would get nothing.
       if (wanted === undefined || longPoll.length === 0 || longPoll.state === 'blocked') continue;
       if (longPoll.requests.some((request) => mayReserve(wanted.arrival.queue, request))) continue;
       // One group per queue is enough: the commit wakes the others if tasks are left.
@@ -60,6 +63,8 @@ export class DirectClaims {
     if (this.groups.length > 0)
       this.found = await claimTasks(transaction, this.groups, {
         isShared: this.hasOtherQueues || this.groups.length > 1,
+        // A producer must not wait for a limit. The commit wakes the callers of a queue that is left out.
+        mayWait: false,
       });
   }
 

@@ -25,7 +25,7 @@ const spareEntries = 2_000;
 const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 
 export interface DueQueues {
-  /** The versions of idle queues, by id. */
+  /** The revisions of idle queues, by id. */
   readonly idle: ReadonlyMap<number, number>;
   /** When the other queues have a task, as far as the scan has just seen that. */
   readonly waits: ReadonlyMap<number, QueueWait>;
@@ -83,7 +83,7 @@ export class IdleQueues {
     for (const id of queueIds) {
       const [state, waitMs] = [this.states.byId.get(id), due.waitsMs.get(id)];
       if (state === undefined) continue;
-      if (waitMs === undefined) found.idle.set(id, state.version);
+      if (waitMs === undefined) found.idle.set(id, state.revision);
       else if (waitMs !== null) found.waits.set(id, { ...state, waitMs });
     }
     return found;

@@ -1,9 +1,16 @@
-/** Locks the first ready tasks whose keys have room, from the main lane and from the lanes of parked tasks (L3, ADR 37). */
+/**
+ * Locks the first ready tasks whose keys have room (L3, ADR 37). Such tasks are in the queue's main lane, or parked in the
+ * lane of a key that had no room earlier. A claim takes three steps:
+ *
+ * 1. It locks the first tasks of the main lane, and parks those that their keys refuse (`parking.ts`).
+ * 2. It reads the lanes whose keys have room, in the order of their first tasks (`open-lanes.ts`). It merges their tasks
+ *    with the locked ones, until no further lane can have one of the first tasks.
+ * 3. It locks the parked tasks that it has chosen. If another transaction has locked some, it chooses again without those.
+ */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
-import { findParked, type Lane, type ParkedEntry, parkTasks } from '../../store/claim/lanes.js';
-import { firstPosition, type ReadyTask } from '../../store/claim/ready-index.js';
-import { QueueSeparated } from '../transaction/batch-errors.js';
+import { findEndedWaits, findParked, type Lane, type ParkedEntry } from '../../store/claim/lanes.js';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
 import {
   filterOf,
   fittingResponse,
@@ -12,13 +19,10 @@ import {
   maxSharedPayloadBytes,
   type Selection,
 } from './main-lane.js';
-import { admit, type QueueRoom } from './rooms.js';
+import { findFirstLanes, findParkedOfTypes, lanesPerPage, openLanes, type RankedRead } from './open-lanes.js';
+import { lockUnrefused, maxSharedSteps, requireOwnTransaction } from './parking.js';
+import { admit } from './rooms.js';
 
-/** The entries behind a refusal that each step of parking checks. Other claims of the queue wait, so the steps end. */
-const parkingSteps = [100, 400, 1_000, 1_000, 1_000, 1_000, 1_000];
-const lanesPerPage = { first: 50, later: 1_000 } as const;
-/** A queue that needs more steps of parking, pages of lanes or tries of a lock leaves a shared transaction. */
-const maxSharedSteps = 2;
 const depthGrowth = 4;
 
 export const lockInAllLanes = async (selection: Selection): Promise<LockedReady> => {
@@ -28,6 +32,7 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   const [main, firstLanes] = await Promise.all([lockUnrefused(selection), findFirstLanes(selection, wanted)]);
   const changedKeys = selection.transaction.lanes.keysOf(queue.id);
   if (main.end === 'unfinished' || firstLanes.length + changedKeys.length === 0) return main;
+  await clearManyEndedWaits(selection, firstLanes);
   const skippedIds = new Set<string>();
   // Parked tasks are chosen without a lock. Each round that cannot lock some of them chooses again without those.
   for (let round = 0; ; round += 1) {
@@ -36,7 +41,9 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
     // The rows of `lanes` are written at the commit, so they do not show what this transaction has parked.
     const changedLanes = changedKeys.map((limitKey) => ({ limitKey }));
     await merge.read(await admit(selection, changedLanes));
-    for await (const lanes of openLanes(selection, firstLanes, wanted)) {
+    for await (const lanes of openLanes(selection, firstLanes, wanted, (...page) =>
+      notePage(selection, ...page),
+    )) {
       await merge.read(lanes.filter((lane) => merge.hasRoomAfter(lane)));
       if (!lanes.every((lane) => merge.hasRoomAfter(lane))) break;
     }
@@ -55,11 +62,24 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   }
 };
 
-const requireOwnTransaction = (
-  { queue, isShared = false }: QueueRoom & { readonly isShared?: boolean },
-  isNeeded: boolean,
-): void => {
-  if (isShared && isNeeded) throw new QueueSeparated(queue.name);
+/** Gives the lanes of a page their waits, so that later claims leave out those that wait for long. */
+const notePage = (selection: Selection, lanes: readonly Lane[], page: number): void => {
+  const { transaction, queue, room } = selection;
+  requireOwnTransaction(selection, page === maxSharedSteps && lanes.length === lanesPerPage.later);
+  for (const { limitKey, hasEndedWait } of lanes) {
+    const untilMs = room.longWaitUntilMsOf(limitKey);
+    if (untilMs !== null || hasEndedWait === true) transaction.lanes.setWait(queue, limitKey, untilMs);
+  }
+};
+
+/** Each read of lanes sorts all lanes whose waits have ended. There are many of those after a changed rate or a long stop. */
+const clearManyEndedWaits = async (
+  { transaction, queue }: Selection,
+  firstLanes: readonly Lane[],
+): Promise<void> => {
+  if (firstLanes.filter(({ hasEndedWait }) => hasEndedWait === true).length < lanesPerPage.first) return;
+  for (const key of await findEndedWaits(transaction.sql, queue, lanesPerPage.later))
+    transaction.lanes.setWait(queue, key, null);
 };
 
 const lockParked = async (
@@ -75,51 +95,6 @@ const lockParked = async (
   return { locked, missed: entries.filter(({ id }) => !lockedIds.has(id)) };
 };
 
-/** Locks the first tasks of the main lane, and parks those that their keys refuse, until none of the first is refused. */
-const lockUnrefused = async (selection: Selection): Promise<LockedReady> => {
-  const { transaction, reader, queue } = selection;
-  for (const [step, entries] of parkingSteps.entries()) {
-    const main = await lockInMainLane(selection);
-    const last = main.tasks.at(-1);
-    if (last === undefined || (await admit(selection, main.tasks)).length === main.tasks.length) return main;
-    requireOwnTransaction(selection, step === maxSharedSteps);
-    // A full key probably has more tasks behind, and one statement parks them all.
-    const tasks = [...main.tasks, ...(await reader.findKeyed({ queueId: queue.id, after: last, entries }))];
-    const admitted = new Set(await admit(selection, tasks));
-    const refusedIds = idsOf(tasks.filter((task) => !admitted.has(task)));
-    for (const key of await parkTasks(transaction.sql, queue.id, refusedIds))
-      transaction.lanes.add(queue.id, key);
-  }
-  return { tasks: [], end: 'unfinished' };
-};
-
-/** The first page of a queue's lanes, for a reader that wants so many tasks. */
-export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Promise<Lane[]> =>
-  reader.findLanes({
-    queueId: queue.id,
-    after: firstPosition,
-    entries: Math.max(wanted, lanesPerPage.first),
-  });
-
-/** The lanes whose keys have room, in order, in portions that start at `wanted` and grow. */
-export const openLanes = async function* (
-  queueRoom: QueueRoom & { readonly isShared?: boolean },
-  firstLanes: readonly Lane[],
-  wanted: number,
-): AsyncGenerator<Lane[]> {
-  const { reader, queue } = queueRoom;
-  let [lanes, entries, portion] = [firstLanes, Math.max(wanted, lanesPerPage.first), wanted];
-  for (let page = 1; ; page += 1) {
-    for (const open = [...(await admit(queueRoom, lanes))]; open.length > 0; portion *= 2)
-      yield open.splice(0, portion);
-    const after = lanes[entries - 1];
-    if (after === undefined) return;
-    requireOwnTransaction(queueRoom, page === maxSharedSteps);
-    entries = lanesPerPage.later;
-    lanes = await reader.findLanes({ queueId: queue.id, after, entries });
-  }
-};
-
 /** Merges the first tasks of lanes into the locked tasks of the main lane, in the order of the queue. */
 class LaneMerge {
   constructor(
@@ -131,27 +106,45 @@ class LaneMerge {
   ) {}
 
   /** Reads an even share from each lane, then more from those whose next tasks may be among the first. */
-  async read(lanes: readonly { readonly limitKey: string }[]): Promise<void> {
+  async read(lanes: readonly Omit<RankedRead, 'depth'>[]): Promise<void> {
     const { transaction, queue, room, wanted } = this.selection;
-    const filter = filterOf(this.selection);
-    let keys = lanes.map(({ limitKey }) => limitKey);
-    // The commit deletes the rows of empty lanes. A lane without tasks of some types need not be empty.
-    if (filter === undefined) for (const key of keys) transaction.lanes.add(queue.id, key);
-    for (let depth = Math.ceil(wanted / keys.length); keys.length > 0; depth *= depthGrowth) {
-      const reads = keys.map((limitKey) => ({
-        limitKey,
-        depth: Math.min(depth, wanted, room.ofKey(limitKey)) + this.skippedIds.size,
-      }));
-      const found = await findParked(transaction.sql, queue.id, reads, filter);
+    let left = lanes;
+    for (let depth = Math.ceil(wanted / left.length); left.length > 0; depth *= depthGrowth) {
+      const found = await this.find(
+        left.map((lane) => ({
+          depth: Math.min(depth, wanted, room.ofKey(lane.limitKey)) + this.skippedIds.size,
+          ...lane,
+        })),
+      );
       for (const { limitKey } of found) transaction.lanes.add(queue.id, limitKey);
       const candidates = [...found.filter(({ id }) => !this.skippedIds.has(id)), ...this.chosen];
       const byId = new Map(candidates.map((task) => [task.id, task]));
       this.chosen = room.admit([...byId.values()].sort(comparePositions)).slice(0, wanted);
-      keys = [...groupBy(found, ({ limitKey }) => limitKey)]
-        .filter(([key, { length }]) => length >= depth && depth < room.ofKey(key))
-        .filter(([, tasks]) => tasks.every((task) => this.hasRoomAfter(task)))
-        .map(([key]) => key);
+      const byLane = groupBy(found, ({ limitKey }) => limitKey);
+      left = left.filter(({ limitKey }) => {
+        const tasks = byLane.get(limitKey) ?? [];
+        return (
+          tasks.length >= depth &&
+          depth < room.ofKey(limitKey) &&
+          tasks.every((task) => this.hasRoomAfter(task))
+        );
+      });
     }
+  }
+
+  private async find(reads: readonly RankedRead[]): Promise<ParkedEntry[]> {
+    const { transaction, queue, passedLanes } = this.selection;
+    const { sql, cache, lanes } = transaction;
+    const filter = filterOf(this.selection);
+    if (filter === undefined) {
+      // The commit deletes the rows of empty lanes. A lane without tasks of some types need not be empty.
+      for (const { limitKey } of reads) lanes.add(queue.id, limitKey);
+      return await findParked(sql, queue.id, reads);
+    }
+    const search = { sql, laneScans: cache.laneScans, queueId: queue.id, filter };
+    const { found, passedKeys } = await findParkedOfTypes(search, reads);
+    for (const key of passedKeys) passedLanes?.add(key);
+    return found;
   }
 
   /** Whether a task right after a position would be among the chosen ones. */

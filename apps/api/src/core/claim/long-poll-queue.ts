@@ -27,6 +27,10 @@ const shortestUnclaimedWaitMs = 1_000;
 const fewTasks = 8;
 /** The poller leaves a blocked queue alone for a multiple of the time that the last read of the queue took. */
 const rest = { factor: 5, longestMs: 5_000, besideSuspectsMs: 250 } as const;
+/** After so many freed slots without a task for these callers, only the poller wakes them. The slots go to other callers. */
+const maxFruitlessSlots = 3;
+/** While the limits of the queue are locked, its claim is repeated at growing intervals. Callers are kept for `keptMs`. */
+const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as const;
 
 /**
  * The callers that wait in one queue for the same types, in the order of their arrival. One claim runs at a time, and the
@@ -47,6 +51,8 @@ export class LongPollQueue {
   private renewingWorkerId: string | null = null;
   private keptUntilMs = 0;
   private restsUntilMs = 0;
+  private fruitlessSlots = 0;
+  private lockedSinceMs: number | null = null;
   private retryTimer: NodeJS.Timeout | undefined;
   private isClosing = false;
 
@@ -102,7 +108,9 @@ export class LongPollQueue {
 
   noteSlotFreed(): void {
     // A running claim may have counted the slot as taken.
-    if (this.state !== 'empty') this.noteReady();
+    if (this.state === 'empty' || this.fruitlessSlots === maxFruitlessSlots) return;
+    this.fruitlessSlots += 1;
+    this.noteReady();
   }
 
   /** Notes what a read of the poller has found, unless a claim knows better by now. */
@@ -170,8 +178,14 @@ export class LongPollQueue {
 
   /** `present` are the callers that were there when the claim began, also those for which it asked no task. */
   private distribute(present: ReadonlySet<Waiter>, batch: readonly Waiter[], result: ClaimResult): void {
-    const { queue, shares, remainder, retryInMs } = result;
+    const { queue, shares, remainder } = result;
     this.queue = queue;
+    if (remainder === 'locked') {
+      this.retryLocked(present);
+      return;
+    }
+    this.lockedSinceMs = null;
+    if (shares.some((share) => share.length > 0)) this.fruitlessSlots = 0;
     this.expectedTasks = remainder === 'nothing' ? shares.flat().length : Infinity;
     for (const [index, waiter] of batch.entries()) {
       const share = queue === null ? null : (shares[index] ?? []);
@@ -182,6 +196,22 @@ export class LongPollQueue {
     if (remainder === 'suspects') this.sendToBack(batch);
     else if (remainder !== 'more' && queue !== null)
       for (const waiter of present) if (this.waiters.has(waiter)) this.foundNothing(waiter);
+    this.retryIn(result.retryInMs);
+  }
+
+  /** The claim has not seen the queue's tasks, so even a caller without a wait stays for a while. */
+  private retryLocked(present: ReadonlySet<Waiter>): void {
+    this.lockedSinceMs ??= performance.now();
+    const lockedMs = performance.now() - this.lockedSinceMs;
+    if (this.state === 'unknown') this.state = 'blocked';
+    if (lockedMs >= whileLocked.keptMs || this.isClosing)
+      for (const waiter of present) if (this.waiters.has(waiter)) this.foundNothing(waiter);
+    const retryInMs = Math.min(whileLocked.longestRetryMs, whileLocked.firstRetryMs + lockedMs / 2);
+    this.rest(retryInMs);
+    this.retryIn(retryInMs);
+  }
+
+  private retryIn(retryInMs: number | undefined): void {
     clearTimeout(this.retryTimer);
     if (
       this.state === 'blocked' &&

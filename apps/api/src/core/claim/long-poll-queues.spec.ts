@@ -4,7 +4,13 @@ import { Bookmarks } from '../../store/claim/bookmarks.js';
 import { Waiter } from './waiter.js';
 import { LongPollQueues } from './long-poll-queues.js';
 
-const queue = { id: 7, name: 'orders', version: 1, configuration: queueConfiguration.parse({}) };
+const queue = {
+  id: 7,
+  name: 'orders',
+  version: 1,
+  overridesVersion: 0,
+  configuration: queueConfiguration.parse({}),
+};
 
 /** Lets a caller wait on a queue with a task that is due after a time. Returns the times of the polls and claims. */
 const waitForTask = async (dueInMs: number) => {
@@ -12,7 +18,7 @@ const waitForTask = async (dueInMs: number) => {
   const read = async () => {
     polls.push(Date.now());
     const waitMs = Math.max(0, dueInMs - Date.now());
-    return new Map([[queue.id, { version: queue.version, isPaused: false, hasHadLimits: false, waitMs }]]);
+    return new Map([[queue.id, { revision: queue.version, isPaused: false, hasHadLimits: false, waitMs }]]);
   };
   const claim = async () => {
     claims.push(Date.now());
@@ -20,7 +26,7 @@ const waitForTask = async (dueInMs: number) => {
   };
   const parts = [
     { read },
-    { bookmarks: new Bookmarks() },
+    { cache: { bookmarks: new Bookmarks() } },
     { onReady: jest.fn(), onSlotFreed: jest.fn() },
     { dequeue: claim },
     { gauge: jest.fn() },

@@ -28,12 +28,12 @@ export class LongPollQueues implements OnApplicationShutdown {
   // oxlint-disable-next-line max-params -- Nest injects each of them.
   constructor(
     database: Database,
-    transactions: TaskTransactions,
+    private readonly transactions: TaskTransactions,
     notifier: Notifier,
     private readonly calls: WorkerCalls,
     metrics: Metrics,
   ) {
-    this.poller = new Poller(database, transactions.bookmarks, notifier);
+    this.poller = new Poller(database, transactions.cache, notifier);
     metrics.gauge('spool_dequeue_callers', () => [
       { labels: {}, value: this.queues().reduce((sum, { length }) => sum + length, 0) },
     ]);
@@ -58,16 +58,7 @@ export class LongPollQueues implements OnApplicationShutdown {
 
   /** The callers that a transaction can serve as it enqueues their tasks. One instance serves one transaction. */
   directClaims(): DirectClaims {
-    return new DirectClaims(this.byKey, this.calls);
-  }
-
-  /** Whether callers that take other types than these may be waiting for a slot of a queue. */
-  hasRivals(queueName: string, types: TypeFilter): boolean {
-    return this.queues().some(({ queue, types: theirs, state, length }) => {
-      if (queue?.name !== queueName || theirs?.key === types.key || length === 0) return false;
-      const { maxInProgress, perKey } = queue.configuration.limits;
-      return state !== 'empty' && (maxInProgress ?? perKey?.maxInProgress) !== undefined;
-    });
+    return new DirectClaims(this.byKey, this.calls, this.transactions.limitWaits);
   }
 
   /** Waits in a queue for the caller's response. One claim serves it and those that wait with it. */

@@ -15,6 +15,7 @@ import {
   type ScanFilter,
   type TypeFilter,
   type TypeScan,
+  withoutKeys,
   withoutSuspects,
 } from '../transaction/type-scans.js';
 import type { QueueRoom } from './rooms.js';
@@ -31,8 +32,12 @@ export interface Selection extends QueueRoom {
   readonly isShared: boolean;
   /** Set once the claim has as many suspects as its workers may get (R33). */
   readonly skipsSuspects?: true;
-  /** The suspects that the claim has by then. They count among the wanted tasks. */
+  /** The tasks that the claim has locked before, and keeps. They count among the wanted tasks. */
   readonly taken?: readonly ReadyTask[];
+  /** The limit keys whose tasks the claim passes without parking them. */
+  readonly refusedKeys?: readonly string[];
+  /** Collects the lanes in which the claim may have passed tasks of other types. The main lane is the empty text. */
+  readonly passedLanes?: Set<string>;
 }
 
 /** Locked tasks in order. */
@@ -47,8 +52,10 @@ export interface LockedReady {
 }
 
 /** Undefined where the claim takes every task. */
-export const filterOf = ({ types, skipsSuspects }: Selection): ScanFilter | undefined =>
-  skipsSuspects === true ? withoutSuspects(types) : types;
+export const filterOf = ({ types, skipsSuspects, refusedKeys = [] }: Selection): ScanFilter | undefined => {
+  const filter = skipsSuspects === true ? withoutSuspects(types) : types;
+  return refusedKeys.length === 0 ? filter : withoutKeys(filter, refusedKeys);
+};
 
 export const lockInMainLane = async (selection: Selection): Promise<LockedReady> => {
   const locks = new LockedPages(selection);
@@ -98,6 +105,7 @@ class LockedPages {
       filter,
     });
     this.requireSmall(page.entries);
+    if (page.tasks.length < page.entries.length) this.selection.passedLanes?.add('');
     this.add(page.tasks.length > this.missing ? page.tasks.sort(comparePositions) : page.tasks);
     const [first] = page.entries;
     if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'enough';
@@ -182,6 +190,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     if (typeof next === 'string') return next;
     if (locks.tasks.size > 0) after = next;
   }
+  locks.selection.passedLanes?.add('');
   let entries = Math.max(locks.missing, stepEntries.first);
   // The remembered position stays before a task that was locked. The next scan would get no further, so this one goes on.
   for (let passed = 0; passed < mostPassed || scan.position !== after;) {

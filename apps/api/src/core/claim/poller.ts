@@ -1,16 +1,14 @@
-import { Room } from '@spool/thread-engine';
 import type { Database } from '../../database/database.js';
-import type { Sql } from '../../database/pipelined-session.js';
 import { pollQueues, pollTypes } from '../../store/claim/bookmarked-reads.js';
 import type { Bookmarks } from '../../store/claim/bookmarks.js';
-import { hasLimits, type QueueRecord } from '../../store/queues/queues.js';
+import { revisionOf } from '../../store/queues/queues.js';
 import type { QueueWait } from '../../store/claim/ready-index.js';
-import { ReadyReader } from '../../store/claim/ready-reader.js';
 import type { Notifier } from '../transaction/notifier.js';
+import type { RowCache } from '../transaction/row-cache.js';
 import { type DueQueues, IdleQueues, noneIdle } from './idle-queues.js';
-import { findFirstLanes, openLanes } from './key-lanes.js';
 import type { LongPollQueue } from './long-poll-queue.js';
-import { readRooms } from './rooms.js';
+import { type Opening, readOpenings } from './openings.js';
+import type { Asking } from './rooms.js';
 import { TypePoll } from './type-poll.js';
 
 export const pollEveryMs = 50;
@@ -19,21 +17,26 @@ const findsIdleFrom = 3;
 /** The poll for types begins no further step after this time; the next poll goes on with the next queue. */
 const typePollMs = 25;
 
-/** Whether the limits of a queue let a claim take tasks: none at all, some parked ones, or only those of the main lane. */
-type Opening = 'none' | 'parked' | 'main-lane' | 'main-lane-beside-full-keys';
+/** The callers of a queue that is not paused, and the time until a task of its main lane is due. */
+interface Running extends Asking {
+  readonly callers: LongPollQueue;
+  readonly waitMs: number;
+}
 
 /** Finds out, without a lock, for which waiting callers a claim is worth its transaction. */
 export class Poller {
+  private readonly bookmarks: Bookmarks;
   private readonly idleQueues: IdleQueues;
   private readonly typePoll = new TypePoll();
   private typePolls = 0;
 
   constructor(
     private readonly database: Database,
-    private readonly bookmarks: Bookmarks,
+    private readonly cache: Pick<RowCache, 'bookmarks' | 'laneScans'>,
     private readonly notifier: Notifier,
   ) {
-    this.idleQueues = new IdleQueues(database, bookmarks);
+    this.bookmarks = cache.bookmarks;
+    this.idleQueues = new IdleQueues(database, cache.bookmarks);
   }
 
   /** Updates the states of these callers. Returns the time until the next poll, which is short if a task falls due. */
@@ -43,28 +46,29 @@ export class Poller {
     const busy: LongPollQueue[] = [];
     for (const callers of all) {
       const { queue } = callers;
-      if (queue !== null && idle.get(queue.id) === queue.version) callers.notePolled('empty');
+      if (queue !== null && idle.get(queue.id) === revisionOf(queue)) callers.notePolled('empty');
       else busy.push(callers);
     }
     const waits = await this.readWaits(queueIdsOf(busy), known);
-    const running: (readonly [LongPollQueue, QueueRecord, number])[] = [];
+    const running: Running[] = [];
     for (const callers of busy) {
       const { queue } = callers;
       const wait = waits.get(queue?.id ?? 0);
-      // A claim answers the callers of a deleted queue, and reads new settings.
-      if (queue === null || wait?.version !== queue.version) callers.noteReady();
+      // A claim answers the callers of a deleted queue, and reads new settings and overrides.
+      if (queue === null || wait?.revision !== revisionOf(queue)) callers.noteReady();
       else if (wait.isPaused) callers.notePolled('empty');
-      else running.push([callers, queue, wait.waitMs]);
+      else running.push({ callers, queue, types: callers.types, waitMs: wait.waitMs });
     }
     const startedAtMs = performance.now();
-    const openings = await this.readOpenings(running.map(([, queue]) => queue));
+    const openings = await this.readOpenings(running);
     const tookMs = performance.now() - startedAtMs;
     let nextMs = pollEveryMs;
     const typed: LongPollQueue[] = [];
-    for (const [callers, { id }, waitMs] of running) {
-      const opening = openings.get(id) ?? 'main-lane';
+    for (const one of running) {
+      const { callers, waitMs } = one;
+      const opening = openings.get(one) ?? 'main-lane';
       const isDue = opening !== 'none' && waitMs === 0;
-      if (opening === 'parked' || (isDue && callers.types === undefined)) callers.noteReady();
+      if (opening === 'claim' || (isDue && callers.types === undefined)) callers.noteReady();
       else if (opening !== 'main-lane') callers.notePolled('blocked', tookMs);
       else if (!isDue) callers.notePolled('empty');
       if (isDue && callers.types !== undefined) typed.push(callers);
@@ -83,11 +87,10 @@ export class Poller {
   }
 
   /** The openings of those queues that have limits, or may still have parked tasks (L6). */
-  private async readOpenings(queues: readonly QueueRecord[]): Promise<Map<number, Opening>> {
-    const limited = [...new Map(queues.map((queue) => [queue.id, queue])).values()].filter(
-      ({ hasHadLimits }) => hasHadLimits,
-    );
-    return limited.length === 0 ? new Map() : await this.database.read((sql) => readOpenings(sql, limited));
+  private async readOpenings(running: readonly Running[]): Promise<Map<Running, Opening>> {
+    const limited = running.filter(({ queue }) => queue.hasHadLimits);
+    if (limited.length === 0) return new Map();
+    return await this.database.read((sql) => readOpenings(sql, this.cache.laneScans, limited));
   }
 
   /** Notifies of the types that are ready in these queues, in turn as far as the time allows. */
@@ -106,24 +109,6 @@ export class Poller {
     }
   }
 }
-
-const readOpenings = async (sql: Sql, queues: readonly QueueRecord[]): Promise<Map<number, Opening>> => {
-  const reader = new ReadyReader(sql);
-  const { rooms } = await readRooms(
-    sql,
-    queues.filter(({ configuration }) => hasLimits(configuration)),
-  );
-  const openingOf = async (queue: QueueRecord): Promise<Opening> => {
-    const queueRoom = { reader, queue, room: rooms.get(queue.id) ?? new Room({}) };
-    if (queueRoom.room.ofQueue === 0) return 'none';
-    const lanes = await findFirstLanes(queueRoom, 1);
-    if (lanes.length === 0) return 'main-lane';
-    return (await openLanes(queueRoom, lanes, 1).next()).done === true
-      ? 'main-lane-beside-full-keys'
-      : 'parked';
-  };
-  return new Map(await Promise.all(queues.map(async (queue) => [queue.id, await openingOf(queue)] as const)));
-};
 
 const queueIdsOf = (all: readonly LongPollQueue[]): number[] => [
   ...new Set(all.flatMap(({ queue }) => queue?.id ?? [])),

@@ -9,6 +9,7 @@ import {
   rankOf,
   wasProbed,
 } from '@spool/thread-engine';
+import { waitRateOf } from '../../store/claim/lanes.js';
 import { findReady, firstPosition, type ReadyTask } from '../../store/claim/ready-index.js';
 import { lockInAllLanes } from './key-lanes.js';
 import type { LockedReady, Selection } from './main-lane.js';
@@ -47,7 +48,7 @@ const lockLessUrgent = async (selection: Selection, breaker: OpenBreaker): Promi
       : (await reader.searchStep({ ...step, entries: entriesSearchedForTypes, filter, limit: entries }))
           .found;
   // Of the parked tasks, only the first of each lane is a candidate.
-  const lanes = await reader.findLanes(step);
+  const lanes = await reader.findLanes({ waitRate: waitRateOf(queue), ...step });
   const [first] = [...ready, ...lanes].filter(({ id }) => !wasProbed(breaker, id)).sort(comparePositions);
   const locked = await reader.lockIds(queue.id, first === undefined ? [] : [first.id]);
   return await admit(
@@ -61,6 +62,9 @@ const hasUnprobed = async (
   breaker: OpenBreaker,
 ): Promise<boolean> => {
   const step = { queueId: queue.id, after: firstPosition, entries: probeCandidates(breaker) };
-  const [ready, lanes] = await Promise.all([findReady(transaction.sql, step), reader.findLanes(step)]);
+  const [ready, lanes] = await Promise.all([
+    findReady(transaction.sql, step),
+    reader.findLanes({ waitRate: waitRateOf(queue), ...step }),
+  ]);
   return [...ready, ...lanes].some(({ id }) => !wasProbed(breaker, id));
 };

@@ -59,6 +59,8 @@ export const reserveMembers = async (
   ]);
   const queue = queues.get(id);
   if (queue?.isPaused !== false || queue.configuration.lookahead === 0) return noReservations;
+  // The key of a task may have been paused since the claim read its override.
+  if (queue.overridesVersion !== queueNow.queue.overridesVersion) return noReservations;
   const locked = await lockToReserve(sql, idsOf(fittingBeside(shares.flat(), found.flat())));
   const members = wishes.flatMap(({ task, terms }, place) =>
     decideReservation(task, unchangedOf(found[place] ?? [], locked), terms),

@@ -2,43 +2,71 @@ import { type Keyed, Room, wholeQueue } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { readBreakers, storeBreakers } from '../../store/claim/breakers.js';
 import { countLeases, readBuckets, storeBuckets } from '../../store/claim/limit-usage.js';
+import type { StoredOverride } from '../../store/queues/overrides.js';
 import { type QueueRecord, readQueuesNow } from '../../store/queues/queues.js';
 import type { ReadyReader } from '../../store/claim/ready-reader.js';
+import { readYields, storeYields } from '../../store/claim/yields.js';
+import type { TypeFilter } from '../transaction/type-scans.js';
 
-/** Reads the rooms of queues and the queues themselves, by id. A room stays valid only under the locks of a claim. */
+export type StoredRoom = Room<StoredOverride>;
+
+/** Callers that ask a queue for the same types. */
+export interface Asking {
+  readonly queue: QueueRecord;
+  readonly types: TypeFilter | undefined;
+}
+
+/** The room of a queue without limits, in which only a pause of a key can refuse a task. */
+export const unlimitedRoom = ({ overridden }: QueueRecord): StoredRoom => new Room({}, undefined, overridden);
+
+/**
+ * Reads the rooms of queues and the queues themselves, by id. A room stays valid only under the locks of a claim. It has
+ * the queue's yields only if some of the callers ask for types.
+ */
 export const readRooms = async (
   sql: Sql,
   queues: readonly QueueRecord[],
-): Promise<{ readonly rooms: Map<number, Room>; readonly queues: Map<number, QueueRecord> }> => {
+  callers: readonly Asking[] = [],
+): Promise<{ readonly rooms: Map<number, StoredRoom>; readonly queues: Map<number, QueueRecord> }> => {
   if (queues.length === 0) return { rooms: new Map(), queues: new Map() };
   const ids = queues.map(({ id }) => id);
   const bucketKeys = queues.map(({ id, configuration: { limits } }) => ({
     queueId: id,
     limitKeys: limits.rate === undefined ? [] : [wholeQueue],
   }));
-  const [leases, buckets, breakers, { queues: current, nowMs }] = await Promise.all([
+  const typedIds = new Set(callers.flatMap(({ queue, types }) => (types === undefined ? [] : queue.id)));
+  const [leases, buckets, breakers, yields, { queues: current, nowMs }] = await Promise.all([
     countLeases(sql, ids),
     readBuckets(sql, bucketKeys),
     readBreakers(sql, queues),
+    readYields(
+      sql,
+      ids.filter((id) => typedIds.has(id)),
+    ),
     readQueuesNow(sql, ids),
   ]);
-  const rooms = queues.map(({ id, configuration }, index): [number, Room] => [
+  const rooms = queues.map(({ id, configuration, overridden }, index): [number, StoredRoom] => [
     id,
-    new Room(configuration.limits, {
-      inProgress: leases.get(id) ?? new Map(),
-      buckets: buckets[index] ?? new Map(),
-      breaker: breakers.get(id) ?? null,
-      nowMs,
-    }),
+    new Room(
+      configuration.limits,
+      {
+        inProgress: leases.get(id) ?? new Map(),
+        buckets: buckets[index] ?? new Map(),
+        breaker: breakers.get(id) ?? null,
+        yields: yields.get(id),
+        nowMs,
+      },
+      overridden,
+    ),
   ]);
   return { rooms: new Map(rooms), queues: current };
 };
 
 /** The same for one queue. */
-export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<Room> =>
-  (await readRooms(sql, [queue])).rooms.get(queue.id) ?? new Room({});
+export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<StoredRoom> =>
+  (await readRooms(sql, [queue])).rooms.get(queue.id) ?? unlimitedRoom(queue);
 
-/** Writes the tokens and the probes that a claim has taken. Its slots are the leases themselves. */
+/** Writes the tokens and the probes that a claim has taken, and its yields. Its slots are the leases themselves. */
 export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => {
   const all = [...rooms];
   storeBreakers(
@@ -53,23 +81,29 @@ export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => 
       Array.from(changedBuckets, ([limitKey, bucket]) => ({ queueId, limitKey, ...bucket })),
     ),
   );
+  for (const [queueId, { yields }] of all) if (yields.hasChanged) storeYields(sql, queueId, yields.all);
 };
 
 /** A queue with its room, and the reader for what the room still lacks. */
 export interface QueueRoom {
   readonly reader: ReadyReader;
   readonly queue: QueueRecord;
-  readonly room: Room;
+  readonly room: StoredRoom;
 }
 
-/** Of tasks or lanes in order, those that their keys allow. It reads the buckets of keys that the room has not seen. */
+/** Of tasks or lanes in order, those that their keys allow. It reads the buckets and overrides that the room lacks. */
 export const admit = async <Task extends Keyed>(
-  { reader, queue, room }: QueueRoom,
+  { reader, queue: { id: queueId }, room }: QueueRoom,
   tasks: readonly Task[],
 ): Promise<readonly Task[]> => {
-  const limitKeys = room.keysWithoutBucket(tasks);
-  if (limitKeys.length > 0)
-    for (const [key, bucket] of await reader.readBuckets({ queueId: queue.id, limitKeys }))
-      room.addBucket(key, bucket);
+  const [ofBuckets, ofOverrides] = [room.keysWithoutBucket(tasks), room.keysWithoutOverride(tasks)];
+  if (ofBuckets.length + ofOverrides.length === 0) return room.admit(tasks);
+  const [buckets, overrides] = await Promise.all([
+    ofBuckets.length === 0 ? [] : reader.readBuckets({ queueId, limitKeys: ofBuckets }),
+    ofOverrides.length === 0 ? [] : reader.readOverrides({ queueId, limitKeys: ofOverrides }),
+  ]);
+  for (const [key, bucket] of buckets) room.addBucket(key, bucket);
+  for (const key of ofOverrides) room.addOverride(key, null);
+  for (const stored of overrides) room.addOverride(stored.limitKey, { stored, atMs: stored.nowMs });
   return room.admit(tasks);
 };

@@ -36,6 +36,7 @@ export const lockOrder = [
   'queues',
   'push_targets',
   'schema_floor',
+  'overrides',
   'alert_channels',
   'alert_silences',
   'dedup_keys',

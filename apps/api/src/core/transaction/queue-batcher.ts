@@ -5,7 +5,7 @@ import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { KeyedCallBatchers, taskBatches } from './call-batcher.js';
 import type { TaskTransactions } from './task-transactions.js';
-import type { SeparatedQueues } from './separated-queues.js';
+import { Marks, type SeparatedQueues } from './separated-queues.js';
 
 /**
  * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their own:
@@ -20,7 +20,7 @@ export interface QueueBatcherOptions<Call> {
   readonly sizeOf: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly sharingOf: (call: Call) => Sharing;
-  /** Such a call goes on while its queue is blocked. Its key must differ from those of the other calls. */
+  /** Such a call waits for no locked thread, so it goes on while its queue is blocked. Its key must differ from those of the other calls. */
   readonly skipsLocks?: (call: Call) => boolean;
 }
 
@@ -41,15 +41,10 @@ interface Entry<Call> {
   readonly call: Call;
   readonly queueName: string;
   readonly weight: number;
-  /** A call that runs again moves down this list, and never back, so it ends. */
-  stage: 'new' | 'separated' | 'blocked';
 }
 
-type Outcome<Result> = { readonly result: Result } | { readonly error: unknown } | 'again';
-type Outcomes<Call, Result> = Map<Entry<Call>, Outcome<Result>>;
-
-/** A watched transaction gives up a wait for a lock. That of a blocked queue waits, on a limited number of connections. */
-type LockWait = 'watched' | 'unwatched' | 'blocked';
+/** `apart` sends a call from a shared transaction to a transaction of its own queue. */
+type Outcome<Result> = { readonly result: Result } | { readonly error: unknown } | 'apart';
 
 /** The calls of a queue that have no response yet. */
 interface OpenCalls {
@@ -57,16 +52,17 @@ interface OpenCalls {
   readonly shared: Set<Promise<unknown>>;
 }
 
-/** The key of a batcher is a {@link Sharing}. That of a queue's own batcher goes on with the key of its calls. */
-const isShared = (key: string): boolean => !key.startsWith('own');
-
 /**
  * Merges the calls of all queues into shared transactions, and separates each queue that would hold up the others: by
- * large calls, by refused calls, or by a wait for a lock (ADR 52).
+ * large calls, by refused calls, or by a wait for a lock (ADR 52). A call first tries a shared transaction, and then a
+ * transaction of its own queue. It never goes back, so it ends.
  */
 export class QueueBatcher<Call extends object, Result> {
-  private readonly batchers: KeyedCallBatchers<Entry<Call>, Outcome<Result>>;
+  private readonly shared: KeyedCallBatchers<Entry<Call>, Outcome<Result>>;
+  private readonly own: KeyedCallBatchers<Entry<Call>, Outcome<Result>>;
   private readonly openByQueue = new Map<string, OpenCalls>();
+  /** The queues whose calls have just waited for a lock. Each batcher has its own, as enqueues and workers lock other rows. */
+  private readonly blocked = new Marks();
 
   /** `work` runs one transaction, and returns the result of each call by position. */
   constructor(
@@ -74,147 +70,139 @@ export class QueueBatcher<Call extends object, Result> {
     private readonly work: (calls: readonly Call[], watch: LockWatch) => Promise<readonly Result[]>,
     private readonly options: QueueBatcherOptions<Call>,
   ) {
-    this.batchers = new KeyedCallBatchers((key, entries) => this.run(key, entries), {
-      ...taskBatches,
-      sizeOf: ({ call }) => options.sizeOf(call),
-    });
+    const batches = { ...taskBatches, sizeOf: ({ call }: Entry<Call>) => options.sizeOf(call) };
+    this.shared = new KeyedCallBatchers(
+      (_key, batch) => this.run(batch, (some) => this.runShared(some)),
+      batches,
+    );
+    this.own = new KeyedCallBatchers((_key, batch) => this.run(batch, (some) => this.runOwn(some)), batches);
   }
 
   /** Adds a call; resolves with its result. */
   async submit(call: Call): Promise<Result> {
-    const { queueOf, sizeOf, bytesOf } = this.options;
+    const { queueOf, keyOf, sizeOf, bytesOf, sharingOf } = this.options;
     const weight = Math.max(1, sizeOf(call)) + Math.floor(bytesOf(call) / bytesPerWeight);
-    const entry: Entry<Call> = { call, queueName: queueOf(call), weight, stage: 'new' };
-    const open = this.openByQueue.get(entry.queueName) ?? { weight: 0, shared: new Set() };
-    this.openByQueue.set(entry.queueName, open);
+    const queueName = queueOf(call);
+    const entry = { call, queueName, weight };
+    const open = this.openByQueue.get(queueName) ?? { weight: 0, shared: new Set() };
+    this.openByQueue.set(queueName, open);
     open.weight += weight;
     // A large call runs separately by its own weight, and says nothing about the next calls of its queue.
-    if (weight <= maxSharedWeight && open.weight > maxSharedWeight)
-      this.separated.add(entry.queueName, whenBusyMs);
+    if (weight <= maxSharedWeight && open.weight > maxSharedWeight) this.separated.add(queueName, whenBusyMs);
     try {
-      for (;;) {
-        const outcome = await this.outcomeOf(entry, open);
-        if (outcome === 'again') continue;
-        if ('error' in outcome) throw outcome.error;
-        return outcome.result;
+      const sharing = open.weight > maxSharedWeight || this.isApart(entry) ? 'own-queue' : sharingOf(call);
+      let outcome: Outcome<Result> = 'apart';
+      if (sharing !== 'own-queue') {
+        const submitted = this.shared.submit(sharing, entry);
+        open.shared.add(submitted);
+        outcome = await submitted.finally(() => open.shared.delete(submitted));
       }
+      if (outcome === 'apart') outcome = await this.own.submit(keyOf?.(call) ?? queueName, entry);
+      if (outcome === 'apart') throw new Error('A call left the transaction of its own queue.');
+      if ('error' in outcome) throw outcome.error;
+      return outcome.result;
     } finally {
       open.weight -= weight;
-      if (open.weight === 0) this.openByQueue.delete(entry.queueName);
+      if (open.weight === 0) this.openByQueue.delete(queueName);
     }
   }
 
-  private async outcomeOf(entry: Entry<Call>, open: OpenCalls): Promise<Outcome<Result>> {
-    const { call, queueName, stage } = entry;
-    const { sharingOf, keyOf } = this.options;
-    const mayShare =
-      stage === 'new' && open.weight <= maxSharedWeight && !this.transactions.separated.has(queueName);
-    const sharing = mayShare ? sharingOf(call) : 'own-queue';
-    if (sharing === 'own-queue')
-      return await this.batchers.submit(`own ${keyOf?.(call) ?? queueName}`, entry);
-    const outcome = this.batchers.submit(sharing, entry);
-    open.shared.add(outcome);
-    try {
-      return await outcome;
-    } finally {
-      open.shared.delete(outcome);
-    }
+  private isApart({ queueName }: Entry<Call>): boolean {
+    return this.separated.has(queueName) || this.blocked.has(queueName);
   }
 
-  private async run(key: string, batch: readonly Entry<Call>[]): Promise<Outcome<Result>[]> {
-    const outcomes: Outcomes<Call, Result> = new Map();
-    for (;;) {
-      // A queue may have been separated since its call arrived.
-      const entries = batch.filter(
-        (entry) => !outcomes.has(entry) && (!isShared(key) || this.staysShared(entry)),
-      );
-      if (entries.length === 0) return batch.map((entry) => outcomes.get(entry) ?? 'again');
-      const wait = this.lockWaitOf(key, entries);
+  /** Repeats a transaction without the calls that it refuses. Any other error of one call makes the calls run one by one. */
+  private async run(
+    batch: readonly Entry<Call>[],
+    runTogether: (entries: readonly Entry<Call>[]) => Promise<ReadonlyMap<Entry<Call>, Result>>,
+  ): Promise<Outcome<Result>[]> {
+    const errors = new Map<Entry<Call>, unknown>();
+    let results: ReadonlyMap<Entry<Call>, Result> = new Map();
+    for (let left = batch; left.length > 0; left = left.filter((entry) => !errors.has(entry))) {
       try {
-        const results = await this.runTogether(key, entries, wait);
-        for (const [index, entry] of entries.entries())
-          outcomes.set(entry, { result: required(results[index]) });
+        results = await runTogether(left);
+        break;
       } catch (error) {
-        if (error instanceof CallsRefused) this.refuse(entries, error, outcomes);
-        else if (error instanceof QueueSeparated && isShared(key)) this.separated.add(error.queueName);
-        else for (const entry of entries) outcomes.set(entry, this.outcomeAfter(error, wait, entry, entries));
+        if (error instanceof CallsRefused) this.refuse(left, error, errors);
+        else if (mayBeOneCallersFault(error)) throw error;
+        // If the database is down, or the commit may have taken effect, no call may run again.
+        else for (const entry of left) errors.set(entry, error);
       }
+    }
+    return batch.map((entry) => {
+      if (errors.has(entry)) return { error: errors.get(entry) };
+      return results.has(entry) ? { result: required(results.get(entry)) } : 'apart';
+    });
+  }
+
+  /** Leaves out the calls of the queues that are separated before or during the transaction. */
+  private async runShared(batch: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
+    const entries = batch.filter((entry) => !this.isApart(entry));
+    const queueNames = new Set(entries.map(({ queueName }) => queueName));
+    const isWatched = this.transactions.spansQueues;
+    try {
+      return entries.length === 0 ? new Map() : await this.resultsOf(entries, isWatched);
+    } catch (error) {
+      if (error instanceof QueueSeparated) this.separated.add(error.queueName);
+      else if (error instanceof CallsRefused || !mayBeOneCallersFault(error)) throw error;
+      // The error does not say which queue caused it, so each queue tries alone.
+      else if (queueNames.size > 1) for (const name of queueNames) this.separated.add(name, afterFailureMs);
+      else if (!this.noteIfBlocked(required(entries[0]), error) || !isWatched) throw error;
+      return await this.runShared(entries);
     }
   }
 
-  private staysShared(entry: Entry<Call>): boolean {
-    if (this.separated.has(entry.queueName)) entry.stage = 'separated';
-    return entry.stage === 'new';
-  }
-
-  private lockWaitOf(key: string, entries: readonly Entry<Call>[]): LockWait {
-    const watched = this.transactions.spansQueues ? 'watched' : 'unwatched';
-    if (isShared(key)) return watched;
-    const { skipsLocks } = this.options;
-    const isBlockedCall = ({ stage, queueName, call }: Entry<Call>): boolean =>
-      stage === 'blocked' || (this.separated.isBlocked(queueName) && skipsLocks?.(call) !== true);
-    if (entries.some(isBlockedCall)) return 'blocked';
-    // A statement of a large batch may well run for long.
-    return entries.reduce((sum, { weight }) => sum + weight, 0) > maxSharedWeight ? 'unwatched' : watched;
-  }
-
-  private async runTogether(
-    key: string,
-    entries: readonly Entry<Call>[],
-    wait: LockWait,
-  ): Promise<readonly Result[]> {
-    const calls = entries.map(({ call }) => call);
-    const { queueName } = required(entries[0]);
-    const open = required(this.openByQueue.get(queueName));
+  /** Runs calls of one queue. If the watch cuts their wait for a lock short, they wait where that holds up no other queue. */
+  private async runOwn(entries: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
+    const first = required(entries[0]);
+    const open = required(this.openByQueue.get(first.queueName));
     // The queue's calls in shared transactions count too, or a full queue could exceed its limit by more (L8).
-    if (!isShared(key) && open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
-    if (wait !== 'blocked') return await this.work(calls, { isWatched: wait === 'watched' });
-    return await this.separated.connections.use(queueName, async () => {
-      // The mark would otherwise expire during a long wait, and the next call would stall a shared transaction again.
-      const stillBlocked = setInterval(() => this.separated.noteBlocked(queueName), 2 * stallMs);
+    if (open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
+    if (!this.blocked.has(first.queueName) || this.options.skipsLocks?.(first.call) === true) {
+      // A statement of a large batch may well run for long.
+      const isSmall = entries.reduce((sum, { weight }) => sum + weight, 0) <= maxSharedWeight;
+      const isWatched = isSmall && this.transactions.spansQueues;
       try {
-        return await this.work(calls, { isWatched: false });
-      } finally {
-        clearInterval(stillBlocked);
+        return await this.resultsOf(entries, isWatched);
+      } catch (error) {
+        if (!this.noteIfBlocked(first, error) || !isWatched) throw error;
       }
+    }
+    return await this.separated.connections.use(first.queueName, async () => {
+      // The mark would otherwise expire during a long wait, and the next call would stall a shared transaction again.
+      const stillBlocked = setInterval(() => this.blocked.add(first.queueName), 2 * stallMs);
+      return await this.resultsOf(entries, false).finally(() => clearInterval(stillBlocked));
     });
+  }
+
+  private async resultsOf(
+    entries: readonly Entry<Call>[],
+    isWatched: boolean,
+  ): Promise<Map<Entry<Call>, Result>> {
+    const results = await this.work(
+      entries.map(({ call }) => call),
+      { isWatched },
+    );
+    return new Map(entries.map((entry, index) => [entry, required(results[index])]));
+  }
+
+  private noteIfBlocked({ queueName }: Entry<Call>, error: unknown): boolean {
+    if (isBlocked(error)) this.blocked.add(queueName);
+    return isBlocked(error);
   }
 
   /** A refusal costs the other calls a rollback, so further calls of its queue run separately. */
   private refuse(
     entries: readonly Entry<Call>[],
     refused: CallsRefused,
-    outcomes: Outcomes<Call, Result>,
+    errors: Map<Entry<Call>, unknown>,
   ): void {
     for (const entry of entries) {
       const error = refused.errorOf(entry.call);
       if (error === undefined) continue;
-      outcomes.set(entry, { error });
+      errors.set(entry, error);
       if (error.code !== 'queue_not_found') this.separated.add(entry.queueName);
     }
-  }
-
-  /** Throws the error where the calls are of one queue, and so have to run one by one. */
-  private outcomeAfter(
-    error: unknown,
-    wait: LockWait,
-    entry: Entry<Call>,
-    entries: readonly Entry<Call>[],
-  ): Outcome<Result> {
-    // If the database is down, or the commit may have taken effect, no call may run again.
-    if (!mayBeOneCallersFault(error)) return { error };
-    // The error does not say which queue caused it, so each queue tries alone.
-    if (entries.some(({ queueName }) => queueName !== entry.queueName)) {
-      this.separated.add(entry.queueName, afterFailureMs);
-      entry.stage = 'separated';
-      return 'again';
-    }
-    if (!isBlocked(error)) throw error;
-    this.separated.noteBlocked(entry.queueName);
-    if (wait !== 'watched') throw error;
-    // The watch has cut the wait short. The call now waits for the lock, where that holds up no other queue.
-    entry.stage = 'blocked';
-    return 'again';
   }
 
   private get separated(): SeparatedQueues {

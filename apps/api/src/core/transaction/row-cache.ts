@@ -2,6 +2,7 @@ import { Bookmarks } from '../../store/claim/bookmarks.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
+import { LaneScans } from './lane-scans.js';
 import { TypeScans } from './type-scans.js';
 
 const maxQueues = 10_000;
@@ -23,6 +24,7 @@ interface NotedQueue extends Noted {
  */
 export class RowCache {
   readonly typeScans = new TypeScans();
+  readonly laneScans = new LaneScans();
   readonly bookmarks = new Bookmarks();
   /** The features for which a committed transaction has raised the schema floor. */
   readonly features = new Set<Feature>();
@@ -57,6 +59,10 @@ export class RowCache {
   /** Forgets the queue of a name, which is gone. */
   forgetQueue(name: string): void {
     this.queuesByName.delete(name);
+  }
+
+  get queues(): QueueRecord[] {
+    return Array.from(this.queuesByName.values(), ({ queue }) => queue);
   }
 
   /** The queue of a name, or undefined. */

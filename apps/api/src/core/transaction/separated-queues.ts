@@ -5,11 +5,11 @@ export const separatedMs = 5_000;
 const sweepFrom = 1_000;
 
 /** Names that are forgotten after a time. */
-class Marks {
+export class Marks {
   private readonly untilMs = new Map<string, number>();
   private sweepAt = sweepFrom;
 
-  add(name: string, forMs: number): void {
+  add(name: string, forMs = separatedMs): void {
     if (this.untilMs.size >= this.sweepAt) {
       for (const known of this.untilMs.keys()) this.has(known);
       this.sweepAt = sweepFrom + 2 * this.untilMs.size;
@@ -27,29 +27,11 @@ class Marks {
 }
 
 /** The queues whose calls would hold up those of other queues on this replica, and so get transactions of their own. */
-export class SeparatedQueues {
+export class SeparatedQueues extends Marks {
   readonly connections: BlockedConnections;
-  private readonly separated = new Marks();
-  private readonly blocked = new Marks();
 
   constructor(poolSize: number) {
+    super();
     this.connections = new BlockedConnections(poolSize);
-  }
-
-  add(queueName: string, forMs = separatedMs): void {
-    this.separated.add(queueName, forMs);
-  }
-
-  has(queueName: string): boolean {
-    return this.separated.has(queueName) || this.isBlocked(queueName);
-  }
-
-  /** Notes that a transaction of a queue has waited for a lock for long. */
-  noteBlocked(queueName: string): void {
-    this.blocked.add(queueName, separatedMs);
-  }
-
-  isBlocked(queueName: string): boolean {
-    return this.blocked.has(queueName);
   }
 }

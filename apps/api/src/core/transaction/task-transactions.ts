@@ -1,9 +1,10 @@
+import { errorKindOf } from '../../database/database-error.js';
 import { CommitOpen, Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { hasExactNumber } from '../../shared/exact-json.js';
 import { addToCounters, CounterDelta } from '../../store/queues/counters.js';
 import { addToJoinCounts, JoinDelta } from '../../store/joins/join-counts.js';
-import { ChangedLanes } from '../../store/claim/lanes.js';
+import { ChangedLanes } from '../../store/claim/changed-lanes.js';
 import { addToOperationCounts, OperationCounts } from '../../store/operations/operation-tasks.js';
 import { QueueStats } from '../../store/monitoring/queue-stats.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
@@ -14,6 +15,7 @@ import type { WorkerCounts } from '../../store/leases/worker-attempts.js';
 import type { TaskStep } from '../../telemetry/tracing.js';
 import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CounterShards } from './counter-shards.js';
+import { LimitWaits } from './limit-waits.js';
 import { Notifier } from './notifier.js';
 import { RowCache } from './row-cache.js';
 import { QueueStatsRecorder } from './stats-recorder.js';
@@ -52,7 +54,14 @@ export class TaskTransaction {
   constructor(
     readonly sql: Sql,
     readonly cache = new RowCache(),
+    readonly limitWaits = new LimitWaits(),
   ) {}
+
+  /** Notes a task that the transaction parks in the lane of its key. */
+  noteParked(queueId: number, limitKey: string, type: string | null): void {
+    this.lanes.add(queueId, limitKey);
+    this.cache.laneScans.noteParked(queueId, limitKey, type);
+  }
 
   /** Keeps replicas without a feature from serving. Only a replica's first use of the feature costs a statement. */
   use(feature: Feature): void {
@@ -80,6 +89,7 @@ export class TaskTransactions {
   readonly cache = new RowCache();
   readonly bookmarks = this.cache.bookmarks;
   readonly separated: SeparatedQueues;
+  readonly limitWaits: LimitWaits;
   private joinListener: ((ids: Iterable<string>) => void) | undefined;
 
   constructor(
@@ -90,6 +100,7 @@ export class TaskTransactions {
   ) {
     notifier.onReady((queueId, ready) => this.cache.typeScans.notice(queueId, ready));
     this.separated = new SeparatedQueues(database.pool.size);
+    this.limitWaits = new LimitWaits(Math.max(1, Math.floor(database.pool.size / 2)));
   }
 
   /**
@@ -111,10 +122,9 @@ export class TaskTransactions {
     let latest: TaskTransaction | undefined;
     const writing = this.shards.withShard((shard) =>
       this.database.write(async (sql) => {
-        const running = new TaskTransaction(sql, this.cache);
+        const running = new TaskTransaction(sql, this.cache, this.limitWaits);
         latest = running;
-        const done = await work(running);
-        if (!running.lanes.isEmpty) await running.lanes.refresh(sql);
+        const done = await this.workAndStoreLanes(running, work);
         addToJoinCounts(sql, shard, running.joins);
         addToCounters(sql, shard, running.counters);
         addToOperationCounts(sql, shard, running.operationCounts);
@@ -145,6 +155,21 @@ export class TaskTransactions {
   /** Calls `listener` after each commit with the joins whose counts it has changed. */
   onJoinsChanged(listener: (ids: Iterable<string>) => void): void {
     this.joinListener = listener;
+  }
+
+  private async workAndStoreLanes<Result>(
+    transaction: TaskTransaction,
+    work: (transaction: TaskTransaction) => Promise<Result>,
+  ): Promise<Result> {
+    try {
+      const result = await work(transaction);
+      if (!transaction.lanes.isEmpty) await transaction.lanes.refresh(transaction.sql);
+      return result;
+    } catch (error) {
+      const kind = errorKindOf(error);
+      if (kind === 'lock-timeout' || kind === 'interrupted') this.limitWaits.noteGivenUp();
+      throw error;
+    }
   }
 
   private async finishLate(commit: CommitOpen, steps: TaskTransaction['afterLateCommit']): Promise<void> {

@@ -1,4 +1,6 @@
 /** The types that callers take, and how far this replica has passed the ready tasks of other types. */
+import { createHash } from 'node:crypto';
+import { crc32 } from 'node:zlib';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyFilter } from '../../store/claim/ready-index.js';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
@@ -21,6 +23,11 @@ export class TypeFilter implements ScanFilter {
     this.key = texts.sort((left, right) => (left < right ? -1 : 1)).join();
   }
 
+  /** Stands for these types where a yield is stored. */
+  get digest(): number {
+    return crc32(this.key);
+  }
+
   /** The types, each once. */
   get list(): readonly (string | null)[] {
     return [...this.types];
@@ -37,6 +44,15 @@ export const withoutSuspects = (types: TypeFilter | undefined): ScanFilter => ({
   list: types?.list,
   skipsSuspects: true,
   has: (type) => types?.has(type) ?? true,
+});
+
+/** Takes the tasks that another filter takes, or all tasks, unless they have one of these limit keys (L3). */
+export const withoutKeys = (filter: ScanFilter | undefined, refusedKeys: readonly string[]): ScanFilter => ({
+  key: `${createHash('sha256').update(JSON.stringify(refusedKeys.toSorted())).digest('base64')} ${filter?.key ?? ''}`,
+  list: filter?.list,
+  skipsSuspects: filter?.skipsSuspects,
+  refusedKeys,
+  has: (type) => filter?.has(type) ?? true,
 });
 
 /** Whether a task of a type that the filter takes is among them. A caller without a filter takes every task. */

@@ -57,6 +57,7 @@ import { CreateShardBlocks1764793000000 } from './1764793000000-create-shard-blo
 import { IndexFinishedTasks1764794000000 } from './1764794000000-index-finished-tasks.js';
 import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary-server.js';
 import { KeepIdempotencyKeys1764796000000 } from './1764796000000-keep-idempotency-keys.js';
+import { CreateOverrides1764797000000 } from './1764797000000-create-overrides.js';
 
 /** A migration's class. `name` ends with its time, and the database records it. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
@@ -121,4 +122,5 @@ export const migrations: readonly Migration[] = [
   IndexFinishedTasks1764794000000,
   CreatePrimaryServer1764795000000,
   KeepIdempotencyKeys1764796000000,
+  CreateOverrides1764797000000,
 ];

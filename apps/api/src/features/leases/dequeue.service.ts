@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { DequeueRequest } from '@spool/contracts';
+import { yieldMs } from '@spool/thread-engine';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { type ClaimRequest, isExchanging } from '../../core/claim/claim-request.js';
@@ -50,7 +51,10 @@ export class DequeueService {
   ): Promise<readonly ClaimedTask[]> {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
-    const waiter = new Waiter(claimRequestOf(request, claimant), request.waitMs, disconnected);
+    const wanted = claimRequestOf(request, claimant);
+    // A caller whose wait could end during a yield would get nothing, although the queue has room and tasks.
+    const mayYield = wanted.types !== undefined && request.waitMs > yieldMs.longest;
+    const waiter = new Waiter(mayYield ? { mayYield, ...wanted } : wanted, request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter);
     if (tasks === null) throw queueNotFound(queueName);
     if (tasks.length === 0) return tasks;
@@ -65,12 +69,10 @@ export class DequeueService {
     return [];
   }
 
-  /** The request of an exchange beside the callers that wait; null if it may not take the slots that it frees. */
-  besideWaiting(queueName: string, request: ClaimRequest): ClaimRequest | null {
-    const { types } = request;
-    // A worker of some types would keep the slots from all others.
-    if (types !== undefined && this.longPolls.hasRivals(queueName, types)) return null;
-    const callers = this.longPolls.find(queueName, types);
+  /** The request of an exchange beside the callers that wait. */
+  besideWaiting(queueName: string, wanted: ClaimRequest): ClaimRequest {
+    const request: ClaimRequest = wanted.types === undefined ? wanted : { mayYield: true, ...wanted };
+    const callers = this.longPolls.find(queueName, request.types);
     const isEmpty = isExchanging(request) && callers?.state === 'empty' && callers.length > 0;
     return isEmpty ? { wantsOnlySuccessors: true, ...request } : request;
   }

@@ -1,6 +1,9 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { CompleteResult, ExchangeRequest, FailResult, ItemRefusal } from '@spool/contracts';
+import { yieldMs } from '@spool/thread-engine';
 import type { ReportResults } from '../../core/change/report.js';
+import { isExchanging } from '../../core/claim/claim-request.js';
 import { undoClaim } from '../../core/claim/undo-claim.js';
 import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
@@ -32,8 +35,7 @@ export class ExchangeService {
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
     const named = request.running.map((item) => ({ kind: 'running', audit, ...item }) as const);
     const wanted = request.dequeue === undefined ? null : claimRequestOf(request.dequeue, claimant);
-    const allowed = wanted === null ? null : this.dequeues.besideWaiting(queueName, wanted);
-    const requests = allowed === null ? [] : [allowed];
+    const requests = wanted === null ? [] : [this.dequeues.besideWaiting(queueName, wanted)];
     const { settled, running, claim } =
       items.length + named.length === 0
         ? { settled: [], running: [], claim: null }
@@ -50,7 +52,16 @@ export class ExchangeService {
       return { ...exchanged, tasks: [] };
     }
     const hasSettled = settled.some(({ refusal }) => refusal === null) || named.length > 0;
-    if (request.dequeue === undefined || hasSettled || tasks.length > 0) return { ...exchanged, tasks };
-    return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
+    if (request.dequeue === undefined || wanted === null || tasks.length > 0) return { ...exchanged, tasks };
+    if (!hasSettled)
+      return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
+    // The libraries go on with a long poll. Another program may take an empty response for an empty queue.
+    const isPutOff = claim?.remainder === 'yielded' || claim?.remainder === 'locked';
+    if (!isPutOff || isExchanging(wanted) || named.length > 0) return { ...exchanged, tasks };
+    await pause(Math.min(claim.retryInMs ?? 0, yieldMs.longest));
+    return {
+      ...exchanged,
+      tasks: await this.dequeues.dequeue(queueName, { ...request.dequeue, waitMs: 0 }, claimant),
+    };
   }
 }

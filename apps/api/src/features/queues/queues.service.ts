@@ -31,11 +31,12 @@ import { markChanged } from '../../store/events/changes.js';
 import { type CountedQueue, removeCounters } from '../../store/queues/counters.js';
 import { removeLanes } from '../../store/claim/lanes.js';
 import { removeBucket } from '../../store/claim/limit-usage.js';
+import { removeOverrides } from '../../store/queues/overrides.js';
 import { removePushTarget } from '../../store/push/push-targets.js';
 import {
   createQueue,
   findQueue,
-  hasLimits,
+  isLimited,
   listQueues,
   lockAllQueues,
   lockQueue,
@@ -199,6 +200,7 @@ export class QueuesService {
       await checkNoOpenJoin(sql, current);
       await removeQueue(sql, current.id);
       if (current.configuration.push !== null) removePushTarget(sql, current.id);
+      if (current.overridesVersion > 0) removeOverrides(sql, current.id);
       removeBreaker(sql, current.id);
       removeBucket(sql, current.id);
       removeLanes(sql, current.id);
@@ -215,7 +217,7 @@ export class QueuesService {
     const { record, ...details } = await this.database.read(async (sql) => {
       const found = await findQueue(sql, name);
       if (found === null) throw queueNotFound(name);
-      const usage = hasLimits(found.configuration) ? { limitUsage: await readLimitUsage(sql, found) } : {};
+      const usage = isLimited(found) ? { limitUsage: await readLimitUsage(sql, found) } : {};
       return { record: found, unhandledTypes: await readUnhandledTypes(sql, found.id), ...usage };
     });
     return { ...(await this.toResponse(record)), ...details };

@@ -26,6 +26,7 @@ import {
   lockExpiredFinished,
 } from '../../store/tasks/finished-tasks.js';
 import { pruneIdempotencyKeys } from '../../store/tasks/idempotency-keys.js';
+import { pruneOverrides, summarizeEndedOverrides } from '../../store/queues/overrides.js';
 import { pruneBuckets } from '../../store/claim/limit-usage.js';
 import { pruneOperations } from '../../store/operations/operations.js';
 import { pruneStatistics } from '../../store/monitoring/queue-stats.js';
@@ -203,6 +204,8 @@ export class PruneHousekeeping implements Job {
       pruneAwaitedOutcomes,
       pruneDeleted,
       pruneBuckets,
+      pruneOverrides,
+      summarizeEndedOverrides,
       pruneChangeMarks,
       this.pruningOfMarkers(),
       pruneWorkers,

@@ -49,7 +49,7 @@ import { markChanged } from '../../store/events/changes.js';
 import { readDeathHolds, readGoneDeadTasks } from '../../store/threads/death-holds.js';
 import { findOperationOfDead, hidePending } from '../../store/operations/pending-operations.js';
 import { readFailedAttempts } from '../../store/tasks/failed-attempts.js';
-import { findQueue, hasLimits, readVisibleQueues, visibleQueueIds } from '../../store/queues/queues.js';
+import { findQueue, isLimited, readVisibleQueues, visibleQueueIds } from '../../store/queues/queues.js';
 import { threadKeysOf } from '../../store/threads/thread-scopes.js';
 import { searchTasks } from '../../store/search/task-search.js';
 import { readTask, readWholeTask, type TaskRecord } from '../../store/tasks/task-views.js';
@@ -218,15 +218,22 @@ const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
 
 const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => {
   const queue = await findQueue(sql, ready.queue);
-  if (queue === null || !hasLimits(queue.configuration)) return [];
+  if (queue === null || (!isLimited(queue) && queue.overridden === 'none')) return [];
   return await explainLimits(sql, queue, ready);
 };
 
 /**
- * The event that a limited task waits for: a probe, a slot, else the later of its rates. Null if no limit holds it
- * back.
+ * The event that a limited task waits for: the end of its key's pause, a probe, a slot, else the later of its rates. Null
+ * if no limit holds it back.
  */
 const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
+  const pause = causes.find(({ code, limitKey }) => code === 'queue_paused' && limitKey !== undefined);
+  if (pause !== undefined)
+    return {
+      code: pause.until === undefined ? 'after_resume' : 'at_time',
+      taskId: pause.taskId,
+      at: pause.until,
+    };
   const breaker = causes.find(({ code }) => code === 'breaker_open');
   if (breaker !== undefined) return { code: 'after_probe', taskId: breaker.taskId, at: breaker.until };
   const slots = causes.find(({ code }) => code === 'in_progress_limit' || code === 'breaker_ramp');

@@ -18,7 +18,7 @@ import {
   rankOf,
   type ReadyPosition,
 } from '@spool/thread-engine';
-import { findFirstLanes, openLanes } from '../../core/claim/key-lanes.js';
+import { findFirstLanes, openLanes } from '../../core/claim/open-lanes.js';
 import { admit, type QueueRoom, readRoom } from '../../core/claim/rooms.js';
 import { refusalByLimits } from '../../core/limit-causes.js';
 import { predictSideEffects } from '../../core/change/side-effects.js';
@@ -378,7 +378,9 @@ const positionOf = ({ id, readyPriority, eligibleAtMs }: TaskRecord): ReadyPosit
   rank: rankOf(readyPriority, eligibleAtMs ?? 0),
 });
 
-const toLaterResponse = (task: TaskRecord, why: Pick<LaterTask, 'reason' | 'at' | 'suspect'>): LaterTask => ({
+type WhyLater = Pick<LaterTask, 'reason' | 'at' | 'suspect' | 'override'>;
+
+const toLaterResponse = (task: TaskRecord, why: WhyLater): LaterTask => ({
   ...toTaskSummaryResponse(task),
   ...why,
 });
@@ -402,7 +404,7 @@ const playDequeue = async (
   const skipped = await findSkippedSuspects(sql, queue.id, idsOf(ready));
   const offered = queue.isPaused ? [] : ready.filter(({ id }) => !skipped.has(id));
   const allowed = (await admit(queueRoom, offered)).slice(0, room.ofQueue);
-  const whyNot = (task: TaskRecord): Pick<LaterTask, 'reason' | 'at' | 'suspect'> => {
+  const whyNot = (task: TaskRecord): WhyLater => {
     if (queue.isPaused) return { reason: 'queue_paused', at: null };
     if (skipped.has(task.id)) return { reason: 'in_progress_limit', at: null, suspect: true };
     return refusalByLimits(room, task, allowed);
@@ -416,19 +418,22 @@ const playDequeue = async (
 
 /** The first tasks of the main lane, of all lanes, and of the lanes whose keys allow a task (ADR 37). */
 const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
-  const { queue, room } = queueRoom;
+  const { reader, queue, room } = queueRoom;
   const step = { queueId: queue.id, after: firstPosition, entries: count };
   const behindSuspects = await findFirstUnsuspected(sql, queue.id, count);
   if (!queue.hasHadLimits) return idsOf([...(await findReady(sql, step)), ...behindSuspects]);
   const open = [];
-  const firstLanes = await findFirstLanes(queueRoom, count);
-  for await (const lanes of openLanes(queueRoom, firstLanes, count)) if (open.push(...lanes) >= count) break;
+  const [firstLanes, unwaiting] = await Promise.all([
+    reader.findLanes(step),
+    findFirstLanes(queueRoom, count),
+  ]);
+  for await (const lanes of openLanes(queueRoom, unwaiting, count)) if (open.push(...lanes) >= count) break;
   const firstOf = async (lanes: Parameters<typeof findParked>[2]) =>
     (await findParked(sql, queue.id, lanes)).sort(comparePositions).slice(0, count);
   const found = await Promise.all([
     findReady(sql, { ...step, entries: count + unparkedTasks }),
     firstOf(open.map(({ limitKey }) => ({ limitKey, depth: Math.min(count, room.ofKey(limitKey)) }))),
-    firstOf(firstLanes.slice(0, count).map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
+    firstOf(firstLanes.map(({ limitKey }, place) => ({ limitKey, depth: count - place }))),
   ]);
   return idsOf([...found.flat(), ...behindSuspects]);
 };

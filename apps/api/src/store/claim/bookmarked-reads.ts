@@ -23,6 +23,7 @@ import {
   waitOf,
   type WaitRow,
 } from './ready-index.js';
+import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
 import { type Timed, timed } from './timed-reads.js';
 
@@ -34,7 +35,7 @@ const selectWaitAtBookmark = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at FROM tasks FORCE INDEX (tasks_ready)
     WHERE queue_id = ? AND ${inMainLane} AND ${isDueSoon} AND ${isAtBookmark}
-    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, ${revisionColumn}
   FROM queues q WHERE q.id = ?`;
 
 /** How long the server takes for the read of a claim that has no bookmark. */

@@ -1,6 +1,7 @@
 /** Reads that cover many queues at once, to find those in which a waiting caller has nothing to get. */
 import type { Sql } from '../../database/pipelined-session.js';
 import type { QueueWait } from './ready-index.js';
+import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
 import { withStoppersBefore } from '../leases/stoppers.js';
 
@@ -10,9 +11,10 @@ const selectCommitsDigest = `
   SELECT SUM(CRC32(m.mark)) AS digest FROM (
     SELECT mark FROM transaction_marks FORCE INDEX (transaction_marks_by_age)
     WHERE made_at <= NOW(3) ORDER BY made_at DESC LIMIT ${latestMarkers}) m`;
-const queuesDigest = "CONCAT_WS(' ', COUNT(*), SUM(id), SUM(version), SUM(IF(paused = 1, CRC32(id), 0)))";
+const queuesDigest =
+  "CONCAT_WS(' ', COUNT(*), SUM(id), SUM(version + overrides_version), SUM(IF(paused = 1, CRC32(id), 0)))";
 const selectQueuesDigest = `SELECT /* scan: one row per queue */ ${queuesDigest} AS digest FROM queues`;
-const selectStates = 'SELECT /* scan: one row per queue */ id, version, paused, had_limits FROM queues';
+const selectStates = `SELECT /* scan: one row per queue */ q.id, ${revisionColumn}, q.paused, q.had_limits FROM queues q`;
 const countDueEntries = (ranges: number): string => `
   SELECT IF(e.ready_at <= NOW(3) + INTERVAL ? MICROSECOND, e.queue_id, 0) AS due_in, COUNT(*) AS entries,
     TIMESTAMPDIFF(MICROSECOND, NOW(3), MIN(IF(e.lane = '', e.ready_at, NULL))) / 1000 AS wait_ms, NULL AS digest FROM (
@@ -28,7 +30,7 @@ const readDigest = async (sql: Sql, statement: string): Promise<string> =>
 /** A text that changes when any replica commits a transaction. */
 export const readCommitsDigest = (sql: Sql): Promise<string> => readDigest(sql, selectCommitsDigest);
 
-/** A text that changes when a queue is created, configured, paused, resumed or deleted. */
+/** A text that changes when a queue is created, configured, paused, resumed or deleted, and with its overrides. */
 const readQueuesDigest = (sql: Sql): Promise<string> => readDigest(sql, selectQueuesDigest);
 
 export interface QueueStates {
@@ -40,14 +42,14 @@ export interface QueueStates {
 export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
   const [digest, rows] = await Promise.all([
     readQueuesDigest(sql),
-    sql.rows<{ id: number; version: number; paused: number; had_limits: number }>(selectStates),
+    sql.rows<{ id: number; revision: number | string; paused: number; had_limits: number }>(selectStates),
   ]);
   return {
     digest,
     byId: new Map(
       rows.map((row) => [
         row.id,
-        { version: row.version, isPaused: row.paused === 1, hasHadLimits: row.had_limits === 1 },
+        { revision: Number(row.revision), isPaused: row.paused === 1, hasHadLimits: row.had_limits === 1 },
       ]),
     ),
   };

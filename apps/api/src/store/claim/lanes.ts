@@ -4,6 +4,7 @@ import { hasClockSteppedBack } from '../../database/server/commit-markers.js';
 import { groupBy, idsOf } from '../../shared/collections.js';
 import {
   filterCondition,
+  firstPosition,
   fromStep,
   inMainLane,
   isAfterPosition,
@@ -11,14 +12,16 @@ import {
   positionColumns,
   positionOf,
   type PositionRow,
+  positionValues,
   type ReadyEntry,
   type ReadyFilter,
   type ReadyStep,
   readStep,
   stepValues,
 } from './ready-index.js';
-import { deletionInQueue } from '../sql/deletions.js';
-import { idValues, sortedBytes } from '../sql/key-lists.js';
+import type { QueueRecord } from '../queues/queues.js';
+import { textOrNull } from '../sql/column-values.js';
+import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
 /*
@@ -27,40 +30,54 @@ import { selectEach } from '../sql/statements.js';
  *
  * A row of `lanes` has a position that no task of its lane is before. A task may therefore leave a lane unannounced, but
  * the transaction that parks one must add the lane to its `ChangedLanes`.
+ *
+ * A lane whose key is paused or far from its next token has a wait: a time before which none of its tasks can start.
+ * Claims do not read such lanes. A wait names the `perKey` rate for which it was computed, and counts only for that rate.
+ * A raised rate therefore applies at once (L6), even if a replica of 0.6.0 raises it, which knows no waits.
  */
 
 /** The lane of a limit key. */
 export interface Lane extends ReadyPosition {
   readonly limitKey: string;
+  /** Set if the row still has a wait that no longer counts. */
+  readonly hasEndedWait?: boolean;
 }
 
 /** A parked task, read without a lock. */
 export type ParkedEntry = ReadyEntry & Lane;
 
-interface LaneRow extends PositionRow {
+export interface LaneRow extends PositionRow {
   lane: Buffer;
 }
 
-const selectLanes = `
-  (SELECT ? AS part, lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
-    WHERE queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?)`;
-const fromLane = 'FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ?';
-const selectParked = (isOfTypes: string): string => `
-  (SELECT lane, ${positionColumns}, payload_bytes ${fromLane} AND ${isDue} AND ${isOfTypes}
+/** The value of `wait_rate` for the present settings of a queue. */
+export const waitRateOf = ({ configuration }: QueueRecord): string => {
+  const rate = configuration.limits.perKey?.rate;
+  return rate === undefined ? 'none' : `${rate.tasks}/${rate.perMs}+${rate.burst}`;
+};
+
+const selectLanes = (index: string, condition: string): string => `
+  (SELECT ? AS part, lane, ${positionColumns}, wait_until_ms FROM lanes FORCE INDEX (${index})
+    WHERE ${condition} AND queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?)`;
+/** The three parameters are the present `wait_rate`. */
+const hasEndedWait = `(wait_rate > '' AND wait_rate < ? OR wait_rate > ?
+  OR wait_rate = ? AND wait_until_ms <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01', NOW(3)) DIV 1000)`;
+const selectAllLanes = selectLanes('lanes_by_position', 'TRUE');
+const selectUnwaitingLanes = `${selectLanes('lanes_by_wait', "wait_rate = '' AND wait_until_ms = 0")}
+  UNION ALL ${selectLanes('lanes_by_wait', `/* scan: ended waits, until claims have cleared them */ ${hasEndedWait}`)}`;
+const selectEndedWaits = `SELECT lane FROM lanes FORCE INDEX (lanes_by_wait) WHERE ${hasEndedWait} AND queue_id = ? LIMIT ?`;
+/** The tasks of a lane; its parameters are the queue's id and the limit key. */
+export const fromLane = 'FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = ?';
+const selectParked = (condition: string): string => `
+  (SELECT lane, ${positionColumns}, payload_bytes ${fromLane} AND ${isDue} AND ${condition}
     ORDER BY ${positionColumns} LIMIT ?)`;
-const selectFirstParked = `
-  (SELECT queue_id, lane, ${positionColumns} ${fromLane} AND ready_at IS NOT NULL ORDER BY ${positionColumns} LIMIT 1)`;
 const selectKeyed = (step: ReadyStep): string => `
   SELECT r.id, r.limit_key FROM (SELECT id, limit_key ${fromStep(step)} LIMIT ?) r WHERE r.limit_key IS NOT NULL`;
 const lockForParking = `
-  SELECT /* any order */ id, limit_key FROM tasks FORCE INDEX (PRIMARY)
+  SELECT /* any order */ id, limit_key, type FROM tasks FORCE INDEX (PRIMARY)
   WHERE id IN (?) AND queue_id = ? AND ready_at <= NOW(3) FOR UPDATE SKIP LOCKED`;
 const parkById =
   'UPDATE /* any order */ tasks t FORCE INDEX (PRIMARY) SET t.lane = t.limit_key WHERE t.id IN (?) AND t.limit_key IS NOT NULL';
-const insertLanes = `INSERT INTO lanes (queue_id, lane, ${positionColumns}) VALUES ? ON DUPLICATE KEY UPDATE`;
-const lockLanes = `${insertLanes} id = id`;
-const storeLanes = `${insertLanes} ready_priority = VALUES(ready_priority), ready_at = VALUES(ready_at), id = VALUES(id)`;
-const deleteLanes = deletionInQueue('lanes', 'lane');
 const deleteLanesOfQueue = 'DELETE /* scan: the lanes of a deleted queue */ FROM lanes WHERE queue_id = ?';
 
 /** The parked tasks of a queue; its parameter is the queue's id. */
@@ -78,34 +95,77 @@ export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
 
 const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 
+/** With a `waitRate`, the step leaves out the lanes that wait. */
+export interface LaneStep extends ReadyStep {
+  readonly waitRate?: string;
+}
+
 /** For each step, the lanes of its queue after its position, in order. */
-export const findLanes = async (sql: Sql, steps: readonly ReadyStep[]): Promise<Lane[][]> => {
-  const rows = await selectEach<LaneRow & { part: number | string }>(
-    sql,
-    selectLanes,
-    steps.map((step, part) => [part, ...stepValues(step)]),
+export const findLanes = async (sql: Sql, steps: readonly LaneStep[]): Promise<Lane[][]> => {
+  const [ofAll, ofUnwaiting]: [unknown[][], unknown[][]] = [[], []];
+  for (const [part, step] of steps.entries()) {
+    const [values, rate] = [stepValues(step), step.waitRate];
+    if (rate === undefined) ofAll.push([part, ...values]);
+    else ofUnwaiting.push([part, ...values, part, rate, rate, rate, ...values]);
+  }
+  type Row = LaneRow & { part: number | string; wait_until_ms: number | string };
+  const rows = await Promise.all([
+    selectEach<Row>(sql, selectAllLanes, ofAll),
+    selectEach<Row>(sql, selectUnwaitingLanes, ofUnwaiting),
+  ]);
+  const byPart = groupBy(rows.flat(), ({ part }) => Number(part));
+  return steps.map(({ entries }, part) =>
+    (byPart.get(part) ?? [])
+      .map((row) => ({ hasEndedWait: Number(row.wait_until_ms) > 0, ...laneOf(row) }))
+      .sort(comparePositions)
+      .slice(0, entries),
   );
-  const byPart = groupBy(rows, ({ part }) => Number(part));
-  return steps.map((_, part) => (byPart.get(part) ?? []).map(laneOf).sort(comparePositions));
 };
 
-/** The first `depth` tasks of each of these lanes, in no order; with a filter, the first that it takes. */
+/** The keys of up to `limit` lanes whose waits no longer count, in no order. */
+export const findEndedWaits = async (sql: Sql, queue: QueueRecord, limit: number): Promise<string[]> => {
+  const rate = waitRateOf(queue);
+  const rows = await sql.rows<{ lane: Buffer }>(selectEndedWaits, [rate, rate, rate, queue.id, limit]);
+  return rows.map(({ lane }) => lane.toString('utf8'));
+};
+
+/** A read of the first `depth` tasks of a lane. It begins at `from`, if that is given. */
+export interface LaneRead {
+  readonly limitKey: string;
+  readonly depth: number;
+  readonly from?: ReadyPosition;
+}
+
+/** The first tasks of each of these lanes, in no order; with a filter, the first that it takes. */
 export const findParked = async (
   sql: Sql,
   queueId: number,
-  lanes: readonly { readonly limitKey: string; readonly depth: number }[],
+  reads: readonly LaneRead[],
   filter?: ReadyFilter,
 ): Promise<ParkedEntry[]> => {
-  const [isOfTypes, ...typeValues] = filter === undefined ? ['TRUE'] : filterCondition(filter);
+  const [isTaken, ...values] = filter === undefined ? ['TRUE'] : filterCondition(filter);
+  const condition =
+    filter === undefined ? isTaken : `/* scan: parked tasks of other types, and suspects */ ${isTaken}`;
+  const skips = reads.some(({ from }) => from !== undefined);
+  const startOf = ({ from }: LaneRead): unknown[] =>
+    skips ? positionValues(from ? { rank: from.rank, id: String(BigInt(from.id) - 1n) } : firstPosition) : [];
   const rows = await selectEach<LaneRow & { payload_bytes: number }>(
     sql,
-    selectParked(
-      filter === undefined ? isOfTypes : `/* scan: parked tasks of other types, and suspects */ ${isOfTypes}`,
-    ),
-    lanes.map(({ limitKey, depth }) => [queueId, Buffer.from(limitKey, 'utf8'), ...typeValues, depth]),
+    selectParked(skips ? `${condition} AND ${isAfterPosition}` : condition),
+    reads.map((read) => [
+      queueId,
+      Buffer.from(read.limitKey, 'utf8'),
+      ...values,
+      ...startOf(read),
+      read.depth,
+    ]),
   );
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));
 };
+
+/** Whether a queue has more than so many parked tasks. */
+export const hasMoreParked = async (sql: Sql, queueId: number, count: number): Promise<boolean> =>
+  (await sql.rows(`SELECT 1 ${fromParked} LIMIT 1 OFFSET ?`, [queueId, count])).length > 0;
 
 export interface KeyedEntry {
   readonly id: string;
@@ -118,56 +178,19 @@ export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<KeyedEntry[]
     (row) => ({ id: row.id, limitKey: row.limit_key.toString('utf8') }),
   );
 
-/** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys. */
-export const parkTasks = async (sql: Sql, queueId: number, ids: readonly string[]): Promise<string[]> => {
-  const rows = await sql.rows<{ id: string; limit_key: Buffer }>(lockForParking, [idValues(ids), queueId]);
+/** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys and types. */
+export const parkTasks = async (
+  sql: Sql,
+  queueId: number,
+  ids: readonly string[],
+): Promise<{ readonly limitKey: string; readonly type: string | null }[]> => {
+  const rows = await sql.rows<{ id: string; limit_key: Buffer; type: Buffer | null }>(lockForParking, [
+    idValues(ids),
+    queueId,
+  ]);
   if (rows.length > 0) sql.defer(parkById, [idValues(idsOf(rows))]);
-  return rows.map((row) => row.limit_key.toString('utf8'));
+  return rows.map((row) => ({ limitKey: row.limit_key.toString('utf8'), type: textOrNull(row.type) }));
 };
-
-/** The lanes whose first task a transaction may have changed. It locks them all at once, at its end. */
-export class ChangedLanes {
-  private readonly byQueue = new Map<number, Set<string>>();
-
-  get isEmpty(): boolean {
-    return this.byQueue.size === 0;
-  }
-
-  /** Adds the lane of a key. */
-  add(queueId: number, limitKey: string): void {
-    this.byQueue.set(queueId, (this.byQueue.get(queueId) ?? new Set<string>()).add(limitKey));
-  }
-
-  /** The keys of a queue whose rows in `lanes` may be out of date within this transaction. */
-  keysOf(queueId: number): string[] {
-    return [...(this.byQueue.get(queueId) ?? [])];
-  }
-
-  /**
-   * Gives the lanes the positions of their first tasks, and deletes the empty ones. It locks before it reads, so of two
-   * transactions the later one sees the tasks of both.
-   */
-  async refresh(sql: Sql): Promise<void> {
-    const lanes = [...this.byQueue]
-      .sort(([left], [right]) => left - right)
-      .flatMap(([queueId, limitKeys]) => sortedBytes(limitKeys).map((lane) => [queueId, lane] as const));
-    sql.defer(lockLanes, [lanes.map((lane) => [...lane, 0, new Date(0), 0])]);
-    const firsts = await selectEach<LaneRow & { queue_id: number }>(sql, selectFirstParked, lanes);
-    if (firsts.length > 0)
-      sql.defer(storeLanes, [
-        firsts.map((row) => [row.queue_id, row.lane, row.ready_priority, row.ready_at, row.id]),
-      ]);
-    const filled = new Set(firsts.map((row) => `${row.queue_id} ${row.lane.toString('hex')}`));
-    const empty = lanes.filter(([queueId, lane]) => !filled.has(`${queueId} ${lane.toString('hex')}`));
-    for (const [queueId, ofQueue] of groupBy(empty, ([id]) => id))
-      sql.defer(
-        ...deleteLanes(
-          queueId,
-          ofQueue.map(([, lane]) => lane),
-        ),
-      );
-  }
-}
 
 /** Deletes the lanes of a deleted queue. */
 export const removeLanes = (sql: Sql, queueId: number): void => sql.defer(deleteLanesOfQueue, [queueId]);

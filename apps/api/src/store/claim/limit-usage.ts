@@ -1,14 +1,9 @@
-import { type Bucket, isLimiting, wholeQueue } from '@spool/thread-engine';
+import { type Bucket, wholeQueue } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { QueueRecord } from '../queues/queues.js';
 import { textOrNull } from '../sql/column-values.js';
 import { sortedBytes } from '../sql/key-lists.js';
 import { pruningByExpiry } from '../sql/pruning.js';
 
-/** `claims` changes the row, so that claims on two nodes of a Galera cluster conflict (ADR 34). */
-const lockQueueBuckets = (count: number): string => `
-  INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at)
-  VALUES ${Array<string>(count).fill("(?, '', 0, NOW(3))").join(', ')} ON DUPLICATE KEY UPDATE claims = claims + 1`;
 const selectBuckets = (queues: number): string => `
   SELECT /* any order */ queue_id, limit_key, missing_tokens, counted_at FROM rate_buckets FORCE INDEX (PRIMARY)
   WHERE ${Array<string>(queues).fill('queue_id = ? AND limit_key IN (?)').join(' OR ')}`;
@@ -23,16 +18,6 @@ const countLeasesByKey = `
   FROM leases FORCE INDEX (leases_by_queue) WHERE queue_id IN (?) GROUP BY queue_id, limit_key`;
 const selectHoldersOfQueue = `SELECT task_id, worker_id, expires_at ${fromLeases} LIMIT ?`;
 const selectHoldersOfKey = `SELECT task_id, worker_id, expires_at ${fromLeases} AND limit_key = ? LIMIT ?`;
-
-/** Locks the row of each queue's limits, by queue id. Every other claim of these queues waits until this transaction ends (L1). */
-export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
-  // The lock of its breaker does the same for a queue that has no other limit.
-  const sorted = queues
-    .filter(({ configuration: { limits } }) => isLimiting(limits) || isLimiting(limits.perKey))
-    .map(({ id }) => id)
-    .sort((left, right) => left - right);
-  if (sorted.length > 0) sql.defer(lockQueueBuckets(sorted.length), sorted);
-};
 
 /** For each queue, the number of leases by limit key, and of the {@link wholeQueue}. */
 export const countLeases = async (
@@ -118,7 +103,7 @@ export interface StoredBucket extends Bucket {
   readonly fullAtMs: number;
 }
 
-/** Writes token buckets under {@link lockLimits}. That of a key expires when it is full. */
+/** Writes token buckets under the lock of their queue's limits. The bucket of a key expires when it is full. */
 export const storeBuckets = (sql: Sql, buckets: readonly StoredBucket[]): void => {
   const rows = buckets
     .map((bucket) => ({ bytes: Buffer.from(bucket.limitKey, 'utf8'), ...bucket }))

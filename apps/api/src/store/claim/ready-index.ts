@@ -3,8 +3,9 @@ import { rankOf, type ReadyPosition, splitRank, suspectLapses } from '@spool/thr
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { leaseKeyOfTask } from '../leases/leases.js';
+import { revisionColumn } from '../queues/queues.js';
 import { textOrNull } from '../sql/column-values.js';
-import { idValues } from '../sql/key-lists.js';
+import { idValues, sortedBytes } from '../sql/key-lists.js';
 import { type Condition, type Prepared, selectEach, valuesOf, whereOf } from '../sql/statements.js';
 import { withReadyStoppers } from '../leases/stoppers.js';
 import type { LiveTask } from '../tasks/tasks.js';
@@ -100,7 +101,7 @@ interface EntryRow extends PositionRow {
  * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
  */
 export const stepEntries = (step: ReadyStep): string =>
-  `SELECT ${positionColumns}, payload_bytes, type, lapses ${fromStep(step)} LIMIT ?`;
+  `SELECT ${positionColumns}, payload_bytes, type, lapses, limit_key ${fromStep(step)} LIMIT ?`;
 export const stepEnd = (step: ReadyStep, columns: string): string =>
   `(SELECT ${columns} ${fromStep(step)} LIMIT 1 OFFSET ?)`;
 const selectReadyTypes = (step: ReadyStep): string => `
@@ -112,7 +113,7 @@ const markClaimedById = `
 const selectWait = `
   SELECT q.id AS queue_id, TIMESTAMPDIFF(MICROSECOND, NOW(3), (
     SELECT ready_at ${fromMainLane} AND ${isDueSoon}
-    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, q.version
+    ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, ${revisionColumn}
   FROM queues q WHERE q.id = ?`;
 
 /** A step of a walk along the main lane of a queue: up to `entries` ready tasks after a position. */
@@ -164,7 +165,9 @@ export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]
 export interface ReadyFilter {
   /** Their types, where null stands for tasks without a type; undefined for all. */
   readonly list: readonly (string | null)[] | undefined;
-  readonly skipsSuspects?: boolean;
+  readonly skipsSuspects?: boolean | undefined;
+  /** The limit keys whose tasks the claim passes. */
+  readonly refusedKeys?: readonly string[];
 }
 
 const typeCondition = (types: readonly (string | null)[]): Condition => {
@@ -173,10 +176,13 @@ const typeCondition = (types: readonly (string | null)[]): Condition => {
   return [named.length < types.length ? '(type IN (?) OR type IS NULL)' : 'type IN (?)', named];
 };
 
-export const filterCondition = ({ list, skipsSuspects }: ReadyFilter): Condition => {
+export const filterCondition = ({ list, skipsSuspects, refusedKeys = [] }: ReadyFilter): Condition => {
   const conditions: Condition[] = [
     ...(list === undefined ? [] : [typeCondition(list)]),
     ...(skipsSuspects === true ? [[`lapses < ${suspectLapses}`] as const] : []),
+    ...(refusedKeys.length === 0
+      ? []
+      : [['(limit_key IS NULL OR limit_key NOT IN (?))', sortedBytes(refusedKeys)] as const]),
   ];
   return [whereOf(conditions), ...valuesOf(conditions)];
 };
@@ -223,7 +229,7 @@ export interface QueueWait {
   readonly waitMs: number;
   readonly hasHadLimits: boolean;
   readonly isPaused: boolean;
-  readonly version: number;
+  readonly revision: number;
 }
 
 export interface WaitRow {
@@ -231,14 +237,14 @@ export interface WaitRow {
   wait_ms: string | number | null;
   had_limits: number;
   paused: number;
-  version: number;
+  revision: number | string;
 }
 
 export const waitOf = (row: WaitRow): QueueWait => ({
   waitMs: Math.max(0, Number(row.wait_ms ?? Infinity)),
   hasHadLimits: row.had_limits === 1,
   isPaused: row.paused === 1,
-  version: row.version,
+  revision: Number(row.revision),
 });
 
 /** Looks `aheadMs` into the main lanes of queues. A deleted queue is missing. */

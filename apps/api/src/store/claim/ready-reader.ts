@@ -3,8 +3,9 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { traitsOf } from '../../database/server/kinds.js';
 import { idsOf } from '../../shared/collections.js';
 import { Bookmarks } from './bookmarks.js';
-import { findKeyed, findLanes, type KeyedEntry, type Lane } from './lanes.js';
+import { findKeyed, findLanes, type KeyedEntry, type Lane, type LaneStep } from './lanes.js';
 import { type BucketKeys, readBuckets } from './limit-usage.js';
+import { type OverrideNow, readOverrides } from '../queues/overrides.js';
 import { type QueueRecord, readQueuesNow } from '../queues/queues.js';
 import { envelopeBytes, findReady, type ReadyStep, type ReadyTask } from './ready-index.js';
 import type { ReadyNotices } from './ready-notices.js';
@@ -61,8 +62,9 @@ export class ReadyReader {
   private readonly locking = new Batch<LockStep, LockedStep>(lockSteps);
   private readonly lockingIds = new Batch<ReadyIds, ReadyTask[]>(lockReadyOfQueues);
   private readonly searching = new Batch<SearchStep, Searched>(searchSteps);
-  private readonly lanes = new Batch<ReadyStep, Lane[]>(findLanes);
+  private readonly lanes = new Batch<LaneStep, Lane[]>(findLanes);
   private readonly buckets = new Batch<BucketKeys, Map<string, Bucket | null>>(readBuckets);
+  private readonly overrides = new Batch<BucketKeys, OverrideNow[]>(readOverrides);
   private readonly queuesAfterLocks = new Map<number, ReturnType<typeof readQueuesNow>>();
   private isScheduled = false;
 
@@ -106,12 +108,16 @@ export class ReadyReader {
     return findKeyed(this.sql, this.fromBookmark(step));
   }
 
-  findLanes(step: ReadyStep): Promise<Lane[]> {
+  findLanes(step: LaneStep): Promise<Lane[]> {
     return this.add(this.lanes, step);
   }
 
   readBuckets(keys: BucketKeys): Promise<Map<string, Bucket | null>> {
     return this.add(this.buckets, keys);
+  }
+
+  readOverrides(keys: BucketKeys): Promise<OverrideNow[]> {
+    return this.add(this.overrides, keys);
   }
 
   /** A queue and the clock, as they were after the last lock of the queue's tasks; undefined if the queue was gone. */
@@ -150,7 +156,7 @@ export class ReadyReader {
     this.isScheduled = false;
     const ofTasks = [this.locking, this.lockingIds, this.searching];
     const queueIds = ofTasks.flatMap((batch) => batch.queueIds);
-    for (const batch of [...ofTasks, this.lanes, this.buckets]) void batch.send(this.sql);
+    for (const batch of [...ofTasks, this.lanes, this.buckets, this.overrides]) void batch.send(this.sql);
     if (queueIds.length === 0) return;
     // Any lock may be the last of its claim, so the queues follow in the same packet.
     const reading = readQueuesNow(this.sql, queueIds);

@@ -5,6 +5,7 @@ import { groupBy, indexBy } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { readBreakers } from './breakers.js';
 import type { Lease } from '../leases/leases.js';
+import { findPausedLeases } from '../queues/overrides.js';
 import { readQueuesNow } from '../queues/queues.js';
 import { msOrNull, textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
@@ -159,12 +160,20 @@ export const readStandingIds = async (
       reserving.map(({ queueId }) => queueId),
     ),
   ]);
-  const breakers = await readBreakers(sql, [...queues.values()]);
+  const overridden = reserving.filter(({ queueId }) => queues.get(queueId)?.overridden !== 'none');
+  const [breakers, pausedKeys] = await Promise.all([
+    readBreakers(sql, [...queues.values()]),
+    findPausedLeases(
+      sql,
+      overridden.map(({ key }) => key),
+    ),
+  ]);
   return new Map(
     reserving.map(({ key, queueId, reservation }, place) => {
       const queue = queues.get(queueId);
       const isStopped =
         threads.get(key)?.isHeld !== false ||
+        pausedKeys.has(key) ||
         queue?.isPaused !== false ||
         queue.configuration.lookahead === 0 ||
         breakers.get(queueId)?.breaker.state === 'open';

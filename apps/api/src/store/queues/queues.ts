@@ -1,10 +1,17 @@
 import { defaultsOfStoredQueues, type QueueConfiguration, withoutUnusedSettings } from '@spool/contracts';
-import { isLimiting } from '@spool/thread-engine';
+import { isLimiting, type Overridden } from '@spool/thread-engine';
 import { Column, Entity, MoreThan, PrimaryColumn } from 'typeorm';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { queueNotFound } from '../../shared/spool-error.js';
-import { databaseTime, EntityRows, FlagColumn, JsonColumn, TimeColumn } from '../tasks/columns.js';
+import {
+  databaseTime,
+  EntityRows,
+  FlagColumn,
+  JsonColumn,
+  NumberedColumn,
+  TimeColumn,
+} from '../tasks/columns.js';
 import { readClock } from '../sql/clock.js';
 import type { ThreadScope } from '../threads/threads.js';
 
@@ -18,6 +25,16 @@ const withLaterSettings = (stored: unknown): QueueConfiguration =>
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
 
+/** Whether the claims of a queue take turns under a lock. Paused keys alone need no lock. */
+export const isLimited = ({ configuration, overridden }: QueueRecord): boolean =>
+  overridden === 'limits' || hasLimits(configuration);
+
+export const overriddenNumbers = { none: 0, pauses: 1, limits: 2 } as const;
+
+/** A number that grows with each change of a queue's settings or overrides, as a column of `q` and for a record. */
+export const revisionColumn = 'q.version + q.overrides_version AS revision';
+export const revisionOf = ({ version, overridesVersion }: QueueRecord): number => version + overridesVersion;
+
 /** A queue as stored. */
 @Entity('queues')
 export class QueueRecord {
@@ -26,8 +43,10 @@ export class QueueRecord {
   /** The contract checked it when it was stored. */
   @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
   declare readonly configuration: QueueConfiguration;
-  /** Whether it has limits or ever had: tasks stay parked when a limit is removed. */
+  /** Whether it has limits or overrides, or ever had: tasks stay parked when a limit is removed. */
   @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
+  @NumberedColumn('overridden', overriddenNumbers) declare readonly overridden: Overridden;
+  @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
   /** Null while it is not paused, and for a pause by a replica that did not keep the time. */

@@ -472,15 +472,18 @@ it('R15: a parked task is counted and listed as scheduled after the clock steps 
   });
 });
 
-it('L3: a dequeue reaches another key behind more tasks than one claim parks, and passes them only once', async () => {
+it('L3: a dequeue reaches another key behind more tasks than one claim parks, and later claims park the rest', async () => {
   const queue = await makeQueue();
   for (let batch = 0; batch < 6; batch += 1)
     await here.enqueueBatch(queue, repeat(1_000, { limitKey: 'a', payload: 'a' }));
   await here.enqueue(queue, { limitKey: 'b', payload: 'b' });
   await patchLimits(queue, oneEach);
   const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
-  expect([await take(queue), parkings()]).toEqual([['a', 'b'], 7]);
+  // A claim that has a task passes a thousand others at most, so the second key gets its task from the next claim.
+  expect([await take(queue), await take(queue), parkings()]).toEqual([['a'], ['b'], 6]);
+  expect(await take(queue)).toEqual([]);
+  const before = parkings();
   await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
   // The enqueue parks all of these but the first.
-  expect([await take(queue), parkings()]).toEqual([['free'], 8]);
+  expect([await take(queue), parkings() - before]).toEqual([['free'], 1]);
 });

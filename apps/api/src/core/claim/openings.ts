@@ -1,0 +1,64 @@
+/** Tells the poller, without a lock, what the limits of a queue would let a claim take. */
+import { wholeQueue } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupBy } from '../../shared/collections.js';
+import { ReadyReader } from '../../store/claim/ready-reader.js';
+import { isLimited } from '../../store/queues/queues.js';
+import type { LaneScans } from '../transaction/lane-scans.js';
+import type { TypeFilter } from '../transaction/type-scans.js';
+import { findFirstLanes, findParkedOfTypes, openLanes } from './open-lanes.js';
+import { admit, type Asking, type QueueRoom, readRooms, unlimitedRoom } from './rooms.js';
+
+/**
+ * - `none`: the queue has no room.
+ * - `claim`: a claim has something to do, even if no task of the main lane is due.
+ * - `main-lane`: a claim can take only tasks of the main lane.
+ * - `main-lane-beside-lanes`: the same, but the queue has parked tasks that a free slot may release.
+ */
+export type Opening = 'none' | 'claim' | 'main-lane' | 'main-lane-beside-lanes';
+
+export const readOpenings = async <Callers extends Asking>(
+  sql: Sql,
+  laneScans: LaneScans,
+  all: readonly Callers[],
+): Promise<Map<Callers, Opening>> => {
+  const reader = new ReadyReader(sql);
+  const byQueue = [...groupBy(all, ({ queue }) => queue.id).values()];
+  const limited = byQueue.flatMap(([first]) =>
+    first !== undefined && isLimited(first.queue) ? first.queue : [],
+  );
+  const { rooms } = await readRooms(sql, limited, all);
+  const ofQueue = async (asking: readonly Callers[]): Promise<(readonly [Callers, Opening])[]> => {
+    const queue = asking[0]?.queue;
+    if (queue === undefined) return [];
+    const queueRoom = { reader, queue, room: rooms.get(queue.id) ?? unlimitedRoom(queue) };
+    const openingFor = await readOpening({ sql, laneScans }, queueRoom);
+    return await Promise.all(asking.map(async (one) => [one, await openingFor(one.types)] as const));
+  };
+  return new Map((await Promise.all(byQueue.map(ofQueue))).flat());
+};
+
+/** Reads what is the same for all callers of a queue, and returns the function for the rest. */
+const readOpening = async (
+  { sql, laneScans }: { readonly sql: Sql; readonly laneScans: LaneScans },
+  queueRoom: QueueRoom,
+): Promise<(types: TypeFilter | undefined) => Promise<Opening>> => {
+  const { queue, room } = queueRoom;
+  if (room.ofQueue === 0) return () => Promise.resolve('none');
+  const lanes = await findFirstLanes(queueRoom, 1);
+  await admit(queueRoom, lanes);
+  // Only a claim stores the wait of a lane, and each poll would read such a lane again until then.
+  const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
+  // The poll for types rests between its scans, and would miss the short time of a yield.
+  const yielded = room.yields.current.find(({ limitKey }) => limitKey === wholeQueue);
+  return async (types) => {
+    if (lacksWait || (yielded !== undefined && yielded.types !== types?.digest)) return 'claim';
+    for await (const open of openLanes(queueRoom, lanes, 1)) {
+      if (types === undefined) return 'claim';
+      const reads = open.map((lane) => ({ depth: 1, ...lane }));
+      const { found } = await findParkedOfTypes({ sql, laneScans, queueId: queue.id, filter: types }, reads);
+      if (found.length > 0) return 'claim';
+    }
+    return lanes.length === 0 ? 'main-lane' : 'main-lane-beside-lanes';
+  };
+};

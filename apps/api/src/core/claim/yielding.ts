@@ -1,0 +1,57 @@
+/** Keeps the workers of some task types from taking every slot or token of a limit (L9). The engine's `yields.ts` has the rule. */
+import { comparePositions, wholeQueue } from '@spool/thread-engine';
+import type { ReadyTask } from '../../store/claim/ready-index.js';
+import { findPassed } from '../../store/claim/yields.js';
+import type { TypeFilter } from '../transaction/type-scans.js';
+import type { LockedReady, Selection } from './main-lane.js';
+import { admit } from './rooms.js';
+
+/** Bounds the search for a passed task: its lanes, and the entries of each beside those that the claim takes. */
+const searched = { lanes: 20, entries: 100 } as const;
+
+/** Locks tasks with `lock`, but leaves the last slot or token of a limit free while that limit is yielded. */
+export const lockYielding = async (
+  selection: Selection,
+  types: TypeFilter,
+  lock: (selection: Selection) => Promise<LockedReady>,
+): Promise<LockedReady> => {
+  const { room } = selection;
+  const { current } = room.yields;
+  for (const one of current) if (one.types === types.digest) room.leftFree.add(one.limitKey);
+  const passedLanes = new Set<string>();
+  const locked = await lock({ ...selection, passedLanes });
+  const lastTasks = room.lastAllowed(locked.tasks);
+  const leftBefore = room.leftFree.size;
+  for (const { limitKey, position } of current) {
+    const last = lastTasks.get(limitKey);
+    if (last !== undefined && comparePositions(last, position) >= 0) room.leftFree.add(limitKey);
+  }
+  if (passedLanes.size > 0) await startYields({ ...selection, types, passedLanes }, lastTasks, locked.tasks);
+  return room.leftFree.size === leftBefore ? locked : await lock(selection);
+};
+
+/** Yields each limit whose last slot or token would go to a later task than one of another type that could start. */
+const startYields = async (
+  selection: Selection & { readonly types: TypeFilter; readonly passedLanes: ReadonlySet<string> },
+  lastTasks: ReadonlyMap<string, ReadyTask>,
+  tasks: readonly ReadyTask[],
+): Promise<void> => {
+  const { transaction, queue, room, types, passedLanes } = selection;
+  const mayYield = (key: string): boolean => lastTasks.has(key) && room.yields.mayStart(key);
+  // A worker that is refused by a key parks its task, so only the lane of that key matters for the limit of a key.
+  const lanes = [...passedLanes]
+    .filter((lane) => mayYield(wholeQueue) || mayYield(lane))
+    .slice(0, searched.lanes);
+  const last = tasks.at(-1);
+  if (lanes.length === 0 || last === undefined) return;
+  const search = { queueId: queue.id, lanes, last, entries: tasks.length + searched.entries };
+  for (const passed of await admit(selection, await findPassed(transaction.sql, search, types)))
+    for (const limitKey of [passed.limitKey ?? wholeQueue, wholeQueue]) {
+      const later = lastTasks.get(limitKey);
+      if (later === undefined || !mayYield(limitKey) || comparePositions(passed, later) > 0) continue;
+      room.yields.start({ limitKey, types: types.digest, position: { rank: later.rank, id: later.id } });
+      room.leftFree.add(limitKey);
+      // The commit wakes the callers that wait for the passed task on this replica.
+      transaction.ready.add(queue.id, passed.type, passed.rank);
+    }
+};

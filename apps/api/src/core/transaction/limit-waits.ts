@@ -1,0 +1,56 @@
+/** A frozen replica keeps its locks for 20 seconds. */
+const suspectedForMs = 30_000;
+
+/**
+ * Decides whether a claim may wait for the lock of its queue's limits. Such a wait usually takes a few milliseconds. But a
+ * frozen replica keeps the locks of many queues, and the waits for those would use up the connections of this replica.
+ * So after any wait for a lock was given up, a claim only tries the lock, until its queue has shown that it moves.
+ */
+export class LimitWaits {
+  private suspectedUntilMs = 0;
+  private readonly movingIds = new Set<number>();
+  /** For each suspected queue, the number of turns that its lock had when a claim last found it taken. */
+  private readonly turnsById = new Map<number, number>();
+  private waiting = 0;
+
+  /** `maxWaiting` transactions may wait at once, which bounds the harm until the first wait is given up. */
+  constructor(private readonly maxWaiting = Infinity) {}
+
+  /** Whether a frozen transaction may hold the limits or the lanes of a queue. */
+  isSuspected(queueId: number): boolean {
+    return (
+      this.suspectedUntilMs > 0 && !this.movingIds.has(queueId) && performance.now() < this.suspectedUntilMs
+    );
+  }
+
+  mayWait(queueId: number): boolean {
+    return this.waiting < this.maxWaiting && !this.isSuspected(queueId);
+  }
+
+  /** Counts a transaction as waiting until its statements have their response. */
+  async during<Result>(statements: Promise<Result>): Promise<Result> {
+    this.waiting += 1;
+    try {
+      return await statements;
+    } finally {
+      this.waiting -= 1;
+    }
+  }
+
+  noteGivenUp(): void {
+    this.suspectedUntilMs = performance.now() + suspectedForMs;
+    this.movingIds.clear();
+  }
+
+  /** Notes the result of a try: undefined if the claim got the lock, else the turns that the lock has had. */
+  noteTried(queueId: number, turns: number | undefined): void {
+    if (!this.isSuspected(queueId)) return;
+    if (turns !== undefined && turns === (this.turnsById.get(queueId) ?? turns)) {
+      this.turnsById.set(queueId, turns);
+      this.suspectedUntilMs = performance.now() + suspectedForMs;
+      return;
+    }
+    this.turnsById.delete(queueId);
+    this.movingIds.add(queueId);
+  }
+}

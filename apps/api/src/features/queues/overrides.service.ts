@@ -1,0 +1,176 @@
+import { Injectable } from '@nestjs/common';
+import {
+  type KeyLimitsRequest,
+  type KeyOverride,
+  type KeyPauseRequest,
+  type LimitKeyRequest,
+  limits,
+  type OverrideQuery,
+  type Page,
+} from '@spool/contracts';
+import { exceedsPerKey, longerPause, noOverride, overrideAt } from '@spool/thread-engine';
+import { toTermsResponse } from '../../core/limit-causes.js';
+import { Notifier } from '../../core/transaction/notifier.js';
+import { Database } from '../../database/database.js';
+import type { Sql } from '../../database/pipelined-session.js';
+import { type AuditContext, type Caller, coversQueue } from '../../shared/caller.js';
+import { Cursors, numberValue } from '../../shared/cursor.js';
+import { queueNotFound, SpoolError, validationFailed } from '../../shared/spool-error.js';
+import { isoTime } from '../../shared/time.js';
+import { recordAudit } from '../../store/access/audit-log.js';
+import { endWaitOfLane } from '../../store/claim/changed-lanes.js';
+import { everyType } from '../../store/claim/ready-notices.js';
+import { markChanged } from '../../store/events/changes.js';
+import {
+  type KeyOverrideRecord,
+  listOverrides,
+  readOverrides,
+  type StoredOverride,
+  type StoredTerms,
+  storeOverride,
+  summarizeOverrides,
+} from '../../store/queues/overrides.js';
+import { findVisibleQueue, listQueues, lockQueue, type QueueRecord } from '../../store/queues/queues.js';
+import { requireReplicasWith } from '../../store/schema-floor.js';
+import { readClock } from '../../store/sql/clock.js';
+
+type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => StoredOverride;
+
+/** Pauses and limits single limit keys of a queue (L10, L11). Each change throws `queue_not_found`. */
+@Injectable()
+export class OverridesService {
+  constructor(
+    private readonly database: Database,
+    private readonly notifier: Notifier,
+    private readonly cursors: Cursors,
+  ) {}
+
+  /** Throws `validation_failed` for an end in the past, and `conflict` if the queue has too many overrides. */
+  pause(queueName: string, request: KeyPauseRequest, audit: AuditContext): Promise<KeyOverride> {
+    return this.change(queueName, request, audit, (present, nowMs) => {
+      const terms = termsOf(request, audit.caller, nowMs);
+      const pause = { ...terms, sinceMs: present.pause?.sinceMs ?? nowMs };
+      return { ...present, pause: request.shorten === true ? pause : longerPause(present.pause, pause) };
+    });
+  }
+
+  resume(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
+    return this.change(queueName, request, audit, (present) => ({ ...present, pause: null }));
+  }
+
+  /** Throws the errors of {@link pause}, and `forbidden` for limits above `perKey` without the permission `admin`. */
+  setLimits(queueName: string, request: KeyLimitsRequest, audit: AuditContext): Promise<KeyOverride> {
+    const own = { maxInProgress: request.maxInProgress, rate: request.rate };
+    return this.change(queueName, request, audit, (present, nowMs, { configuration }) => {
+      if (exceedsPerKey(own, configuration.limits.perKey ?? {}) && !audit.caller.permissions.has('admin'))
+        throw new SpoolError(
+          'forbidden',
+          'These limits allow more than the "perKey" limits of the queue. That needs the permission "admin".',
+        );
+      return { ...present, limits: { ...own, ...termsOf(request, audit.caller, nowMs) } };
+    });
+  }
+
+  removeLimits(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
+    return this.change(queueName, request, audit, (present) => ({ ...present, limits: null }));
+  }
+
+  /** A page of the overrides in the queues that the caller covers. Throws `queue_not_found`. */
+  list(query: OverrideQuery, caller: Caller): Promise<Page<KeyOverride>> {
+    const page = this.cursors.page('overrides', query, [numberValue, (text: string) => text]);
+    return this.database.read(async (sql) => {
+      const queues =
+        query.queue === undefined
+          ? await listQueues(sql)
+          : [await findVisibleQueue(sql, caller, query.queue)];
+      const shown = queues.filter(
+        ({ name, overridden }) => overridden !== 'none' && coversQueue(caller, name),
+      );
+      const names = new Map(shown.map(({ id, name }) => [id, name]));
+      const rows = await listOverrides(sql, {
+        queueIds: [...names.keys()],
+        limitKey: query.limitKey,
+        after: page.after ?? [0, ''],
+        rows: page.rows,
+      });
+      return page.of(
+        rows,
+        (row) => toResponse(names.get(row.queueId) ?? '', row.limitKey, overrideAt(row, row.nowMs)),
+        ({ queueId, limitKey }) => [queueId, limitKey],
+      );
+    });
+  }
+
+  private async change(
+    queueName: string,
+    { limitKey, reason }: LimitKeyRequest,
+    audit: AuditContext,
+    decide: Decide,
+  ): Promise<KeyOverride> {
+    const changed = await this.database.write(async (sql) => {
+      const queue = await lockQueue(sql, queueName);
+      if (queue === null) throw queueNotFound(queueName);
+      const [[[stored] = []], nowMs] = await Promise.all([
+        readOverrides(sql, [{ queueId: queue.id, limitKeys: [limitKey] }]),
+        readClock(sql),
+      ]);
+      const before = overrideAt(stored ?? noOverride, nowMs);
+      const after = { queueId: queue.id, limitKey, ...overrideAt(decide(before, nowMs, queue), nowMs) };
+      if (after.pause === before.pause && after.limits === before.limits) return after;
+      await store(sql, before, after);
+      recordAudit(sql, audit, {
+        target: { type: 'queue', id: queueName },
+        queue: queueName,
+        reason: reason ?? null,
+        before: toResponse(queueName, limitKey, before),
+        after: toResponse(queueName, limitKey, after),
+      });
+      return after;
+    });
+    this.notifier.notifyReady(changed.queueId, everyType);
+    return toResponse(queueName, limitKey, changed);
+  }
+}
+
+const store = async (sql: Sql, before: StoredOverride, after: KeyOverrideRecord): Promise<void> => {
+  const { queueId, limitKey } = after;
+  requireReplicasWith(sql, 'overrides');
+  storeOverride(sql, after);
+  if ((await summarizeOverrides(sql, queueId)) > limits.overrides)
+    throw new SpoolError(
+      'conflict',
+      `A queue can have ${limits.overrides} keys that are paused or have their own limits. Resume a key, or remove its limits.`,
+    );
+  await markChanged(sql, 'queues', [queueId]);
+  const mayStartEarlier =
+    after.limits !== before.limits || (after.pause?.untilMs ?? 0) < (before.pause?.untilMs ?? 0);
+  if (mayStartEarlier) await endWaitOfLane(sql, queueId, limitKey);
+};
+
+const termsOf = (
+  { reason, until = null, forMs }: Pick<KeyPauseRequest, 'reason' | 'until' | 'forMs'>,
+  { name }: Caller,
+  nowMs: number,
+): StoredTerms => {
+  if (until !== null && until <= nowMs) {
+    const message = `This time is in the past: it is now ${isoTime(nowMs)}. Send a later time, or leave it out.`;
+    throw validationFailed([{ path: '/until', message }]);
+  }
+  return {
+    sinceMs: nowMs,
+    untilMs: until ?? nowMs + (forMs ?? Infinity),
+    setBy: name,
+    reason: reason ?? null,
+  };
+};
+
+const toResponse = (
+  queue: string,
+  limitKey: string,
+  { pause, limits: own }: StoredOverride,
+): KeyOverride => ({
+  queue,
+  limitKey,
+  pause: pause && toTermsResponse(pause),
+  limits: own && { maxInProgress: own.maxInProgress, rate: own.rate, ...toTermsResponse(own) },
+});

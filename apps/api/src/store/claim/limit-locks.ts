@@ -1,0 +1,61 @@
+/** The rows under whose locks the claims of a limited queue take turns: its row of `rate_buckets`, and its breaker. */
+import { isLimiting } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import type { QueueRecord } from '../queues/queues.js';
+import { hasBreaker, lockBreakers } from './breakers.js';
+
+/** `claims` changes the row, so that claims on two nodes of a Galera cluster conflict (ADR 34). */
+const lockQueueBuckets = (count: number): string => `
+  INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at)
+  VALUES ${Array<string>(count).fill("(?, '', 0, NOW(3))").join(', ')} ON DUPLICATE KEY UPDATE claims = claims + 1`;
+const selectBuckets =
+  "SELECT /* any order */ queue_id, claims AS turns FROM rate_buckets FORCE INDEX (PRIMARY) WHERE queue_id IN (?) AND limit_key = ''";
+const selectBreakers =
+  'SELECT /* any order */ queue_id, turns FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
+
+/** The lock of its breaker is enough for a queue that has no other limit. */
+const hasBucketRow = ({ configuration: { limits }, overridden }: QueueRecord): boolean =>
+  isLimiting(limits) || isLimiting(limits.perKey) || overridden === 'limits';
+
+const sortedIds = (queues: readonly QueueRecord[]): number[] =>
+  queues.map(({ id }) => id).sort((left, right) => left - right);
+
+/**
+ * Every other claim of these queues waits until this transaction ends (L1, B2). All transactions lock breakers first, and
+ * each table by queue id, so these locks cause no deadlock.
+ */
+export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
+  lockBreakers(sql, queues);
+  const ids = sortedIds(queues.filter(hasBucketRow));
+  if (ids.length > 0) sql.defer(lockQueueBuckets(ids.length), ids);
+};
+
+interface TurnsRow {
+  queue_id: number;
+  turns: string | number;
+}
+
+const findBusyRows = async (sql: Sql, select: string, ids: readonly number[]): Promise<TurnsRow[]> => {
+  if (ids.length === 0) return [];
+  const locked = await sql.rows<TurnsRow>(`${select} FOR UPDATE SKIP LOCKED`, [ids]);
+  const missed = ids.filter((id) => !locked.some((row) => row.queue_id === id));
+  // SKIP LOCKED does not tell a locked row from one that no claim has created yet.
+  return missed.length === 0 ? [] : await sql.rows<TurnsRow>(select, [missed]);
+};
+
+/**
+ * Locks the rows that are free, and waits for none. Returns the queues of the other rows by id, each with a number that
+ * grows whenever a holder of such a row commits.
+ */
+export const findBusyLimits = async (
+  sql: Sql,
+  queues: readonly QueueRecord[],
+): Promise<Map<number, number>> => {
+  const rows = await Promise.all([
+    findBusyRows(sql, selectBreakers, sortedIds(queues.filter(hasBreaker))),
+    findBusyRows(sql, selectBuckets, sortedIds(queues.filter(hasBucketRow))),
+  ]);
+  const busy = new Map<number, number>();
+  for (const { queue_id: id, turns } of rows.flat()) busy.set(id, Math.max(busy.get(id) ?? 0, Number(turns)));
+  return busy;
+};

@@ -1,0 +1,207 @@
+// @slow It waits for yields and for locks, and parks thousands of tasks.
+import { afterEach, describe, expect, it } from '@jest/globals';
+import { expectConsistent } from '@spool/test-bed/support/consistency.js';
+import { byHand, countRows, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import {
+  hourMs,
+  idsOf,
+  leasesOf,
+  repeat,
+  setUpReplicas,
+  untilWaiting,
+} from '@spool/test-bed/support/task-calls.js';
+import { WorkerCalls } from '../../../src/core/claim/worker-calls.js';
+import { TaskTransactions } from '../../../src/core/transaction/task-transactions.js';
+import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
+
+const { spool, sibling, here, elsewhere } = setUpReplicas();
+
+afterEach(() => expectConsistent(spool));
+
+const makeQueue = (limits, more = {}) => here.makeQueue({ keepaliveTimeoutMs: hourMs, limits, ...more });
+const ofQueue = 'queue_id = (SELECT id FROM queues WHERE name = ?)';
+const perHour = { tasks: 1, perMs: hourMs };
+const bulk = { type: 'bulk', priority: 9, limitKey: 'a' };
+const urgent = { type: 'urgent', priority: 0, limitKey: 'a' };
+
+/** Completes a task of the type `bulk`, and asks for the next one in the same call. */
+const exchangeBulk = async (queue, task, calls = here) =>
+  (await calls.exchange(queue, { complete: leasesOf([task]), dequeue: { workerId: 'w', types: ['bulk'] } }))
+    .tasks;
+
+describe('L9: workers of one type', () => {
+  it.each([
+    [{ maxInProgress: 1 }, 0],
+    [{ maxInProgress: 1 }, 300],
+    [{ perKey: { maxInProgress: 1 } }, 0],
+    [{ maxInProgress: 1, perKey: { maxInProgress: 1 } }, 0],
+  ])(
+    'leave a slot of %j to a worker at another replica, behind %i tasks without a worker',
+    async (limits, orphans) => {
+      const queue = await makeQueue(limits);
+      await here.enqueueBatch(queue, [
+        ...repeat(200, bulk),
+        ...repeat(orphans, { type: 'orphan', priority: 0 }),
+      ]);
+      let [held] = await here.dequeue(queue, { types: ['bulk'] });
+      const { id } = await here.enqueue(queue, urgent);
+      const waiting = elsewhere.takeOne(queue, { waitMs: 30_000, types: ['urgent'] });
+      await untilWaiting(sibling, queue, 1, ['urgent']);
+      await until('the slot goes to the other worker', async () => {
+        [held] = await exchangeBulk(queue, held);
+        return held === undefined;
+      });
+      expect((await waiting).id).toBe(id);
+    },
+  );
+
+  it('leave a token to a worker of another type', async () => {
+    const queue = await makeQueue({ rate: perHour });
+    const [, { id }] = await here.enqueueBatch(queue, [bulk, urgent]);
+    const yields = countStatements(spool.database, /yields = VALUES/);
+    const asking = { max: 1, workerId: 'w', keepaliveTimeoutMs: null, mayYield: true };
+    const claim = await spool.application.app
+      .get(WorkerCalls)
+      .dequeue(queue, [{ ...asking, types: new TypeFilter(['bulk']) }]);
+    expect([claim.shares, claim.remainder, yields()]).toEqual([[[]], 'yielded', 1]);
+    expect((await elsewhere.takeOne(queue, { types: ['urgent'] })).id).toBe(id);
+  });
+
+  it('get their next task from an exchange and from a long poll if nobody takes the earlier task', async () => {
+    const queue = await makeQueue({ maxInProgress: 1 });
+    await here.enqueueBatch(queue, [...repeat(21, bulk), urgent]);
+    const yields = countStatements(spool.database, /yields = VALUES/);
+    let held = await here.takeOne(queue, { types: ['bulk'], waitMs: 30_000 });
+    for (let count = 0; count < 20; count += 1) [held] = await exchangeBulk(queue, held);
+    expect(held.type).toBe('bulk');
+    expect(yields()).toBeGreaterThan(0);
+    expect(yields()).toBeLessThan(20);
+  });
+
+  it.each([
+    ['without a wait', { maxInProgress: 1 }, urgent, 0],
+    ['while the limit has room for both', { maxInProgress: 2 }, urgent, 30_000],
+    ['to a later task', { maxInProgress: 1 }, { ...urgent, priority: 9 }, 30_000],
+    ['to a task of another key', { perKey: { maxInProgress: 1 } }, { ...urgent, limitKey: 'b' }, 30_000],
+  ])('do not yield %s', async (_, limits, other, waitMs) => {
+    const queue = await makeQueue(limits);
+    await here.enqueueBatch(queue, [bulk, other]);
+    const yields = countStatements(spool.database, /yields = VALUES/);
+    expect([(await here.takeOne(queue, { types: ['bulk'], waitMs })).type, yields()]).toEqual(['bulk', 0]);
+  });
+});
+
+describe('While another connection locks the limits of twelve queues', () => {
+  it.each([
+    ['rate_buckets', { maxInProgress: 500 }, {}],
+    ['breakers', {}, { breaker: {} }],
+  ])(
+    'in %s, enqueues and other queues go on, and the workers get their tasks afterwards',
+    async (table, limits, more) => {
+      const queues = await Promise.all(repeat(12).map(() => makeQueue(limits, more)));
+      const free = await makeQueue({ maxInProgress: 5 });
+      const polls = [];
+      for (const [index, queue] of queues.entries()) {
+        polls.push(here.dequeue(queue, { waitMs: 30_000, max: index % 2 === 0 ? 120 : 1 }));
+        await untilWaiting(spool, queue);
+      }
+      const ids = queues.map((name) => spool.application.app.get(TaskTransactions).cache.queueNamed(name).id);
+      const other = await holdOpen(
+        spool,
+        `SELECT 1 FROM ${table} FORCE INDEX (PRIMARY) WHERE queue_id IN (${ids.join()}) FOR UPDATE`,
+        [],
+      );
+      let tasks;
+      try {
+        tasks = await Promise.all(queues.map((queue) => here.enqueue(queue)));
+        for (let round = 0; round < 20; round += 1) {
+          await Promise.all([free, ...queues].map((queue) => here.enqueue(queue)));
+          await here.complete([await here.takeOne(free)]);
+        }
+      } finally {
+        await other.end();
+      }
+      expect((await Promise.all(polls)).map(([first]) => first.id)).toEqual(idsOf(tasks));
+    },
+  );
+});
+
+describe('Keys that wait long for their rate', () => {
+  const setUp = async (keys) => {
+    const queue = await makeQueue({ perKey: { rate: perHour } });
+    await here.enqueueBatch(
+      queue,
+      repeat(2 * keys).map((_, index) => ({ limitKey: String(index % keys) })),
+    );
+    expect(await here.dequeue(queue, { max: keys })).toHaveLength(keys);
+    expect(await here.dequeue(queue)).toEqual([]);
+    return queue;
+  };
+
+  it('are not read by the claim for a new key', async () => {
+    const queue = await setUp(100);
+    await here.enqueue(queue, { limitKey: 'new' });
+    const pages = countStatements(spool.database, /lanes_by_wait/);
+    expect([(await here.takeOne(queue)).limitKey, pages()]).toEqual(['new', 1]);
+    expect(await countRows(spool, `lanes WHERE ${ofQueue} AND wait_until_ms = 0`, [queue])).toBe(0);
+  });
+
+  it('L6: start in their order as soon as the rate is raised, even by a replica that knows no waits', async () => {
+    const queue = await setUp(100);
+    const raise =
+      "configuration = JSON_SET(configuration, '$.limits.perKey.rate.burst', 5), version = version + 1";
+    await byHand(spool, `UPDATE queues SET ${raise} WHERE name = ?`, [queue]);
+    const keys = [];
+    for (const max of [1, 9, 90])
+      keys.push(...(await here.dequeue(queue, { max })).map(({ limitKey }) => Number(limitKey)));
+    expect(keys).toEqual(repeat(100).map((_, index) => index));
+  });
+
+  it('reach a waiting worker when their time has come', async () => {
+    const queue = await makeQueue({ perKey: { rate: { tasks: 1, perMs: 3_000 } } });
+    const [, second] = await here.enqueueBatch(queue, repeat(2, { limitKey: 'a' }));
+    await here.takeOne(queue);
+    expect((await elsewhere.takeOne(queue, { waitMs: 30_000 })).id).toBe(second.id);
+  });
+
+  it('do not make a new key wait until all their tasks are parked', async () => {
+    const queue = await makeQueue({ perKey: { rate: perHour } });
+    const keys = repeat(1_000).map((_, index) => ({ limitKey: String(index) }));
+    for (let batch = 0; batch < 8; batch += 1) await here.enqueueBatch(queue, keys);
+    for (let taken = 0; taken < keys.length;) taken += (await here.dequeue(queue, { max: 100 })).length;
+    await here.enqueue(queue, { limitKey: 'new' });
+    expect((await here.takeOne(queue)).limitKey).toBe('new');
+    expect(await countRows(spool, `tasks WHERE ${ofQueue} AND lane <> ''`, [queue])).toBeLessThan(2_000);
+  });
+});
+
+it('An idle worker causes no claim while only other types are parked, and gets a task that is parked behind those', async () => {
+  const queue = await makeQueue({ perKey: { maxInProgress: 2 } });
+  for (const _ of [1, 2, 3]) await here.enqueueBatch(queue, repeat(1_000, bulk));
+  await here.complete(await here.dequeue(queue, { max: 9 }));
+  const waiting = here.takeOne(queue, { waitMs: 30_000, types: ['mail'] });
+  await untilWaiting(spool, queue, 1, ['mail']);
+  const claims = countStatements(spool.database, /claims = claims/);
+  const looks = countStatements(spool.database, /lanes_by_wait/);
+  await until('ten looks for tasks', () => looks() > 10);
+  expect(claims()).toBe(0);
+  const [, , mail] = await elsewhere.enqueueBatch(queue, [bulk, bulk, { ...bulk, type: 'mail' }]);
+  expect((await waiting).id).toBe(mail.id);
+});
+
+it('L6: new limits of thirty queues roll back one transaction', async () => {
+  const queues = await Promise.all(
+    repeat(30).map((_, index) => makeQueue(index % 2 === 0 ? { maxInProgress: 9 } : {})),
+  );
+  for (const queue of queues) await here.enqueueBatch(queue, repeat(2));
+  for (const queue of queues) await elsewhere.putQueue(queue, { limits: { maxInProgress: 1 } });
+  const rollbacks = countStatements(spool.database, /^ROLLBACK/);
+  const calls = spool.application.app.get(WorkerCalls);
+  const claim = (queue) => calls.dequeue(queue, [{ max: 2, workerId: 'w', keepaliveTimeoutMs: null }]);
+  const claims = [
+    ...(await Promise.all(queues.slice(0, 20).map(claim))),
+    ...(await Promise.all(queues.slice(20).map(claim))),
+  ];
+  expect([claims.map(({ shares }) => shares.flat().length), rollbacks()]).toEqual([queues.map(() => 1), 1]);
+});
