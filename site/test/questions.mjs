@@ -9,6 +9,7 @@ export const questions = [
   ['How do I retry failed jobs with exponential backoff?', 'retries-and-dead-tasks'],
   ['Why is my task not running?', 'order-and-holds'],
   ['How do I rate limit one tenant?', 'priorities-and-limits'],
+  ['How do I pause one customer?', 'priorities-and-limits'],
   ['Can I enqueue inside my database transaction?', 'outbox'],
   ['How do I set up SSO?', 'access'],
   ['How do I shut down a worker gracefully?', 'workers'],

@@ -71,11 +71,14 @@ export interface PagingOptions {
 export const subcommand = (parent: Command, usage: string, description: string): Command =>
   parent.command(usage).description(description);
 
+const fullNameOf = (command: Command): string =>
+  command.parent === null ? 'spool' : `${fullNameOf(command.parent)} ${command.name()}`;
+
 /** Refuses the arguments of a default command: each is an unknown command of its group. */
 const refuseUnknownCommand = ({ parent, args: [unknown] }: Command): void => {
   if (parent === null || unknown === undefined) return;
   const known = parent.commands.map((command) => command.name()).join(', ');
-  parent.error(`error: unknown command '${unknown}' of spool ${parent.name()}; its commands are ${known}`);
+  parent.error(`error: unknown command '${unknown}' of ${fullNameOf(parent)}; its commands are ${known}`);
 };
 
 /** Adds a command that prints a list. The command `list` is the default of its group. */

@@ -48,6 +48,8 @@ async function* everyCommand() {
   yield* [`queues list`, `queues pause ${q}`, `enqueue ${q} 1 2 --thread ${q} --tag a`];
   const [second, first] = (await here.tasks({ queue: q })).map(({ id }) => id);
   yield* [`tasks explain ${second}`, `next ${q}`, `queues resume ${q}`, `queues backlog ${q}`];
+  yield* [`queues overrides pause ${q} a --for 1h`, `queues overrides limit ${q} a --rate 1/1s`];
+  yield* [`queues overrides list`, `queues overrides resume ${q} a`, `queues overrides remove-limits ${q} a`];
   yield* [`threads list`, `threads show ${q}`, `threads members ${q}`, `forecast delete ${first}`];
   yield* [`tasks prioritize ${second} 1`, `tasks reschedule ${second} +1h`, `threads hold ${q} --reason a`];
   yield* [

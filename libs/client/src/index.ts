@@ -1,6 +1,7 @@
 export type {
   EnqueuedTask,
   Join,
+  KeyOverride,
   LeasedTask,
   Page,
   Queue,
@@ -45,6 +46,7 @@ export { withDates, type Serializable, type WithDates } from './json.js';
 export { JsonText, parseKeepingPayloads } from './json-text.js';
 export type { LogFields, Logger } from './logger.js';
 export type { Events, Health, Problems, SpoolEvent, Statistics, Workers } from './monitoring.js';
+export type { Overrides } from './overrides.js';
 export type { PutCondition, Queues } from './queues.js';
 export type { RetryOptions } from './retry.js';
 export type { Schedules } from './schedules.js';

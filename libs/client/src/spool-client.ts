@@ -6,6 +6,7 @@ import { fromDigits, positiveDuration } from './durations.js';
 import { Joins } from './joins.js';
 import { silentLogger } from './logger.js';
 import { Events, Health, Problems, Statistics, Workers } from './monitoring.js';
+import { Overrides } from './overrides.js';
 import { Queues } from './queues.js';
 import { Schedules } from './schedules.js';
 import { Search, Views } from './search.js';
@@ -28,6 +29,8 @@ import { defaultTimeoutMs, Transport, type CallOptions, type SpoolClientOptions 
 export class SpoolClient {
   /** Creates, configures, pauses and deletes queues. */
   readonly queues: Queues;
+  /** Pauses or limits one `limitKey` of a queue, such as one customer. */
+  readonly overrides: Overrides;
   /** Enqueues, reads and changes tasks. */
   readonly tasks: Tasks;
   /** Reads and deletes joins. `tasks.enqueueJoin` creates one. */
@@ -60,6 +63,7 @@ export class SpoolClient {
     this.#options = options;
     const transport = new Transport(options);
     this.queues = new Queues(transport);
+    this.overrides = new Overrides(transport);
     this.tasks = new Tasks(transport);
     this.joins = new Joins(transport);
     this.threads = new Threads(transport);

@@ -163,6 +163,14 @@ def test_request_reads_text_and_errors(client, queue):
     assert code_of(client.request, "GET", "/v1/nothing") == "not_found"
 
 
+def test_request_pauses_and_resumes_a_limit_key(client, queue):
+    path = f"/v1/queues/{queue}/overrides"
+    paused = client.request("POST", f"{path}/pause", {"limitKey": "a/b ü", "forMs": 600_000})
+    query = {"queue": queue, "limitKey": "a/b ü"}
+    assert client.request("GET", "/v1/overrides", query=query)["items"] == [paused]
+    assert client.request("POST", f"{path}/resume", {"limitKey": "a/b ü"})["pause"] is None
+
+
 def test_request_takes_only_a_path(server):
     host = server.url.removeprefix("http://")
     for path in (server.url, f"//{host}", f"@{host}", "", "/v1/../a", "/a b", "/a#b"):

@@ -77,11 +77,35 @@ describe('The guides on queues', () => {
       'erasing.md': { check: ['[total, erasure]', [1, { action: 'erase', total: 1, queues: ['parcels'] }]] },
       'hot-threads.md': { check: ["(await spool.queues.get('ledger')).lookahead", 100] },
       'priorities-and-limits.md': {
+        given: `import { once } from 'node:events';
+        import { createServer } from 'node:http';
+        import { Worker } from 'spool/client';
+        const deliverTwice = async () => {
+          const paths: unknown[] = [];
+          const server = createServer((request, response) =>
+            response.writeHead(paths.push(request.url) === 1 ? 429 : 200, { 'retry-after': '600' }).end());
+          await once(server.listen(0, '127.0.0.1'), 'listening');
+          const origin = 'http://127.0.0.1:' + (server.address() as { port: number }).port;
+          await spool.queues.put('hooks', { maxAttempts: 1 });
+          const ids: string[] = [];
+          for (const path of ['/first', '/second'])
+            ids.push((await spool.tasks.enqueue('hooks', { threadId: 'hooks', limitKey: 'acme', payload: { url: origin + path } })).id);
+          const worker = new Worker({ client: spool, queue: 'hooks', handlers: deliver });
+          await new Promise((resolve) => { worker.on('leaseLost', resolve); void worker.start(); });
+          const { pause } = (await spool.overrides.list({ queue: 'hooks' })).items[0];
+          await spool.overrides.resume('hooks', 'acme');
+          const ended = await Promise.all(ids.map((id) => spool.tasks.waitFor(id)));
+          await worker.stop();
+          return { paths, attempts: ended.map(({ attempt }) => attempt), pause };
+        };`,
         check: [
-          `[await spool.queues.get('exports'), await spool.tasks.dequeue('exports', { workerId: 'test', max: 9 })]`,
+          `[await spool.queues.get('exports'), await spool.tasks.dequeue('exports', { workerId: 'test', max: 9 }),
+            overrides.items, await deliverTwice()]`,
           [
             { ordering: 'fair', limits: { maxInProgress: 10, perKey: { maxInProgress: 2 } } },
             { tasks: [{ payload: 'audit', priority: 0 }, { payload: 'monthly' }] },
+            [{ limitKey: 'globex', pause: { reason: 'Their server is down' }, limits: { maxInProgress: 1 } }],
+            { paths: ['/first', '/first', '/second'], attempts: [1, 1], pause: { reason: 'HTTP 429' } },
           ],
         ],
       },
@@ -178,6 +202,17 @@ describe('The guide on schedules', () => {
     const inBerlin = (startAt: string) => timesOf('30 2 * * *', 'Europe/Berlin', startAt);
     expect((await inBerlin('2091-03-25T00:00:00Z')).slice(0, 2)).toEqual(['03-25T01:00', '03-26T00:30']);
     expect((await inBerlin('2091-10-28T00:00:00Z')).slice(0, 2)).toEqual(['10-28T00:30', '10-29T01:30']);
+  });
+});
+
+describe('The guide on priorities and limits', () => {
+  it('pauses and limits a customer with the command line, and ends both', async () => {
+    await here.putQueue('by-hand');
+    const commands = codeOf('docs/guides/priorities-and-limits.md', 'sh').replaceAll('exports', 'by-hand');
+    expect(await terminal.run(commands)).toMatch(
+      /^globex +by-hand +yes until .* 1 in progress; 10 in 1m.* Their server is down$/m,
+    );
+    expect((await makeClient().overrides.list({ queue: 'by-hand' })).items).toEqual([]);
   });
 });
 

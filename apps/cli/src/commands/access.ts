@@ -1,5 +1,6 @@
 import {
   auditAction,
+  isObject,
   permission,
   role,
   type ApiKey,
@@ -222,11 +223,18 @@ export const addOperators = (program: Command): void => {
     );
 };
 
+/** The target of a change of one limit key is its queue, which has its own column. */
+const describeTarget = ({ action, target, after }: AuditEntry): string => {
+  const limitKey = action.startsWith('limit-key.') && isObject(after) ? after['limitKey'] : undefined;
+  if (typeof limitKey === 'string') return `limit key ${limitKey}`;
+  return target.id === null ? target.type : `${target.type} ${target.id}`;
+};
+
 const auditColumns: readonly Column<AuditEntry>[] = [
   { title: 'AT', value: ({ at }) => formatTime(at) },
   { title: 'WHO', value: ({ actor }) => `${actor.type} ${actor.name}` },
   { title: 'DID', value: ({ action }) => action },
-  { title: 'TO', value: ({ target }) => (target.id === null ? target.type : `${target.type} ${target.id}`) },
+  { title: 'TO', value: describeTarget },
   { title: 'QUEUE', value: ({ queue }) => queue },
   { title: 'REASON', value: ({ reason }) => reason },
   { title: 'FROM', value: ({ address }) => address },

@@ -32,6 +32,7 @@ import {
   roomAfter,
   roomBeside,
   leaseExpiryMs,
+  limitOfKey,
   possiblyRunIds,
   rankOf,
   reservationMs,
@@ -47,13 +48,18 @@ import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecor
 import { insert } from './tasks.js';
 
 /** The limits that count a task: that of its queue (null), and that of its key. */
-const limitsOf = ({ queue, fields: { limitKey = null } }: TaskRecord): Map<string | null, Limit> => {
+const limitsOf = (
+  store: Store,
+  { queue, fields: { limitKey = null } }: TaskRecord,
+): Map<string | null, Limit> => {
   const { perKey = {}, ...ofQueue } = queue.configuration.limits;
   const all = new Map<string | null, Limit>([[null, ofQueue]]);
-  return limitKey === null ? all : all.set(limitKey, perKey);
+  return limitKey === null
+    ? all
+    : all.set(limitKey, limitOfKey(perKey, store.overrideOf(queue, limitKey).limits));
 };
 
-/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3, E1). Each counts once it is leased. */
+/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3, L10, E1). Each counts once it is leased. */
 export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
   if (queue.pause !== null) return;
   const tasks = store.list(queue);
@@ -69,7 +75,7 @@ export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRec
       : { id, task, rank: rankOf(fields.priority, eligibleAtMs) };
   });
   for (const { task } of positions.sort(comparePositions)) {
-    if ([...limitsOf(task)].every(allows)) yield task;
+    if (!store.isPaused(task) && [...limitsOf(store, task)].every(allows)) yield task;
     if (task.lease !== null) running.push(task);
   }
 }
@@ -86,9 +92,10 @@ const expiryMsOf = (
 
 type NamedRequest = DequeueRequest & Pick<LeaseRecord, 'dequeueId'> & { readonly usesQueueTimeout: boolean };
 
-const countInRates = ({ nowMs }: Store, task: TaskRecord, count: number): void => {
+const countInRates = (store: Store, task: TaskRecord, count: number): void => {
+  const { nowMs } = store;
   const { buckets } = task.queue;
-  for (const [key, { rate }] of limitsOf(task))
+  for (const [key, { rate }] of limitsOf(store, task))
     if (rate !== undefined) buckets.set(key, takeTokens(rate, buckets.get(key) ?? null, count, nowMs));
 };
 
@@ -127,7 +134,7 @@ const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tas
   const { nowMs } = store;
   const { configuration, buckets } = task.queue;
   const lookahead = { ofQueue: configuration.lookahead, ofRequest: request.lookahead ?? 0 };
-  const tokens = [...limitsOf(task)].map(([key, { rate }]) =>
+  const tokens = [...limitsOf(store, task)].map(([key, { rate }]) =>
     rate === undefined
       ? Infinity
       : allowanceOf({ rate }, { inProgress: 0, bucket: buckets.get(key) ?? null }, nowMs),

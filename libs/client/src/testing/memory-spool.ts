@@ -10,6 +10,7 @@ import { expireTasks } from './expiry.js';
 import { batchHandlers, closeJoins } from './joins.js';
 import { lapse, leaseHandlers, readyTasks } from './leases.js';
 import { MemoryOutbox } from './outbox.js';
+import { overrideHandlers } from './overrides.js';
 import { putQueue, queueHandlers, threadHandlers } from './queues.js';
 import { toDetail } from './responses.js';
 import { fetchOf, validate } from './router.js';
@@ -74,6 +75,7 @@ export class MemorySpool {
     }
     const serve = fetchOf({
       ...queueHandlers(store),
+      ...overrideHandlers(store),
       ...taskHandlers(store),
       ...batchHandlers(store),
       ...leaseHandlers(store),
@@ -115,8 +117,8 @@ export class MemorySpool {
   }
 
   /**
-   * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds end,
-   * and leases lapse, also those of running handlers.
+   * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds and
+   * overrides end, and leases lapse, also those of running handlers.
    *
    * No handler runs during the call, so a schedule with the default `overlap` skips its further times within one
    * call. Advance one period at a time, and call {@link drain} after each period.

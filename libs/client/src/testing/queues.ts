@@ -94,6 +94,7 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
     pause: null,
     dedupKeys: new Map(),
     buckets: new Map(),
+    overrides: new Map(),
     cancelledDequeues: new Set(),
   };
   store.queues.set(

@@ -18,6 +18,10 @@ import {
   decideThread,
   type Bucket,
   type KnownTask,
+  type Limit,
+  noOverride,
+  type Override,
+  overrideAt,
   type Reservation,
   standingIds,
   type SettledOutcome,
@@ -25,6 +29,15 @@ import {
 } from '@spool/thread-engine';
 import { startTimer } from '../durations.js';
 import { Refusal } from './router.js';
+
+/** Why and for how long a key is paused or limited. */
+export interface TermsRecord {
+  readonly sinceMs: number;
+  readonly untilMs: number;
+  readonly reason: string | null;
+}
+
+export type OverrideRecord = Override<TermsRecord, TermsRecord & Limit>;
 
 /** A queue with the state of its keys and rates. */
 export interface QueueRecord {
@@ -34,6 +47,8 @@ export interface QueueRecord {
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
   /** By limit key; null for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
+  /** By limit key. Their parts may have ended. */
+  readonly overrides: Map<string, OverrideRecord>;
   readonly cancelledDequeues: Set<string>;
   configuration: QueueConfiguration;
   version: number;
@@ -260,6 +275,16 @@ export class Store {
     return [...(task.thread?.members ?? [])].filter((member) => member !== task).sort(compareMembers);
   }
 
+  /** The parts of a key's override that apply now. */
+  overrideOf(queue: QueueRecord, limitKey: string): OverrideRecord {
+    return overrideAt(queue.overrides.get(limitKey) ?? noOverride, this.nowMs);
+  }
+
+  /** Whether the queue of a task is paused, or its key in that queue (R14, L10). */
+  isPaused({ queue, fields: { limitKey = null } }: TaskRecord): boolean {
+    return queue.pause !== null || (limitKey !== null && this.overrideOf(queue, limitKey).pause !== null);
+  }
+
   /** The members that the worker of a task in progress may still start (A5). */
   reservedIds(task: TaskRecord): string[] {
     const { lease, queue, thread } = task;
@@ -267,7 +292,7 @@ export class Store {
     return standingIds(lease.reservation, {
       nowMs: this.nowMs,
       queueId: queue.id,
-      isStopped: thread?.hold !== null || queue.pause !== null || queue.configuration.lookahead === 0,
+      isStopped: thread?.hold !== null || this.isPaused(task) || queue.configuration.lookahead === 0,
       others: this.othersOf(task).map(({ id, scheduledAtMs, queue: { id: queueId } }) => ({
         id,
         scheduledAtMs,

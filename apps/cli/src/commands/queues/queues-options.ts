@@ -45,13 +45,14 @@ const slotsArgument = (text: string): number | 'none' => (text === 'none' ? text
 
 const ttlArgument = (text: string): number | 'none' => (text === 'none' ? text : durationArgument(text));
 
-const rateArgument = (text: string): Rate | 'none' => {
-  if (text === 'none') return text;
+export const rateArgument = (text: string): Rate => {
   const [, tasks, window, burst = '0'] = /^(\d+)\/(\w+)(?:\+(\d+))?$/.exec(text) ?? [];
   if (window === undefined)
     throw new InvalidArgumentError('Write a rate like 100/1m, or like 100/1m+20 to allow a burst.');
   return { tasks: Number(tasks), perMs: durationArgument(window), burst: Number(burst) };
 };
+
+const removableRateArgument = (text: string): Rate | 'none' => (text === 'none' ? text : rateArgument(text));
 
 const withRetryOptions = (command: Command): Command =>
   command
@@ -135,10 +136,10 @@ export const withQueueOptions = (command: Command): Command =>
     .option(
       '--rate <rate>',
       'the max rate of task starts, such as 100/1m, or 100/1m+20 with a burst; none removes it',
-      rateArgument,
+      removableRateArgument,
     )
     .option('--key-max-in-progress <number>', 'like --max-in-progress, but for each limit key', slotsArgument)
-    .option('--key-rate <rate>', 'like --rate, but for each limit key', rateArgument)
+    .option('--key-rate <rate>', 'like --rate, but for each limit key', removableRateArgument)
     .option('--description <text>', 'the purpose of the queue');
 
 type Settings = Record<string, unknown>;

@@ -1,9 +1,9 @@
 import { SpoolProblem } from '@spool/client';
 import type {
+  KeyOverride,
   Queue,
   QueueConfiguration,
   QueueDetail,
-  QueueLimits,
   RecentError,
   UnhandledType,
 } from '@spool/contracts';
@@ -16,6 +16,7 @@ import {
   type Column,
   type Detail,
 } from '../../terminal.js';
+import { describeLimit, describeOverride } from './limit-texts.js';
 import { pushDetails } from './push.js';
 import { describeBreakerStatus, describeBreaker } from './queues-breaker.js';
 
@@ -48,25 +49,18 @@ const describeBackoff = ({
   return `${formatDuration(initialMs)} ${growth} jitter ${jitter}`;
 };
 
-const describeLimit = ({ maxInProgress, rate }: QueueLimits = {}): string =>
-  [
-    ...(maxInProgress === undefined ? [] : [`${maxInProgress} in progress`]),
-    ...(rate === undefined ? [] : [`${rate.tasks} in ${formatDuration(rate.perMs)}, burst ${rate.burst}`]),
-  ].join('; ') || 'none';
-
 const describeUnhandled = (types: readonly UnhandledType[]): string =>
   types.map(({ type, ready }) => `${type ?? 'tasks without a type'} (${ready} ready)`).join(', ');
 
 const describeRecentError = ({ error, count, lastAt, taskId }: RecentError): string =>
   `${formatError(error.type, error.message)} (${formatCounted(count, 'attempt')}, last of task ${taskId} at ${formatTime(lastAt)})`;
 
-/** An older service does not have the route. */
-export const readRecentErrors = async (
-  { client, output }: CommandContext,
-  queue: string,
-): Promise<RecentError[]> => {
+/** An older service does not have every route. */
+const ifServed = async <Item>(
+  call: Promise<{ readonly items: readonly Item[] }>,
+): Promise<readonly Item[]> => {
   try {
-    return output.isJson ? [] : (await client.problems.recentErrors({ queue })).items;
+    return (await call).items;
   } catch (error) {
     if (error instanceof SpoolProblem && error.status === 404) return [];
     throw error;
@@ -74,14 +68,34 @@ export const readRecentErrors = async (
 };
 
 const dayMs = 86_400_000;
+const shownOverrides = 5;
 
-/** How many tasks expired in the last 24 hours. An older service counts none. */
-export const readExpired = async ({ client, output }: CommandContext, queue: string): Promise<number> => {
-  if (output.isJson) return 0;
+/** What `queues show` prints beside the queue's own fields. */
+interface Activity {
+  readonly errors?: readonly RecentError[];
+  /** How many tasks expired in the last 24 hours. An older service counts none. */
+  readonly expired?: number;
+  readonly overrides?: readonly KeyOverride[];
+}
+
+export const readActivity = async ({ client, output }: CommandContext, queue: string): Promise<Activity> => {
+  if (output.isJson) return {};
   const from = new Date(Date.now() - dayMs).toISOString();
-  const { points } = await client.statistics.get({ queue, from, step: '5m' });
-  return points.reduce((sum, { expired = 0 }) => sum + expired, 0);
+  const [errors, { points }, overrides] = await Promise.all([
+    ifServed(client.problems.recentErrors({ queue })),
+    client.statistics.get({ queue, from, step: '5m' }),
+    ifServed(client.overrides.list({ queue, limit: shownOverrides + 1 })),
+  ]);
+  return { errors, overrides, expired: points.reduce((sum, { expired = 0 }) => sum + expired, 0) };
 };
+
+const overrideDetails = (overrides: readonly KeyOverride[]): Detail[] =>
+  overrides.map((override, index) => [
+    'override',
+    index < shownOverrides
+      ? `${override.limitKey} is ${describeOverride(override)}`
+      : `and more; list them with: spool queues overrides list --queue ${override.queue}`,
+  ]);
 
 /** The lines of `queues show` for every setting but the description. */
 export const settingDetails = (queue: Queue): Detail[] => {
@@ -119,8 +133,7 @@ export const settingDetails = (queue: Queue): Detail[] => {
 export const showQueue = async (
   { output }: CommandContext,
   queue: Queue & Partial<Pick<QueueDetail, 'unhandledTypes'>>,
-  errors: readonly RecentError[] = [],
-  expired = 0,
+  { errors = [], expired = 0, overrides = [] }: Activity = {},
 ): Promise<void> => {
   if (output.isJson) return await output.document(queue);
   const { counts, unhandledTypes = [] } = queue;
@@ -128,6 +141,7 @@ export const showQueue = async (
     ['queue', queue.name],
     ['description', queue.description],
     ['paused', queue.paused ? (queue.pauseReason ?? 'yes') : 'no'],
+    ...overrideDetails(overrides),
     ['breaker state', describeBreakerStatus(queue)],
     ['enqueued', counts.ready + counts.scheduled + counts.backoff + counts.waiting],
     ['  ready', counts.ready],

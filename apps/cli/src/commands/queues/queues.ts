@@ -7,7 +7,8 @@ import { addPurge } from '../operations/bulk.js';
 import { addPush } from './push.js';
 import { addBreaker } from './queues-breaker.js';
 import { type QueueOptions, withQueueOptions, configure } from './queues-options.js';
-import { queueColumns, readExpired, readRecentErrors, showBacklog, showQueue } from './queues-show.js';
+import { addOverrides } from './queues-overrides.js';
+import { queueColumns, readActivity, showBacklog, showQueue } from './queues-show.js';
 
 const addReadCommands = (queues: Command): void => {
   listCommand(queues, 'list', 'List the queues with their task counts').action(
@@ -19,12 +20,7 @@ const addReadCommands = (queues: Command): void => {
   );
   subcommand(queues, 'show <queue>', 'Show the task counts and the configuration of a queue').action(
     withContext(async (context, name: string) =>
-      showQueue(
-        context,
-        await context.client.queues.get(name),
-        await readRecentErrors(context, name),
-        await readExpired(context, name),
-      ),
+      showQueue(context, await context.client.queues.get(name), await readActivity(context, name)),
     ),
   );
   subcommand(queues, 'backlog <queue>', 'Show the limit keys with the most enqueued tasks').action(
@@ -89,6 +85,7 @@ export const addQueues = (program: Command): void => {
   addReadCommands(queues);
   addConfigurationCommands(queues);
   addControlCommands(queues);
+  addOverrides(queues);
   addPurge(queues);
   addBreaker(queues);
   addPush(queues);

@@ -9,6 +9,7 @@ import { Argument, type Command } from 'commander';
 import { printList, subcommand, timeArgument, wholeNumberArgument } from '../../arguments.js';
 import { withContext } from '../../context.js';
 import { type Column, formatTime } from '../../terminal.js';
+import { describeTerms } from '../queues/limit-texts.js';
 
 interface ForecastOptions {
   readonly queue?: string;
@@ -19,12 +20,22 @@ interface ForecastOptions {
   readonly maxInProgress?: number;
 }
 
-const nextColumns: readonly Column<TaskSummary & Partial<Pick<LaterTask, 'reason' | 'at' | 'suspect'>>>[] = [
+type NextTask = TaskSummary & Partial<Pick<LaterTask, 'reason' | 'at' | 'suspect' | 'override'>>;
+
+/** With an override, the reason `queue_paused` means that only the task's key is paused. */
+const describeWait = ({ reason, suspect, override, limitKey }: NextTask): string => {
+  if (suspect === true) return 'suspect';
+  if (reason === undefined || override === undefined) return reason ?? 'no';
+  const key = `key ${limitKey ?? ''}`;
+  return `${reason === 'queue_paused' ? `${key} paused` : `${reason} of ${key}, set`} ${describeTerms(override)}`;
+};
+
+const nextColumns: readonly Column<NextTask>[] = [
   { title: 'ID', value: ({ id }) => id, align: 'right' },
   { title: 'THREAD', value: ({ threadId }) => threadId },
   { title: 'TYPE', value: ({ type }) => type },
   { title: 'PRIORITY', value: ({ priority }) => priority, align: 'right' },
-  { title: 'WAITS', value: ({ reason, suspect }) => (suspect === true ? 'suspect' : (reason ?? 'no')) },
+  { title: 'WAITS', value: describeWait },
   { title: 'UNTIL', value: ({ at }) => formatTime(at ?? null) },
 ];
 

@@ -35,6 +35,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
+import { describeTerms } from '../queues/limit-texts.js';
 import { warnOfSideEffects } from '../operations/side-effects.js';
 
 const describeState = (task: Pick<TaskSummary, 'state' | 'phase' | 'reserved' | 'expired'>): string => {
@@ -123,7 +124,7 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
     case 'after_task':
       return taskId === undefined ? 'after the task in progress' : `after task ${taskId}`;
     case 'after_resume':
-      return 'when its queue is resumed';
+      return 'when its queue or its limit key is resumed';
     case 'after_release':
       return at === undefined ? 'when its thread is released' : withTime('when the hold ends at', at);
     case 'after_probe':
@@ -137,8 +138,26 @@ export const describeNextStep = ({ code, taskId, at }: NextStep): string => {
   }
 };
 
+const describeResume = (pauses: readonly Cause[]): string => {
+  const key = pauses.find(({ limitKey }) => limitKey !== undefined)?.limitKey;
+  if (key === undefined) return 'when its queue is resumed';
+  return pauses.some(({ limitKey }) => limitKey === undefined)
+    ? `when its queue and the key ${key} are resumed`
+    : `when the key ${key} is resumed`;
+};
+
+const describePause = ({ queue = '', limitKey, override }: Cause): string =>
+  limitKey === undefined
+    ? `The queue ${queue} is paused.`
+    : `The key ${limitKey} of ${queue} is paused${override === undefined ? '' : ` ${describeTerms(override)}`}.`;
+
+const describeOwnLimit = ({ override }: Cause): string =>
+  override === undefined ? '' : ` This is its own limit, set ${describeTerms(override)}.`;
+
 const describeRun = ({ state, causes, next }: Explanation): string => {
   if (state === 'IN_PROGRESS') return 'now';
+  const pauses = causes.filter(({ code }) => code === 'queue_paused');
+  if (next.code === 'after_resume' && pauses.length > 0) return describeResume(pauses);
   const waitsAsSuspect = next.code === 'after_slot' && causes.some(({ suspect }) => suspect === true);
   return waitsAsSuspect ? 'when a worker without a suspect dequeues' : describeNextStep(next);
 };
@@ -162,13 +181,13 @@ const describeCause = (cause: Cause): string => {
     case 'in_progress':
       return `Task ${taskId ?? ''} is in progress at ${workerId ?? ''}${withTime(', leased until', until)}.`;
     case 'queue_paused':
-      return `The queue ${queue ?? ''} is paused.`;
+      return describePause(cause);
     case 'in_progress_limit':
       if (cause.suspect === true)
         return `Task ${taskId ?? ''} is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : `: ${named}`}.`;
-      return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${named}.`;
+      return `${limited} is at its limit of ${cause.limit ?? ''} in progress: ${named}.${describeOwnLimit(cause)}`;
     case 'rate_limit':
-      return `${limited} ${withTime('has reached its rate limit until', until)}.`;
+      return `${limited} ${withTime('has reached its rate limit until', until)}.${describeOwnLimit(cause)}`;
     case 'breaker_open':
       return `The breaker of ${queue ?? ''} ${withTime('is open since', cause.since)}${withTime(', next probe at', until)}.`;
     case 'breaker_ramp':

@@ -126,6 +126,16 @@ class CallsIT extends WithSpool {
   }
 
   @Test
+  void pausesAndResumesALimitKey() {
+    String path = "/v1/queues/{queue}/overrides/{action}";
+    var key = Map.of("limitKey", "a/b");
+    Map<?, ?> paused = spool.request("POST", path, key, Map.class, queue, "pause");
+    assertThat(paused.get("pause")).isNotNull();
+    Map<?, ?> resumed = spool.request("POST", path, key, Map.class, queue, "resume");
+    assertThat(resumed.get("pause")).isNull();
+  }
+
+  @Test
   void logsADeathOnceAlthoughItsAnswerIsLostAndRestartsTheTask() throws Exception {
     String id = spool.enqueue(divide.task(0)).id();
     assertThatThrownBy(() -> spool.restartDeadTask(id))

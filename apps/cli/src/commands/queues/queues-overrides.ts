@@ -1,0 +1,152 @@
+import type { KeyOverride, OverrideTerms, QueueLimits } from '@spool/contracts';
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import {
+  durationArgument,
+  listCommand,
+  printList,
+  subcommand,
+  timeArgument,
+  wholeNumberArgument,
+  type PagingOptions,
+} from '../../arguments.js';
+import { withContext } from '../../context.js';
+import { usageError } from '../../errors.js';
+import { formatTime, type Column } from '../../terminal.js';
+import { describeLimit, describeOverride } from './limit-texts.js';
+import { rateArgument } from './queues-options.js';
+
+interface TermsOptions {
+  readonly reason?: string;
+  readonly for?: number;
+  readonly until?: string;
+}
+
+interface PauseOptions extends TermsOptions {
+  readonly shorten?: true;
+}
+
+type LimitOptions = TermsOptions & Pick<QueueLimits, 'maxInProgress' | 'rate'>;
+
+interface ListOptions extends PagingOptions {
+  readonly queue?: string;
+  readonly limitKey?: string;
+}
+
+const keyArgument = (text: string): string => {
+  if (text === '') throw new InvalidArgumentError('A limit key cannot be empty.');
+  return text;
+};
+
+const ofBothParts = ({ pause, limits }: KeyOverride, textOf: (terms: OverrideTerms) => string): string =>
+  [...new Set([pause, limits].flatMap((terms) => (terms === null ? [] : textOf(terms) || [])))].join('; ');
+
+const endOf = ({ until }: OverrideTerms): string => (until === null ? '' : ` until ${formatTime(until)}`);
+
+const columns: readonly Column<KeyOverride>[] = [
+  { title: 'KEY', value: ({ limitKey }) => limitKey },
+  { title: 'QUEUE', value: ({ queue }) => queue },
+  { title: 'PAUSED', value: ({ pause }) => pause && `yes${endOf(pause)}` },
+  { title: 'LIMITS', value: ({ limits }) => limits && `${describeLimit(limits)}${endOf(limits)}` },
+  { title: 'BY', value: (override) => ofBothParts(override, ({ setBy }) => setBy) },
+  { title: 'REASON', value: (override) => ofBothParts(override, ({ reason }) => reason ?? '') },
+];
+
+const sentenceOf = (override: KeyOverride): string =>
+  `The key ${override.limitKey} of ${override.queue} is ${describeOverride(override) || 'not paused, and has no own limits'}.`;
+
+const keyCommand = (overrides: Command, name: string, description: string): Command =>
+  subcommand(overrides, name, description)
+    .argument('<queue>', 'the queue')
+    .argument('<key>', 'the limit key; put -- before a key that begins with a dash', keyArgument);
+
+const withTermsOptions = (command: Command): Command =>
+  command
+    .option('--reason <text>', 'the reason, which everybody can read')
+    .addOption(
+      new Option('--for <duration>', 'how long it lasts, such as 10m')
+        .argParser(durationArgument)
+        .conflicts('until'),
+    )
+    .option('--until <time>', 'the time at which it ends automatically', timeArgument);
+
+const termsOf = ({ reason, until, for: forMs }: TermsOptions) => ({ reason, until, forMs });
+
+/** The clocks of this machine and of the database may differ. */
+const clockToleranceMs = 10_000;
+
+const endsLaterThanAsked = ({ until }: OverrideTerms, options: TermsOptions): boolean => {
+  const askedMs =
+    options.until === undefined ? Date.now() + (options.for ?? Infinity) : Date.parse(options.until);
+  return (until === null ? Infinity : Date.parse(until)) > askedMs + clockToleranceMs;
+};
+
+const addPause = (overrides: Command): void => {
+  withTermsOptions(keyCommand(overrides, 'pause', 'Pause one limit key of a queue; running tasks continue'))
+    .option('--shorten', 'also replace a present pause that would end later')
+    .addHelpText(
+      'after',
+      "\nExample:\n  spool queues overrides pause orders acme --for 10m --reason 'An outage'",
+    )
+    .action(
+      withContext(async ({ client, output }, queue: string, key: string, options: PauseOptions) => {
+        const { shorten } = options;
+        const override = await client.overrides.pause(queue, key, { ...termsOf(options), shorten });
+        await output.result(override, sentenceOf(override));
+        if (shorten !== true && override.pause !== null && endsLaterThanAsked(override.pause, options))
+          output.note('The key already had a longer pause. Add --shorten to replace it.');
+      }),
+    );
+};
+
+const addLimit = (overrides: Command): void => {
+  withTermsOptions(
+    keyCommand(overrides, 'limit', 'Set the own limits of one limit key, in place of those that it had')
+      .option('--max-in-progress <number>', 'the max number of its tasks in progress', wholeNumberArgument)
+      .option('--rate <rate>', 'the max rate of its task starts, such as 100/1m or 100/1m+20', rateArgument),
+  )
+    .addHelpText(
+      'after',
+      '\nExample:\n  spool queues overrides limit orders acme --max-in-progress 1 --for 2h',
+    )
+    .action(
+      withContext(async ({ client, output }, queue: string, key: string, options: LimitOptions) => {
+        const { maxInProgress, rate } = options;
+        if (maxInProgress === undefined && rate === undefined)
+          throw usageError('Pass --max-in-progress, --rate or both. To stop the key, pause it.');
+        const request = { maxInProgress, rate, ...termsOf(options) };
+        const override = await client.overrides.setLimits(queue, key, request);
+        await output.result(override, sentenceOf(override));
+      }),
+    );
+};
+
+const endingCommands = [
+  ['resume', 'resume', 'Resume a limit key, which keeps its own limits'],
+  ['remove-limits', 'removeLimits', 'Remove the own limits of a limit key, which keeps its pause'],
+] as const;
+
+/** `spool queues overrides …` */
+export const addOverrides = (queues: Command): void => {
+  const overrides = subcommand(queues, 'overrides', 'Pause or limit one limit key, such as one customer');
+  listCommand(overrides, 'list', 'List the limit keys that are paused or have their own limits')
+    .option('-q, --queue <queue>', 'only in this queue')
+    .option('--limit-key <key>', 'only this limit key', keyArgument)
+    .action(
+      withContext((context, options: ListOptions) =>
+        printList(context, columns, options, (paging) =>
+          context.client.overrides.list({ queue: options.queue, limitKey: options.limitKey, ...paging }),
+        ),
+      ),
+    );
+  addPause(overrides);
+  addLimit(overrides);
+  for (const [name, method, description] of endingCommands)
+    keyCommand(overrides, name, description)
+      .option('--reason <text>', 'the reason, for the audit log')
+      .action(
+        withContext(async ({ client, output }, queue: string, key: string, { reason }: TermsOptions) => {
+          const override = await client.overrides[method](queue, key, { reason });
+          await output.result(override, sentenceOf(override));
+        }),
+      );
+};

@@ -1,0 +1,83 @@
+import {
+  limits,
+  type KeyOverride,
+  type KeyPauseRequest,
+  type LimitKeyRequest,
+  type OverrideTerms,
+} from '@spool/contracts';
+import { longerPause, overrideAt } from '@spool/thread-engine';
+import { pageOf, Refusal, type RouteHandlers } from './router.js';
+import { isoTime, type OverrideRecord, type QueueRecord, type Store, type TermsRecord } from './store.js';
+
+const isEmpty = (override: OverrideRecord): boolean => override.pause === null && override.limits === null;
+
+const keysWithOverride = (store: Store, queue: QueueRecord): string[] =>
+  [...queue.overrides.keys()].filter((limitKey) => !isEmpty(store.overrideOf(queue, limitKey)));
+
+const termsOf = ({ nowMs }: Store, { reason, until = null, forMs }: KeyPauseRequest): TermsRecord => {
+  if (until !== null && until <= nowMs) {
+    const message = `This time is in the past: it is now ${isoTime(nowMs)}. Send a later time, or leave it out.`;
+    throw new Refusal('validation_failed', `/until: ${message}`, { errors: [{ path: '/until', message }] });
+  }
+  return { sinceMs: nowMs, untilMs: until ?? nowMs + (forMs ?? Infinity), reason: reason ?? null };
+};
+
+const toTerms = ({ reason, sinceMs, untilMs }: TermsRecord): OverrideTerms => ({
+  reason,
+  setBy: 'key:memory',
+  since: isoTime(sinceMs),
+  until: untilMs === Infinity ? null : isoTime(untilMs),
+});
+
+const toOverride = (store: Store, queue: QueueRecord, limitKey: string): KeyOverride => {
+  const { pause, limits: own } = store.overrideOf(queue, limitKey);
+  return {
+    queue: queue.name,
+    limitKey,
+    pause: pause && toTerms(pause),
+    limits: own && { maxInProgress: own.maxInProgress, rate: own.rate, ...toTerms(own) },
+  };
+};
+
+/** The routes that pause and limit single keys (L10, L11). */
+export const overrideHandlers = (store: Store): RouteHandlers => {
+  const change = (
+    name: string,
+    { limitKey }: LimitKeyRequest,
+    decide: (present: OverrideRecord) => Partial<OverrideRecord>,
+  ): KeyOverride => {
+    const queue = store.queue(name);
+    const before = store.overrideOf(queue, limitKey);
+    const after = overrideAt({ ...before, ...decide(before) }, store.nowMs);
+    if (isEmpty(before) && !isEmpty(after) && keysWithOverride(store, queue).length >= limits.overrides)
+      throw new Refusal(
+        'conflict',
+        `A queue can have ${limits.overrides} keys that are paused or have their own limits.`,
+      );
+    queue.overrides.set(limitKey, after);
+    return toOverride(store, queue, limitKey);
+  };
+  return {
+    pauseLimitKey: ({ params, body }) =>
+      change(params.queue, body, (present) => {
+        const pause = { ...termsOf(store, body), sinceMs: present.pause?.sinceMs ?? store.nowMs };
+        return { pause: body.shorten === true ? pause : longerPause(present.pause, pause) };
+      }),
+    resumeLimitKey: ({ params, body }) => change(params.queue, body, () => ({ pause: null })),
+    setKeyLimits: ({ params, body }) =>
+      change(params.queue, body, () => ({
+        limits: { maxInProgress: body.maxInProgress, rate: body.rate, ...termsOf(store, body) },
+      })),
+    removeKeyLimits: ({ params, body }) => change(params.queue, body, () => ({ limits: null })),
+    listOverrides: ({ query: { queue: name, ...query } }) => {
+      const queues = name === undefined ? [...store.queues.values()] : [store.queue(name)];
+      // Keys whose override has ended keep their positions, so that a program can resume keys while it lists them.
+      const all = queues.flatMap((queue) =>
+        [...queue.overrides.keys()].sort().map((limitKey) => toOverride(store, queue, limitKey)),
+      );
+      const positions = new Map(all.map((override, index) => [override, index]));
+      const current = all.filter((override) => override.pause !== null || override.limits !== null);
+      return pageOf(current, query, ['limitKey'], (override) => positions.get(override) ?? 0);
+    },
+  };
+};
