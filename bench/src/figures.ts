@@ -78,6 +78,7 @@ export const formatValue = (value: number, unit: Unit): string => {
       return value.toFixed(1);
     case 'MB':
     case 'rows':
+    case 'tasks':
     case 'calls':
     case 'µs/task':
       return value.toFixed(0);

@@ -36,6 +36,7 @@ const onRequest = {
   rounds: { short: 0, full: 0 },
   size: { short: 1, full: 1 },
 } as const;
+const ofLimits = { ...onRequest, rounds: { short: 0, full: 3 } } as const;
 
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
@@ -146,6 +147,13 @@ export const plan: readonly PlannedWorkload[] = [
   { workload: 'lapses', sides: spool, rounds: { short: 1, full: 3 }, size: { short: 0.5, full: 1 } },
   { workload: 'large-key-tables', sides: binlog, rounds: { short: 0, full: 3 }, size: { short: 1, full: 1 } },
   { workload: 'disk-space', sides: binlog, rounds: { short: 0, full: 1 }, size: { short: 1, full: 1 } },
+  { workload: 'urgent-tasks', ...ofLimits },
+  { workload: 'other-types', ...ofLimits },
+  { workload: 'locked-limits', ...ofLimits },
+  { workload: 'changed-limits', ...ofLimits },
+  { workload: 'waiting-keys', ...ofLimits },
+  { workload: 'slow-rate', ...ofLimits },
+  { workload: 'paused-customer', ...ofLimits },
   { workload: 'day', ...onRequest },
   { workload: 'day-completions', ...onRequest },
   { workload: 'day-scans', ...onRequest },

@@ -4,6 +4,7 @@ export type Unit =
   | 'ms'
   | 'MB'
   | 'rows'
+  | 'tasks'
   | 'calls'
   | 'calls/s'
   | 'µs/task'

@@ -15,6 +15,10 @@ import { diskSpace } from './growth/disk-space.js';
 import { largeKeyTables } from './growth/large-key-tables.js';
 import { isolation } from './isolation.js';
 import { libraries } from './libraries.js';
+import { changedLimits, lockedLimits } from './limits/limit-rows.js';
+import { pausedCustomer } from './limits/paused-customer.js';
+import { slowRate, waitingKeys } from './limits/rates.js';
+import { otherTypes, urgentTasks } from './limits/task-types.js';
 import { libraryInManyQueues, pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { plainRequests } from './plain-requests.js';
@@ -67,6 +71,13 @@ export const workloads = {
   'push-in-many-queues': runnable(pushInManyQueues, openPushingSide),
   'steady-load': runnable(steadyLoad, openQueuesSide),
   isolation: onSpool(isolation),
+  'urgent-tasks': onSpool(urgentTasks),
+  'other-types': onSpool(otherTypes),
+  'locked-limits': onSpool(lockedLimits),
+  'changed-limits': onSpool(changedLimits),
+  'waiting-keys': onSpool(waitingKeys),
+  'slow-rate': onSpool(slowRate),
+  'paused-customer': onSpool(pausedCustomer),
   'library-in-many-queues': runnable(libraryInManyQueues, openQueuesSide),
   'large-key-tables': onSpool(largeKeyTables),
   'disk-space': onSpool(diskSpace),

@@ -1,0 +1,85 @@
+/**
+ * The workload `paused-customer` pauses a limit key that has 100,000 waiting tasks, in a queue without limits. With
+ * `threads`, each ten of them are a thread. The tasks of 100 other keys are behind them, and take 10 ms each.
+ *
+ * The rate of the other keys is measured right after the pause, and again when the paused tasks are parked. A queue without
+ * the paused key gives the usual rate, before and after. The round is wrong if a task of the key starts during the pause,
+ * or if a thread is out of order in the first seconds after the resume.
+ */
+import { ratioReading, type Reading, sized, tasksText } from '../../readings.js';
+import { JsonPoster } from '../../sides/json-poster.js';
+import type { SpoolSide } from '../../sides/spool-side.js';
+import { chosenOf, durationMsOf } from '../../variants.js';
+import { scaled, sideBySide, type Workload, type WorkloadRun } from '../workload.js';
+import { MeasuredQueue, replicas } from './measured-queue.js';
+
+const limitKey = 'paused';
+const [concurrency, handlerMs] = [10, 10];
+const workers = replicas.map((replica) => ({ replica, concurrency, handlerMs }));
+const shapes = ['no-threads', 'threads'] as const;
+
+const command = async ({ api }: SpoolSide, queue: string, action: 'pause' | 'resume'): Promise<void> => {
+  const poster = new JsonPoster(`${api.url}/v1`, { authorization: `Bearer ${api.apiKey}` });
+  await poster.post(`/queues/${queue}/overrides/${action}`, { limitKey }, 200).finally(() => poster.close());
+};
+
+const measure = async (
+  side: SpoolSide,
+  shape: (typeof shapes)[number],
+  count: number,
+  turnMs: number,
+): Promise<WorkloadRun> => {
+  const usualQueue = await MeasuredQueue.create(side, `${shape}-usual`, {});
+  const queue = await MeasuredQueue.create(side, shape, {});
+  const turn = async (one: MeasuredQueue, metric: string): Promise<Reading> => {
+    const most = (workers.length * concurrency * turnMs) / handlerMs;
+    await one.topUp(most, (index) => ({ limitKey: `other-${index % 100}` }));
+    return { metric, unit: 'tasks/s', value: await one.rateWith(workers, turnMs) };
+  };
+  const ofCustomer = (index: number) => ({
+    limitKey,
+    threadId: shape === 'threads' ? `thread-${Math.floor(index / 10)}` : null,
+  });
+  const countStarted = (): number =>
+    [...queue.starts.values()].filter(({ task }) => task.limitKey === limitKey).length;
+
+  await queue.enqueue(count, ofCustomer);
+  await turn(usualQueue, 'warm-up');
+  const before = await turn(usualQueue, 'as usual');
+  await command(side, queue.name, 'pause');
+  await queue.enqueue(100, ofCustomer, 0);
+  const first = await turn(queue, 'right after the pause');
+  await queue.withWorkers([{ replica: 0, concurrency: 250 }], () => queue.untilBacklogStarted());
+  await queue.park();
+  const later = await turn(queue, 'later');
+  const usual = { ...before, value: (before.value + (await turn(usualQueue, 'as usual')).value) / 2 };
+  const handedOut = countStarted();
+  await command(side, queue.name, 'resume');
+  const resumed: Reading = {
+    metric: 'after the resume',
+    unit: 'tasks/s',
+    value: await queue.rateWith(workers, turnMs),
+  };
+  const ratios = [first, later].map((one) => ratioReading(`${one.metric} ÷ usual`, one, usual));
+  const duringPause: Reading = { metric: 'handed out during the pause', unit: 'tasks', value: handedOut };
+  return {
+    readings: sized(tasksText(count), [usual, first, later, ...ratios, duringPause, resumed]),
+    violations: [
+      ...usualQueue.violations,
+      ...queue.violations,
+      ...(handedOut > 0 ? [`${handedOut} tasks of the paused key started`] : []),
+      ...(countStarted() === handedOut ? ['no task of the key started after the resume'] : []),
+    ],
+  };
+};
+
+export const pausedCustomer: Workload<SpoolSide> = {
+  question: 'Do the other customers keep their rate when a customer with a large backlog is paused?',
+  variants: shapes,
+  async run(side, size, _endpoint, choice) {
+    const runs: Record<string, WorkloadRun> = {};
+    for (const shape of chosenOf(shapes, choice))
+      runs[shape] = await measure(side, shape, scaled(100_000, size), durationMsOf(2_000, size, choice));
+    return sideBySide(runs);
+  },
+};
