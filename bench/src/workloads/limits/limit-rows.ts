@@ -23,6 +23,7 @@ import { MeasuredQueue, replicas } from './measured-queue.js';
 const stepEveryMs = 50;
 const unlimited = 'unlimited';
 const concurrencies = [5, 120];
+const generator = new TaskGenerator();
 
 /** The durations and the failures of some calls. */
 class Calls {
@@ -55,7 +56,7 @@ const timeCalls = async (
   afterLast?: () => Promise<void>,
 ): Promise<Reading[]> => {
   const callers = side.replicas.map((replica) => new RestCaller(replica));
-  const [generator, enqueues, others] = [new TaskGenerator(), new Calls(), new Calls()];
+  const [enqueues, others] = [new Calls(), new Calls()];
   const dequeue = { workerId: unlimited, waitMs: 0 };
   const useUnlimited = async (rest: RestCaller): Promise<void> => {
     await others.time(rest.add(generator.next(null), unlimited));
@@ -130,7 +131,7 @@ export const changedLimits: Workload<SpoolSide> = {
   async run(side, _size, endpoint) {
     const names = queueNames(30);
     await side.prepare(names, replicas.length, { limits: { maxInProgress: 100 } });
-    const [rest, generator] = [new RestCaller(inTurn(side.replicas, 1)), new TaskGenerator()];
+    const rest = new RestCaller(inTurn(side.replicas, 1));
     const violations: string[] = [];
     const countRollbacks = (maxInProgress: number): Promise<number> =>
       withConnection(endpoint.url, async (connection) => {
