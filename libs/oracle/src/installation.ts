@@ -147,6 +147,14 @@ export interface Join {
   end: { counts: JoinCounts; taskId: number } | null;
 }
 
+/** The pause and the own slots of a limit key (L10, L11). Ends and rates depend on time, so the prover judges them. */
+export interface Override {
+  readonly queue: string;
+  readonly limitKey: string;
+  readonly isPaused: boolean;
+  readonly maxInProgress: number | null;
+}
+
 /** An installation as one plain value. */
 export interface Installation {
   queues: Queue[];
@@ -154,6 +162,8 @@ export interface Installation {
   lastArrivals: LastArrival[];
   /** The held threads, each with the task whose death holds it (R22, R23). The list is replaced, never changed. */
   holds: readonly { thread: string; deadId: number | null }[];
+  /** The list is replaced, never changed. */
+  overrides: readonly Override[];
   dedupKeys: DedupKey[];
   joins: Join[];
   nextId: number;
@@ -189,6 +199,7 @@ export function newInstallation(queues: readonly QueueSettings[], firstId = 1): 
     tasks: [],
     lastArrivals: [],
     holds: [],
+    overrides: [],
     dedupKeys: [],
     joins: [],
     nextId: firstId,
@@ -311,14 +322,29 @@ function priorityOf(installation: Installation, task: Task): number {
   return Math.min(...members.map(({ priority }) => priority));
 }
 
-/** Whether the queue and the key of a task have a free slot (L1, L3). */
+/** The override of a key in a queue, if it has one. */
+export function overrideOf(
+  installation: Installation,
+  key: Pick<Task, 'queue' | 'limitKey'>,
+): Override | undefined {
+  return installation.overrides.find(
+    ({ queue, limitKey }) => queue === key.queue && limitKey === key.limitKey,
+  );
+}
+
+/** Whether the queue and the key of a task have a free slot (L1, L3, L11). A paused key has none (L10). */
 export function hasSlot(installation: Installation, task: Task): boolean {
+  const override = overrideOf(installation, task);
+  if (override?.isPaused === true) return false;
   const { maxInProgress = Infinity, perKey } = queueNamed(installation, task.queue).limits;
   const running = installation.tasks.filter(
     ({ queue, state }) => queue === task.queue && state === 'IN_PROGRESS',
   );
   const ofKey = running.filter(({ limitKey }) => limitKey !== null && limitKey === task.limitKey);
-  return running.length < maxInProgress && ofKey.length < (perKey?.maxInProgress ?? Infinity);
+  return (
+    running.length < maxInProgress &&
+    ofKey.length < (override?.maxInProgress ?? perKey?.maxInProgress ?? Infinity)
+  );
 }
 
 /** The phase of an ENQUEUED task: the first that holds, in the order of the semantics. */

@@ -4,6 +4,7 @@ import {
   isLive,
   type Lease,
   membersOf,
+  overrideOf,
   queueNamed,
   type Task,
   visibleTask,
@@ -56,6 +57,7 @@ export function standingMembers(
   const isHeld = installation.holds.some(({ thread }) => thread === task.thread);
   const { ids = [], untilMs = 0 } = lease.reservation ?? {};
   if (paused || lookahead === 0 || isHeld || nowMs >= untilMs) return [];
+  if (overrideOf(installation, task)?.isPaused === true) return [];
   const standing: number[] = [];
   for (const member of behind(installation, task)) {
     if (member.id !== ids[standing.length] || member.scheduledAtMs > nowMs) break;

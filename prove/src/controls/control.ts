@@ -35,6 +35,7 @@ export interface Control {
   readonly workload?:
     | 'commands'
     | 'limits'
+    | 'overrides'
     | 'purges'
     | 'breaker'
     | 'hot-threads'

@@ -90,7 +90,7 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'the claims of a limited queue do not take turns',
-    layers: wrongApi('core/claim/claim.js', 'lockLimits(sql, limited);', ''),
+    layers: wrongApi('core/claim/claim.js', 'lockLimits(sql, awaited);', ''),
     reason: /^L[12]: /,
     trouble: 'none',
     workload: 'limits',
@@ -113,6 +113,27 @@ export const featureControls: readonly Control[] = [
     reason: /^L2: /,
     trouble: 'none',
     workload: 'limits',
+  },
+  {
+    name: 'a paused key gets tasks',
+    layers: wrongEngine('room.js', 'this.overrideOf(key).pause !== null', 'false'),
+    reason: /^L10: .* was paused/,
+    trouble: 'none',
+    workload: 'overrides',
+  },
+  {
+    name: 'the own slots of a key are ignored',
+    layers: wrongEngine('override.js', 'own.maxInProgress ?? perKey.maxInProgress', 'perKey.maxInProgress'),
+    reason: /^L11: .* leases/,
+    trouble: 'none',
+    workload: 'overrides',
+  },
+  {
+    name: 'the lane of a resumed key goes on waiting',
+    layers: wrongApi('features/queues/overrides.service.js', 'if (mayStartEarlier)', 'if (false)'),
+    reason: /^L10: .* never dequeued/,
+    trouble: 'none',
+    workload: 'overrides',
   },
   {
     name: 'a purge takes what arrived later',
@@ -329,7 +350,7 @@ export const featureControls: readonly Control[] = [
   },
   {
     name: 'leases get no grace after an outage',
-    layers: wrongEngine('grace.js', 'if (grace.lengthMs === 0)', 'if (true)'),
+    layers: wrongEngine('grace.js', 'expiredForMs = 0) => {', 'expiredForMs = 0) => { return false;'),
     reason: /^R7: \d+ finished tasks ran again/,
     trouble: 'none',
     failover: losslessOutage(40_000),

@@ -19,6 +19,7 @@ import { checkInstallation, type Installation, type InstallationOptions } from '
 import { JoinTraffic } from '../traffic/join-traffic.js';
 import { BreakerTraffic, LimitedTraffic } from '../traffic/limited-traffic.js';
 import { leaveDeadEntries, underSnapshot } from '../faults/open-snapshot.js';
+import { OverrideTraffic } from '../traffic/override-traffic.js';
 import { PipelineTraffic } from '../traffic/pipeline-traffic.js';
 import { purgeWhile } from '../traffic/purges.js';
 import { pushEnvironment, PushTraffic } from '../traffic/push-traffic.js';
@@ -222,7 +223,7 @@ const awaitEarlyTasks = (installation: Installation, seed: number): Promise<Find
 const purgeCalls = 9;
 
 const press = async (
-  traffic: LimitedTraffic | BreakerTraffic | HotTraffic | PushTraffic | StepTraffic,
+  traffic: LimitedTraffic | OverrideTraffic | BreakerTraffic | HotTraffic | PushTraffic | StepTraffic,
 ): Promise<Finding[]> => {
   await traffic.prepare();
   const untilMs = performance.now() + 2 * sliceMs;
@@ -296,6 +297,7 @@ const runModified = async (
       if (workload === 'suspects') return await raceForSuspects(installation, seed);
       if (workload === 'bursts') return await runOn(installation, trouble, seed, onlyBursts);
       if (workload === 'limits') return await press(new LimitedTraffic(installation, new Random(seed)));
+      if (workload === 'overrides') return await press(new OverrideTraffic(installation, new Random(seed)));
       if (workload === 'hot-threads') return await press(new HotTraffic(installation, new Random(seed)));
       if (workload === 'push') return await press(new PushTraffic(installation, new Random(seed)));
       if (workload === 'pipelines') return await press(new PipelineTraffic(installation, new Random(seed)));

@@ -22,6 +22,7 @@ import { countEntries, type Entry, type Finding, nowMs } from '../history.js';
 import { HotTraffic } from '../traffic/hot-traffic.js';
 import type { Installation, InstallationOptions } from '../installation.js';
 import { BreakerTraffic, LimitedTraffic } from '../traffic/limited-traffic.js';
+import { OverrideTraffic } from '../traffic/override-traffic.js';
 import { purgeWhile } from '../traffic/purges.js';
 import { pushEnvironment, PushTraffic } from '../traffic/push-traffic.js';
 import { Random } from '../random.js';
@@ -215,14 +216,18 @@ export const shortFaultsStage = faultStage([killedReplica, cutEitherSide, fewHan
 export const limitsStage: Stage = {
   name: 'limits',
   description:
-    'Workers press against slots, rates and a breaker while replicas are killed and COMMITs are cut.',
+    'Workers press against slots, rates, changing overrides and a breaker while replicas are killed and COMMITs are cut.',
   weight: 1.5,
   minMs: 15_000,
   minOperations,
   async run(context) {
     const installation = await context.open({ withProxies: true });
     const random = new Random(context.seed);
+    const overridden = new OverrideTraffic(installation, random.fork());
+    context.keep('overrides', overridden.spans);
+    context.keep('leases', overridden.leases);
     const workloads = [
+      overridden,
       new LimitedTraffic(installation, random.fork()),
       new BreakerTraffic(installation, random.fork()),
     ];

@@ -12,6 +12,7 @@ import {
   retentionEndMs,
   type Task,
 } from '@spool/oracle/installation.js';
+import { changeOverride } from '@spool/oracle/overrides.js';
 import { perform } from '@spool/oracle/model.js';
 import { SteppedClock } from '@spool/test-bed/machine.js';
 import { findRestartDisorder, restartsIn } from '../checker/replay.js';
@@ -242,6 +243,11 @@ export class HistoryRun {
         return await this.operate(name, action);
       case 'hold':
         return await this.hold(name, action);
+      case 'override':
+        this.log.push(`${name} of ${action.queue}`);
+        changeOverride(this.world.model, { queue: action.queue, limitKey: action.limitKey }, action.change);
+        await this.reader.changeOverride(action.queue, action.limitKey, action.change);
+        return [];
       case 'open-join':
         this.log.push(`${name}: ${JSON.stringify(action.request)}`);
         await openJoin(this.world, this.reader, action.request);

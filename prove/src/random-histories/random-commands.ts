@@ -1,3 +1,4 @@
+import type { OverrideChange } from '@spool/oracle/overrides.js';
 import * as fc from 'fast-check';
 import type { LeaseProof } from '@spool/oracle/commands.js';
 import type { Backoff, DeadLetter, Queue } from '@spool/oracle/installation.js';
@@ -31,6 +32,12 @@ export type Action =
   | { readonly kind: 'operate'; readonly action: 'restart' | 'delete'; readonly filter: OperationFilter }
   | { readonly kind: 'retry-now'; readonly filter: RetryFilter }
   | { readonly kind: 'hold'; readonly queue: string; readonly threadId: string; readonly isHeld: boolean }
+  | {
+      readonly kind: 'override';
+      readonly queue: string;
+      readonly limitKey: string;
+      readonly change: OverrideChange;
+    }
   | { readonly kind: 'open-join'; readonly request: JoinRequest }
   | { readonly kind: 'delete-join'; readonly choice: number }
   | { readonly kind: 'undo'; readonly choice: number }
@@ -416,6 +423,20 @@ export const holdOrRelease = fc
     }),
   }));
 
+const override = fc
+  .record({
+    queue: choice,
+    limitKey: fc.constantFrom('x', 'x', 'y'),
+    change: fc.oneof(
+      fc.record({ isPaused: fc.boolean() }),
+      fc.record({ maxInProgress: fc.constantFrom(null, 1, 3) }),
+    ),
+  })
+  .map(({ queue, ...wanted }): RandomCommand => ({
+    name: `override ${JSON.stringify(wanted)}`,
+    toAction: (world) => ({ kind: 'override', queue: world.queue(queue), ...wanted }),
+  }));
+
 const change = fc.oneof(
   fc.record({ retryOrder: fc.constantFrom('compete', 'block'), onDeath: fc.constantFrom('advance', 'hold') }),
   fc.record({ maxAttempts: fc.integer({ min: 1, max: 3 }) }),
@@ -456,6 +477,7 @@ export const usualCommands = [
   { weight: 1, arbitrary: pauseOrResume },
   { weight: 2, arbitrary: holdOrRelease },
   { weight: 1, arbitrary: configure },
+  { weight: 2, arbitrary: override },
 ];
 
 /** No time to live is so near the length of a reservation that the duration of a call makes a difference (E1). */

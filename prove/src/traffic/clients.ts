@@ -26,6 +26,7 @@ import {
   type TaskDetail,
   type TaskSummary,
 } from '@spool/contracts';
+import type { OverrideChange } from '@spool/oracle/overrides.js';
 import { z } from 'zod';
 import {
   emptyRequest,
@@ -481,6 +482,13 @@ export class ApiReader {
     await this.send('POST', `/v1/threads/${threadId}/${isHeld ? 'hold' : 'release'}?queue=${queue}`, {
       reason: 'proof',
     });
+  }
+
+  async changeOverride(queue: string, limitKey: string, change: OverrideChange): Promise<void> {
+    const send = (action: string, body = {}) =>
+      this.send('POST', `/v1/queues/${queue}/overrides/${action}`, { limitKey, ...body });
+    if ('isPaused' in change) await send(change.isPaused ? 'pause' : 'resume');
+    else await (change.maxInProgress === null ? send('remove-limits') : send('set-limits', change));
   }
 
   /** Creates a schedule or replaces its configuration. */

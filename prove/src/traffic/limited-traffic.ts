@@ -27,7 +27,7 @@ const countLeases = `
   JOIN queues q ON q.id = t.queue_id WHERE q.name = 'slots' GROUP BY t.limit_key`;
 
 /** Repeats `work`, which counts the tasks that it ends, until a queue is empty. False if none ended for so long. */
-const drainQueue = async (
+export const drainQueue = async (
   reader: ApiReader,
   queue: string,
   timeoutMs: number,
