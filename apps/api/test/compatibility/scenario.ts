@@ -66,6 +66,7 @@ export class Scenario {
     if (this.operations.has('getJoin')) await this.writeSteps();
     if (this.operations.has('getTaskChain')) await this.writeLedger();
     if (this.operations.has('listThreadStrips')) await this.writeGroupCanaries();
+    if (this.operations.has('pauseLimitKey')) await this.writeOverrides();
     await this.writeSuspect();
     return { ...access, leases: this.leases, repeatable: this.repeatable };
   }
@@ -320,6 +321,17 @@ export class Scenario {
       else await this.post(`/v1/tasks/${task.id}/complete`, { leaseToken: task.leaseToken });
     }
     await this.untilRead<{ state: string }>(`/v1/operations/${id}`, ({ state }) => state === 'paused');
+  }
+
+  /** A key that is paused and has its own limits. Its parked task goes on in two hours, when the pause ends. */
+  private async writeOverrides(): Promise<void> {
+    await this.putQueue('customers');
+    const terms = { limitKey: 'Kunde/ü 🧵', reason: text };
+    const rate = { tasks: 100, perMs: hourMs, burst: 100 };
+    await this.post('/v1/queues/customers/overrides/set-limits', { ...terms, maxInProgress: 2, rate });
+    await this.post('/v1/queues/customers/overrides/pause', { ...terms, forMs: 2 * hourMs });
+    await this.enqueue('customers', { limitKey: terms.limitKey });
+    await this.post('/v1/queues/customers/dequeue', { workerId: 'customers' });
   }
 
   /** A task that has lapsed twice, and runs for the third time. */

@@ -42,6 +42,8 @@ export interface State {
   readonly idempotencyKeys: Map<string, { readonly request: string; readonly answer: Answer }>;
   readonly heldThreads: Set<string>;
   readonly openBreakers: Set<string>;
+  /** By queue and limit key, the slots that replace those of `perKey`. A paused key has none (L10, L11). */
+  readonly ownSlots: Map<string, number>;
   readonly audited: Set<string>;
   /** The queue of each task that has been dequeued or reserved. */
   readonly starts: string[];
@@ -59,6 +61,7 @@ export const emptyState = (queues: State['queues']): State => ({
   idempotencyKeys: new Map(),
   heldThreads: new Set(),
   openBreakers: new Set(),
+  ownSlots: new Map(),
   audited: new Set(),
   starts: [],
   hadRoom: new Set(),
@@ -79,6 +82,7 @@ export const copyOf = (state: State): State => ({
   idempotencyKeys: new Map(state.idempotencyKeys),
   heldThreads: new Set(state.heldThreads),
   openBreakers: new Set(state.openBreakers),
+  ownSlots: new Map(state.ownSlots),
   audited: new Set(state.audited),
   starts: [...state.starts],
   hadRoom: new Set(state.hadRoom),
@@ -353,7 +357,8 @@ const claimableBy = (state: State, call: Call): Task[] => {
   if (tokensLeftIn(state, call.queue) <= 0) return [];
   const hasSlot = ({ stored: { limitKey } }: Task): boolean =>
     limitKey === null ||
-    running.filter(({ stored }) => stored.limitKey === limitKey).length < (perKey?.maxInProgress ?? Infinity);
+    running.filter(({ stored }) => stored.limitKey === limitKey).length <
+      (state.ownSlots.get(`${call.queue} ${limitKey}`) ?? perKey?.maxInProgress ?? Infinity);
   const isHead = (task: Task): boolean =>
     task.stored.threadId === null || waitingIn(state, task.stored.threadId)[0] === task;
   return live

@@ -1,5 +1,5 @@
 /** A stage is a queue with running, ready and ended tasks and used keys, on which the calls of a group meet. */
-import { type NewTaskInput, queueConfiguration } from '@spool/contracts';
+import { keyOverride, type NewTaskInput, queueConfiguration } from '@spool/contracts';
 import { freshName, type TestSpool } from '@spool/test-bed/support/spool.js';
 import { hourMs, noBackoff, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { type Answer, type Call, type Item, send } from './calls.js';
@@ -10,6 +10,8 @@ export const allTraits = [
   'maxInProgress',
   'rate',
   'perKey',
+  'pausedKey',
+  'ownLimit',
   'breaker',
   'lookahead',
   'hold',
@@ -120,7 +122,16 @@ export class Stage {
       await overHttp.command(this.own('a'), 'hold', { reason: 'a test' });
       this.state.heldThreads.add(this.own('a'));
     }
+    // One task of the key runs. Its own limit leaves room for one more, or for one more than `perKey` does.
+    if (this.has('ownLimit')) await this.override(overHttp, 'set-limits', this.has('perKey') ? 3 : 2);
+    if (this.has('pausedKey')) await this.override(overHttp, 'pause', 0);
     beginGroup(this.state);
+  }
+
+  private async override(overHttp: TaskCalls, action: 'pause' | 'set-limits', slots: number): Promise<void> {
+    const body = { limitKey: 'key', ...(action === 'set-limits' && { maxInProgress: slots }) };
+    await overHttp.post(keyOverride, `/v1/queues/${this.queue}/overrides/${action}`, body);
+    this.state.ownSlots.set(`${this.queue} key`, slots);
   }
 
   private async run(spool: TestSpool, call: Call): Promise<Answer> {
