@@ -136,6 +136,10 @@ tests:
       - { series: 'spool_queue_tasks{queue="busy", phase="in_progress"}', values: '2x20' }
       - { series: 'spool_queue_workers{queue="busy"}', values: '0x20' }
       - { series: 'spool_queue_paused{queue="busy"}', values: '0x20' }
+      - { series: 'spool_queue_tasks{queue="paused-key", phase="ready"}', values: '7x20' }
+      - { series: 'spool_queue_overridden_tasks{queue="paused-key"}', values: '7x20' }
+      - { series: 'spool_queue_workers{queue="paused-key"}', values: '0x20' }
+      - { series: 'spool_queue_paused{queue="paused-key"}', values: '0x20' }
       - { series: 'spool_queue_tasks{queue="paused", phase="ready"}', values: '7x20' }
       - { series: 'spool_queue_workers{queue="paused"}', values: '0x20' }
       - { series: 'spool_queue_paused{queue="paused"}', values: '1x20' }

@@ -4,7 +4,10 @@ groups:
     rules:
       - alert: SpoolQueueWithoutWorkers
         expr: |
-          max by (queue) (spool_queue_tasks{phase="ready"}) > 0
+          (
+            max by (queue) (spool_queue_tasks{phase="ready"} - ignoring (phase) spool_queue_overridden_tasks)
+            or max by (queue) (spool_queue_tasks{phase="ready"})
+          ) > 0
           and on (queue) max by (queue) (spool_queue_workers) == 0
           and on (queue) max by (queue) (spool_queue_paused) == 0
           unless on (queue) max by (queue) (spool_queue_tasks{phase="in_progress"}) > 0

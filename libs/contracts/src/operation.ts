@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { deadTaskFilter, errorGroupId } from './dead-task.js';
 import { describedEnum, paragraphs } from './descriptions.js';
 import { limits } from './limits.js';
+import { overrideTerms } from './override.js';
 import { pageOf, paging } from './paging.js';
 import { pendingOperations } from './pending-operation.js';
 import { pauseRequest, queueParams } from './queue.js';
@@ -417,6 +418,12 @@ export const operationDetail = z.object({
     .array(taskId)
     .optional()
     .describe('The present ids of the first 1,000 tasks of `current.dead`, in the order of the operation.'),
+  pausedKeys: z
+    .array(z.object({ queue: queueName, limitKey: z.string(), override: overrideTerms }))
+    .optional()
+    .describe(
+      'The paused keys that keep restarted tasks from starting. Spool checks up to 100 tasks, canary tasks first.',
+    ),
   retrying: z
     .array(retryingTask)
     .optional()

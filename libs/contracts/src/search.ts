@@ -333,6 +333,12 @@ export const suggestions = z.object({
     .describe('Tasks that have the text as a tag, or as the value in a tag of the form `name:value`.'),
   queues: z.array(queueName).max(limits.suggestions),
   threads: z.array(suggestedThread).max(limits.suggestions),
+  limitKeyQueues: z
+    .array(queueName)
+    .optional()
+    .describe(
+      'The queues in which the text is the `limitKey` of a live task or of an override. Absent if Spool found none.',
+    ),
 });
 export type Suggestions = z.infer<typeof suggestions>;
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { limits } from './limits.js';
+import { overrideTerms } from './override.js';
 import { pageOf, paging } from './paging.js';
 import { route } from './route.js';
 import { queueName, taskId, threadId, wholeNumberText } from './scalars.js';
@@ -24,7 +25,7 @@ export const stuckReason = z
   .describe(
     '`held`: the thread is on hold. `retry`: due tasks have waited for five minutes behind a retry. ' +
       '`long-run`: tasks wait behind a run that takes unusually long. ' +
-      'With the other reasons, the first task has been ready for five minutes, or for an hour in a paused queue. ' +
+      'With the other reasons, the first task has been ready for five minutes, or for an hour if its queue or its key is paused. ' +
       '`ready` means that it waits for a free worker or for a limit.',
   );
 export type StuckReason = z.infer<typeof stuckReason>;
@@ -60,6 +61,11 @@ export const threadStrip = z.object({
     .optional()
     .describe(
       'What is known to keep the due task at the front from starting, also before the thread is stuck.',
+    ),
+  override: overrideTerms
+    .optional()
+    .describe(
+      'Present if the `limitKey` of the due task at the front is paused, and `obstacle` is then `paused`. Without an `obstacle`, the key has its own lower limits.',
     ),
 });
 export type ThreadStrip = z.infer<typeof threadStrip>;

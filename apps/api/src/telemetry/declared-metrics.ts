@@ -13,7 +13,12 @@ export const metricsOfInstallation = {
   spool_queue_oldest_ready_age_seconds: {
     type: 'gauge',
     labels: ['queue'],
-    help: 'How long the oldest ready task has waited, or 0 if no task is ready.',
+    help: 'How long the oldest ready task has waited, or 0 if no task is ready. The tasks of `spool_queue_overridden_tasks` do not count.',
+  },
+  spool_queue_overridden_tasks: {
+    type: 'gauge',
+    labels: ['queue'],
+    help: 'The number of ready tasks that wait on purpose, because their limit key is paused or has its own lower limits.',
   },
   spool_queue_held_thread_age_seconds: {
     type: 'gauge',

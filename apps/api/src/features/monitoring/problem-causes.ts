@@ -46,7 +46,7 @@ const ofBlockedThread: Rule = ({ numbers, subject, queue }, own, { facts, byQueu
     ({ queueId, thread }) => queueId === id && thread.id === subject.id,
   )?.blocker;
   const there = byQueue.get(blocker?.named?.queue ?? '');
-  if (blocker === undefined || there === undefined) return undefined;
+  if (blocker === undefined || there === undefined || blocker.state === 'overridden') return undefined;
   if (blocker.state === 'held') return there.holds;
   if (blocker.state === 'not-due') return there.retries;
   return blocker.state === 'running-long' ? there.longRuns : there.standstill;

@@ -21,8 +21,10 @@ import {
 import { findExpiredTasks, findFullQueues } from './loss-problems.js';
 import { findLostCommits } from './lost-commits.js';
 import { findStoppedOperations } from './operation-problems.js';
+import { findRestrictedKeys } from './override-problems.js';
 import {
   findFallingBehind,
+  findLockedLimits,
   findLongWaits,
   findNoWorkers,
   findOpenBreakers,
@@ -64,13 +66,17 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'late-schedule': findLateSchedules,
   'invalid-schedule': findInvalidSchedules,
   'falling-behind': findFallingBehind,
-  'long-wait': (facts) => [...findWaitingSuspects(facts), ...findLongWaits(facts)],
+  'long-wait': (facts) => [
+    ...findLockedLimits(facts),
+    ...findWaitingSuspects(facts),
+    ...findLongWaits(facts),
+  ],
   'expired-tasks': findExpiredTasks,
   'long-lease': (facts) => [...findOverdueLeases(facts), ...findLongLeases(facts)],
   'old-snapshot': findOldSnapshots,
   'regressed-error': findRegressedErrors,
   'dead-tasks': (facts) => [...findDeadTasks(facts), ...findUnkeptDeaths(facts)],
-  'paused-queue': findPauses,
+  'paused-queue': (facts) => [...findPauses(facts), ...findRestrictedKeys(facts)],
 };
 
 const severities: readonly HealthProblemSeverity[] = ['critical', 'warning', 'info'];

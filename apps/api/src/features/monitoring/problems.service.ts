@@ -19,9 +19,10 @@ import {
   readProblemFacts,
   readRunP95,
 } from '../../store/monitoring/problem-facts.js';
-import { findQueue, listQueues } from '../../store/queues/queues.js';
+import { findQueue, listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import { InvalidSchedules } from './invalid-schedules.js';
 import { leaseBoundsOf } from './lease-problems.js';
+import { LockedLimits } from './locked-limits.js';
 import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
 
@@ -37,6 +38,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
   private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
   private latest: { readonly facts: ProblemFacts; readonly atMs: number } | null = null;
   private readonly invalidSchedules = new InvalidSchedules();
+  private readonly lockedLimits = new LockedLimits();
   private readonly walk = new WaitingWalk();
   private readonly usualRuns = new Map<
     number,
@@ -67,7 +69,8 @@ export class ProblemFactsCache implements ProblemFactsSource {
   private async readNow(): Promise<ProblemFacts> {
     await this.recorder.flushIfStale();
     const invalidSchedules = await this.invalidSchedules.read(this.database);
-    await this.refreshUsualRuns();
+    const records = await this.database.read(listQueues);
+    await this.refreshUsualRuns(records);
     const runP95Ms = new Map([...this.usualRuns].map(([id, { p95Ms }]) => [id, p95Ms]));
     const stored = await this.database.read((sql) =>
       readProblemFacts(sql, { runP95Ms, boundsOf: leaseBoundsOf }, this.walk),
@@ -80,14 +83,16 @@ export class ProblemFactsCache implements ProblemFactsSource {
       // A worker is not to blame for a lease that it could not extend.
       return this.grace?.covers(lease, stored.nowMs) === true ? [] : lease;
     });
-    const facts = { ...stored, leases, invalidSchedules, oldestTransaction };
+    const lockedMs = await this.lockedLimits.read(this.database, records, stored.queues);
+    const queues = stored.queues.map((queue) => ({ ...queue, limitsLockedMs: lockedMs.get(queue.id) }));
+    const facts = { ...stored, queues, leases, invalidSchedules, oldestTransaction };
     this.latest = { facts, atMs: performance.now() };
     return facts;
   }
 
-  private async refreshUsualRuns(): Promise<void> {
+  private async refreshUsualRuns(records: readonly QueueRecord[]): Promise<void> {
     const nowMs = performance.now();
-    const ids = new Set((await this.database.read(listQueues)).map(({ id }) => id));
+    const ids = new Set(records.map(({ id }) => id));
     for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
     // A queue that begins to work can have enough runs at any moment.
     for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])

@@ -78,6 +78,9 @@ export const installationMetrics = (
     gauge('spool_queue_thread_holds', (queues) => sum(queues.map(({ holds }) => holds.threads))),
     gauge('spool_queue_workers', (queues) => sum(queues.map(({ workers }) => workers))),
     gauge('spool_queue_unhandled_tasks', (queues) => sum(queues.map(({ unhandledTasks }) => unhandledTasks))),
+    gauge('spool_queue_overridden_tasks', (queues) =>
+      sum(queues.map(({ overridden }) => overridden?.count ?? 0)),
+    ),
     gauge('spool_queue_paused', (queues) => queues.filter(({ isPaused }) => isPaused).length),
     gauge(
       'spool_queue_breaker_open',

@@ -142,6 +142,21 @@ export const findLongWaits: Check = ({ queues, nowMs }) =>
     }),
   );
 
+export const findLockedLimits: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) =>
+    queue.limitsLockedMs === undefined
+      ? []
+      : ofQueue(queue, {
+          kind: 'long-wait',
+          severity: 'warning',
+          since: sinceOf(queue, nowMs, queue.limitsLockedMs),
+          message:
+            `${queue.name} hands out no task, because one transaction has kept its limits locked for at least ` +
+            `${inWords(queue.limitsLockedMs)}. A replica is probably frozen or cut off from the database.`,
+          numbers: { lockedMs: queue.limitsLockedMs, ...waitNumbers(queue) },
+        }),
+  );
+
 /** It is a kind of long wait, because programs of earlier releases know every kind. */
 export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =>
   queues.filter(isFlowing).flatMap((queue) => {

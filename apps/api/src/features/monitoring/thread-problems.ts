@@ -6,6 +6,7 @@ import { isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import type { Blocker, StalledThread } from '../../store/monitoring/stalled-threads.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf, sumOf } from './check-parts.js';
+import { authorText } from './override-problems.js';
 import { counted, formatCount, inWords } from './problem-words.js';
 
 const undecidedText = ({ threads, deaths }: QueueFacts['holds']): string => {
@@ -76,10 +77,16 @@ const isUntold = (
   return blocker.state !== 'running' || blocker.atMs - dueAtMs > longWaitMs;
 };
 
-const stateText = ({ state, atMs }: Blocker, nowMs: number): string =>
+const overriddenText = ({ key }: Partial<NonNullable<Blocker['named']>>): string =>
+  key === undefined
+    ? 'whose key is paused or limited'
+    : `whose key ${key.limitKey} was ${key.isPause ? 'paused' : 'limited'} ${authorText(key)}`;
+
+const stateText = ({ state, atMs, named }: Blocker, nowMs: number): string =>
   ({
     held: `which has lasted ${inWords(Math.max(0, nowMs - atMs))}`,
     paused: 'whose queue is paused',
+    overridden: overriddenText(named ?? {}),
     'open-breaker': 'whose queue has an open breaker',
     'no-workers': 'which has no worker',
     ready: 'which waits for a worker or a limit',
@@ -99,6 +106,8 @@ const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
 const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): string =>
   state === 'held' || named === null ? taskId : named.taskId;
 
+const isDeliberate = ({ blocker }: StalledThread): boolean => blocker.state === 'overridden';
+
 /** One problem for all threads of a queue that another queue blocks. The one that has waited longest stands for them. */
 export const findStalledThreads: Check = (facts) => {
   const { nowMs } = facts;
@@ -109,7 +118,10 @@ export const findStalledThreads: Check = (facts) => {
       return queue !== undefined && isUntold(stall, queue, facts) ? { stall, queue } : [];
     })
     .sort((left, right) => left.stall.dueAtMs - right.stall.dueAtMs);
-  const alike = groupBy(untold, ({ stall }) => `${stall.queueId} ${stall.blocker.named?.queue ?? ''}`);
+  const alike = groupBy(
+    untold,
+    ({ stall }) => `${stall.queueId} ${isDeliberate(stall)} ${stall.blocker.named?.queue ?? ''}`,
+  );
   return [...alike.values()].flatMap(([first, ...others]): HealthProblem[] => {
     if (first === undefined) return [];
     const { stall, queue } = first;
@@ -119,10 +131,11 @@ export const findStalledThreads: Check = (facts) => {
       others.length === 0
         ? ''
         : ` ${counted(others.length, 'more thread is', 'more threads are')} blocked too.`;
+    const severity = waitMs >= criticalWaitMs ? 'critical' : 'warning';
     return [
       {
         kind: 'blocked-thread',
-        severity: waitMs >= criticalWaitMs ? 'critical' : 'warning',
+        severity: isDeliberate(stall) ? 'info' : severity,
         since: sinceOf(queue, nowMs, waitMs),
         queue: queue.name,
         subject: {

@@ -9,14 +9,17 @@ import {
   type RetryingTask,
 } from '@spool/contracts';
 import { hasEnded } from '@spool/thread-engine';
+import { toTermsResponse } from '../../core/limit-causes.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
-import { groupBy } from '../../shared/collections.js';
+import { groupBy, indexBy } from '../../shared/collections.js';
 import { isoTime } from '../../shared/time.js';
+import { readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
 import { type LatestRestart, readLatestRestarts } from '../../store/operations/latest-restarts.js';
 import { type BriefTask, readBriefTasks } from '../../store/operations/operation-tasks.js';
-import { selectLiveTasks } from '../../store/tasks/task-views.js';
+import { listQueues } from '../../store/queues/queues.js';
+import { selectLiveTasks, type TaskRecord } from '../../store/tasks/task-views.js';
 import { awaitsEnds } from './operation-steps.js';
 
 type FollowedTask = BriefTask & { readonly latest: LatestRestart };
@@ -84,13 +87,32 @@ export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise
   return { ...operation, current: currentOf(operation, await followTasks(sql, operation)) };
 };
 
-/** The failing ones among the first live tasks of a restart. Canary tasks come first, because the rest waits for them. */
-const findRetrying = async (
+/** The paused keys that keep some of these tasks from starting. */
+const findPausedKeys = async (
+  sql: Sql,
+  tasks: readonly TaskRecord[],
+): Promise<OperationDetail['pausedKeys']> => {
+  const keyed = tasks.filter(({ limitKey, lease }) => limitKey !== null && lease === null);
+  if (keyed.length === 0) return undefined;
+  const restrictions = await readRestrictionsOfTasks(sql, await listQueues(sql), keyed);
+  const paused = keyed.flatMap(({ id, queue }) => {
+    const key = restrictions.get(id);
+    return key?.isPause === true
+      ? { queue, limitKey: key.limitKey, override: toTermsResponse(key.terms) }
+      : [];
+  });
+  return paused.length === 0
+    ? undefined
+    : [...indexBy(paused, (one) => `${one.queue} ${one.limitKey}`).values()];
+};
+
+/** What delays the first live tasks of a restart. Canary tasks come first, because the rest waits for them. */
+const findDelays = async (
   sql: Sql,
   { id, verified, groups = [] }: OperationDetail,
   followed: readonly FollowedTask[],
   caller: Caller,
-): Promise<RetryingTask[]> => {
+): Promise<Pick<OperationDetail, 'retrying' | 'pausedKeys'>> => {
   const restarted = verified.waiting === 0 ? [] : await readBriefTasks(sql, id, 'restarted', maxWatchedTasks);
   const live = [
     ...groups.flatMap(({ group, canaries }) =>
@@ -102,12 +124,13 @@ const findRetrying = async (
     ...restarted.map((task) => ({ newId: lastIdOf(task), group: task.group })),
   ];
   const groupOf = new Map(live.map(({ newId, group }) => [newId, group]));
-  const tasks = await selectLiveTasks(sql, [...groupOf.keys()].slice(0, maxWatchedTasks));
-  return tasks
+  const watched = await selectLiveTasks(sql, [...groupOf.keys()].slice(0, maxWatchedTasks));
+  // A task may have been moved to a queue that the caller does not cover.
+  const tasks = watched.filter(({ queue }) => coversQueue(caller, queue));
+  const retrying = tasks
     .toSorted((left, right) => left.scheduledAtMs - right.scheduledAtMs)
-    .flatMap(({ error, lease, ...task }) =>
-      // A task may have been moved to a queue that the caller does not cover.
-      error === null || !coversQueue(caller, task.queue)
+    .flatMap(({ error, lease, ...task }): RetryingTask | [] =>
+      error === null
         ? []
         : {
             id: task.id,
@@ -119,6 +142,7 @@ const findRetrying = async (
             nextAttemptAt: lease === null ? isoTime(task.scheduledAtMs) : null,
           },
     );
+  return { retrying, pausedKeys: await findPausedKeys(sql, tasks) };
 };
 
 const withCurrentGroups = (
@@ -147,6 +171,6 @@ export const withResult = async (
     current: currentOf(operation, followed),
     groups: operation.groups && withCurrentGroups(operation, operation.groups, followed),
     deadIds: dead.slice(0, limits.batchItems).map(({ latest }) => latest.id),
-    retrying: await findRetrying(sql, operation, followed, caller),
+    ...(await findDelays(sql, operation, followed, caller)),
   };
 };

@@ -4,6 +4,7 @@ import {
   endTimesOf,
   enqueueTimesOf,
   type FoundTask,
+  limitKey,
   limits,
   type SearchedPage,
   type SearchQuery,
@@ -22,6 +23,7 @@ import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.
 import { groupBy } from '../../shared/collections.js';
 import { Cursors, idValue } from '../../shared/cursor.js';
 import { hasEndedTask } from '../../store/search/finished-by-thread.js';
+import { findQueuesOfLimitKey } from '../../store/search/limit-key-queues.js';
 import { readPayloadMatches } from '../../store/search/payload-matches.js';
 import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '../../store/queues/queues.js';
 import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
@@ -81,7 +83,10 @@ export class SearchService {
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
       const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
       const threads = await findThreads(sql, text, queues, queueIds);
+      const isKey = limitKey.safeParse(text).success;
+      const ofKey = isKey ? await findQueuesOfLimitKey(sql, text, [...names.keys()]) : [];
       return {
+        limitKeyQueues: ofKey.length === 0 ? undefined : ofKey.flatMap((id) => names.get(id) ?? []),
         task: task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null,
         tagged: await findNewestTagged(sql, text, queueIds),
         queues: containing([...names.values()], text).slice(0, limits.suggestions),

@@ -68,7 +68,10 @@ export class ActiveThreads {
     );
     const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
     // The facts may be a few seconds old, so a queue that was empty then is read if it has workers.
-    const idle = facts.queues.filter(({ tasks, workers }) => workers + tasks.ready + tasks.in_progress === 0);
+    const idle = facts.queues.filter(
+      ({ tasks, workers, overridden }) =>
+        workers + tasks.ready + tasks.in_progress + (overridden?.count ?? 0) === 0,
+    );
     const idleIds = new Set(idle.map(({ id }) => id));
     return this.database.read(async (sql) => {
       const allIds = (await listQueues(sql)).map(({ id }) => id);

@@ -129,7 +129,16 @@ const withinReach = async (
   if (queueIds === null || (await hasMemberIn(sql, key, queueIds))) return strip;
   const holdQueueId = (await readHolds(sql, [key])).get(key)?.queueId;
   if (holdQueueId !== undefined && queueIds.includes(holdQueueId)) return strip;
-  return { ...strip, front: null, waiting: [], moreWaiting: 0, hold: null, stuck: null, obstacle: undefined };
+  return {
+    ...strip,
+    front: null,
+    waiting: [],
+    moreWaiting: 0,
+    hold: null,
+    stuck: null,
+    obstacle: undefined,
+    override: undefined,
+  };
 };
 
 const readOutside = async (

@@ -1,6 +1,7 @@
 /** Reads the strips of threads. The number of statements does not depend on the number of threads. */
 import type { RootCause, StripTask, ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
+import { toTermsResponse } from '../../core/limit-causes.js';
 import type { ThreadFacts } from '../../core/problem-facts-source.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
@@ -8,6 +9,7 @@ import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.
 import { indexBy } from '../../shared/collections.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { isoTime } from '../../shared/time.js';
+import { type KeyRestriction, readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
 import { readLatestTraces } from '../../store/tasks/failed-attempts.js';
 import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import {
@@ -137,8 +139,20 @@ interface Found {
   readonly members: ReadonlyMap<string, StripRecord[]>;
   readonly ended: ReadonlyMap<string, StripRecord[]>;
   readonly obstacles: ReadonlyMap<string, Obstacle>;
+  readonly restrictions: ReadonlyMap<string, KeyRestriction>;
   readonly causes: ReadonlyMap<string, RootCause | undefined>;
 }
+
+/** A paused queue comes first, and a paused key next. A key's own limits matter only if nothing else is in the way. */
+const obstacleOf = (
+  id: string,
+  { obstacles, restrictions }: Found,
+): Pick<ThreadStrip, 'obstacle' | 'override'> => {
+  const [obstacle, key] = [obstacles.get(id), restrictions.get(id)];
+  if (key === undefined || obstacle === 'paused') return { obstacle };
+  if (key.isPause) return { obstacle: 'paused', override: toTermsResponse(key.terms) };
+  return obstacle === undefined ? { override: toTermsResponse(key.terms) } : { obstacle };
+};
 
 const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead): ThreadStrip => {
   const { thread, state, hold, front, stuck } = parts;
@@ -155,7 +169,7 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
     : [...found.queues.values()].filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
   const goneIds = new Set(parts.isDeadTaskGone ? [hold?.deadTaskId ?? '0'] : []);
   const isShown = front !== undefined && coversQueue(caller, front.queue);
-  const obstacle = found.obstacles.get(front?.id ?? '');
+  const { obstacle, override } = obstacleOf(front?.id ?? '', found);
   return {
     threadId: thread.threadId,
     queue: found.queues.get(thread.scopeQueueId)?.name ?? null,
@@ -171,6 +185,7 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
       since: isoTime(stuck.sinceMs),
     },
     obstacle,
+    override,
   };
 };
 
@@ -195,10 +210,12 @@ export const readStrips = async (
     stuck === null
       ? (front?.phase === 'ready' || front?.phase === 'paused') && front.scheduledAtMs <= read.nowMs
       : stuck.kind === 'ready';
-  const [obstacles, causes] = await Promise.all([
-    readObstacles(sql, frontsOf(all.filter(isDue)), read),
+  const due = frontsOf(all.filter(isDue));
+  const [obstacles, restrictions, causes] = await Promise.all([
+    readObstacles(sql, due, read),
+    readRestrictionsOfTasks(sql, queues, due),
     readRootCauses(sql, frontsOf(all)),
   ]);
-  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, obstacles, causes };
+  const found = { queues: indexBy(queues, ({ id }) => id), members, ended, obstacles, restrictions, causes };
   return all.map((parts) => toStrip(parts, found, read));
 };

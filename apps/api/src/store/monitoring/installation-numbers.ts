@@ -5,13 +5,14 @@ import { readBreakers } from '../claim/breakers.js';
 import { type CounterTotals, readCounters } from '../queues/counters.js';
 import { fromParked, readLanesWithFuture } from '../claim/lanes.js';
 import { readOldestReady } from './oldest-ready.js';
-import { readQueues } from '../queues/queues.js';
+import { type OverriddenTasks, readOverriddenTasks } from './overridden-tasks.js';
+import { type QueueRecord, readQueues } from '../queues/queues.js';
 import { fromFirstReady } from '../claim/ready-index.js';
 import { countLateSchedules } from '../schedules/schedules.js';
 import { readClock } from '../sql/clock.js';
 import { selectEach } from '../sql/statements.js';
 import { countHolds, type HoldCounts, noHolds } from '../threads/thread-holds.js';
-import { readUnhandledTypes } from '../leases/workers.js';
+import { readRequestedTypes, readUnhandledTypes } from '../leases/workers.js';
 
 /** The number of a queue's tasks in each phase, as metrics name them. */
 export interface PhaseCounts {
@@ -33,7 +34,9 @@ export interface QueueNumbers {
   /** Null unless the queue has a breaker that is open. */
   readonly openBreaker: OpenBreaker | null;
   readonly tasks: PhaseCounts;
-  /** 0 while no task is ready. */
+  /** Set while a queue with overrides has ready tasks. `tasks.ready` includes those that its overrides keep waiting. */
+  readonly overridden?: OverriddenTasks | undefined;
+  /** 0 while no task is ready. It leaves out the tasks that overrides keep waiting. */
   readonly oldestReadyAgeMs: number;
   /** How long the longest-running task of a thread with waiting tasks has been IN_PROGRESS; 0 for none. */
   readonly heldThreadMs: number;
@@ -210,6 +213,29 @@ const countUnhandled = async (
   return counts;
 };
 
+/** Takes the tasks that overrides keep waiting out of the figures that mean trouble. */
+const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecord): Promise<QueueNumbers> => {
+  const { tasks, workers } = numbers;
+  if (queue === undefined || queue.overridden === 'none' || tasks.ready === 0) return numbers;
+  const hasWorkers = workers + tasks.in_progress > 0;
+  const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers });
+  if (overridden.count === 0) return { ...numbers, overridden };
+  const others = tasks.ready - overridden.count;
+  // Other tasks may stand behind more overridden ones than were read, and have then waited as long at most.
+  const unknownAgeMs = others > 0 && !hasWorkers ? numbers.oldestReadyAgeMs : 0;
+  const { othersSinceMs, otherTypes } = overridden;
+  const requested = await readRequestedTypes(sql, queue.id);
+  const unhandled =
+    typeof requested === 'string' ? [] : otherTypes.filter(({ type }) => !requested.has(type));
+  return {
+    ...numbers,
+    overridden,
+    oldestReadyAgeMs:
+      othersSinceMs === Infinity ? unknownAgeMs : atLeastZero((await readClock(sql)) - othersSinceMs),
+    unhandledTasks: unhandled.reduce((sum, one) => sum + one.tasks, 0),
+  };
+};
+
 /** Reads the metrics of the installation. Each statement reads a bounded number of rows a queue. */
 export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
   const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
@@ -228,25 +254,26 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
   const unhandled = await countUnhandled(sql, eligible);
   const lateSchedules = await countLateSchedules(sql, lateSeconds, mostLate);
   const [schema] = await sql.rows<{ version: Amount }>(selectSchemaVersion);
+  const numbers = queues.map(({ id, name, paused }): QueueNumbers => {
+    const walk = eligible.get(id) ?? emptyWalk;
+    const breaker = breakers.get(id)?.breaker;
+    return {
+      id,
+      name,
+      isPaused: paused === 1,
+      limits: limited.get(id)?.configuration.limits ?? {},
+      openBreaker: breaker?.state === 'open' ? breaker : null,
+      tasks: phasesOf(counters.get(id) ?? noCounters, walk),
+      oldestReadyAgeMs: walk.oldestReadyAgeMs,
+      heldThreadMs: held.get(id) ?? 0,
+      holds: holds.get(id) ?? noHolds,
+      workers: walk.workers,
+      unhandledTasks: unhandled.get(id) ?? 0,
+    };
+  });
   return {
     lateSchedules,
     schemaVersion: Number(schema?.version ?? 0),
-    queues: queues.map(({ id, name, paused }) => {
-      const walk = eligible.get(id) ?? emptyWalk;
-      const breaker = breakers.get(id)?.breaker;
-      return {
-        id,
-        name,
-        isPaused: paused === 1,
-        limits: limited.get(id)?.configuration.limits ?? {},
-        openBreaker: breaker?.state === 'open' ? breaker : null,
-        tasks: phasesOf(counters.get(id) ?? noCounters, walk),
-        oldestReadyAgeMs: walk.oldestReadyAgeMs,
-        heldThreadMs: held.get(id) ?? 0,
-        holds: holds.get(id) ?? noHolds,
-        workers: walk.workers,
-        unhandledTasks: unhandled.get(id) ?? 0,
-      };
-    }),
+    queues: await Promise.all(numbers.map((queue) => withOverrides(sql, queue, limited.get(queue.id)))),
   };
 };

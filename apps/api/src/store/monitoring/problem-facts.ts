@@ -1,4 +1,4 @@
-import type { QueuePush } from '@spool/contracts';
+import { limits, type QueuePush } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { OpenTransaction } from '../../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../../shared/attempt-summary.js';
@@ -12,6 +12,7 @@ import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from '..
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
 import { lateSeconds, type QueueNumbers, readInstallationNumbers } from './installation-numbers.js';
 import { type LeaseBounds, type LeaseFacts, mostLeases, readLongLeases } from './long-leases.js';
+import { type KeyRestriction, readRestrictions, readRestrictionsOfTasks } from './overridden-tasks.js';
 import type { WaitingWalk } from './overdue-members.js';
 import { type PausedOperation, readPausedOperations } from '../operations/paused-operations.js';
 import { type PushRefusal, readRefusals } from '../push/push-targets.js';
@@ -51,15 +52,26 @@ export interface QueueFlow {
   readonly waitP95Ms: number | null;
 }
 
-/** The facts about a queue from which its problems follow. */
+/** The facts about a queue from which its problems follow. `tasks.ready` leaves out the `overridden` tasks. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
-  'id' | 'name' | 'holds' | 'tasks' | 'oldestReadyAgeMs' | 'workers' | 'unhandledTasks' | 'openBreaker'
+  | 'id'
+  | 'name'
+  | 'holds'
+  | 'tasks'
+  | 'oldestReadyAgeMs'
+  | 'workers'
+  | 'unhandledTasks'
+  | 'openBreaker'
+  | 'overridden'
 > {
   readonly ageMs: number;
   /** Null while it is not paused. */
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
+  readonly restrictions?: readonly KeyRestriction[] | undefined;
+  /** Set while one transaction keeps its limits locked: for how long that has been seen. */
+  readonly limitsLockedMs?: number | undefined;
   /** Set while a replica refuses the address that it pushes to. */
   readonly pushRefusal?: PushRefusal | undefined;
   readonly flow: QueueFlow;
@@ -288,7 +300,7 @@ const readQueueFacts = async (
   const expiries = await readExpiries(sql, ids, nowMs);
   const fillings = await readFillings(sql, numbers, nowMs);
   return numbers.flatMap((queue): QueueFacts[] => {
-    const { id, name, tasks, oldestReadyAgeMs, workers } = queue;
+    const { id, name, tasks, oldestReadyAgeMs, workers, overridden } = queue;
     const record = records.get(id);
     if (record === undefined) return [];
     const runP95Ms = expected.runP95Ms.get(id) ?? null;
@@ -296,7 +308,8 @@ const readQueueFacts = async (
       {
         id,
         name,
-        tasks,
+        tasks: { ...tasks, ready: tasks.ready - (overridden?.count ?? 0) },
+        overridden,
         oldestReadyAgeMs,
         workers,
         unhandledTasks: queue.unhandledTasks,
@@ -326,6 +339,25 @@ const readQueueFacts = async (
   });
 };
 
+const withRestrictions = async (sql: Sql, queue: QueueFacts, record?: QueueRecord): Promise<QueueFacts> => {
+  const restrictions = record === undefined ? [] : await readRestrictions(sql, record, limits.overrides);
+  if (restrictions.length === 0) return queue;
+  // The statistics cannot tell the waits of a limited key from those of the other keys.
+  const isSkewed = restrictions.some(({ isPause }) => !isPause);
+  return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
+};
+
+/** The retry of a paused key would not start if it were due, so the pause explains the wait of its thread. */
+const withoutPausedKeys = async (
+  sql: Sql,
+  records: readonly QueueRecord[],
+  retries: readonly BlockingRetry[],
+) => {
+  const tasks = retries.map(({ taskId, queueId }) => ({ id: taskId, queueId }));
+  const restrictions = await readRestrictionsOfTasks(sql, records, tasks);
+  return retries.filter(({ taskId }) => restrictions.get(taskId)?.isPause !== true);
+};
+
 /** Reads the facts. Each statement reads a bounded number of rows, however many tasks there are. */
 export const readProblemFacts = async (
   sql: Sql,
@@ -333,8 +365,10 @@ export const readProblemFacts = async (
   walk: WaitingWalk,
 ): Promise<Omit<ProblemFacts, 'invalidSchedules' | 'oldestTransaction'>> => {
   const nowMs = await readClock(sql);
-  const records = new Map((await listQueues(sql)).map((queue) => [queue.id, queue]));
-  const queues = await readQueueFacts(sql, records, expected, nowMs);
+  const stored = await listQueues(sql);
+  const records = new Map(stored.map((queue) => [queue.id, queue]));
+  const plain = await readQueueFacts(sql, records, expected, nowMs);
+  const queues = await Promise.all(plain.map((queue) => withRestrictions(sql, queue, records.get(queue.id))));
   const leases = await readLongLeases(
     sql,
     queues.filter(({ tasks }) => tasks.in_progress > 0),
@@ -343,11 +377,9 @@ export const readProblemFacts = async (
   const blocking = queues.filter(
     ({ id, tasks }) => tasks.backoff > 0 && records.get(id)?.configuration.retryOrder === 'block',
   );
-  const retries = await readBlockingRetries(
-    sql,
-    blocking.map(({ id }) => id),
-  );
-  const stalls = await readStalledThreads(sql, { queues, leases, retries, nowMs }, walk);
+  const blockingIds = blocking.map(({ id }) => id);
+  const retries = await withoutPausedKeys(sql, stored, await readBlockingRetries(sql, blockingIds));
+  const stalls = await readStalledThreads(sql, { queues, records: stored, leases, retries, nowMs }, walk);
   const failing = await readFailingWork(sql, queues, nowMs);
   const waitingSuspects = await readWaitingSuspects(
     sql,

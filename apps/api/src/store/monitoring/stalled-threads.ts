@@ -6,6 +6,8 @@ import type { BlockingRetry } from './blocking-retries.js';
 import type { QueueNumbers } from './installation-numbers.js';
 import type { LeaseFacts } from './long-leases.js';
 import { memberColumns, type MemberRow, type WaitingWalk } from './overdue-members.js';
+import { type KeyRestriction, readRestrictionsOfTasks } from './overridden-tasks.js';
+import type { QueueRecord } from '../queues/queues.js';
 import { fromFirstReady, inMainLane } from '../claim/ready-index.js';
 import { keyValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
@@ -16,12 +18,13 @@ export interface Blocker {
   /** 0 for a hold that is listed under no queue. */
   readonly queueId: number;
   /** Null where the caller may not see its queue. */
-  readonly named: { readonly queue: string; readonly taskId: string } | null;
+  readonly named: { readonly queue: string; readonly taskId: string; readonly key?: KeyRestriction } | null;
   readonly state:
     | 'held'
     | 'running'
     | 'running-long'
     | 'paused'
+    | 'overridden'
     | 'open-breaker'
     | 'not-due'
     | 'no-workers'
@@ -47,6 +50,7 @@ type Queue = Pick<QueueNumbers, 'id' | 'name' | 'tasks' | 'workers' | 'openBreak
 
 interface Known {
   readonly queues: readonly Queue[];
+  readonly records: readonly QueueRecord[];
   readonly leases: readonly LeaseFacts[];
   readonly retries: readonly BlockingRetry[];
   readonly nowMs: number;
@@ -161,10 +165,11 @@ const stateOfHead = (queue: Queue, readyAtMs: number, nowMs: number): Blocker['s
 interface Lookups {
   readonly queues: ReadonlyMap<number, Queue>;
   readonly longTaskIds: ReadonlySet<string>;
+  readonly restrictions: ReadonlyMap<string, KeyRestriction>;
   readonly nowMs: number;
 }
 
-const blockerOf = (row: FrontRow, { queues, longTaskIds, nowMs }: Lookups): Blocker | null => {
+const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: Lookups): Blocker | null => {
   const queueId = row.hold_queue_id ?? row.queue_id ?? 0;
   const queue = queues.get(queueId);
   const taskId = row.front_task_id;
@@ -179,7 +184,10 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, nowMs }: Lookups): Bloc
     };
   if (queue === undefined || row.ready_at === null) return null;
   const atMs = row.ready_at.getTime();
-  return { ...where, state: stateOfHead(queue, atMs, nowMs), atMs };
+  const [state, key] = [stateOfHead(queue, atMs, nowMs), restrictions.get(taskId)];
+  if (key !== undefined && (key.isPause || state === 'ready'))
+    return { queueId, named: { queue: queue.name, taskId, key }, state: 'overridden', atMs };
+  return { ...where, state, atMs };
 };
 
 /** The tasks of the longest stalls of each cause, so that many stalls of a harmless cause displace no other. */
@@ -199,7 +207,9 @@ export const readStalledThreads = async (
   const fronts: FrontRow[] = [];
   for (const keys of batchesWithin(members.keys(), keysAtOnce, () => 1))
     fronts.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(keys)])));
+  const heads = fronts.map((row) => ({ id: row.front_task_id, queueId: row.queue_id }));
   const lookups = {
+    restrictions: await readRestrictionsOfTasks(sql, known.records, heads),
     queues: indexBy(known.queues, ({ id }) => id),
     longTaskIds: new Set(known.leases.map(({ taskId }) => taskId)),
     nowMs: known.nowMs,

@@ -19,7 +19,9 @@ export interface ThreadFront extends ThreadIdentity, ThreadState {
 
 const selectFronts = `
   SELECT t.thread_key, t.thread_id, t.scope_queue_id, t.size, t.pinned, f.id, f.queue_id, f.ready_at, f.enqueued_at,
-    q.paused, l.started_at, h.held_at, h.queue_id AS hold_queue_id
+    q.paused, IF(q.overridden = 0, 0, (SELECT COUNT(*) FROM overrides o FORCE INDEX (PRIMARY)
+      WHERE o.queue_id = f.queue_id AND o.limit_key = f.limit_key AND o.paused_until > NOW(3))) AS key_paused,
+    l.started_at, h.held_at, h.queue_id AS hold_queue_id
   FROM threads t FORCE INDEX (PRIMARY)
   LEFT JOIN tasks f FORCE INDEX (PRIMARY) ON f.id = t.front_task_id
   LEFT JOIN queues q FORCE INDEX (PRIMARY) ON q.id = f.queue_id
@@ -48,6 +50,7 @@ interface FrontRow extends KeyRow {
   readonly ready_at: Date | null;
   readonly enqueued_at: Date;
   readonly paused: number;
+  readonly key_paused: number | string | null;
   readonly started_at: Date | null;
   readonly held_at: Date | null;
   readonly hold_queue_id: number | null;
@@ -79,7 +82,8 @@ const frontOf = (row: FrontRow, longTaskIds: ReadonlySet<string>): ThreadFront['
         startedAtMs: msOrNull(row.started_at),
         readyAtMs: msOrNull(row.ready_at),
         enqueuedAtMs: row.enqueued_at.getTime(),
-        isQueuePaused: row.paused === 1,
+        // A thread may wait as long for a paused key as for a paused queue.
+        isQueuePaused: row.paused === 1 || Number(row.key_paused) === 1,
         isRunLong: longTaskIds.has(row.id),
       };
 

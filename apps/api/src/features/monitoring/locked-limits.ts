@@ -1,0 +1,66 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Database } from '../../database/database.js';
+import { findBusyLimits } from '../../store/claim/limit-locks.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
+
+/** A lock is a problem once one transaction has kept it for this long. Claims keep it for milliseconds. */
+const stuckMs = 2_000;
+const firstPauseMs = 20;
+
+interface Sighting {
+  readonly turns: number;
+  readonly sinceMs: number;
+}
+
+const standsStill = ({ pausedSinceMs, tasks, oldestReadyAgeMs, workers }: QueueFacts): boolean =>
+  pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > stuckMs && workers + tasks.in_progress > 0;
+
+/** Finds the queues whose limits a frozen transaction has locked. It asks only about limited queues whose tasks wait. */
+export class LockedLimits {
+  private sightings = new Map<number, Sighting>();
+
+  /** By queue id, for how long the lock has been seen. A row that is only busy is free or has moved at the next look. */
+  async read(
+    database: Database,
+    records: readonly QueueRecord[],
+    facts: readonly QueueFacts[],
+  ): Promise<Map<number, number>> {
+    const waitingIds = new Set(facts.filter(standsStill).map(({ id }) => id));
+    await this.look(
+      database,
+      records.filter((queue) => isLimited(queue) && waitingIds.has(queue.id)),
+      'adds',
+    );
+    for (let pauseMs = firstPauseMs; this.lockedMs().some(([, ms]) => ms < stuckMs); pauseMs *= 2) {
+      await pause(Math.min(pauseMs, stuckMs / 4));
+      await this.look(
+        database,
+        records.filter(({ id }) => this.sightings.has(id)),
+        'confirms',
+      );
+    }
+    return new Map(this.lockedMs());
+  }
+
+  private lockedMs(): (readonly [number, number])[] {
+    return [...this.sightings].map(([id, { sinceMs }]) => [id, Math.round(performance.now() - sinceMs)]);
+  }
+
+  private async look(
+    database: Database,
+    queues: readonly QueueRecord[],
+    purpose: 'adds' | 'confirms',
+  ): Promise<void> {
+    // A server that takes no writes refuses locking reads too, and the list of problems reports that by itself.
+    const busy =
+      queues.length === 0 ? [] : await database.read((sql) => findBusyLimits(sql, queues)).catch(() => []);
+    this.sightings = new Map(
+      [...busy].flatMap(([id, turns]): [number, Sighting][] => {
+        const before = this.sightings.get(id);
+        if (before?.turns === turns) return [[id, before]];
+        return purpose === 'adds' ? [[id, { turns, sinceMs: performance.now() }]] : [];
+      }),
+    );
+  }
+}

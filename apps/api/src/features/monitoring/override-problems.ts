@@ -1,0 +1,54 @@
+/** The notes about limit keys that an operator has paused or limited. They stand in for the long waits of those keys. */
+import type { HealthProblem } from '@spool/contracts';
+import { longPauseMs, longWaitMs } from '@spool/thread-engine';
+import { isoTime } from '../../shared/time.js';
+import type { KeyRestriction } from '../../store/monitoring/overridden-tasks.js';
+import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
+import { type Check, ofQueue } from './check-parts.js';
+import { counted, inWords } from './problem-words.js';
+
+/** Who has set an override, and why. */
+export const authorText = ({ terms: { setBy, reason } }: KeyRestriction): string =>
+  `by ${setBy}${reason === null ? '' : ` (${reason})`}`;
+
+const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
+  const { restrictions = [], overridden } = queue;
+  const waitMsOf = ({ limitKey }: KeyRestriction): number =>
+    nowMs - (overridden?.sinceMsByKey.get(limitKey) ?? Infinity);
+  const mayBeForgotten = (key: KeyRestriction): boolean =>
+    key.isPause &&
+    key.terms.untilMs === Infinity &&
+    nowMs - key.terms.sinceMs > longPauseMs &&
+    waitMsOf(key) >= 0;
+  const rankOf = (key: KeyRestriction): number =>
+    Number(mayBeForgotten(key)) * 2 + Number(waitMsOf(key) >= 0);
+  const keys = restrictions
+    .filter((key) => key.isPause || waitMsOf(key) > longWaitMs)
+    .sort((left, right) => rankOf(right) - rankOf(left) || left.terms.sinceMs - right.terms.sinceMs);
+  const [first] = keys;
+  if (first === undefined) return [];
+  const pausedMs = Math.max(0, nowMs - first.terms.sinceMs);
+  const pausedKeys = keys.filter(({ isPause }) => isPause).length;
+  const backlog = overridden?.count ?? 0;
+  const more =
+    keys.length === 1
+      ? ''
+      : ` ${counted(keys.length - 1, 'more key is', 'more keys are')} paused or limited.`;
+  const waiting =
+    backlog === 0 ? '' : ` ${counted(backlog, 'ready task waits', 'ready tasks wait')} because of this.`;
+  return [
+    ofQueue(queue, {
+      kind: 'paused-queue',
+      severity: mayBeForgotten(first) ? 'warning' : 'info',
+      since: isoTime(first.terms.sinceMs),
+      message:
+        `Key ${first.limitKey} of ${queue.name} was ${first.isPause ? 'paused' : 'limited'} ${inWords(pausedMs)} ago ` +
+        `${authorText(first)}.${more}${waiting}`,
+      numbers: { pausedMs, backlog, pausedKeys, limitedKeys: keys.length - pausedKeys },
+    }),
+  ];
+};
+
+/** One problem for all keys of a queue. It is a kind of pause, because programs of earlier releases know every kind. */
+export const findRestrictedKeys: Check = ({ queues, nowMs }) =>
+  queues.flatMap((queue) => noteOf(queue, nowMs));

@@ -1,0 +1,196 @@
+/**
+ * The ready tasks that an operator keeps waiting on purpose: those of paused keys, and of keys whose own limits allow no
+ * more than `perKey`. Queues without overrides cost no statement here.
+ */
+import { exceedsPerKey, overrideAt } from '@spool/thread-engine';
+import type { Sql } from '../../database/pipelined-session.js';
+import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
+import { isDue, priorities } from '../claim/ready-index.js';
+import { listOverrides, type OverrideNow, readOverrides, type StoredTerms } from '../queues/overrides.js';
+import type { QueueRecord } from '../queues/queues.js';
+import { textOrNull } from '../sql/column-values.js';
+import { idValues } from '../sql/key-lists.js';
+import { selectEach } from '../sql/statements.js';
+
+/** The pause of a key, or else its lowered limits. */
+export interface KeyRestriction {
+  readonly limitKey: string;
+  readonly isPause: boolean;
+  readonly terms: StoredTerms;
+}
+
+/** How the ready tasks of a queue divide into those that overrides keep waiting, and the others. */
+export interface OverriddenTasks {
+  readonly count: number;
+  /** For the keys that are known to have such tasks, since when the first one has waited. */
+  readonly sinceMsByKey: ReadonlyMap<string, number>;
+  /** Since when the oldest of the other ready tasks has waited; Infinity if none was found. */
+  readonly othersSinceMs: number;
+  /** The other ready tasks that were read. A type can occur several times. */
+  readonly otherTypes: readonly { readonly type: string | null; readonly tasks: number }[];
+}
+
+/** Only claims park tasks. Without workers a paused backlog stays in the main lane, and a long read must get past it. */
+const most = { atFront: 1_000, behindOverridden: 250_000, parked: 500_000, idsAtOnce: 1_000 } as const;
+
+/** The condition for an override `o`; its parameters are {@link restrictionValues}. */
+const restricts = `(o.paused_until > NOW(3) OR ? AND o.limited_until > NOW(3)
+  AND (o.max_in_progress > ? OR o.rate_tasks * ? > o.rate_per_ms * ?) IS NOT TRUE) IS TRUE`;
+const waitStart = 'CAST(MIN(GREATEST(r.ready_at, r.enqueued_at)) AS DATETIME(3))';
+const selectMainLane = `
+  (SELECT /* scan: the first ready tasks, up to a limit */ r.ready_priority, IF(${restricts}, r.limit_key, NULL) AS restricted_key,
+    r.type, COUNT(*) AS tasks, ${waitStart} AS since
+  FROM (SELECT queue_id, limit_key, type, ready_priority, ready_at, enqueued_at FROM tasks FORCE INDEX (tasks_ready)
+    WHERE queue_id = ? AND lane = '' AND ready_priority = ? AND ${isDue} ORDER BY ready_at, id LIMIT ?) r
+  LEFT JOIN overrides o FORCE INDEX (PRIMARY) ON o.queue_id = r.queue_id AND o.limit_key = r.limit_key
+  GROUP BY r.ready_priority, restricted_key, r.type)`;
+const selectOtherParked = `
+  (SELECT /* scan: the lanes of overridden keys are passed */ r.type, COUNT(*) AS tasks, ${waitStart} AS since FROM (
+    SELECT STRAIGHT_JOIN t.type, t.ready_at, t.enqueued_at FROM lanes n FORCE INDEX (lanes_by_position)
+    LEFT JOIN overrides o FORCE INDEX (PRIMARY) ON o.queue_id = n.queue_id AND o.limit_key = n.lane
+    JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = n.queue_id AND t.lane = n.lane AND t.ready_at <= NOW(3)
+    WHERE n.queue_id = ? AND n.ready_priority = ? AND NOT (${restricts})
+    ORDER BY n.ready_at, n.id LIMIT ${most.atFront}) r GROUP BY r.type)`;
+const selectRestrictedLanes = `
+  SELECT /* scan: a queue has a limited number of overrides */ o.limit_key, n.ready_at FROM overrides o FORCE INDEX (PRIMARY)
+  STRAIGHT_JOIN lanes n FORCE INDEX (PRIMARY) ON n.queue_id = o.queue_id AND n.lane = o.limit_key
+  WHERE o.queue_id = ? AND ${restricts}`;
+const countRestrictedParked = `
+  SELECT /* scan: index entries, up to a limit */ COUNT(*) AS tasks FROM (SELECT 1 FROM overrides o FORCE INDEX (PRIMARY)
+    STRAIGHT_JOIN tasks t FORCE INDEX (tasks_ready) ON t.queue_id = o.queue_id AND t.lane = o.limit_key
+    WHERE o.queue_id = ? AND ${restricts} AND t.ready_at <= NOW(3) LIMIT ${most.parked}) r`;
+const selectKeysOfTasks = `
+  SELECT /* any order */ id, queue_id, limit_key FROM tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND limit_key IS NOT NULL`;
+
+interface WaitRow {
+  readonly type: Buffer | null;
+  readonly tasks: number | string;
+  readonly since: Date | null;
+}
+
+interface MainRow extends WaitRow {
+  readonly ready_priority: number;
+  readonly restricted_key: Buffer | null;
+}
+
+const countOf = (rows: readonly Pick<WaitRow, 'tasks'>[]): number =>
+  rows.reduce((sum, { tasks }) => sum + Number(tasks), 0);
+const sinceMsOf = ({ since }: WaitRow): number => since?.getTime() ?? Infinity;
+const isRestricted = (row: MainRow): boolean => row.restricted_key !== null;
+
+/** Without workers, own limits are not what keeps a key's tasks waiting. */
+const restrictionValues = ({ configuration }: QueueRecord, hasWorkers: boolean): unknown[] => {
+  const { maxInProgress = null, rate } = configuration.limits.perKey ?? {};
+  return [Number(hasWorkers), maxInProgress, rate?.perMs ?? null, rate?.tasks ?? null];
+};
+
+/** The first ready tasks of each priority. It reads far only where most of the first ones are overridden. */
+const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unknown[]) => {
+  const read = (some: readonly number[], limit: number): Promise<MainRow[]> =>
+    selectEach(
+      sql,
+      selectMainLane,
+      some.map((priority) => [...restriction, queueId, priority, limit]),
+    );
+  const rows: MainRow[][] = [];
+  let isWhole = true;
+  for (const [priority, front] of groupBy(
+    await read(priorities, most.atFront),
+    (row) => row.ready_priority,
+  )) {
+    const readsOn = countOf(front) === most.atFront && countOf(front.filter(isRestricted)) * 2 > most.atFront;
+    const found = readsOn ? await read([priority], most.behindOverridden) : front;
+    isWhole &&= countOf(found) < (readsOn ? most.behindOverridden : most.atFront);
+    rows.push(found);
+  }
+  return { rows: rows.flat(), isWhole };
+};
+
+/** Divides the `ready` tasks of a queue with overrides. Tasks beyond its reads count as not overridden. */
+export const readOverriddenTasks = async (
+  sql: Sql,
+  queue: QueueRecord,
+  { ready, hasWorkers }: { readonly ready: number; readonly hasWorkers: boolean },
+): Promise<OverriddenTasks> => {
+  const restriction = restrictionValues(queue, hasWorkers);
+  const ofQueue = [queue.id, ...restriction];
+  const main = await readMainLane(sql, queue.id, restriction);
+  const [parked, lanes] = await Promise.all([
+    selectEach<WaitRow>(
+      sql,
+      selectOtherParked,
+      priorities.map((priority) => [queue.id, priority, ...restriction]),
+    ),
+    sql.rows<{ limit_key: Buffer; ready_at: Date }>(selectRestrictedLanes, ofQueue),
+  ]);
+  const sinceMsByKey = new Map(lanes.map((row) => [row.limit_key.toString('utf8'), row.ready_at.getTime()]));
+  for (const row of main.rows) {
+    const key = row.restricted_key?.toString('utf8');
+    if (key !== undefined) sinceMsByKey.set(key, Math.min(sinceMsOf(row), sinceMsByKey.get(key) ?? Infinity));
+  }
+  const others = [...main.rows.filter((row) => !isRestricted(row)), ...parked];
+  const hasAllOthers = main.isWhole && countOf(parked) < most.atFront;
+  const count = hasAllOthers
+    ? ready - countOf(others)
+    : countOf([
+        ...main.rows.filter(isRestricted),
+        ...(await sql.rows<WaitRow>(countRestrictedParked, ofQueue)),
+      ]);
+  return {
+    count: sinceMsByKey.size === 0 ? 0 : Math.min(ready, Math.max(0, count)),
+    sinceMsByKey,
+    othersSinceMs: others.reduce((earliest, row) => Math.min(earliest, sinceMsOf(row)), Infinity),
+    otherTypes: others.map(({ type, tasks }) => ({ type: textOrNull(type), tasks: Number(tasks) })),
+  };
+};
+
+const restrictionOf = (stored: OverrideNow, { configuration }: QueueRecord): KeyRestriction[] => {
+  const { pause, limits } = overrideAt(stored, stored.nowMs);
+  const isLowered = limits !== null && !exceedsPerKey(limits, configuration.limits.perKey ?? {});
+  const terms = pause ?? (isLowered ? limits : null);
+  return terms === null ? [] : [{ limitKey: stored.limitKey, isPause: pause !== null, terms }];
+};
+
+/** The paused keys of a queue, and those with lowered limits. */
+export const readRestrictions = async (
+  sql: Sql,
+  queue: QueueRecord,
+  rows: number,
+): Promise<KeyRestriction[]> => {
+  if (queue.overridden === 'none') return [];
+  const stored = await listOverrides(sql, {
+    queueIds: [queue.id],
+    limitKey: undefined,
+    after: [0, ''],
+    rows,
+  });
+  return stored.flatMap((one) => restrictionOf(one, queue));
+};
+
+/** By task id, what restricts the keys of these live tasks. */
+export const readRestrictionsOfTasks = async (
+  sql: Sql,
+  queues: readonly QueueRecord[],
+  tasks: readonly { readonly id: string; readonly queueId: number | null }[],
+): Promise<Map<string, KeyRestriction>> => {
+  const overridden = indexBy(
+    queues.filter((queue) => queue.overridden !== 'none'),
+    ({ id }) => id,
+  );
+  const ids = tasks.flatMap(({ id, queueId }) => (overridden.has(queueId ?? 0) ? id : []));
+  const found = new Map<string, KeyRestriction>();
+  for (const some of batchesWithin(ids, most.idsAtOnce, () => 1)) {
+    const rows = await sql.rows<{ id: string; queue_id: number; limit_key: Buffer }>(selectKeysOfTasks, [
+      idValues(some),
+    ]);
+    for (const [queueId, ofQueue] of groupBy(rows, (row) => row.queue_id)) {
+      const queue = overridden.get(queueId);
+      if (queue === undefined) continue;
+      const byKey = groupBy(ofQueue, (row) => row.limit_key.toString('utf8'));
+      const [stored = []] = await readOverrides(sql, [{ queueId, limitKeys: [...byKey.keys()] }]);
+      for (const restriction of stored.flatMap((one) => restrictionOf(one, queue)))
+        for (const { id } of byKey.get(restriction.limitKey) ?? []) found.set(id, restriction);
+    }
+  }
+  return found;
+};
