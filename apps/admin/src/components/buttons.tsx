@@ -10,7 +10,7 @@ import {
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { Children, useEffect, type ComponentProps, type ReactNode } from 'react';
+import { Children, useEffect, type ComponentProps, type FormEvent, type ReactNode } from 'react';
 import { dismissDialog, openDialog, type HostedDialog } from '../edits/dialog-host.js';
 import { guardDialogForm } from '../edits/unsaved-edits.js';
 import { useMenuEntry } from './action-menu.js';
@@ -100,7 +100,7 @@ interface DialogFormProps {
   readonly submitLabel: string;
   readonly isBusy: boolean;
   readonly isDisabled?: boolean;
-  readonly onSubmit: () => void;
+  readonly onSubmit: (event: FormEvent) => void;
   readonly children: ReactNode;
 }
 
@@ -112,7 +112,7 @@ export const DialogForm = (props: DialogFormProps) => {
       ref={guardDialogForm}
       onSubmit={(event) => {
         event.preventDefault();
-        onSubmit();
+        onSubmit(event);
       }}
     >
       {children}

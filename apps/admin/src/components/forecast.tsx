@@ -12,6 +12,7 @@ import { useForecast } from '../api/threads.js';
 import { formatCount } from '../format.js';
 import { DialogAction } from './buttons.js';
 import { TaskLink, ThreadLink } from './links.js';
+import { describeAuthor, describeKeyPause } from './override-text.js';
 import { PartResult } from './query-result.js';
 import { SideEffectsWarning } from './side-effects.js';
 import { IsolatedText, UntrustedText } from './text.js';
@@ -113,6 +114,14 @@ const reasonTexts: Partial<Record<LaterTask['reason'], string>> = {
   breaker_ramp: 'waits while the breaker ramps up',
 };
 
+const describeReason = ({ reason, suspect, override, limitKey, queue }: LaterTask): string => {
+  if (suspect === true) return 'is a suspect, and waits for other suspects to end';
+  if (override === undefined) return reasonTexts[reason] ?? '';
+  return reason === 'queue_paused'
+    ? `waits because key ${describeKeyPause(limitKey, queue, override)}`
+    : `${reasonTexts[reason] ?? ''} of key ${limitKey ?? ''}, set ${describeAuthor(override)}`;
+};
+
 const NextTask = ({ task, children }: { readonly task: TaskSummary; readonly children?: ReactNode }) => (
   <li>
     <TaskLink id={task.id} /> {task.type !== null && <UntrustedText text={task.type} />}{' '}
@@ -141,9 +150,7 @@ const NextTasks = ({ queue }: { readonly queue: string }) => (
         <ul aria-label="Later">
           {later.map((task) => (
             <NextTask key={task.id} task={task}>
-              {task.suspect === true
-                ? 'is a suspect, and waits for other suspects to end'
-                : reasonTexts[task.reason]}{' '}
+              <IsolatedText text={describeReason(task)} />{' '}
               {task.at !== null && (
                 <>
                   (<RelativeTime at={task.at} />)

@@ -49,10 +49,10 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
     'Falls behind',
     n('drainMs') === 0 ? waiting(n('backlog')) : `the backlog takes ${formatDuration(n('drainMs'))}`,
   ],
-  'long-wait': (n) => [
-    n('suspects') > 0 ? 'Suspects run one at a time' : 'Tasks start late',
-    waiting(n('backlog')),
-  ],
+  'long-wait': (n) => {
+    const title = n('suspects') > 0 ? 'Suspects run one at a time' : 'Tasks start late';
+    return [n('lockedMs') > 0 ? 'Limits are locked' : title, waiting(n('backlog'))];
+  },
   'expired-tasks': (n) => [`${tasks(n('expired'))} expired`, 'in the last hour'],
   'long-lease': (n) =>
     n('expiredForMs') > 0
@@ -79,7 +79,12 @@ const writers: Readonly<Record<HealthProblemKind, Writer>> = {
             : formatCounted(n('deadTasks'), 'dead task'),
           '',
         ],
-  'paused-queue': (n) => ['Paused', `for ${formatDuration(n('pausedMs'))}`],
+  'paused-queue': (n) => {
+    if (n('pausedKeys') > 0) return [formatCounted(n('pausedKeys'), 'key is paused', 'keys are paused'), ''];
+    if (n('limitedKeys') > 0)
+      return [formatCounted(n('limitedKeys'), 'key is limited', 'keys are limited'), ''];
+    return ['Paused', `for ${formatDuration(n('pausedMs'))}`];
+  },
 };
 
 const lastErrorOf = ({ message }: HealthProblem): string =>

@@ -5,11 +5,13 @@ import {
   formatFilterPart,
   parseFilter,
   type FoundTask,
+  limitKey,
   limits,
   type SuggestedThread,
   type TaskSummary,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
+import { useMissingPermission } from '../api/session.js';
 import { filterOf, useFirstMatches, useSuggestions } from '../api/tasks.js';
 import { usePageCommands } from '../components/page.js';
 import { describeError } from '../components/query-result.js';
@@ -61,6 +63,31 @@ const useOpenActions = () => {
   };
 };
 
+/** The dialog is loaded on demand, because the palette is part of every page. */
+const pauseKeyAction = (text: string, queues: readonly string[]): Action => ({
+  ...action(
+    `Pause limit key ${text}`,
+    () =>
+      void import('../pages/queues/override-dialogs.js').then(({ askToPauseKey }) =>
+        askToPauseKey(text, queues),
+      ),
+    queues.length === 0 ? undefined : `In ${queues.join(', ')}`,
+  ),
+  id: `Pause limit key ${text}`,
+});
+
+/** The offers for a text that is a limit key in these queues. */
+const useKeyActions = (text: string, queues: readonly string[] = []): Action[] => {
+  const opening = useOpenActions();
+  const mayPause = useMissingPermission('operate') === null;
+  if (queues.length === 0) return [];
+  const filter = formatFilterPart({ key: 'key', value: text });
+  return [
+    action(`Tasks with limit key ${text}`, opening.tasks(filter), `In ${queues.join(', ')}`),
+    ...(mayPause ? [pauseKeyAction(text, queues)] : []),
+  ];
+};
+
 const describeTask = (task: TaskSummary): string =>
   [`Task ${task.id}`, `${taskStatusLabel(task)} in ${task.queue}`, task.error?.type, ...(task.tags ?? [])]
     .filter(Boolean)
@@ -108,6 +135,7 @@ const useThreadActions = (
   const states = useThreadStates(threads);
   const offers = threads.map(({ threadId, queue }, index) => ({
     isNamed: isNamedBy(threadId, text),
+    isExact: threadId === text,
     isPrefixed: threadId.startsWith(text),
     // The state comes later. It is no part of the id, so that the selection stays where it is.
     action: {
@@ -130,6 +158,7 @@ export const useFoundActions = (text: string) => {
     searched === '' ? null : filterOf(searched),
   );
   const threads = useThreadActions(searched, suggested?.threads ?? [], matches?.items ?? []);
+  const ofKey = useKeyActions(searched, suggested?.limitKeyQueues);
   const isPending = isSuggesting || isMatching || threads.isPending;
   if (suggested === undefined)
     return { isPending, hasTask: false, isAmbiguous: false, found: [], meant: [], matching: [] };
@@ -154,7 +183,9 @@ export const useFoundActions = (text: string) => {
       ...named.map(ofTask),
       ...[...tags].map(ofTag),
       ...queues.map((name) => action(`Queue ${name}`, opening.queue(name))),
-      ...others.filter(({ isPrefixed }) => isPrefixed).map((offer) => offer.action),
+      ...others.filter(({ isExact }) => isExact).map((offer) => offer.action),
+      ...ofKey,
+      ...others.filter(({ isPrefixed, isExact }) => isPrefixed && !isExact).map((offer) => offer.action),
     ],
     meant: others.filter(({ isPrefixed }) => !isPrefixed).map((offer) => offer.action),
     matching: (matches?.items ?? []).filter(({ id }) => named.every((one) => one.id !== id)).map(ofTask),
@@ -191,6 +222,7 @@ export const usePayloadActions = (text: string) => {
 /** Pages for a text as an id, whether or not it exists: a deleted task and a finished thread have pages too. */
 export const useIdActions = (text: string, found: readonly Action[]): Action[] => {
   const opening = useOpenActions();
+  const mayPause = useMissingPermission('operate') === null && limitKey.safeParse(text).success;
   if (text === '') return [];
   const all = [
     // The search comes first, because its page always exists.
@@ -199,6 +231,7 @@ export const useIdActions = (text: string, found: readonly Action[]): Action[] =
     action(`Thread ${text}`, opening.thread(text)),
     action(`Tasks of thread ${text}`, opening.tasks(formatFilterPart({ key: 'thread', value: text }))),
     action(`Threads with prefix ${text}`, opening.threads(text)),
+    ...(mayPause ? [pauseKeyAction(text, [])] : []),
   ];
   return all.filter(({ label = '' }) => found.every((other) => other.label !== label && other.id !== label));
 };

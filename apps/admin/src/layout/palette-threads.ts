@@ -49,13 +49,27 @@ const reasonWords: Readonly<Record<StuckReason, string>> = {
 const describeFinished = (queue: string | null): string =>
   queue === null ? 'finished' : `finished in ${queue}`;
 
-const describeStrip = ({ front, rootCause, waiting, moreWaiting, stuck, queue }: ThreadStrip): string => {
+const describeStrip = ({
+  front,
+  rootCause,
+  waiting,
+  moreWaiting,
+  stuck,
+  queue,
+  obstacle,
+  override,
+}: ThreadStrip): string => {
   const task = front !== null && 'id' in front ? front : undefined;
   const cause = rootCause ?? task?.error;
   const behind = waiting.length + moreWaiting;
   if (front === null && behind === 0 && stuck === null) return describeFinished(queue);
+  const isKeyPaused = obstacle === 'paused' && override !== undefined;
   return [
-    stuck === null ? task && taskStatusLabel(task) : reasonWords[stuck.reason],
+    isKeyPaused
+      ? 'its key is paused'
+      : stuck === null
+        ? task && taskStatusLabel(task)
+        : reasonWords[stuck.reason],
     task?.type ?? task?.queue ?? queue,
     cause && [withoutPackage(cause.type ?? ''), errorSummary(cause.message)].filter(Boolean).join(': '),
     behind > 0 && formatCounted(behind, 'task waits', 'tasks wait'),

@@ -1,8 +1,9 @@
-import type { StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
+import type { OverrideTerms, StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { EndHoldAction, SkipGoneAction } from '../components/death-hold.js';
 import { ErrorCause } from '../components/error-cause.js';
 import { visibleTask } from '../components/links.js';
+import { describeAuthor, describeKeyPause } from '../components/override-text.js';
 import { RetryNowAction } from '../components/retry-now.js';
 import { TakeBackAction } from '../components/take-back.js';
 import { IsolatedText } from '../components/text.js';
@@ -56,6 +57,15 @@ const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, leas
     ready: `The workers of queue ${queue} are busy, or one of its limits is reached.`,
   })[reason];
 
+const describeOverride = (
+  { obstacle }: ThreadStrip,
+  { limitKey, queue }: TaskSummary,
+  terms: OverrideTerms,
+): string =>
+  obstacle === 'paused'
+    ? `Key ${describeKeyPause(limitKey, queue, terms)}.`
+    : `Key ${limitKey ?? ''} has its own limits, set ${describeAuthor(terms)}.`;
+
 /** Why a thread is stuck, or what is already known to keep its tasks waiting. */
 const reasonOf = (strip: ThreadStrip): StuckReason | undefined => {
   const isBehindRetry = frontOf(strip)?.phase === 'backoff' && strip.waiting.length > 0;
@@ -73,6 +83,10 @@ const Cause = ({ strip }: StripProps) => {
   if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
   if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
   if (front.phase === 'backoff' && error !== undefined) return <>Failed with {error}</>;
+  if (strip.override !== undefined) {
+    const text = describeOverride(strip, front, strip.override);
+    return <IsolatedText text={text} title={text} />;
+  }
   if (reason !== undefined && reason !== 'held') return <IsolatedText text={describeStuck(reason, front)} />;
   return (
     front.lease !== undefined && (

@@ -41,8 +41,10 @@ const LinkedTarget = ({ entry: { action, target, queue } }: EntryProps) => {
 const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boolean }) => {
   const { actor, queue } = entry;
   const detail = detailOf(entry);
+  const limitKey = entry.after?.['limitKey'];
   const partOf = (part: string) => {
     if (part === '{target}') return <LinkedTarget entry={entry} />;
+    if (part === '{key}') return <IsolatedText text={typeof limitKey === 'string' ? limitKey : ''} />;
     return part === '{queue}' ? <QueueLink queue={queue} /> : part;
   };
   return (
@@ -52,7 +54,7 @@ const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boo
         <IsolatedText text={actor.type === 'system' ? 'Spool' : actor.name} />
       </strong>{' '}
       {phraseOf(entry, namesQueue)
-        .split(/({target}|{queue})/)
+        .split(/({target}|{queue}|{key})/)
         .map((part, index) => (
           <Fragment key={index}>{partOf(part)}</Fragment>
         ))}

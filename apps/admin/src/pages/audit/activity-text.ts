@@ -45,6 +45,10 @@ const phrases: Readonly<Partial<Record<AuditAction, Phrase>>> = {
   'queue.patch': 'changed queue {target}',
   'queue.pause': 'paused {target}',
   'queue.resume': 'resumed {target}',
+  'limit-key.pause': 'paused key {key} in {target}',
+  'limit-key.resume': 'resumed key {key} in {target}',
+  'limit-key.set-limits': 'set the limits of key {key} in {target}',
+  'limit-key.remove-limits': 'removed the limits of key {key} in {target}',
   'queue.open-breaker': 'opened the breaker of {target}',
   'queue.close-breaker': 'closed the breaker of {target}',
   'queue.delete': 'deleted queue {target}',
@@ -99,8 +103,8 @@ const bulkPhraseOf = (entry: AuditEntry): string | null => {
 };
 
 /**
- * What the actor of an entry did. It has only the console's own words: `{target}` stands for the target, and `{queue}`
- * for the queue, which is left out unless `namesQueue`.
+ * What the actor of an entry did. It has only the console's own words: `{target}` stands for the target, `{key}` for a limit
+ * key, and `{queue}` for the queue, which is left out unless `namesQueue`.
  */
 export const phraseOf = (entry: AuditEntry, namesQueue: boolean): string => {
   const phrase = bulkPhraseOf(entry) ?? phrases[entry.action] ?? `did ${entry.action} on {target} {in}`;

@@ -39,6 +39,7 @@ import { useFirstTasks } from './first-tasks.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
 import { actionTitle, actionWords, doneWord, isOnDeadTasks } from './operation-text.js';
+import { PausedKeysWarning } from './paused-keys.js';
 import { PreviewedErrors } from './previewed-errors.js';
 import './bulk-action.css';
 
@@ -98,6 +99,10 @@ const PreviewSummary = ({ preview }: { readonly preview: OperationPreview }) => 
       ))}
       <PendingNotice lead="Excluded tasks wait for their turn in" operations={preview.pendingIn} />
       <PreviewQueues action={action} queues={groups.length === 0 && queues.length > 1 ? queues : paused} />
+      {actionTraits[action].awaitsEnds &&
+        queues
+          .slice(0, limits.suggestions)
+          .map(({ queue }) => <PausedKeysWarning key={queue} queue={queue} />)}
     </>
   );
 };

@@ -59,7 +59,9 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
   const { state, pending, behind, triable, deadCanaries, wouldPass } = group;
   const disabledReason = useMissingPermission('operate');
   const resume = useResumeGroup(operation.id, group.group);
-  const hasRest = state === 'stopped' && pending > 0;
+  const waitsForKey =
+    state === 'canary' && (operation.pausedKeys ?? []).some(({ queue }) => queue === group.queue);
+  const hasRest = (state === 'stopped' || waitsForKey) && pending > 0;
   const isBlocking = hasRest || (behind > 0 && state !== 'canary');
   const hasDead = deadCanaries.length > 0 && state !== 'canary';
   if (isFinished(operation) || !(isBlocking || hasDead)) return null;
@@ -94,7 +96,9 @@ const ErrorActions = ({ operation, group }: GroupProps) => {
         confirmLabel={wouldPass > 0 ? 'Go on out of order' : 'Go on without a canary'}
         onConfirm={(close) => resume.run({ restart: 'rest' }, { notify: close, notifyFailure })}
       >
-        {describeAnyway(group)}
+        {waitsForKey
+          ? 'The other tasks of this error are restarted without waiting for the canary tasks.'
+          : describeAnyway(group)}
       </ConfirmedAction>
     </div>
   );

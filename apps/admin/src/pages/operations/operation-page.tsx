@@ -46,6 +46,7 @@ import {
   operationTitle,
   pendingCount,
 } from './operation-text.js';
+import { PausedKeysNotice } from './paused-keys.js';
 import { RetryingNotice, RetryingTasks, StillDead } from './restart-result.js';
 import './operations.css';
 
@@ -385,6 +386,7 @@ export const OperationPage = () => {
                 <RetryingNotice operation={operation} />
                 {describeOperation(operation)}
               </output>
+              <PausedKeysNotice operation={operation} />
               <StillDead operation={operation} />
               <PendingNotice
                 lead="This operation left out the tasks that were waiting in"

@@ -1,33 +1,55 @@
-import { formatFilter, type QueueBacklog } from '@spool/contracts';
+import { formatFilter, type KeyOverride, type QueueBacklog } from '@spool/contracts';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useOverrides } from '../../api/overrides.js';
 import { Section } from '../../components/page.js';
 import { PartResult } from '../../components/query-result.js';
 import { IsolatedText } from '../../components/text.js';
-import { countColumn, DataTable, type Column } from '../../table/data-table.js';
+import { actionsColumn, countColumn, DataTable, type Column } from '../../table/data-table.js';
+import { LimitKeyAction, PauseKeyAction } from './override-actions.js';
 
 type Row = QueueBacklog['keys'][number] & { readonly queue: string; readonly share: number };
 
 const title = 'Keys with the most enqueued tasks';
 const percent = new Intl.NumberFormat('en', { style: 'percent', maximumFractionDigits: 1 });
 
-const filterOf = ({ queue, limitKey }: Row) =>
+type Key = Pick<KeyOverride, 'queue' | 'limitKey'>;
+
+const filterOf = ({ queue, limitKey }: Key) =>
   formatFilter([
     { key: 'queue', value: queue },
     { key: 'key', value: limitKey },
   ]);
 
+/** A limit key that leads to its tasks in a queue. */
+export const KeyLink = (key: Key) => (
+  <Link to="/tasks" search={{ q: filterOf(key) }}>
+    <IsolatedText text={key.limitKey} />
+  </Link>
+);
+
+/** The list of a queue's overrides may be too long to hold this key, so the row then asks for its own. */
+const KeyActions = ({ queue, limitKey }: Key) => {
+  const isLong = (useOverrides({ queue }).data?.nextCursor ?? null) !== null;
+  const { data } = useOverrides(isLong ? { queue, limitKey } : { queue });
+  const { pause = null, limits = null } = data?.items.find((one) => one.limitKey === limitKey) ?? {};
+  return (
+    <>
+      {pause === null ? (
+        <PauseKeyAction queue={queue} limitKey={limitKey} />
+      ) : (
+        <span className="faint">paused </span>
+      )}
+      <LimitKeyAction label="Limit" queue={queue} limitKey={limitKey} limits={limits} />
+    </>
+  );
+};
+
 const columns: readonly Column<Row>[] = [
-  {
-    name: 'Limit key',
-    cell: (row) => (
-      <Link to="/tasks" search={{ q: filterOf(row) }}>
-        <IsolatedText text={row.limitKey} />
-      </Link>
-    ),
-  },
+  { name: 'Limit key', cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} /> },
   countColumn('Enqueued', ({ enqueued }) => enqueued),
-  { name: 'Share', width: 72, align: 'end', cell: ({ share }) => percent.format(share) },
+  { name: 'Share', width: 72, align: 'end', cell: ({ share }) => percent.format(share), showsOnPhone: false },
+  actionsColumn(116, ({ queue, limitKey }) => <KeyActions queue={queue} limitKey={limitKey} />),
 ];
 
 interface BacklogProps {

@@ -69,7 +69,7 @@ export const Configuration = ({ queue }: QueueProps) => (
   </Section>
 );
 
-const describeRate = (rate: QueueLimits['rate']): string | null => {
+export const describeRate = (rate: QueueLimits['rate']): string | null => {
   if (rate === undefined) return null;
   const pace = `${formatCount(rate.tasks)} in ${formatExactDuration(rate.perMs)}`;
   return rate.burst === 0 ? pace : `${pace}, with a burst of ${formatCount(rate.burst)}`;

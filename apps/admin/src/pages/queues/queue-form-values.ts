@@ -34,14 +34,14 @@ const optionalText = z.string().transform((text) => (text.trim() === '' ? undefi
 export const optionalDuration = optionalText.pipe(duration.optional());
 const optionalNumber = optionalText.pipe(number.optional());
 
-const limit = z.object({
+export const limit = z.object({
   maxInProgress: optionalNumber,
   rate: z
     .object({ tasks: optionalNumber, perMs: duration, burst: optionalNumber })
     .transform((rate) => (rate.tasks === undefined ? undefined : rate)),
 });
 
-const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeof limit> => ({
+export const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeof limit> => ({
   maxInProgress: String(maxInProgress ?? ''),
   rate: {
     tasks: String(rate?.tasks ?? ''),

@@ -15,6 +15,7 @@ import { useState } from 'react';
 import { useActivity } from '../../api/access.js';
 import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useAllWorkers, useProblems, useRecentErrors } from '../../api/monitoring.js';
+import { useOverrides } from '../../api/overrides.js';
 import { usePushResponses } from '../../api/push.js';
 import { useBacklog, useDeleteQueue, useQueue, useSetBreaker, useSetPaused } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
@@ -38,6 +39,8 @@ import { PurgeAction } from '../operations/bulk-menu.js';
 import { WorkerTable } from '../workers-page.js';
 import { BacklogSection } from './backlog-section.js';
 import { EnqueuePanel } from './enqueue-panel.js';
+import { AnyKeyActions } from './override-actions.js';
+import { OverridesSection } from './overrides-section.js';
 import { PushPanel } from './push-form.js';
 import { PushSection, RefusedPushBanner } from './push-section.js';
 import { Configuration, Limits, liveCountOf } from './queue-facts.js';
@@ -189,6 +192,7 @@ const Heading = ({ queue, onEnqueue, onConfigure }: HeadingProps) => (
       <ActionButton label="Configure" disabledReason={useMissingPermission('admin')} onClick={onConfigure} />
       <ActionMenu>
         <NextTasksAction queue={queue.name} />
+        <AnyKeyActions queue={queue.name} />
         <BreakerControl queue={queue} />
         <PurgeAction queue={queue.name} />
         <DeleteAction queue={queue} />
@@ -248,10 +252,10 @@ const Errors = ({ queue, query }: ErrorsProps) => (
 );
 
 /** The problems that have a banner, and a pause that has ended: the problems are a few seconds old. */
-const toldOtherwise = ({ paused }: Queue): HealthProblemKind[] => [
+const toldOtherwise = ({ paused }: Queue, hasOverrides: boolean): HealthProblemKind[] => [
   'open-breaker',
   'refused-push',
-  ...(paused ? [] : (['paused-queue'] as const)),
+  ...(paused || hasOverrides ? [] : (['paused-queue'] as const)),
 ];
 
 interface QueueDetailsProps {
@@ -272,17 +276,21 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
   const responses = usePushResponses(name, isPushed);
   const [wasPushed] = useState(isPushed);
   const backlog = useBacklog(name);
+  const overrides = useOverrides({ queue: name });
   // The sample of a large queue takes too long to wait for.
   const [wasSmall] = useState(liveCountOf(queue) <= limits.backlogSample);
   // They come first, and would move everything else.
   if (problems.isPending || errors.isPending || (wasPushed && responses.isLoading)) return <FactSkeletons />;
-  if (wasSmall && backlog.isPending) return <FactSkeletons />;
+  if (overrides.isPending || (wasSmall && backlog.isPending)) return <FactSkeletons />;
   const pushSection = <PushSection queue={name} push={queue.push} onConfigure={onConfigurePush} />;
   return (
     <>
       <BreakerBanner queue={queue} />
       {isPushed && <RefusedPushBanner queue={name} />}
-      <SubjectProblems subject={{ type: 'queue', id: name }} except={toldOtherwise(queue)} />
+      <SubjectProblems
+        subject={{ type: 'queue', id: name }}
+        except={toldOtherwise(queue, Boolean(overrides.data?.items.length))}
+      />
       {queue.description !== '' && (
         <p className="page-text">
           <IsolatedText text={queue.description} />
@@ -297,6 +305,7 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       <RecentErrorsSection query={errors} queue={name} queues={[queue]} />
       {isPushed && pushSection}
       <Limits queue={queue} />
+      <OverridesSection key={name} queue={name} />
       <BacklogSection queue={name} query={backlog} />
       <QueueStatistics queue={name} isPaused={queue.paused} shown={search} onChange={onSearch} />
       <div className="section-columns">

@@ -1,4 +1,5 @@
 import type { Cause, Explanation, NextStep, TaskState, TaskSummary } from '@spool/contracts';
+import { describeAuthor, describeKeyPause } from '../../components/override-text.js';
 import { formatRelativeTime } from '../../format.js';
 
 /** The badge and the error of a dead task say it all. */
@@ -27,12 +28,13 @@ const possessive = (taskId: string | undefined, context: ExplanationContext): st
 
 /** Describes the limit that holds a task back, and who has its slots. */
 export const describeLimit = (
-  { code, queue, limitKey, limit, holders = [], since, until, suspect }: Cause,
+  { code, queue, limitKey, limit, holders = [], since, until, suspect, override }: Cause,
   nowMs: number,
 ): string => {
   const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
+  const author = override === undefined ? '' : `, set ${describeAuthor(override)},`;
   if (code === 'rate_limit')
-    return `the rate limit of ${limited} allows the next task${timeLabel(until, nowMs)}`;
+    return `the rate limit of ${limited}${author} allows the next task${timeLabel(until, nowMs)}`;
   if (code === 'breaker_open')
     return `the breaker of ${limited} opened${timeLabel(since, nowMs)} (next probe due${timeLabel(until, nowMs)})`;
   if (code === 'breaker_ramp')
@@ -40,8 +42,12 @@ export const describeLimit = (
   const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
   if (suspect === true)
     return `this task is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : ` (${named})`}`;
-  return `${limited} is at its limit of ${limit ?? ''} in progress (${named})`;
+  return `${limited} is at its limit of ${limit ?? ''} in progress${author.slice(0, -1)} (${named})`;
 };
+
+/** Describes the pause of a queue, or of one of its keys. */
+export const describePause = ({ queue = '', limitKey, override }: Cause): string =>
+  override === undefined ? `queue ${queue} is paused` : `key ${describeKeyPause(limitKey, queue, override)}`;
 
 const describeCause = (cause: Cause, context: ExplanationContext): string => {
   const { nowMs } = context;
@@ -64,7 +70,7 @@ const describeCause = (cause: Cause, context: ExplanationContext): string => {
         ? `${taskLabel(cause.taskId)} is in progress`
         : `${taskLabel(cause.taskId)} is in progress on ${cause.workerId}`;
     case 'queue_paused':
-      return `queue ${cause.queue ?? ''} is paused`;
+      return describePause(cause);
     case 'in_progress_limit':
     case 'rate_limit':
     case 'breaker_open':
@@ -85,7 +91,12 @@ const subjectOf = (taskId: string | undefined, context: ExplanationContext): str
   taskId === undefined || taskId === context.taskId ? 'It' : `Task ${taskId}`;
 
 /** Describes what runs next, and when; empty when that is not known. */
-export const describeNextStep = (next: NextStep, context: ExplanationContext): string => {
+export const describeNextStep = (
+  next: NextStep,
+  context: ExplanationContext,
+  causes: readonly Cause[] = [],
+): string => {
+  const isKeyPaused = causes.some(({ code, override }) => code === 'queue_paused' && override !== undefined);
   switch (next.code) {
     case 'ready':
       return `${subjectOf(next.taskId, context)} runs as soon as a worker dequeues from its queue.`;
@@ -94,7 +105,7 @@ export const describeNextStep = (next: NextStep, context: ExplanationContext): s
     case 'after_task':
       return `The next task runs as soon as ${taskLabel(next.taskId)} leaves the thread.`;
     case 'after_resume':
-      return `${subjectOf(next.taskId, context)} runs when its queue is resumed.`;
+      return `${subjectOf(next.taskId, context)} runs when its ${isKeyPaused ? 'key' : 'queue'} is resumed.`;
     case 'after_release':
       return `The thread goes on when it is released${timeLabel(next.at, context.nowMs)}.`;
     case 'after_probe':

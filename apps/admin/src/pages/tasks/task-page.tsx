@@ -42,7 +42,7 @@ const ExplanationText = ({ task }: TaskProps) => {
   const { data, error } = useExplanation(id);
   const context = { taskId: id, nowMs: useNow() };
   const unknown = error === null ? '\u00A0' : `The reason is unknown: ${describeError(error)}`;
-  const next = data?.state === 'ENQUEUED' ? ` ${describeNextStep(data.next, context)}` : '';
+  const next = data?.state === 'ENQUEUED' ? ` ${describeNextStep(data.next, context, data.causes)}` : '';
   const backoff = isWaitingInBackoff(task, context.nowMs)
     ? `${describeOwnBackoff(task, context.nowMs)} `
     : '';

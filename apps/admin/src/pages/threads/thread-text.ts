@@ -15,7 +15,7 @@ import {
   isoTime,
   minuteMs,
 } from '../../format.js';
-import { describeLimit } from '../tasks/explanation.js';
+import { describeLimit, describePause } from '../tasks/explanation.js';
 
 /** The current time, and the name of the zone of times in sentences. */
 export interface TimeContext {
@@ -118,7 +118,9 @@ export const describeHeadStep = (next: NextStep, head: TaskSummary, context: Tim
         ? `Task ${head.id} runs at its scheduled time.`
         : `Task ${head.id} runs at ${formatBriefTime(next.at, context)} (${formatRelativeTime(next.at, context.nowMs)}).`;
     case 'after_resume':
-      return `Task ${head.id} runs when queue ${head.queue} is resumed.`;
+      return head.phase === 'paused' || head.limitKey === undefined
+        ? `Task ${head.id} runs when queue ${head.queue} is resumed.`
+        : `Task ${head.id} runs when key ${head.limitKey} is resumed in ${head.queue}.`;
     case 'after_release':
       return `Task ${head.id} waits until the hold ends.`;
     case 'after_probe':
@@ -136,7 +138,7 @@ const describeIdleCause = (cause: Cause, head: TaskSummary, nowMs: number): stri
   const when = until === undefined ? 'later' : formatRelativeTime(until, nowMs);
   switch (code) {
     case 'queue_paused':
-      return `queue ${queue ?? head.queue} is paused`;
+      return describePause({ ...cause, queue: queue ?? head.queue });
     case 'backoff':
       return `task ${head.id} waits for its attempt ${head.attempt + 1}, due ${when}`;
     case 'not_due':

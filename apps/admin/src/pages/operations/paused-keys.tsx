@@ -1,0 +1,45 @@
+/** A restarted task waits while its key is paused, and a canary then keeps the whole restart waiting. */
+import { Box } from '@mantine/core';
+import type { OperationDetail } from '@spool/contracts';
+import { useOverrides } from '../../api/overrides.js';
+import { describeKeyPause } from '../../components/override-text.js';
+import { IsolatedText } from '../../components/text.js';
+import { ResumeKeyAction } from '../queues/override-actions.js';
+
+const shownKeys = 3;
+
+/** The paused keys of a queue in which a restart would put tasks. */
+export const PausedKeysWarning = ({ queue }: { readonly queue: string }) => {
+  const paused = (useOverrides({ queue }).data?.items ?? []).filter(({ pause }) => pause !== null);
+  if (paused.length === 0) return null;
+  const keys = paused.slice(0, shownKeys).map(({ limitKey }) => limitKey);
+  return (
+    <p className="section-text">
+      Queue {queue} has paused keys: <IsolatedText text={keys.join(', ')} />
+      {paused.length > shownKeys && ' and more'}. Their tasks would wait until they are resumed, even as
+      canary tasks.
+    </p>
+  );
+};
+
+/** The paused keys that the tasks of a restart wait for. */
+export const PausedKeysNotice = ({
+  operation: { pausedKeys = [], state },
+}: {
+  readonly operation: OperationDetail;
+}) =>
+  pausedKeys.length > 0 && (
+    <Box component="section" aria-label="Paused keys" mb="sm">
+      {pausedKeys.slice(0, shownKeys).map(({ queue, limitKey, override }) => (
+        <p className="section-text" key={`${queue} ${limitKey}`}>
+          <IsolatedText
+            text={`Restarted tasks wait, because key ${describeKeyPause(limitKey, queue, override)}.`}
+          />{' '}
+          <ResumeKeyAction queue={queue} limitKey={limitKey} />
+        </p>
+      ))}
+      {state === 'canary' && (
+        <p className="section-text">To restart the other tasks now, go on without the canary.</p>
+      )}
+    </Box>
+  );

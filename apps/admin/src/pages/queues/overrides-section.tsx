@@ -1,0 +1,109 @@
+import { Button, Group } from '@mantine/core';
+import type { KeyOverride, OverrideTerms } from '@spool/contracts';
+import { useState } from 'react';
+import { useOverrides } from '../../api/overrides.js';
+import { TextFilter } from '../../components/filters.js';
+import { Section } from '../../components/page.js';
+import { PartResult } from '../../components/query-result.js';
+import { Dash, IsolatedText } from '../../components/text.js';
+import { RelativeTime } from '../../components/time.js';
+import { formatCount } from '../../format.js';
+import { actionsColumn, type Column, DataTable, timeColumn } from '../../table/data-table.js';
+import { KeyLink } from './backlog-section.js';
+import { LimitKeyAction, RemoveLimitsAction, ResumeKeyAction } from './override-actions.js';
+import { describeRate } from './queue-facts.js';
+
+/** A key that is both paused and limited has two rows, because each part has its own reason and end. */
+type Row = Omit<KeyOverride, 'pause'> & { readonly terms: OverrideTerms };
+
+const rowsOf = ({ pause, limits, ...key }: KeyOverride): Row[] => [
+  ...(pause === null ? [] : [{ ...key, limits: null, terms: pause }]),
+  ...(limits === null ? [] : [{ ...key, limits, terms: limits }]),
+];
+
+const describeOverride = ({ limits }: Row): string => {
+  if (limits === null) return 'Paused';
+  const { maxInProgress, rate } = limits;
+  const slots = maxInProgress === undefined ? null : `${formatCount(maxInProgress)} in progress`;
+  return [slots, describeRate(rate)].filter((part) => part !== null).join('; ');
+};
+
+const textCell = (text: string | null) =>
+  text === null ? <Dash /> : <IsolatedText text={text} title={text} />;
+
+const title = 'Paused and limited keys';
+
+const columns: readonly Column<Row>[] = [
+  { name: 'Limit key', cell: ({ queue, limitKey }) => <KeyLink queue={queue} limitKey={limitKey} /> },
+  { name: 'Override', cell: (row) => textCell(describeOverride(row)) },
+  { name: 'Reason', showsOnPhone: false, cell: ({ terms }) => textCell(terms.reason) },
+  { name: 'Set by', width: 140, showsOnPhone: false, cell: ({ terms }) => textCell(terms.setBy) },
+  timeColumn('Since', ({ terms }) => terms.since, { showsOnPhone: false }),
+  timeColumn('Ends', ({ terms }) => terms.until, {
+    showsOnPhone: false,
+    cell: ({ terms }) =>
+      terms.until === null ? <span className="faint">no end</span> : <RelativeTime at={terms.until} />,
+  }),
+  actionsColumn(176, ({ queue, limitKey, limits }) =>
+    limits === null ? (
+      <ResumeKeyAction queue={queue} limitKey={limitKey} />
+    ) : (
+      <>
+        <LimitKeyAction label="Change" queue={queue} limitKey={limitKey} limits={limits} />
+        <RemoveLimitsAction queue={queue} limitKey={limitKey} />
+      </>
+    ),
+  ),
+];
+
+/** The overrides of a queue; nothing while it has none. */
+export const OverridesSection = ({ queue }: { readonly queue: string }) => {
+  const [limitKey, setLimitKey] = useState<string>();
+  const [cursors, setCursors] = useState<readonly string[]>([]);
+  const first = useOverrides({ queue });
+  const query = useOverrides({ queue, limitKey, cursor: cursors.at(-1) });
+  if (first.isPending || first.data?.items.length === 0) return null;
+  const next = query.isPlaceholderData ? null : (query.data?.nextCursor ?? null);
+  const isLong = (first.data?.nextCursor ?? null) !== null || limitKey !== undefined || cursors.length > 0;
+  const find = (text: string | undefined) => {
+    setLimitKey(text);
+    setCursors([]);
+  };
+  return (
+    <Section title={title}>
+      {isLong && (
+        <Group align="flex-end" gap="xs" mb="xs">
+          <TextFilter label="Complete key" value={limitKey} onChange={find} />
+          <Button
+            variant="default"
+            disabled={cursors.length === 0}
+            onClick={() => setCursors(cursors.slice(0, -1))}
+          >
+            Previous
+          </Button>
+          <Button
+            variant="default"
+            disabled={next === null}
+            onClick={() => next !== null && setCursors([...cursors, next])}
+          >
+            Next
+          </Button>
+        </Group>
+      )}
+      <PartResult query={query} name="Overrides">
+        {({ items }) =>
+          items.length === 0 ? (
+            <p className="faint section-text">No key matches.</p>
+          ) : (
+            <DataTable
+              label={title}
+              columns={columns}
+              rows={items.flatMap(rowsOf)}
+              rowKey={(row) => `${row.limits === null} ${row.limitKey}`}
+            />
+          )
+        }
+      </PartResult>
+    </Section>
+  );
+};

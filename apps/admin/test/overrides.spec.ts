@@ -1,0 +1,109 @@
+// @nightly It follows long paths in a browser.
+import { expect, it } from '@jest/globals';
+import { signInNew } from '@spool/test-bed/support/callers.js';
+import { until } from '@spool/test-bed/support/eventually.js';
+import { freshName } from '@spool/test-bed/support/spool.js';
+import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { chooseAction, paletteField, rowsOf, rowWith, setUpConsole, toast } from './support/console.js';
+import {
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectShown,
+  expectSoundPage,
+  expectText,
+} from './support/page-checks.js';
+
+const stage = setUpConsole();
+const table = 'Paused and limited keys';
+const calls = () => new TaskCalls(stage.spool.call);
+const pause = (queue: string, limitKey: string) =>
+  stage.spool.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey, reason: 'partner down' });
+
+it('An operator pauses a customer in its queues from the palette, and every page says so', async () => {
+  const [first, second] = [await calls().makeQueue(), await calls().makeQueue()];
+  const [limitKey, threadId] = ['customer-5150', freshName('order')];
+  const { id } = await calls().enqueue(first, { limitKey, threadId });
+  await calls().enqueue(second, { limitKey });
+  const page = await stage.open(`/queues/${first}`);
+  await expectText(page, 'Keys with the most enqueued tasks');
+  await page.keyboard.press('Control+K');
+  await paletteField(page).fill(limitKey);
+  await expectText(page, `Tasks with limit key ${limitKey}`);
+  await page.getByText(`Pause limit key ${limitKey}`).click();
+  await page.getByLabel('Reason').fill('<b>flood</b>');
+  await expectNoBarrier(page);
+  await page.getByRole('dialog').getByRole('button', { name: 'Pause key', exact: true }).click();
+  await expectShown(rowWith(page, table, '<b>flood</b>'));
+  expect([await calls().dequeue(first), await calls().dequeue(second)]).toEqual([[], []]);
+  await expectText(page, `paused key ${limitKey} in ${first}`);
+
+  const cause = `${limitKey} is paused in ${first} by operator:admin (<b>flood</b>)`;
+  await chooseAction(page, 'What runs next');
+  await expectText(page, `waits because key ${cause}`);
+  await stage.open(`/tasks/${id}`);
+  await expectText(page, `key ${cause}. It runs when its key is resumed.`);
+  await stage.open(`/threads?prefix=${threadId}`);
+  await expectText(page, `Key ${cause}.`);
+  await stage.open(`/queues/${first}`);
+  await page.getByRole('button', { name: `Resume key ${limitKey}` }).click();
+  await expectGone(page.getByRole('table', { name: table }));
+  expect(await calls().dequeue(first)).toHaveLength(1);
+});
+
+it('An operator may lower the limits of a key but not raise them, and a viewer may do neither', async () => {
+  const queue = await calls().makeQueue({ limits: { perKey: { maxInProgress: 3 } } });
+  await calls().enqueueBatch(queue, repeat(5, { limitKey: 'big' }));
+  const page = await stage.open(`/queues/${queue}`, await signInNew(stage.spool, { role: 'operator' }));
+  await page.getByRole('button', { name: 'Limit key big' }).click();
+  await page.getByRole('button', { name: 'Set limits' }).click();
+  await expectText(page, 'Enter this limit, a rate or both.');
+  await page.getByLabel('Tasks in progress').fill('9');
+  await page.getByRole('button', { name: 'Set limits' }).click();
+  await expectShown(toast(page, /were not set.*needs the permission "admin"/));
+  await page.getByLabel('Tasks in progress').fill('1');
+  await page.getByRole('button', { name: 'Set limits' }).click();
+  await expectShown(rowWith(page, table, '1 in progress'));
+  await chooseAction(page, 'Pause a key');
+  await page.getByRole('textbox', { name: 'Limit key' }).fill('quiet');
+  await page.getByLabel('Lasts').selectOption('an hour');
+  await page.getByRole('button', { name: 'Pause key', exact: true }).click();
+  await expectShown(rowWith(page, table, 'quiet').getByText(/^in /));
+  await page.getByRole('button', { name: 'Remove limits of key big' }).click();
+  await expectCount(rowsOf(page, table), 1);
+
+  await stage.open(`/queues/${queue}`, await signInNew(stage.spool, { role: 'viewer' }));
+  for (const name of ['Resume key quiet', 'Pause key big', 'Limit key big'])
+    await expectShown(page.getByRole('button', { name, disabled: true }));
+});
+
+it('Many overrides have pages and a filter', async () => {
+  const queue = await calls().makeQueue();
+  for (let index = 10; index < 32; index += 1) await pause(queue, `key-${index}`);
+  const page = await stage.open(`/queues/${queue}`);
+  await expectSoundPage(page, table);
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expectCount(rowsOf(page, table), 2);
+  await page.getByLabel('Complete key').fill('key-11');
+  await expectShown(rowWith(page, table, 'key-11'));
+  await expectCount(rowsOf(page, table), 1);
+});
+
+it('A restart whose canary task has a paused key says so, and can go on without it', async () => {
+  const queue = await calls().makeQueue({ maxAttempts: 1 });
+  for (const limitKey of ['down', 'up', 'up']) {
+    await calls().enqueue(queue, { limitKey });
+    await calls().fail([await calls().takeOne(queue)]);
+  }
+  await pause(queue, 'down');
+  const { id } = await stage.client.operations.create({
+    action: 'restart',
+    filter: { queue },
+    canaryPerGroup: 1,
+  });
+  const page = await stage.open(`/operations/${id}`);
+  await expectText(page, `Restarted tasks wait, because key down is paused in ${queue}`);
+  await page.getByRole('button', { name: 'Restart 2 anyway' }).click();
+  await page.getByRole('button', { name: 'Go on without a canary' }).click();
+  await until('the other tasks', async () => (await calls().queue(queue)).counts.ready === 3);
+});
