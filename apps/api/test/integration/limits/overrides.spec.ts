@@ -3,7 +3,7 @@ import { keyOverride, limits } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { byHand, countRows, countStatements, readRows } from '@spool/test-bed/support/database-faults.js';
-import { until } from '@spool/test-bed/support/eventually.js';
+import { expireLeases, until } from '@spool/test-bed/support/eventually.js';
 import { withoutJobs } from '@spool/test-bed/support/jobs.js';
 import { freshName } from '@spool/test-bed/support/spool.js';
 import {
@@ -181,6 +181,19 @@ describe('L11: the own limits of a key', () => {
     await change(queue, 'set-limits', { rate: perHour, forMs: 3_000 });
     expect([await takeKeys(queue), await takeKeys(queue)]).toEqual([['a'], []]);
     expect((await here.takeOne(queue, { waitMs: 30_000 })).limitKey).toBe('a');
+  });
+
+  it('hold for restarted tasks, free the slot of a crashed worker, and are not slowed by a delayed task', async () => {
+    const queue = await makeQueue();
+    await here.enqueueBatch(queue, [...repeat(2, { limitKey: 'a' }), { limitKey: 'a', delayMs: hourMs }]);
+    const dead = await here.dequeue(queue, { max: 2 });
+    await here.fail(dead, { retryable: false });
+    await change(queue, 'set-limits', { maxInProgress: 1, rate: { tasks: 1, perMs: 100 } });
+    await here.restart({ ids: idsOf(dead) });
+    const crashed = await here.takeOne(queue);
+    expect(await here.dequeue(queue, { waitMs: 300 })).toEqual([]);
+    await expireLeases(spool, [crashed.id]);
+    expect((await elsewhere.takeOne(queue, { waitMs: 30_000 })).limitKey).toBe('a');
   });
 
   it.each([
