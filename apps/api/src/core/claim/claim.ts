@@ -239,7 +239,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   );
   return {
     queue,
-    remainder: remainderOf(claim, locked, tasks.length),
+    remainder: allowed.length < locked.tasks.length ? 'more' : remainderOf(claim, locked, tasks.length),
     retryInMs: locked.retryInMs ?? room.retryInMs,
     ...(tasks.length > 0 && {
       chosen: { queueNow: { queue, nowMs }, requests: group.requests, shares, reservations },

@@ -20,9 +20,11 @@ import {
   type Selection,
 } from './main-lane.js';
 import { findFirstLanes, findParkedOfTypes, lanesPerPage, openLanes, type RankedRead } from './open-lanes.js';
-import { lockUnrefused, maxSharedSteps, requireOwnTransaction } from './parking.js';
+import { lockUnrefused, requireOwnTransaction } from './parking.js';
 import { admit } from './rooms.js';
 
+/** A queue that needs more pages of lanes or tries of a lock leaves a shared transaction. */
+const maxSharedSteps = 2;
 const depthGrowth = 4;
 
 export const lockInAllLanes = async (selection: Selection): Promise<LockedReady> => {

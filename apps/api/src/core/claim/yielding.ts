@@ -45,7 +45,12 @@ const startYields = async (
   const last = tasks.at(-1);
   if (lanes.length === 0 || last === undefined) return;
   const search = { queueId: queue.id, lanes, last, entries: tasks.length + searched.entries };
-  for (const passed of await admit(selection, await findPassed(transaction.sql, search, types)))
+  const found = await findPassed(transaction.sql, search, types);
+  // Behind many tasks that their keys refuse, there may be one that could start.
+  const unseen = found
+    .slice(searched.entries - 1, searched.entries)
+    .map((task) => ({ ...task, limitKey: null }));
+  for (const passed of [...(await admit(selection, found)), ...unseen])
     for (const limitKey of [passed.limitKey ?? wholeQueue, wholeQueue]) {
       const later = lastTasks.get(limitKey);
       if (later === undefined || !mayYield(limitKey) || comparePositions(passed, later) > 0) continue;

@@ -40,6 +40,7 @@ export class LimitWaits {
   noteGivenUp(): void {
     this.suspectedUntilMs = performance.now() + suspectedForMs;
     this.movingIds.clear();
+    this.turnsById.clear();
   }
 
   /** Notes the result of a try: undefined if the claim got the lock, else the turns that the lock has had. */

@@ -5,7 +5,8 @@ import type { TransactionPurpose } from '../../telemetry/transaction-kinds.js';
 import { CallsRefused, QueueSeparated } from './batch-errors.js';
 import { KeyedCallBatchers, taskBatches } from './call-batcher.js';
 import type { TaskTransactions } from './task-transactions.js';
-import { Marks, type SeparatedQueues } from './separated-queues.js';
+import { Marks } from './marks.js';
+import { separatedMs, type SeparatedQueues } from './separated-queues.js';
 
 /**
  * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their own:
@@ -170,7 +171,7 @@ export class QueueBatcher<Call extends object, Result> {
     }
     return await this.separated.connections.use(first.queueName, async () => {
       // The mark would otherwise expire during a long wait, and the next call would stall a shared transaction again.
-      const stillBlocked = setInterval(() => this.blocked.add(first.queueName), 2 * stallMs);
+      const stillBlocked = setInterval(() => this.blocked.add(first.queueName, separatedMs), 2 * stallMs);
       return await this.resultsOf(entries, false).finally(() => clearInterval(stillBlocked));
     });
   }
@@ -187,7 +188,7 @@ export class QueueBatcher<Call extends object, Result> {
   }
 
   private noteIfBlocked({ queueName }: Entry<Call>, error: unknown): boolean {
-    if (isBlocked(error)) this.blocked.add(queueName);
+    if (isBlocked(error)) this.blocked.add(queueName, separatedMs);
     return isBlocked(error);
   }
 

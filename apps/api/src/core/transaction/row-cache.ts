@@ -3,6 +3,7 @@ import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
 import { LaneScans } from './lane-scans.js';
+import { Marks } from './marks.js';
 import { TypeScans } from './type-scans.js';
 
 const maxQueues = 10_000;
@@ -25,6 +26,8 @@ interface NotedQueue extends Noted {
 export class RowCache {
   readonly typeScans = new TypeScans();
   readonly laneScans = new LaneScans();
+  /** The queues whose claims leave a backlog of refused tasks unparked for now. */
+  readonly parkingRests = new Marks();
   readonly bookmarks = new Bookmarks();
   /** The features for which a committed transaction has raised the schema floor. */
   readonly features = new Set<Feature>();

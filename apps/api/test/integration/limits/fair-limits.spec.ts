@@ -56,6 +56,18 @@ describe('L9: workers of one type', () => {
     },
   );
 
+  it('leave a slot to a task behind the backlog of a paused key', async () => {
+    const queue = await makeQueue({ maxInProgress: 1 });
+    await here.enqueueBatch(queue, repeat(200, bulk));
+    let [held] = await here.dequeue(queue, { types: ['bulk'] });
+    await here.call('POST', `/v1/queues/${queue}/overrides/pause`, { limitKey: 'paused' });
+    const tasks = await here.enqueueBatch(queue, [...repeat(300, { ...urgent, limitKey: 'paused' }), urgent]);
+    const waiting = elsewhere.takeOne(queue, { waitMs: 30_000, types: ['urgent'] });
+    await untilWaiting(sibling, queue, 1, ['urgent']);
+    while (held !== undefined) [held] = await exchangeBulk(queue, held);
+    expect([(await waiting).id, (await here.queue(queue)).counts.ready > 300]).toEqual([tasks[300].id, true]);
+  });
+
   it('leave a token to a worker of another type', async () => {
     const queue = await makeQueue({ rate: perHour });
     const [, { id }] = await here.enqueueBatch(queue, [bulk, urgent]);

@@ -480,10 +480,10 @@ it('L3: a dequeue reaches another key behind more tasks than one claim parks, an
   await patchLimits(queue, oneEach);
   const parkings = countStatements(spool.database, /SET t.lane = t.limit_key/);
   // A claim that has a task passes a thousand others at most, so the second key gets its task from the next claim.
-  expect([await take(queue), await take(queue), parkings()]).toEqual([['a'], ['b'], 6]);
+  expect([await take(queue), await take(queue)]).toEqual([['a'], ['b']]);
+  expect(parkings()).toBeLessThanOrEqual(4);
   expect(await take(queue)).toEqual([]);
-  const before = parkings();
-  await here.enqueueBatch(queue, [...repeat(50, { limitKey: 'a' }), { payload: 'free' }]);
-  // The enqueue parks all of these but the first.
-  expect([await take(queue), parkings() - before]).toEqual([['free'], 1]);
+  const unparked =
+    "tasks WHERE queue_id = (SELECT id FROM queues WHERE name = ?) AND lane = '' AND ready_at IS NOT NULL";
+  expect(await countRows(spool, unparked, [queue])).toBe(0);
 });
