@@ -60,6 +60,8 @@ describe('The room of a queue with overrides', () => {
       ['b'],
       [],
     ]);
+    room.addOverriddenKeys(new Set(['a']));
+    expect(room.keysWithoutOverride(tasks)).toEqual([]);
     room.forgetOverrides();
     expect([room.keysWithoutOverride(tasks), new Room({}).keysWithoutOverride(tasks)]).toEqual([
       ['a', 'b', 'a'],

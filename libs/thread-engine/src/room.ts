@@ -65,6 +65,7 @@ export class Room<KeyOverride extends Override = Override> {
     string,
     { readonly stored: KeyOverride; readonly atMs: number } | null
   >();
+  private overriddenKeys: ReadonlySet<string> | null = null;
 
   constructor(
     private readonly limits: QueueLimits,
@@ -121,7 +122,8 @@ export class Room<KeyOverride extends Override = Override> {
 
   /** The same for overrides. */
   keysWithoutOverride(tasks: readonly Keyed[]): string[] {
-    return this.overridden === 'none' ? [] : keysMissingIn(this.overrides, tasks);
+    if (this.overridden === 'none') return [];
+    return keysMissingIn(this.overrides, tasks).filter((key) => this.overriddenKeys?.has(key) ?? true);
   }
 
   /** Adds the override of a key as it was read at a time, or null if the key has none. */
@@ -129,7 +131,13 @@ export class Room<KeyOverride extends Override = Override> {
     this.overrides.set(key, read);
   }
 
+  /** Notes that no other key has an override. */
+  addOverriddenKeys(keys: ReadonlySet<string>): void {
+    this.overriddenKeys = keys;
+  }
+
   forgetOverrides(): void {
+    this.overriddenKeys = null;
     this.overrides.clear();
   }
 

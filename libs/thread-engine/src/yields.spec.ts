@@ -21,10 +21,10 @@ describe('L9: a yield', () => {
     ]);
   });
 
-  it('that nobody uses is followed by 900 ms without one, for its own limit only', () => {
+  it('that nobody uses is followed by 975 ms without one, for its own limit only', () => {
     const at = (nowMs) => new Yields(usual, nowMs);
     expect([62_074, 62_075].map((nowMs) => at(nowMs).current.length)).toEqual([1, 0]);
-    expect([62_974, 62_975].map((nowMs) => at(nowMs).mayStart(wholeQueue))).toEqual([false, true]);
+    expect([63_049, 63_050].map((nowMs) => at(nowMs).mayStart(wholeQueue))).toEqual([false, true]);
     expect([at(62_001).mayStart('a'), at(62_001).hasChanged]).toEqual([true, false]);
   });
 
@@ -34,7 +34,7 @@ describe('L9: a yield', () => {
       if (new Yields(stored, nowMs).mayStart(wholeQueue)) stored = startedAt(nowMs, stored);
       yieldedMs += new Yields(stored, nowMs).current.length;
     }
-    expect(yieldedMs).toBeLessThan(1_800);
+    expect(yieldedMs).toBeLessThan(1_600);
   });
 
   it.each([
@@ -45,7 +45,7 @@ describe('L9: a yield', () => {
     const yields = new Yields(usual, 62_010);
     yields.noteTaken(types, [{ ...taken, limitKey: null }]);
     expect([yields.all[0].untilMs, yields.hasChanged]).toEqual([untilMs, untilMs === 62_010]);
-    expect(new Yields(yields.all, 62_130).mayStart(wholeQueue)).toBe(untilMs === 62_010);
+    expect(new Yields(yields.all, 62_140).mayStart(wholeQueue)).toBe(untilMs === 62_010);
   });
 
   it('of a key ends only for a task of that key', () => {

@@ -20,8 +20,8 @@ export interface Yield {
 }
 
 /** A waiting worker at another replica learns of the free room within 50 ms. One yield in each minute waits for slower replicas. */
-export const yieldMs = { usual: 75, longest: 250 } as const;
-const pause = { factor: 12, longestMs: 900 } as const;
+export const yieldMs = { usual: 75, longest: 150 } as const;
+const pause = { factor: 13, longestMs: 975 } as const;
 const minuteMs = 60_000;
 /** Bounds the stored list. So many keys of one queue can yield or pause at once. */
 const maxYields = 20;

@@ -22,6 +22,7 @@ import type { ClaimGroup } from './claim-request.js';
 import { lockInAllLanes } from './key-lanes.js';
 import { type Chosen, type ClaimShares, insertLeasesOf } from './lease-tasks.js';
 import type { LockedReady, Selection } from './main-lane.js';
+import { roomWithPauses } from './paused-keys.js';
 import { lockProbe } from './probes.js';
 import { reserveMembers } from './reserve.js';
 import { admit, type Asking, readRooms, type StoredRoom, storeRooms, unlimitedRoom } from './rooms.js';
@@ -78,11 +79,14 @@ export const claimTasks = async (
 
   // 1. Find the room of each queue: how many tasks its limits and its breaker let start.
   const rooms = await lockRooms(transaction, wanting, mayWait);
+  for (const { queue } of wanting)
+    if (queue.overridden === 'pauses' && !isLimited(queue))
+      rooms.set(queue.id, await roomWithPauses(transaction, queue));
   const reader = new ReadyReader(sql, cache.bookmarks, ready);
   const suspectHolders = new Map<string, SuspectRoom>();
   const decisions = new Map<ClaimGroup, Decision>();
   const claims = wanting.flatMap(({ group, queue, types }): GroupClaim[] => {
-    const room = isLimited(queue) ? rooms.get(queue.id) : unlimitedRoom(queue);
+    const room = rooms.get(queue.id) ?? (isLimited(queue) ? undefined : unlimitedRoom(queue));
     if (room === undefined) {
       decisions.set(group, { queue, remainder: 'locked' });
       return [];
@@ -239,7 +243,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   );
   return {
     queue,
-    remainder: allowed.length < locked.tasks.length ? 'more' : remainderOf(claim, locked, tasks.length),
+    remainder: isOverridden ? 'more' : remainderOf(claim, locked, tasks.length),
     retryInMs: locked.retryInMs ?? room.retryInMs,
     ...(tasks.length > 0 && {
       chosen: { queueNow: { queue, nowMs }, requests: group.requests, shares, reservations },

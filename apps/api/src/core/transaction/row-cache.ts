@@ -1,4 +1,5 @@
 import { Bookmarks } from '../../store/claim/bookmarks.js';
+import type { OverrideNow } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { Feature } from '../../store/schema-floor.js';
 import type { TaskLocation } from '../../store/tasks/tasks.js';
@@ -18,6 +19,14 @@ interface NotedQueue extends Noted {
   readonly queue: QueueRecord;
 }
 
+/** The paused keys of a queue at one version of its overrides. */
+export interface PausedKeys {
+  readonly overridesVersion: number;
+  /** Null if there are too many. */
+  readonly keys: ReadonlySet<string> | null;
+  readonly endless: readonly OverrideNow[];
+}
+
 /**
  * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
  * packet can lock every row that a decision needs. No decision depends on the cache: the transaction reads each row
@@ -34,13 +43,14 @@ export class RowCache {
   private readonly queuesById = new Map<number, NotedQueue>();
   private readonly queuesByName = new Map<string, NotedQueue>();
   private readonly locations = new Map<string, TaskLocation & Noted>();
+  private readonly pausedKeys = new Map<number, PausedKeys & Noted>();
   /** Stands in for the time, so that a task needs no read of the clock. */
   private prunedAtMs = performance.now();
 
   /** Forgets old entries. A replica is not told when another replica ends a task or deletes a queue. */
   prune(nowMs: number): void {
     this.prunedAtMs = nowMs;
-    const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations];
+    const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations, this.pausedKeys];
     for (const map of maps)
       for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
   }
@@ -76,6 +86,14 @@ export class RowCache {
   /** The queue of an id, or undefined. */
   queueOf(id: number): QueueRecord | undefined {
     return this.queuesById.get(id)?.queue;
+  }
+
+  notePausedKeys(queueId: number, paused: PausedKeys): void {
+    this.pausedKeys.set(queueId, { ...paused, notedAtMs: this.prunedAtMs });
+  }
+
+  pausedKeysOf(queueId: number): PausedKeys | undefined {
+    return this.pausedKeys.get(queueId);
   }
 
   /** Caches where tasks belong. */

@@ -1,0 +1,44 @@
+/** A queue that only has a few paused keys takes no lock of limits, and its claims need no round trip for overrides either. */
+import { listOverrides } from '../../store/queues/overrides.js';
+import type { QueueRecord } from '../../store/queues/queues.js';
+import type { PausedKeys } from '../transaction/row-cache.js';
+import type { TaskTransaction } from '../transaction/task-transactions.js';
+import { type StoredRoom, unlimitedRoom } from './rooms.js';
+
+/** With more pauses, a claim reads the overrides of the keys that it meets. */
+const maxCachedPauses = 100;
+
+const readPausedKeys = async ({ sql, cache }: TaskTransaction, queue: QueueRecord): Promise<PausedKeys> => {
+  const { id, overridesVersion } = queue;
+  const cached = cache.pausedKeysOf(id);
+  if (cached?.overridesVersion === overridesVersion) return cached;
+  const selection = {
+    queueIds: [id],
+    limitKey: undefined,
+    after: [0, ''],
+    rows: maxCachedPauses + 1,
+  } as const;
+  const overrides = await listOverrides(sql, selection);
+  const read = {
+    overridesVersion,
+    keys: overrides.length > maxCachedPauses ? null : new Set(overrides.map(({ limitKey }) => limitKey)),
+    endless: overrides.filter(({ pause }) => pause?.untilMs === Infinity),
+  };
+  cache.notePausedKeys(id, read);
+  return read;
+};
+
+/**
+ * The room of a queue that has pauses but no limits. The cached keys may be out of date. The claim notices that by the
+ * queue's row, which it reads after its locks. A pause with an end is always read again, together with the clock.
+ */
+export const roomWithPauses = async (
+  transaction: TaskTransaction,
+  queue: QueueRecord,
+): Promise<StoredRoom> => {
+  const { keys, endless } = await readPausedKeys(transaction, queue);
+  const room = unlimitedRoom(queue);
+  if (keys !== null) room.addOverriddenKeys(keys);
+  for (const stored of endless) room.addOverride(stored.limitKey, { stored, atMs: stored.nowMs });
+  return room;
+};
