@@ -7,13 +7,12 @@ import { QueueSeparated } from '../transaction/batch-errors.js';
 import { type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/**
- * The entries behind a refusal that each step of parking checks. Other claims of the queue wait, so the steps end. Only a
- * claim that finds no task takes the last step.
- */
-const parkingSteps = { usual: [100, 400], idle: 1_000 } as const;
-/** While workers get tasks from behind a backlog, parking rests for this many times as long as it took. */
-const restFactor = 20;
+/** The entries behind a refusal that each of the first steps of parking checks. */
+const firstSteps = [100, 400];
+/** The last step is bounded too, because other claims of the queue wait. The lane of each key costs more than its tasks. */
+const lastStep = { fewKeys: 10, ofFewKeys: 4_000, ofManyKeys: 1_000 } as const;
+/** After a read that did not reach the end of a backlog, claims only park for this many times as long as that read took. */
+const restFactor = 10;
 /** How often a claim looks for further refused keys as it passes tasks, and among how many entries. */
 const passing = { rounds: 5, entries: 1_000 } as const;
 
@@ -26,26 +25,37 @@ export const requireOwnTransaction = ({ queue, isShared }: Selection, isNeeded: 
  * many times quicker than parking it. So a claim parks only the beginning of such a backlog, and reads past the rest.
  */
 export const lockUnrefused = async (selection: Selection): Promise<LockedReady> => {
-  const { transaction, queue } = selection;
-  const { parkingRests } = transaction.cache;
+  const { transaction, queue, wanted } = selection;
+  const { longBacklogs } = transaction.cache;
+  const isLong = longBacklogs.has(queue.name);
   const seenKeys = new Set<string>();
   let front = await lockInMainLane(selection);
-  const isRefused = async (): Promise<boolean> =>
-    (await admit(selection, front.tasks)).length < front.tasks.length;
-  if (!(await isRefused())) return front;
-  const startedAtMs = performance.now();
-  const steps = parkingRests.has(queue.name) ? [] : parkingSteps.usual;
-  for (const entries of steps) {
+  let allowed = await admit(selection, front.tasks);
+  for (const entries of isLong ? [] : firstSteps) {
+    if (allowed.length === front.tasks.length) break;
     for (const key of await park(selection, front.tasks, entries)) seenKeys.add(key);
     front = await lockInMainLane(selection);
-    if (!(await isRefused())) return front;
+    allowed = await admit(selection, front.tasks);
   }
-  if (steps.length > 0) parkingRests.add(queue.name, restFactor * (performance.now() - startedAtMs));
-  const behind = await lockBehindRefused(selection, front.tasks, seenKeys);
-  if (behind.tasks.length > 0) return { tasks: behind.tasks, end: 'enough' };
+  if (allowed.length === front.tasks.length) return front;
   requireOwnTransaction(selection, true);
-  if (behind.end !== 'unfinished') await park(selection, front.tasks, parkingSteps.idle);
-  return { tasks: [], end: 'unfinished' };
+  if (!isLong) {
+    const startedAtMs = performance.now();
+    const behind = await lockBehindRefused(selection, front.tasks, seenKeys);
+    if (behind.end === 'unfinished')
+      longBacklogs.add(queue.name, restFactor * (performance.now() - startedAtMs));
+    allowed = behind.tasks;
+  }
+  // A worker that has got only a few tasks will ask again and find none, so its next claim can do the parking.
+  if (allowed.length === 0 || allowed.length === wanted) {
+    for (const { limitKey } of front.tasks) if (limitKey !== null) seenKeys.add(limitKey);
+    await park(
+      selection,
+      front.tasks,
+      seenKeys.size <= lastStep.fewKeys ? lastStep.ofFewKeys : lastStep.ofManyKeys,
+    );
+  }
+  return { tasks: allowed, end: allowed.length > 0 ? 'enough' : 'unfinished' };
 };
 
 /** Parks the refused ones of the first tasks and of the entries behind them, and returns their keys. */

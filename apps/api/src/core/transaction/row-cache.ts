@@ -35,8 +35,8 @@ export interface PausedKeys {
 export class RowCache {
   readonly typeScans = new TypeScans();
   readonly laneScans = new LaneScans();
-  /** The queues whose claims leave a backlog of refused tasks unparked for now. */
-  readonly parkingRests = new Marks();
+  /** The queues that begin with more refused tasks than a claim can read past. */
+  readonly longBacklogs = new Marks();
   readonly bookmarks = new Bookmarks();
   /** The features for which a committed transaction has raised the schema floor. */
   readonly features = new Set<Feature>();
