@@ -1,6 +1,3 @@
-import { JsonText } from '@spool/client';
-import type { TaskDetail } from '@spool/contracts';
-
 /** Formats a count with thousands separators. */
 export const formatCount = (count: number): string => count.toLocaleString('en-US');
 
@@ -72,6 +69,7 @@ export const formatTimeOfDay = (at: string, zoneName: string): string =>
   formatTime(at, zoneName).slice(11, 23);
 
 const unitMs = { ms: 1, s: secondMs, min: minuteMs, h: hourMs, d: dayMs } as const;
+
 type Unit = keyof typeof unitMs;
 
 const unitAliases: Readonly<Record<string, Unit>> = {
@@ -82,7 +80,9 @@ const unitAliases: Readonly<Record<string, Unit>> = {
   day: 'd',
   days: 'd',
 };
+
 const durationPattern = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i;
+
 const largestFirst = ['d', 'h', 'min', 's', 'ms'] as const satisfies readonly Unit[];
 
 const isUnit = (text: string): text is Unit => Object.hasOwn(unitMs, text);
@@ -125,26 +125,6 @@ export const startOfDay = (nowMs: number, zone: TimeZone, daysAgo: number): stri
       ? Date.UTC(now.getUTCFullYear(), now.getUTCMonth(), now.getUTCDate() - daysAgo)
       : new Date(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo);
   return new Date(start).toISOString();
-};
-
-const shellQuoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
-
-/** Formats the call that enqueues a task with the same payload, type and thread, for a shell. */
-export const formatCurl = (
-  { queue, payload, type, threadId }: Pick<TaskDetail, 'queue' | 'payload' | 'type' | 'threadId'>,
-  url: string,
-): string => {
-  const body = JsonText.from({
-    payload,
-    ...(type === null ? {} : { type }),
-    ...(threadId === null ? {} : { threadId }),
-  });
-  return [
-    `curl -X POST ${shellQuoted(`${url}/v1/queues/${encodeURIComponent(queue)}/tasks`)}`,
-    `-H "Authorization: Bearer $SPOOL_API_KEY" -H 'Content-Type: application/json'`,
-    ...(JSON.stringify(body) === body.text ? [] : [`-H 'Spool-Numbers: exact'`]),
-    `-d ${shellQuoted(body.text)}`,
-  ].join(' \\\n  ');
 };
 
 /** An id in at most so many characters. It keeps its end, because neighbouring ids differ only there. */

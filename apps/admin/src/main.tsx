@@ -10,6 +10,8 @@ import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createQueryClient } from './api/client.js';
+import { onPayloadWarning } from './api/payload-client.js';
+import { showFailure } from './components/toasts.js';
 import { sessionEnd, sessionQuery } from './api/session.js';
 import { hasEdits } from './edits/unsaved-edits.js';
 import { LiveUpdatesContext, RefreshScheduler, Screen } from './live/live-updates.js';
@@ -26,6 +28,7 @@ const queryClient = createQueryClient(() => {
 });
 const router = createAppRouter(queryClient);
 const scheduler = new RefreshScheduler(new Screen(queryClient));
+onPayloadWarning((message) => showFailure('Check what Spool has stored', new Error(message)));
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('The page has no root element.');

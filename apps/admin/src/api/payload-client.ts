@@ -1,12 +1,18 @@
 import type { Logger, SpoolClient } from '@spool/client';
-import { showFailure } from '../components/toasts.js';
 import { client } from './client.js';
 
 const ignore = (): void => undefined;
+let warn: (message: string) => void = ignore;
+
+/** Sets what shows the warning of such a client to the operator. */
+export const onPayloadWarning = (listener: typeof warn): void => {
+  warn = listener;
+};
+
 const logger: Logger = {
   debug: ignore,
   info: ignore,
-  warn: (_fields, message) => showFailure('Check what Spool has stored', new Error(message)),
+  warn: (_fields, message) => warn(message),
   error: ignore,
 };
 

@@ -2,7 +2,7 @@ import type { Page, Queue, QueueConfiguration } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useLiveList } from '../live/live-list.js';
 import { useLive, type LiveScope } from '../live/live-updates.js';
-import type { QueueSort } from '../routes/search.js';
+import type { QueueSort } from './queue-sort.js';
 import { client, useChange, useRead, type PauseChange } from './client.js';
 
 const nameOf = ({ name }: Queue): string => name;

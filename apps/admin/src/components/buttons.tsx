@@ -11,7 +11,7 @@ import {
 import { useDisclosure } from '@mantine/hooks';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
 import { Children, useEffect, type ComponentProps, type FormEvent, type ReactNode } from 'react';
-import { dismissDialog, openDialog, type HostedDialog } from '../edits/dialog-host.js';
+import { dismissDialog, openDialog, type HostedDialog } from '../edits/dialogs.js';
 import { guardDialogForm } from '../edits/unsaved-edits.js';
 import { useMenuEntry } from './action-menu.js';
 import { DialogContent, restoreFocus, restoreFocusAfterDialog, usePageCommand } from './page.js';

@@ -9,7 +9,7 @@ import { Forecast } from './forecast.js';
 import { TaskLink, ThreadLink } from './links.js';
 import { type NamedTask, taskNameAndId } from './task-name.js';
 import { showFailure, showSuccess } from './toasts.js';
-import './death-hold.css';
+import './notice.css';
 
 /** The number of tasks that wait in held threads, as a clause. */
 export const describeWaiting = (waiting: number): string =>

@@ -4,7 +4,7 @@ import { formatCounted } from '../format.js';
 import { TaskLink, ThreadLink } from './links.js';
 import { PartUnknown } from './query-result.js';
 import { IsolatedText } from './text.js';
-import './death-hold.css';
+import './notice.css';
 
 const shownThreads = 3;
 

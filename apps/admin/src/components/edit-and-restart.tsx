@@ -14,7 +14,7 @@ import { PartResult } from './query-result.js';
 import { type NamedTask, taskNameAndId } from './task-name.js';
 import { RestartedTask } from './task-restart.js';
 import { showFailure, showSuccess } from './toasts.js';
-import './death-hold.css';
+import './notice.css';
 
 const payloadOf = ({ payload }: TaskDetail): string => JsonText.from(payload).format(2);
 

@@ -1,7 +1,6 @@
 import { NativeSelect, TextInput } from '@mantine/core';
 import { useDebouncedCallback } from '@mantine/hooks';
 import { useEffect, useState } from 'react';
-import { useQueueNames } from '../api/queues.js';
 import { fromDateField, startOfDay, toDateField, type TimeZone } from '../format.js';
 import { TimeField, type TypedTime } from './time-field.js';
 import { useNow, useZone, zoneName } from './time.js';
@@ -9,7 +8,7 @@ import './filters.css';
 
 const debounceMs = 300;
 
-interface FilterProps {
+export interface FilterProps {
   readonly label: string;
   readonly value: string | undefined;
   readonly onChange: (value: string | undefined) => void;
@@ -138,18 +137,3 @@ export const ChoiceFilter = ({ label, value = '', onChange, choices, all }: Choi
     }}
   />
 );
-
-/** A filter by queue. */
-export const QueueFilter = ({ value, onChange }: Omit<FilterProps, 'label'>) => {
-  const names = useQueueNames();
-  const known = value === undefined || names.includes(value) ? names : [value, ...names];
-  return (
-    <ChoiceFilter
-      label="Queue"
-      all="All queues"
-      value={value}
-      choices={known.map((name) => ({ value: name, label: name }))}
-      onChange={onChange}
-    />
-  );
-};

@@ -2,7 +2,7 @@ import { TextInput, type ButtonProps } from '@mantine/core';
 import { useState, type ReactNode } from 'react';
 import { useAction, type Action, type PauseChange } from '../api/client.js';
 import { useMissingPermission } from '../api/session.js';
-import { openDialog } from '../edits/dialog-host.js';
+import { openDialog } from '../edits/dialogs.js';
 import { ActionButton, DialogForm } from './buttons.js';
 import { showFailure, showUndoable } from './toasts.js';
 

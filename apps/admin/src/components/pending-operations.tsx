@@ -2,7 +2,7 @@ import { describePending, type PendingOperation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useOperation } from '../api/operations.js';
 import { IsolatedText } from './text.js';
-import './death-hold.css';
+import './notice.css';
 
 interface PendingProps {
   /** The sentence up to the operation, such as "This task waits for its turn in". */

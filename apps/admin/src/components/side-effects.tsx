@@ -2,7 +2,7 @@ import { describeSideEffects } from '@spool/contracts';
 import { useFreshPreview, type NewOperation } from '../api/operations.js';
 import { PendingNotice } from './pending-operations.js';
 import { PartResult } from './query-result.js';
-import './death-hold.css';
+import './notice.css';
 
 /** Warns of what a change does to expiries and joins. */
 export const SideEffectsWarning = ({ sentences }: { readonly sentences: readonly string[] }) =>

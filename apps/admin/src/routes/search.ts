@@ -9,6 +9,7 @@ import {
 } from '@spool/contracts';
 import { z } from 'zod';
 import type { AuditFilter } from '../api/access.js';
+import { queueSort } from '../api/queue-sort.js';
 
 /** Parses search parameters as plain text: an id that looks like a number stays text. */
 export const parseSearch = (search: string): Record<string, string> =>
@@ -25,14 +26,12 @@ export const stringifySearch = (search: Readonly<Record<string, unknown>>): stri
 };
 
 const text = z.string().optional().catch(undefined);
+
 const choice = <const Values extends readonly [string, ...string[]]>(values: Values) =>
   z.enum(values).optional().catch(undefined);
 
 /** The sign-in; `from` is the page to open afterwards. */
 export const signInSearch = z.object({ from: consolePath.optional().catch(undefined) });
-
-export const queueSort = z.enum(['ready', 'running', 'waiting', 'scheduled', 'backoff', 'dead', 'oldest']);
-export type QueueSort = z.output<typeof queueSort>;
 
 /** The list of queues; `name` is a part of their names, and `create` opens the form of a new queue. */
 export const queuesSearch = z.object({
@@ -52,17 +51,20 @@ export const queueSearch = z.object({
   from: text,
   to: text,
 });
+
 export type QueueSearch = z.output<typeof queueSearch>;
 
 /** One task; `tab` is the open tab. */
 export const taskSearch = z.object({
   tab: choice(['error', 'payload', 'attempts', 'log', 'result', 'audit']),
 });
+
 /** The tabs of a task. */
 export type TaskTab = NonNullable<z.output<typeof taskSearch>['tab']>;
 
 /** The list of tasks; `q` is the filter as it is typed, `open` the id in the panel. */
 export const tasksSearch = taskSearch.extend({ q: text, open: text });
+
 export type TasksSearch = z.output<typeof tasksSearch>;
 
 /** The list of joins. */
@@ -75,6 +77,7 @@ export const threadsSearch = z.object({
   sort: choice(['oldest', 'size']),
   show: choice(['active', 'stuck', 'running', 'held', 'all']),
 });
+
 export type ThreadsSearch = z.output<typeof threadsSearch>;
 
 /** One thread; `task` is the selected chip, and `runs` the shown span of its history, in milliseconds since 1970. */
@@ -100,6 +103,7 @@ export const dlqSearch = deadTaskSearch.extend({
   status: deadTaskGroupStatus.optional().catch(undefined),
   order: deadTaskGroupSort.optional().catch(undefined),
 });
+
 export type DlqSearch = z.output<typeof dlqSearch>;
 
 /** The filter of dead tasks in an address, without the state of its page. */
@@ -152,6 +156,7 @@ export const bulkActionSearch = deadTaskSearch.extend({
   first: text,
   asOf: text,
 });
+
 export type BulkActionSearch = z.output<typeof bulkActionSearch>;
 
 /** One operation; `outcome` filters its tasks. */
@@ -163,7 +168,9 @@ export const settingsSearch = z.object({
   create: text,
   open: text,
 });
+
 export type SettingsSearch = z.output<typeof settingsSearch>;
+
 /** The tabs of the settings. */
 export type SettingsPart = NonNullable<SettingsSearch['part']>;
 
@@ -179,6 +186,7 @@ export const auditSearch = z.object({
   to: text,
   open: text,
 });
+
 export type AuditSearch = z.output<typeof auditSearch>;
 
 const trimmed = (value: string | undefined): string | undefined => value?.trim() || undefined;

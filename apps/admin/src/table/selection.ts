@@ -1,5 +1,11 @@
 import { useMemo, useState } from 'react';
-import type { LiveList } from '../live/live-list.js';
+
+interface ShownRows<Row> {
+  readonly rows: readonly Row[];
+  /** The keys of rows that are still shown, but have left the list. */
+  readonly removed: ReadonlySet<string>;
+  readonly keyOf: (row: Row) => string;
+}
 
 /** Selected rows, by key. */
 export interface Selection {
@@ -23,7 +29,7 @@ const rangeOf = (listed: readonly string[], from: string | null, to: string): re
  * Selects rows of a list. The selection survives refreshes, but it ends with its filter, and a row that leaves the list
  * leaves it too. So it contains only rows that are ticked.
  */
-export const useSelection = <Row>({ rows, removed, keyOf }: LiveList<Row>, filter: object): Selection => {
+export const useSelection = <Row>({ rows, removed, keyOf }: ShownRows<Row>, filter: object): Selection => {
   const filterKey = JSON.stringify(filter);
   const [ticked, setTicked] = useState({ filterKey, keys: none });
   const listed = useMemo(

@@ -17,7 +17,7 @@ import { PreviousSecret, RotateSecret } from '../../components/signing-secret.js
 import { UntrustedBlock } from '../../components/text.js';
 import { showFailure, showSuccess } from '../../components/toasts.js';
 import { afterSave } from '../../edits/unsaved-edits.js';
-import { queuePatternsText, QueuesField } from '../settings/operator-settings.js';
+import { queuePatternsText, QueuesField } from '../../components/queues-field.js';
 
 export const typeLabels: Readonly<Record<AlertChannelType, string>> = {
   webhook: 'Webhook',

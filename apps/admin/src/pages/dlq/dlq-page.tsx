@@ -15,7 +15,7 @@ import {
 import { LiveTable } from '../../table/live-table.js';
 import { useSelection } from '../../table/selection.js';
 import { PayloadSearchOffer } from '../tasks/payload-search.js';
-import { TaskPanel } from '../tasks/task-page.js';
+import { TaskPanel } from '../tasks/task-view.js';
 import type { DlqViewProps } from './dead-search-bar.js';
 import { useDeadTaskColumns } from './dead-task-columns.js';
 import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';

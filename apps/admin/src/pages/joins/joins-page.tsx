@@ -1,7 +1,8 @@
 import type { Join } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useJoinList } from '../../api/joins.js';
-import { ChoiceFilter, QueueFilter } from '../../components/filters.js';
+import { ChoiceFilter } from '../../components/filters.js';
+import { QueueFilter } from '../../components/queue-filter.js';
 import { JoinLink, queueColumn } from '../../components/links.js';
 import { Page } from '../../components/page.js';
 import { Dash, UntrustedText } from '../../components/text.js';

@@ -24,7 +24,7 @@ import { timeOfField, useZone, zoneName } from '../../components/time.js';
 import { showSuccess } from '../../components/toasts.js';
 import { afterSave } from '../../edits/unsaved-edits.js';
 import { formatCount, formatExactDuration } from '../../format.js';
-import { optionalDuration } from './queue-form-values.js';
+import { optionalDuration } from '../../components/field-values.js';
 
 const payloadText = z.string().superRefine((text, context) => {
   const issue = findPayloadIssue(text);

@@ -9,9 +9,9 @@ import { DialogForm } from '../../components/buttons.js';
 import { useSchemaForm } from '../../components/form-panel.js';
 import { describeError } from '../../components/query-result.js';
 import { showSuccess } from '../../components/toasts.js';
-import { openDialog } from '../../edits/dialog-host.js';
+import { openDialog } from '../../edits/dialogs.js';
 import { dayMs, hourMs, minuteMs } from '../../format.js';
-import { limit, limitValuesOf } from './queue-form-values.js';
+import { limit, limitValuesOf } from '../../components/limit-values.js';
 
 const durations = [
   { value: '', label: 'until somebody ends it' },

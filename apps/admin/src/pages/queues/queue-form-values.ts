@@ -3,52 +3,15 @@ import {
   type QueueBreaker,
   queueConfiguration,
   type QueueConfiguration,
-  type QueueLimits,
 } from '@spool/contracts';
 import { z } from 'zod';
-import { formatExactDuration, parseDuration } from '../../format.js';
-
-export const duration = z.string().transform((text, context) => {
-  const durationMs = parseDuration(text);
-  if (durationMs !== null) return durationMs;
-  context.issues.push({
-    code: 'custom',
-    input: text,
-    message: 'Write a number and ms, s, min, h or d: 30 s.',
-  });
-  return z.NEVER;
-});
-
-export const number = z.string().transform((text, context) => {
-  const value = Number(text);
-  if (text.trim() !== '' && Number.isFinite(value)) return value;
-  context.issues.push({ code: 'custom', input: text, message: 'This must be a number.' });
-  return z.NEVER;
-});
+import { formatExactDuration } from '../../format.js';
+import { duration, number, optionalDuration, optionalNumber } from '../../components/field-values.js';
+import { limit, limitValuesOf } from '../../components/limit-values.js';
 
 const choice = z.string();
+
 const flag = choice.transform((text) => text === 'true');
-
-/** A field that may be empty. */
-const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
-export const optionalDuration = optionalText.pipe(duration.optional());
-const optionalNumber = optionalText.pipe(number.optional());
-
-export const limit = z.object({
-  maxInProgress: optionalNumber,
-  rate: z
-    .object({ tasks: optionalNumber, perMs: duration, burst: optionalNumber })
-    .transform((rate) => (rate.tasks === undefined ? undefined : rate)),
-});
-
-export const limitValuesOf = ({ maxInProgress, rate }: QueueLimits = {}): z.input<typeof limit> => ({
-  maxInProgress: String(maxInProgress ?? ''),
-  rate: {
-    tasks: String(rate?.tasks ?? ''),
-    perMs: formatExactDuration(rate?.perMs ?? 60_000),
-    burst: String(rate?.burst ?? ''),
-  },
-});
 
 const breakerSettings = z.object({
   minAttempts: number,

@@ -36,7 +36,7 @@ import { showFailure, showSuccess } from '../../components/toasts.js';
 import type { QueueSearch } from '../../routes/search.js';
 import { ActivitySection, initialActivity } from '../audit/activity-section.js';
 import { PurgeAction } from '../operations/bulk-menu.js';
-import { WorkerTable } from '../workers-page.js';
+import { WorkerTable } from '../../components/worker-table.js';
 import { BacklogSection } from './backlog-section.js';
 import { EnqueuePanel } from './enqueue-panel.js';
 import { AnyKeyActions } from './override-actions.js';

@@ -14,7 +14,7 @@ import { WriteProblems } from '../../components/subject-problems.js';
 import { phaseMeanings, StatusBadge } from '../../components/task-status.js';
 import { Count, Dash, IsolatedText } from '../../components/text.js';
 import { formatCount } from '../../format.js';
-import { queueSort, type QueueSort } from '../../routes/search.js';
+import { queueSort, type QueueSort } from '../../api/queue-sort.js';
 import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
 import { ProblemBadge } from './problem-badge.js';

@@ -5,7 +5,7 @@ import type { ScheduleDraft } from '../../api/schedules.js';
 import { findPayloadIssue } from '../../components/payload-issue.js';
 import { keepUnshown } from '../../components/unshown-settings.js';
 import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
-import { duration, number, optionalDuration } from '../queues/queue-form-values.js';
+import { duration, number, optionalDuration } from '../../components/field-values.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
 

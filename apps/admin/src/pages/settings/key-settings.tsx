@@ -14,7 +14,8 @@ import { showFailure, showSuccess } from '../../components/toasts.js';
 import { dayMs, hourMs } from '../../format.js';
 import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
-import { queuePatternsText, QueuesField, type SettingsPartProps } from './operator-settings.js';
+import { type SettingsPartProps } from './operator-settings.js';
+import { queuePatternsText, QueuesField } from '../../components/queues-field.js';
 
 /** A new API key as texts of a form. They are parsed and then validated by the schema of the contract. */
 const keyForm = z

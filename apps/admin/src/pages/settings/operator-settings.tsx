@@ -9,7 +9,6 @@ import {
   type Role,
 } from '@spool/contracts';
 import { useState } from 'react';
-import type { UseFormRegisterReturn } from 'react-hook-form';
 import { z } from 'zod';
 import {
   useChangeOperator,
@@ -31,6 +30,7 @@ import { afterSave } from '../../edits/unsaved-edits.js';
 import type { SettingsSearch } from '../../routes/search.js';
 import type { Column } from '../../table/data-table.js';
 import { LiveTable } from '../../table/live-table.js';
+import { queuePatternsText, type FieldProps, QueuesField } from '../../components/queues-field.js';
 
 /** The address of the settings, and the function that changes it. */
 export interface SettingsPartProps {
@@ -50,17 +50,8 @@ const roleLabels: Readonly<Record<Role, string>> = {
   admin: 'admin: also configures queues, keys and operators',
 };
 
-/** Parses names and patterns of queues, separated by commas or spaces. */
-export const queuePatternsText = z
-  .string()
-  .transform((text) => text.split(/[\s,]+/).filter((pattern) => pattern !== ''));
-
 /** The rights of an operator, as values of a form. */
 const rightsForm = z.object({ role: roleSchema, queues: queuePatternsText.pipe(queuePatterns) });
-
-interface FieldProps {
-  readonly field: UseFormRegisterReturn & { readonly error: string | undefined };
-}
 
 interface RoleFieldProps extends FieldProps {
   /** Whether the identity provider decides the role. */
@@ -73,15 +64,6 @@ const RoleField = ({ field, isManaged = false }: RoleFieldProps) => (
     description={isManaged ? 'Set by the groups at the identity provider, at each sign-in' : undefined}
     disabled={isManaged}
     data={roleSchema.options.map((value) => ({ value, label: roleLabels[value] }))}
-    {...field}
-  />
-);
-
-export const QueuesField = ({ field }: FieldProps) => (
-  <TextInput
-    label="Queues"
-    description="Names or patterns such as shop-*, separated by commas"
-    autoComplete="off"
     {...field}
   />
 );
@@ -128,7 +110,9 @@ const EnableAction = ({ operator }: OperatorProps) => {
 
 /** Characters of passwords, without those that look alike. */
 const passwordCharacters = 'ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789';
+
 const passwordLength = 24;
+
 /** Bytes above the last multiple of the number of characters are dropped, so that all characters are equally likely. */
 const usableBytes = 256 - (256 % passwordCharacters.length);
 
@@ -284,6 +268,7 @@ const OperatorPanel = ({ id, onClose }: { readonly id: string; readonly onClose:
 };
 
 const operatorForm = rightsForm.extend({ username: usernameSchema });
+
 const defaultValues: z.input<typeof operatorForm> = { username: '', role: 'viewer', queues: '*' };
 
 const CreateOperatorPanel = ({ onClose }: { readonly onClose: () => void }) => {

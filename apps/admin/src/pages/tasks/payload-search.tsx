@@ -1,6 +1,7 @@
 import { formatFilter, parseFilter, type FilterPart, type PayloadMatch } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { IsolatedText, showMarks, UntrustedText } from '../../components/text.js';
+import './payload-search.css';
 import '../../components/filters.css';
 
 const isWordOrTag = ({ key }: FilterPart): boolean => key === '' || key === 'tag';

@@ -18,7 +18,7 @@ import { PayloadSearchOffer } from './payload-search.js';
 import { TaskBulkActions } from './task-bulk-actions.js';
 import { hasFailed, taskColumns } from './task-columns.js';
 import { FilterBar, ViewsMenu } from './task-filter.js';
-import { TaskPanel } from './task-page.js';
+import { TaskPanel } from './task-view.js';
 
 const route = getRouteApi('/console/tasks');
 

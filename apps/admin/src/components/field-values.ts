@@ -1,0 +1,27 @@
+import { z } from 'zod';
+import { parseDuration } from '../format.js';
+
+export const duration = z.string().transform((text, context) => {
+  const durationMs = parseDuration(text);
+  if (durationMs !== null) return durationMs;
+  context.issues.push({
+    code: 'custom',
+    input: text,
+    message: 'Write a number and ms, s, min, h or d: 30 s.',
+  });
+  return z.NEVER;
+});
+
+export const number = z.string().transform((text, context) => {
+  const value = Number(text);
+  if (text.trim() !== '' && Number.isFinite(value)) return value;
+  context.issues.push({ code: 'custom', input: text, message: 'This must be a number.' });
+  return z.NEVER;
+});
+
+/** A field that may be empty. */
+const optionalText = z.string().transform((text) => (text.trim() === '' ? undefined : text));
+
+export const optionalDuration = optionalText.pipe(duration.optional());
+
+export const optionalNumber = optionalText.pipe(number.optional());
