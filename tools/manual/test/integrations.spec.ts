@@ -19,7 +19,8 @@ const blocksOf = (page: string, language: string): string[] =>
 const lastLineOf = (output: string): string => output.trimEnd().split('\n').at(-1) ?? '';
 
 describe('The guide to the outbox', () => {
-  const [withMysql2, withTypeOrm, relay] = blocksOf('docs/guides/outbox.md', 'ts');
+  // The example for Drizzle needs that package, so `tools/package/client-recipes.spec.ts` runs it.
+  const [withMysql2, withTypeOrm, , relay] = blocksOf('docs/guides/outbox.md', 'ts');
   const libraries = {
     mysql2: `import { createPool } from 'mysql2/promise';
       const pool = createPool(process.env.SHOP_DATABASE_URL!);
