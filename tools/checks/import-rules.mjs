@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 export const importRulesFile = '.oxlintrc.imports.json';
 const root = new URL('../../', import.meta.url);
 const api = 'apps/api/src';
+const admin = 'apps/admin/src';
 
 /** The layers of the service, from the top down. A layer imports only those below it. */
 const layers = [
@@ -26,10 +27,26 @@ const layers = [
 const layersOfCore = ['claim', 'change', 'transaction'];
 const layersWithSql = ['store', 'database'];
 
-const features = readdirSync(new URL(`${api}/features`, root), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .map(({ name }) => name)
-  .sort();
+/** The features of the console, from the top down. A feature imports only those in the rows below it. */
+const featuresOfConsole = [
+  ['task-details'],
+  ['error-lists', 'threads'],
+  ['statistics', 'task-actions'],
+  ['tasks'],
+  ['overrides', 'search'],
+  ['activity', 'changes', 'operations', 'problems', 'sign-in', 'workers'],
+  ['addresses', 'errors', 'queues', 'reads'],
+];
+const layersOfConsole = ['app', 'pages', 'features', 'api', 'ui'];
+
+/** @param {string} folder */
+const foldersIn = (folder) =>
+  readdirSync(new URL(folder, root), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort();
+
+const features = foldersIn(`${api}/features`);
 
 /** @param {string[]} folders */
 const upTo = (folders) => `^(\\.\\./)+(${folders.join('|')})/`;
@@ -118,6 +135,63 @@ const cliPackages = (...refusedDrivers) => ({
   message: 'The command line imports contracts and client, and nothing of the server.',
 });
 
+const consolePackages = {
+  group: [...spoolButClient, 'typeorm', ...mysql, '@nestjs/*', 'fastify', 'node:*'],
+  message: 'admin imports contracts and client, and nothing of the server.',
+};
+const mutations = {
+  group: ['@tanstack/react-query'],
+  importNames: ['useMutation'],
+  message: 'Use useAction or useChange: they report the result even when the component is unmounted.',
+};
+
+/** @param {string} layer */
+const upFromConsole = (layer) => ({
+  regex: upTo(layersOfConsole.slice(0, layersOfConsole.indexOf(layer))),
+  message: `${layer} imports only the layers below it (ARCHITECTURE.md).`,
+});
+
+/**
+ * @param {string[]} folders
+ * @param {Pattern[]} patterns
+ */
+const restrictConsole = (folders, ...patterns) =>
+  restrict(
+    folders.map((folder) => `${admin}/${folder}/**`),
+    consolePackages,
+    mutations,
+    ...patterns,
+  );
+
+/** Pages and features have no subfolders, so `../name/` is always a sibling. */
+const consoleOverrides = [
+  restrict([`${admin}/**`], consolePackages, mutations),
+  restrictConsole(['pages'], upFromConsole('pages'), {
+    regex: '^\\.\\./[^./]+/|^(\\.\\./)+pages/',
+    message: 'No page imports another: move what they share into features.',
+  }),
+  restrictConsole(['features'], upFromConsole('features'), {
+    regex: '^\\.\\./[^./]+/',
+    message: 'Add this feature to the list in tools/checks/import-rules.mjs before it imports another.',
+  }),
+  ...featuresOfConsole.map((row, index) =>
+    restrictConsole(
+      row.map((name) => `features/${name}`),
+      upFromConsole('features'),
+      {
+        regex: `^\\.\\./(${featuresOfConsole
+          .slice(0, index + 1)
+          .flat()
+          .join('|')})/|${upTo(['features'])}`,
+        message: 'A feature imports only the features below it in tools/checks/import-rules.mjs.',
+      },
+    ),
+  ),
+  restrictConsole(['api'], upFromConsole('api')),
+  restrict([`${admin}/api/client.ts`], consolePackages, upFromConsole('api')),
+  restrictConsole(['ui'], upFromConsole('ui')),
+];
+
 const overrides = [
   restrict(['libs/thread-engine/src/**'], {
     regex: '^[^.]',
@@ -159,19 +233,7 @@ const overrides = [
   }),
   restrict(['apps/cli/src/**'], cliPackages('pg', ...mysql)),
   restrict(['apps/cli/src/relay/{mysql,postgres}.ts'], cliPackages()),
-  restrict(
-    ['apps/admin/src/**'],
-    {
-      group: [...spoolButClient, 'typeorm', ...mysql, '@nestjs/*', 'fastify', 'node:*'],
-      message: 'admin imports contracts and client, and nothing of the server.',
-    },
-    {
-      group: ['@tanstack/react-query'],
-      importNames: ['useMutation'],
-      message: 'Use useAction or useChange: they report the result even when the component is unmounted.',
-    },
-  ),
-  exempt(['apps/admin/src/api/client.ts']),
+  ...consoleOverrides,
   restrict([`${api}/**`], apiPackages, drivers),
   ...layerOverrides,
   restrict([`${api}/app.module.ts`, `${api}/**/*.spec.ts`], apiPackages),

@@ -1,22 +1,22 @@
-import './theme/before-start.js';
+import './ui/theme/before-start.js';
 import '@fontsource-variable/inter';
 import '@fontsource-variable/jetbrains-mono';
 import '@mantine/core/styles.css';
 import '@mantine/notifications/styles.css';
-import './theme/theme.css';
+import './ui/theme/theme.css';
 import { MantineProvider } from '@mantine/core';
 import { QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { createQueryClient } from './api/client.js';
+import { LiveUpdatesContext, RefreshScheduler, Screen } from './api/live/live-updates.js';
 import { onPayloadWarning } from './api/payload-client.js';
-import { showFailure } from './components/toasts.js';
 import { sessionEnd, sessionQuery } from './api/session.js';
-import { hasEdits } from './edits/unsaved-edits.js';
-import { LiveUpdatesContext, RefreshScheduler, Screen } from './live/live-updates.js';
-import { createAppRouter } from './routes/router.js';
-import { cssVariablesResolver, theme } from './theme/theme.js';
+import { createAppRouter } from './app/router.js';
+import { showFailure } from './features/changes/toasts.js';
+import { hasEdits } from './ui/forms/unsaved-edits.js';
+import { cssVariablesResolver, theme } from './ui/theme/theme.js';
 
 const queryClient = createQueryClient(() => {
   const { pathname, href } = router.state.location;

@@ -1,8 +1,8 @@
 import type { AuditAction, Operator } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
-import { useLiveList } from '../live/live-list.js';
 import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { useLiveList } from './live/live-list.js';
 
 /** API keys, without their secrets. */
 export const useApiKeys = () =>

@@ -10,7 +10,7 @@ import {
   type UseMutationOptions,
   type UseMutationResult,
 } from '@tanstack/react-query';
-import type { LiveScope } from '../live/live-updates.js';
+import type { LiveScope } from './live/live-updates.js';
 
 /**
  * The client of the API that served this page, authenticated by the session cookie. It does not retry. Payloads and

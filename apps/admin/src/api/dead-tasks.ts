@@ -2,9 +2,9 @@ import { JsonText, SpoolProblem } from '@spool/client';
 import type { DeadTaskGroup, DeadTaskGroupQuery, ItemRefusal } from '@spool/contracts';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useLiveList } from '../live/live-list.js';
 import { useCheckedChange } from './checked-change.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 
 interface DeadTaskFilter {

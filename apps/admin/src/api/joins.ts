@@ -1,7 +1,7 @@
 import type { Join } from '@spool/contracts';
-import { useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/live-updates.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { useLiveList } from './live/live-list.js';
+import type { LiveScope } from './live/live-updates.js';
 
 /** The tasks of a join can be in any queue. */
 const members: LiveScope = { changes: ['tasks', 'dead-tasks'] };

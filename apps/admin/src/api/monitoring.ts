@@ -1,9 +1,9 @@
 import type { QueueActivity, Worker } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { useLiveList } from '../live/live-list.js';
-import { useLive, type LiveScope } from '../live/live-updates.js';
 import { client, useRead } from './client.js';
+import { useLiveList } from './live/live-list.js';
+import { useLive, type LiveScope } from './live/live-updates.js';
 import { maxQueues } from './queues.js';
 import { withSamplesAsNotes } from './samples.js';
 

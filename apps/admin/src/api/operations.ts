@@ -11,9 +11,9 @@ import {
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { z } from 'zod';
-import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange } from './client.js';
 import { findEarlierDead } from './earlier-dead.js';
+import { pageSize, useLiveList } from './live/live-list.js';
 
 /** The request that previews or creates an operation. */
 export type NewOperation = Omit<z.input<typeof routes.createOperation.body>, 'dryRun'>;

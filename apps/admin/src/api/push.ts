@@ -1,10 +1,10 @@
 import { JsonText } from '@spool/client';
 import type { QueuePush, QueuePushRequest } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
-import { useLive } from '../live/live-updates.js';
 import { client, useAction, useChange } from './client.js';
-import { payloadClient } from './payload-client.js';
+import { useLive } from './live/live-updates.js';
 import { storedLateMs } from './monitoring.js';
+import { payloadClient } from './payload-client.js';
 
 /** Replaces the push of a queue as it was at `version`; refused when the queue has changed since. */
 export const useConfigurePush = (queue: string, version: number, before: QueuePush | null) =>

@@ -1,9 +1,9 @@
 import type { Page, Queue, QueueConfiguration } from '@spool/contracts';
 import { useQuery } from '@tanstack/react-query';
-import { useLiveList } from '../live/live-list.js';
-import { useLive, type LiveScope } from '../live/live-updates.js';
-import type { QueueSort } from './queue-sort.js';
 import { client, useChange, useRead, type PauseChange } from './client.js';
+import { useLiveList } from './live/live-list.js';
+import { useLive, type LiveScope } from './live/live-updates.js';
+import type { QueueSort } from './queue-sort.js';
 
 const nameOf = ({ name }: Queue): string => name;
 

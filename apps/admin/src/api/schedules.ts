@@ -1,9 +1,9 @@
 import { JsonText, SpoolProblem } from '@spool/client';
 import type { Schedule, ScheduleConfigurationInput } from '@spool/contracts';
 import { skipToken, useQuery } from '@tanstack/react-query';
-import { useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/live-updates.js';
 import { client, useAction, useChange, useRead, type PauseChange } from './client.js';
+import { useLiveList } from './live/live-list.js';
+import type { LiveScope } from './live/live-updates.js';
 import { payloadClient } from './payload-client.js';
 
 const nameOf = ({ name }: Schedule): string => name;

@@ -1,8 +1,8 @@
 import type { Permission, Session, SignInWays } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import { useLiveList } from '../live/live-list.js';
-import { observable } from '../observable.js';
+import { observable } from '../ui/observable.js';
 import { client, errorOf, idOf, isSignedOut, useAction, useChange } from './client.js';
+import { useLiveList } from './live/live-list.js';
 
 const sessionStaleMs = 60_000;
 

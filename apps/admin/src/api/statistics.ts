@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { isoTime } from '../format.js';
-import { isUnreachable, pollIntervalMs } from '../live/live-updates.js';
+import { isoTime } from '../ui/format.js';
 import { client } from './client.js';
+import { isUnreachable, pollIntervalMs } from './live/live-updates.js';
 
 /** The time that statistics cover, in milliseconds: up to now, or between two times. */
 export type StatisticsSpan =

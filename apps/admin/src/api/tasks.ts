@@ -10,8 +10,8 @@ import {
   type TaskDetail,
 } from '@spool/contracts';
 import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
-import { pageSize, useLiveList } from '../live/live-list.js';
 import { client, idOf, useChange, useRead } from './client.js';
+import { pageSize, useLiveList } from './live/live-list.js';
 import { payloadClient } from './payload-client.js';
 
 /** A task with payload and history. */

@@ -14,10 +14,10 @@ import {
 } from '@spool/contracts';
 import { useInfiniteQuery, useQuery, useQueryClient, type InfiniteData } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { pageSize, useLiveList } from '../live/live-list.js';
-import type { LiveScope } from '../live/live-updates.js';
 import { client, idOf, useChange, useRead } from './client.js';
 import { threadScopes } from './earlier-dead.js';
+import { pageSize, useLiveList } from './live/live-list.js';
+import type { LiveScope } from './live/live-updates.js';
 
 interface ThreadFilter {
   readonly queue: string | undefined;

@@ -1,8 +1,8 @@
 import type { HealthProblem, HealthProblems } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { countProblems } from '../../components/problem-count.js';
-import { groupByQueue } from '../../components/problem-groups.js';
-import { FailingChannelList, ProblemList, WriteOutages } from '../../components/problem-list.js';
+import { countProblems } from '../../features/problems/problem-count.js';
+import { groupByQueue } from '../../features/problems/problem-groups.js';
+import { FailingChannelList, ProblemList, WriteOutages } from '../../features/problems/problem-list.js';
 
 const silenceOf = ({ kind, queue }: HealthProblem) => (
   <span>

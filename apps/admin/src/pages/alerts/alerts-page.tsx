@@ -9,12 +9,12 @@ import {
   useTestChannel,
 } from '../../api/alerts.js';
 import { useProblems } from '../../api/monitoring.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { Page, PageActions, Section } from '../../components/page.js';
-import { PartResult, QueryResult } from '../../components/query-result.js';
-import { Dash, IsolatedText } from '../../components/text.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { actionsColumn, DataTable, timeColumn, type Column } from '../../table/data-table.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { PartResult, QueryResult } from '../../features/reads/query-result.js';
+import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
+import { Page, PageActions, Section } from '../../ui/page/page.js';
+import { actionsColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { AlertProblems } from './alert-problems.js';
 import { ChannelPanel, typeLabels } from './channel-panel.js';
 import { SilencePanel } from './silence-panel.js';

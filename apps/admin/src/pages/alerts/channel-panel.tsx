@@ -10,14 +10,14 @@ import {
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useChannelSecret, usePutChannel } from '../../api/alerts.js';
-import { ActionButton, CopyText } from '../../components/buttons.js';
-import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { SidePanel } from '../../components/page.js';
-import { PreviousSecret, RotateSecret } from '../../components/signing-secret.js';
-import { UntrustedBlock } from '../../components/text.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
-import { queuePatternsText, QueuesField } from '../../components/queues-field.js';
+import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { PreviousSecret, RotateSecret } from '../../features/changes/signing-secret.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { queuePatternsText, QueuesField } from '../../features/queues/queues-field.js';
+import { ActionButton, CopyText } from '../../ui/buttons/buttons.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { SidePanel } from '../../ui/page/page.js';
+import { UntrustedBlock } from '../../ui/text/text.js';
 
 export const typeLabels: Readonly<Record<AlertChannelType, string>> = {
   webhook: 'Webhook',

@@ -2,11 +2,11 @@ import { NativeSelect, TextInput } from '@mantine/core';
 import { healthProblemKind, newAlertSilence } from '@spool/contracts';
 import { z } from 'zod';
 import { useCreateSilence } from '../../api/alerts.js';
-import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { SidePanel } from '../../components/page.js';
-import { showSuccess } from '../../components/toasts.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
-import { dayMs, hourMs } from '../../format.js';
+import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { showSuccess } from '../../features/changes/toasts.js';
+import { dayMs, hourMs } from '../../ui/format.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { SidePanel } from '../../ui/page/page.js';
 
 const silenceForm = z
   .object({ queue: z.string().trim(), kind: z.string(), durationMs: z.string(), reason: z.string().trim() })

@@ -3,21 +3,27 @@ import { getRouteApi, Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { readAuditPage, useAudit, type AuditFilter } from '../../api/access.js';
 import { errorOf } from '../../api/client.js';
-import { ActionButton } from '../../components/buttons.js';
-import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../components/filters.js';
-import { QueueLink } from '../../components/links.js';
-import { Facts, Page, PageActions, Section, SidePanel } from '../../components/page.js';
-import { ErrorNotice, FactSkeletons, FilterIssues } from '../../components/query-result.js';
-import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
-import { AbsoluteTime, MinuteTime } from '../../components/time.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { formatCounted } from '../../format.js';
-import type { LiveList } from '../../live/live-list.js';
-import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../routes/search.js';
-import { DataTable, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { Actor, auditColumns, Target } from './audit-columns.js';
-import { diffStates, formatCsv, formatJsonLines, readEntries, type Change } from './audit-text.js';
+import type { LiveList } from '../../api/live/live-list.js';
+import { Actor, auditColumns, Target } from '../../features/activity/audit-columns.js';
+import {
+  diffStates,
+  formatCsv,
+  formatJsonLines,
+  readEntries,
+  type Change,
+} from '../../features/activity/audit-text.js';
+import { QueueLink } from '../../features/addresses/links.js';
+import { auditFilterOf, auditIssuesOf, type AuditSearch } from '../../features/addresses/search.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { ErrorNotice, FactSkeletons, FilterIssues } from '../../features/reads/query-result.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCounted } from '../../ui/format.js';
+import { ChoiceFilter, SpanFilter, TextFilter, TimeFilter } from '../../ui/forms/filters.js';
+import { Facts, Page, PageActions, Section, SidePanel } from '../../ui/page/page.js';
+import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { AbsoluteTime, MinuteTime } from '../../ui/time/time.js';
 
 const Value = ({ text }: { readonly text: string | null }) =>
   text === null ? <Dash /> : <IsolatedText className="untrusted" text={text} />;

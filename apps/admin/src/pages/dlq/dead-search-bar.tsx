@@ -1,9 +1,9 @@
 import { formatFilter, type TaskSummary } from '@spool/contracts';
 import type { ReactNode } from 'react';
-import type { DlqSearch } from '../../routes/search.js';
-import { useFilterFields } from '../tasks/filter-fields.js';
-import { FilterBar } from '../tasks/task-filter.js';
-import { addressOfText, searchIssuesOf, searchPartsOf } from './search-text.js';
+import type { DlqSearch } from '../../features/addresses/search.js';
+import { useFilterFields } from '../../features/search/filter-fields.js';
+import { addressOfText, searchIssuesOf, searchPartsOf } from '../../features/search/search-text.js';
+import { FilterBar } from '../../features/search/task-filter.js';
 
 export interface DlqViewProps {
   readonly search: DlqSearch;

@@ -1,13 +1,13 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import { describeWaiting, EndHoldAction, threadOf } from '../../components/death-hold.js';
-import { ErrorAbove, ErrorCause } from '../../components/error-cause.js';
-import { queueColumn, threadColumn } from '../../components/links.js';
-import { RestartRowButton } from '../../components/task-restart.js';
-import { Dash, UntrustedText } from '../../components/text.js';
-import { formatCount } from '../../format.js';
-import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
+import { queueColumn, threadColumn } from '../../features/addresses/links.js';
+import { ErrorAbove, ErrorCause } from '../../features/errors/error-cause.js';
+import { describeWaiting, EndHoldAction, threadOf } from '../../features/task-actions/death-hold.js';
+import { RestartRowButton } from '../../features/task-actions/task-restart.js';
+import { formatCount } from '../../ui/format.js';
+import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, UntrustedText } from '../../ui/text/text.js';
 import { WithQueue } from './with-queue.js';
 
 const OpenLink = ({ id }: { readonly id: string }) => (

@@ -2,13 +2,13 @@ import { Button } from '@mantine/core';
 import type { DeadTask } from '@spool/contracts';
 import { useState } from 'react';
 import { useDeathHistogram } from '../../api/dead-tasks.js';
-import { TimeFilter, type Span } from '../../components/filters.js';
-import { PartUnknown } from '../../components/query-result.js';
-import { dayMs, hourMs, isoTime, minuteMs } from '../../format.js';
-import { deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../routes/search.js';
+import { deadTaskQueryOf, timeIssuesOf, type DlqSearch } from '../../features/addresses/search.js';
+import { PartUnknown } from '../../features/reads/query-result.js';
+import { describeMatches, searchIssuesOf } from '../../features/search/search-text.js';
+import { dayMs, hourMs, isoTime, minuteMs } from '../../ui/format.js';
+import { TimeFilter, type Span } from '../../ui/forms/filters.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { DeathHistogram } from './death-histogram.js';
-import { describeMatches, searchIssuesOf } from './search-text.js';
 
 /** Tracks the fields of times. `issue` says why no action may use the filter; null when they may. */
 export const useTimeFields = (search: DlqSearch) => {

@@ -1,7 +1,7 @@
 import type { DeadTaskHistogram } from '@spool/contracts';
 import { useId, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { useZone, zoneName } from '../../components/time.js';
-import { formatCount, formatCounted, formatTime, isoTime, minuteMs } from '../../format.js';
+import { formatCount, formatCounted, formatTime, isoTime, minuteMs } from '../../ui/format.js';
+import { useZone, zoneName } from '../../ui/time/time.js';
 
 /** The bars between the one at which a choice began and the one at which it is now, by their times. */
 interface Choice {

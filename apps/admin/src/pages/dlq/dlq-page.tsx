@@ -2,27 +2,27 @@ import { formatFilter, isPartOfGroups, parseFilter } from '@spool/contracts';
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router';
 import { useDeadTasks, useErrorGroup } from '../../api/dead-tasks.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
-import { Page, PageActions } from '../../components/page.js';
-import { FilterIssues } from '../../components/query-result.js';
 import {
   deadTaskFilterOf,
   deadTaskQueryOf,
   groupFilterOf,
   isNarrowed,
   type DlqSearch,
-} from '../../routes/search.js';
-import { LiveTable } from '../../table/live-table.js';
-import { useSelection } from '../../table/selection.js';
-import { PayloadSearchOffer } from '../tasks/payload-search.js';
-import { TaskPanel } from '../tasks/task-view.js';
+} from '../../features/addresses/search.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { FilterIssues } from '../../features/reads/query-result.js';
+import { PayloadSearchOffer } from '../../features/search/payload-search.js';
+import { searchIssuesOf, searchPartsOf } from '../../features/search/search-text.js';
+import { TaskPanel } from '../../features/task-details/task-view.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { Page, PageActions } from '../../ui/page/page.js';
+import { useSelection } from '../../ui/tables/selection.js';
 import type { DlqViewProps } from './dead-search-bar.js';
 import { useDeadTaskColumns } from './dead-task-columns.js';
 import { DeadTaskFilters, useTimeFields } from './dead-task-filters.js';
 import { ErrorGroupHeader } from './error-group-header.js';
 import { ErrorGroupList } from './error-group-list.js';
 import { ExportMenu } from './export-menu.js';
-import { searchIssuesOf, searchPartsOf } from './search-text.js';
 import { SelectionBar } from './selection-bar.js';
 import './dlq.css';
 

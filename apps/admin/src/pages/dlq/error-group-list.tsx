@@ -2,17 +2,17 @@ import { NativeSelect } from '@mantine/core';
 import { deadTaskGroupSort, deadTaskGroupStatus, type DeadTaskGroup } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useErrorGroupList } from '../../api/dead-tasks.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { DeathsSparkline, GroupStatusBadge } from '../../components/error-groups.js';
-import { queueColumn } from '../../components/links.js';
-import { FilterIssues } from '../../components/query-result.js';
-import { formatCount } from '../../format.js';
-import { actionsColumn, countColumn, timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { useSelection } from '../../table/selection.js';
+import { queueColumn } from '../../features/addresses/links.js';
+import { DeathsSparkline, GroupStatusBadge } from '../../features/error-lists/error-groups.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { FilterIssues } from '../../features/reads/query-result.js';
+import { searchIssuesOf } from '../../features/search/search-text.js';
+import { formatCount } from '../../ui/format.js';
+import { actionsColumn, countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { useSelection } from '../../ui/tables/selection.js';
 import { DeadSearchBar, type DlqViewProps } from './dead-search-bar.js';
 import { ErrorSelectionBar } from './error-selection-bar.js';
-import { searchIssuesOf } from './search-text.js';
 import { WithQueue } from './with-queue.js';
 
 const groupColumns: readonly Column<DeadTaskGroup>[] = [

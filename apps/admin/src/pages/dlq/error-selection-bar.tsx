@@ -1,9 +1,9 @@
 import { type DeadTaskGroup, limits } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
-import { formatCounted } from '../../format.js';
-import { groupFilterOf } from '../../routes/search.js';
+import { groupFilterOf } from '../../features/addresses/search.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCounted } from '../../ui/format.js';
 import { ExportMenu } from './export-menu.js';
 
 interface ErrorSelectionBarProps {

@@ -3,8 +3,8 @@ import type { QueryOf } from '@spool/client';
 import { limits, routes, type ExportFormat } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { client, errorOf } from '../../api/client.js';
-import { PopoverAction, PopoverList } from '../../components/popover-list.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { PopoverAction, PopoverList } from '../../ui/forms/popover-list.js';
 
 type Filter = { readonly [Name in keyof QueryOf<typeof routes.getDeadTaskHistogram>]?: string | undefined };
 

@@ -1,17 +1,17 @@
 import type { DeadTask } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useDeathHistogram, useDeleteDeadTasks } from '../../api/dead-tasks.js';
+import type { LiveList } from '../../api/live/live-list.js';
 import { defaultCanary } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { DeletionWarning } from '../../components/death-hold.js';
-import { DeadDeletionNotice } from '../../components/side-effects.js';
-import { RestartButton } from '../../components/task-restart.js';
-import { showFailure, showRefusals, showSuccess } from '../../components/toasts.js';
-import { formatCount, formatCounted } from '../../format.js';
-import type { LiveList } from '../../live/live-list.js';
-import { deadTaskFilterOf, deadTaskQueryOf, type DlqSearch } from '../../routes/search.js';
-import type { Selection } from '../../table/selection.js';
+import { deadTaskFilterOf, deadTaskQueryOf, type DlqSearch } from '../../features/addresses/search.js';
+import { showFailure, showRefusals, showSuccess } from '../../features/changes/toasts.js';
+import { DeadDeletionNotice } from '../../features/operations/side-effects.js';
+import { DeletionWarning } from '../../features/task-actions/death-hold.js';
+import { RestartButton } from '../../features/task-actions/task-restart.js';
+import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import type { Selection } from '../../ui/tables/selection.js';
 import { ExportMenu } from './export-menu.js';
 
 /** More tasks than this are deleted by a plan. A restart needs one as soon as it is larger than a canary. */

@@ -1,6 +1,6 @@
 import type { Join } from '@spool/contracts';
-import { OutcomeBar } from '../../components/outcome-bar.js';
-import { StatusBadge } from '../../components/task-status.js';
+import { StatusBadge } from '../../features/tasks/task-status.js';
+import { OutcomeBar } from '../../ui/charts/outcome-bar.js';
 
 export interface JoinProps {
   readonly join: Join;

@@ -1,15 +1,15 @@
 import type { Join } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useJoinList } from '../../api/joins.js';
-import { ChoiceFilter } from '../../components/filters.js';
-import { QueueFilter } from '../../components/queue-filter.js';
-import { JoinLink, queueColumn } from '../../components/links.js';
-import { Page } from '../../components/page.js';
-import { Dash, UntrustedText } from '../../components/text.js';
-import { formatCount } from '../../format.js';
-import { joinsSearch } from '../../routes/search.js';
-import { timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import { JoinLink, queueColumn } from '../../features/addresses/links.js';
+import { joinsSearch } from '../../features/addresses/search.js';
+import { QueueFilter } from '../../features/queues/queue-filter.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { formatCount } from '../../ui/format.js';
+import { ChoiceFilter } from '../../ui/forms/filters.js';
+import { Page } from '../../ui/page/page.js';
+import { timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, UntrustedText } from '../../ui/text/text.js';
 import { JoinBadge, JoinBar } from './join-progress.js';
 
 const describeCompleted = ({ counts: { live, completed, dead, removed } }: Join): string =>

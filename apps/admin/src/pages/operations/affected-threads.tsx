@@ -1,11 +1,11 @@
 import { Button } from '@mantine/core';
 import type { PreviewedThread } from '@spool/contracts';
-import { TaskLink, threadColumn } from '../../components/links.js';
-import { Section } from '../../components/page.js';
-import { IsolatedText } from '../../components/text.js';
-import { AbsoluteTime } from '../../components/time.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { DataTable, type Column } from '../../table/data-table.js';
+import { TaskLink, threadColumn } from '../../features/addresses/links.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import { Section } from '../../ui/page/page.js';
+import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { AbsoluteTime } from '../../ui/time/time.js';
 
 const maxCount = 1_000;
 const formatBounded = (count: number): string => (count >= maxCount ? '1,000+' : String(count));

@@ -18,14 +18,14 @@ import { z } from 'zod';
 import { defaultCanary, useCreateOperation, type NewOperation } from '../../api/operations.js';
 import { useQueueNames } from '../../api/queues.js';
 import { useMissingPermission } from '../../api/session.js';
-import { FormFold } from '../../components/form-panel.js';
-import { SideEffectsNotice } from '../../components/side-effects.js';
-import { priorityChoices } from '../../components/task-actions.js';
-import { incompleteTimeText, TimeField } from '../../components/time-field.js';
-import { timeOfField, useZone, zoneName } from '../../components/time.js';
-import { showFailure } from '../../components/toasts.js';
-import { guardPageForm, releaseEdits } from '../../edits/unsaved-edits.js';
-import { formatCount, formatCounted } from '../../format.js';
+import { FormFold } from '../../features/changes/form-panel.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { SideEffectsNotice } from '../../features/operations/side-effects.js';
+import { priorityChoices } from '../../features/task-actions/task-actions.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import { incompleteTimeText, TimeField } from '../../ui/forms/time-field.js';
+import { guardPageForm, releaseEdits } from '../../ui/forms/unsaved-edits.js';
+import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { ExcessNotice, StartButton } from './bulk-action-start.js';
 
 export const optionalInteger = (max: number) =>

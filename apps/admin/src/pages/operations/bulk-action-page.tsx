@@ -13,32 +13,37 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useDeathHistogram, useTopErrorGroups } from '../../api/dead-tasks.js';
 import { usePreview, type NewOperation } from '../../api/operations.js';
-import { EarlierDeadWarning } from '../../components/earlier-dead.js';
-import { ChoiceFilter } from '../../components/filters.js';
-import { QueueLink, taskColumn, threadColumn } from '../../components/links.js';
-import { Page, Section } from '../../components/page.js';
-import { PendingNotice } from '../../components/pending-operations.js';
-import { ErrorNotice } from '../../components/query-result.js';
-import { SampleMessages } from '../../components/sample-messages.js';
-import { SideEffectsWarning } from '../../components/side-effects.js';
-import { StatusBadge } from '../../components/task-status.js';
-import { formatCount } from '../../format.js';
+import { QueueLink, taskColumn, threadColumn } from '../../features/addresses/links.js';
 import {
   bulkActionSearch,
   deadTaskFilterOf,
   deadTaskQueryOf,
   groupFilterOf,
   type BulkActionSearch,
-} from '../../routes/search.js';
-import { DataTable, type Column } from '../../table/data-table.js';
-import { describeMatches } from '../dlq/search-text.js';
+} from '../../features/addresses/search.js';
+import { SampleMessages } from '../../features/errors/sample-messages.js';
+import {
+  actionTitle,
+  actionWords,
+  doneWord,
+  isOnDeadTasks,
+} from '../../features/operations/operation-text.js';
+import { PendingNotice } from '../../features/operations/pending-operations.js';
+import { SideEffectsWarning } from '../../features/operations/side-effects.js';
+import { ErrorNotice } from '../../features/reads/query-result.js';
+import { describeMatches } from '../../features/search/search-text.js';
+import { EarlierDeadWarning } from '../../features/task-actions/earlier-dead.js';
+import { StatusBadge } from '../../features/tasks/task-status.js';
+import { formatCount } from '../../ui/format.js';
+import { ChoiceFilter } from '../../ui/forms/filters.js';
+import { Page, Section } from '../../ui/page/page.js';
+import { DataTable, type Column } from '../../ui/tables/data-table.js';
 import { AffectedThreads, Overtaken } from './affected-threads.js';
 import { asPreviewed, BulkActionForm, withoutEnd } from './bulk-action-form.js';
 import { SkipToConfirmation } from './bulk-action-start.js';
 import { useFirstTasks } from './first-tasks.js';
 import { HeldThreadsWarning } from './held-threads-warning.js';
 import { OperationFilter } from './operation-filter.js';
-import { actionTitle, actionWords, doneWord, isOnDeadTasks } from './operation-text.js';
 import { PausedKeysWarning } from './paused-keys.js';
 import { PreviewedErrors } from './previewed-errors.js';
 import './bulk-action.css';

@@ -1,9 +1,9 @@
 import { TextInput } from '@mantine/core';
 import { actionTraits, describeExcess, isTypedCount, unitOf, type OperationAction } from '@spool/contracts';
 import { useState } from 'react';
-import { ActionButton } from '../../components/buttons.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { actionTitle } from './operation-text.js';
+import { actionTitle } from '../../features/operations/operation-text.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
 
 interface CountProps {
   readonly action: OperationAction;

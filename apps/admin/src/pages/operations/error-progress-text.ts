@@ -4,8 +4,8 @@ import {
   type OperationGroup,
   type RetryingTask,
 } from '@spool/contracts';
-import { formatCount, formatCounted } from '../../format.js';
-import { describeResults, isFinished } from './operation-text.js';
+import { describeResults, isFinished } from '../../features/operations/operation-text.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
 
 /** What happened to the tasks of one error, and what that leaves. */
 export interface ErrorProgress {

@@ -3,15 +3,15 @@ import { Link } from '@tanstack/react-router';
 import { IconCheck, IconDots, IconMinus, IconX } from '@tabler/icons-react';
 import { useResumeGroup } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { OutcomeBar } from '../../components/outcome-bar.js';
-import { Section } from '../../components/page.js';
-import { showFailure } from '../../components/toasts.js';
-import { formatCount } from '../../format.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { isFinished } from '../../features/operations/operation-text.js';
+import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
+import { OutcomeBar } from '../../ui/charts/outcome-bar.js';
+import { formatCount } from '../../ui/format.js';
+import { Section } from '../../ui/page/page.js';
 import { describeAnyway, describeErrorProgress } from './error-progress-text.js';
 import { currentOutcomes, restartOutcomes } from './operation-progress.js';
-import { isFinished } from './operation-text.js';
 import './error-progress.css';
 
 interface GroupProps {

@@ -1,9 +1,9 @@
 import type { OperationPreview } from '@spool/contracts';
 import { Link, useNavigate } from '@tanstack/react-router';
-import { ActionButton } from '../../components/buttons.js';
-import { describeWaiting, HeldThreadText, HoldNotice } from '../../components/death-hold.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { groupFilterOf, type BulkActionSearch } from '../../routes/search.js';
+import { groupFilterOf, type BulkActionSearch } from '../../features/addresses/search.js';
+import { describeWaiting, HeldThreadText, HoldNotice } from '../../features/task-actions/death-hold.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
 
 interface HeldThreadsWarningProps {
   readonly held: NonNullable<OperationPreview['heldThreads']>;

@@ -8,10 +8,10 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useErrorGroup } from '../../api/dead-tasks.js';
 import type { NewOperation } from '../../api/operations.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { JoinLink, QueueLink, ThreadLink } from '../../components/links.js';
-import { UntrustedText } from '../../components/text.js';
-import { AbsoluteTime } from '../../components/time.js';
+import { JoinLink, QueueLink, ThreadLink } from '../../features/addresses/links.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { UntrustedText } from '../../ui/text/text.js';
+import { AbsoluteTime } from '../../ui/time/time.js';
 import './operations.css';
 
 interface GroupLinkProps {

@@ -18,25 +18,15 @@ import {
   type OperationCommand,
 } from '../../api/operations.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction, CopyLink } from '../../components/buttons.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { ChoiceFilter } from '../../components/filters.js';
-import { queueColumn, QueueLink, taskColumn, TaskLink, threadColumn } from '../../components/links.js';
-import { Facts, Page, PageActions, Section } from '../../components/page.js';
-import { PendingNotice } from '../../components/pending-operations.js';
-import { QueryResult } from '../../components/query-result.js';
-import { SideEffectsWarning } from '../../components/side-effects.js';
-import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { IsolatedText } from '../../components/text.js';
-import { AbsoluteTime, RelativeTime } from '../../components/time.js';
-import { showFailure } from '../../components/toasts.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { countColumn, DataTable, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { describeUnfixed } from './error-progress-text.js';
-import { ErrorProgressList } from './error-progress.js';
-import { OperationFilter } from './operation-filter.js';
-import { OperationBadge, OperationReport, ProgressBar } from './operation-progress.js';
+import {
+  queueColumn,
+  QueueLink,
+  taskColumn,
+  TaskLink,
+  threadColumn,
+} from '../../features/addresses/links.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
 import {
   awaitsDecision,
   awaitsEnds,
@@ -45,7 +35,23 @@ import {
   isFinished,
   operationTitle,
   pendingCount,
-} from './operation-text.js';
+} from '../../features/operations/operation-text.js';
+import { PendingNotice } from '../../features/operations/pending-operations.js';
+import { SideEffectsWarning } from '../../features/operations/side-effects.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { QueryResult } from '../../features/reads/query-result.js';
+import { StatusBadge, type TaskStatus } from '../../features/tasks/task-status.js';
+import { ActionButton, ConfirmedAction, CopyLink } from '../../ui/buttons/buttons.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import { ChoiceFilter } from '../../ui/forms/filters.js';
+import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
+import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
+import { describeUnfixed } from './error-progress-text.js';
+import { ErrorProgressList } from './error-progress.js';
+import { OperationFilter } from './operation-filter.js';
+import { OperationBadge, OperationReport, ProgressBar } from './operation-progress.js';
 import { PausedKeysNotice } from './paused-keys.js';
 import { RetryingNotice, RetryingTasks, StillDead } from './restart-result.js';
 import './operations.css';

@@ -1,8 +1,5 @@
 import { changedCounts, type CurrentCounts, type Operation } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { OutcomeBar, type OutcomeCount } from '../../components/outcome-bar.js';
-import { StatusBadge, type TaskStatus } from '../../components/task-status.js';
-import { formatCount } from '../../format.js';
 import {
   actionWords,
   awaitsEnds,
@@ -10,7 +7,10 @@ import {
   operationStatus,
   pendingCount,
   type OperationStatus,
-} from './operation-text.js';
+} from '../../features/operations/operation-text.js';
+import { StatusBadge, type TaskStatus } from '../../features/tasks/task-status.js';
+import { OutcomeBar, type OutcomeCount } from '../../ui/charts/outcome-bar.js';
+import { formatCount } from '../../ui/format.js';
 import './operations.css';
 
 interface OperationProps {

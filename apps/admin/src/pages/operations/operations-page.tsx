@@ -1,10 +1,10 @@
 import type { Operation } from '@spool/contracts';
 import { getRouteApi } from '@tanstack/react-router';
 import { useOperations } from '../../api/operations.js';
-import { Page } from '../../components/page.js';
-import { Dash, IsolatedText } from '../../components/text.js';
-import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { Page } from '../../ui/page/page.js';
+import { countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText } from '../../ui/text/text.js';
 import { OperationBadge, OperationLink, ProgressBar } from './operation-progress.js';
 
 const route = getRouteApi('/console/operations');

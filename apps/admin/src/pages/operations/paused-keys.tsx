@@ -2,9 +2,9 @@
 import { Box } from '@mantine/core';
 import type { OperationDetail } from '@spool/contracts';
 import { useOverrides } from '../../api/overrides.js';
-import { describeKeyPause } from '../../components/override-text.js';
-import { IsolatedText } from '../../components/text.js';
-import { ResumeKeyAction } from '../queues/override-actions.js';
+import { ResumeKeyAction } from '../../features/overrides/override-actions.js';
+import { describeKeyPause } from '../../features/overrides/override-text.js';
+import { IsolatedText } from '../../ui/text/text.js';
 
 const shownKeys = 3;
 

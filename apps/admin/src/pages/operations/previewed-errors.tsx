@@ -1,8 +1,8 @@
 import { limits, type PreviewedGroup } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
-import { ErrorCause } from '../../components/error-cause.js';
-import { queueColumn } from '../../components/links.js';
-import { countColumn, DataTable, type Column } from '../../table/data-table.js';
+import { queueColumn } from '../../features/addresses/links.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
 
 const columns: readonly Column<PreviewedGroup>[] = [
   {

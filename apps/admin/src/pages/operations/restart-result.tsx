@@ -2,14 +2,14 @@
 import type { OperationDetail, RetryingTask } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { taskColumn } from '../../components/links.js';
-import { Section } from '../../components/page.js';
-import { RelativeTime } from '../../components/time.js';
-import { formatCount, formatCounted } from '../../format.js';
-import { DataTable, type Column } from '../../table/data-table.js';
-import { isFinished } from './operation-text.js';
+import { taskColumn } from '../../features/addresses/links.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { isFinished } from '../../features/operations/operation-text.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
+import { Section } from '../../ui/page/page.js';
+import { DataTable, type Column } from '../../ui/tables/data-table.js';
+import { RelativeTime } from '../../ui/time/time.js';
 
 interface OperationProps {
   readonly operation: OperationDetail;

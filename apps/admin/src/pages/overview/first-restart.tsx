@@ -1,13 +1,13 @@
 import type { Queue, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import { TaskLink, ThreadLink } from '../../components/links.js';
-import { RestartButton } from '../../components/task-restart.js';
-import type { TimeSpan } from '../../components/time-axis.js';
-import { HistorySection } from '../threads/history-section.js';
+import { TaskLink, ThreadLink } from '../../features/addresses/links.js';
+import { RestartButton } from '../../features/task-actions/task-restart.js';
+import { HistorySection } from '../../features/threads/history-section.js';
+import type { TimeSpan } from '../../ui/charts/time-axis.js';
 import { EnqueueSamplesButton } from './sample-threads.js';
 import { failingPayload } from './sample-workers.js';
-import '../threads/thread.css';
+import '../../features/threads/thread.css';
 
 /** The last step: the timeline of the thread whose task died, and the restart of that task. */
 export const FirstRestart = ({

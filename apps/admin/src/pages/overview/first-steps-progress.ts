@@ -2,8 +2,8 @@ import type { Queue, TaskSummary } from '@spool/contracts';
 import { useEffect, useState } from 'react';
 import { useSamples } from '../../api/samples.js';
 import { useMissingPermission } from '../../api/session.js';
-import { dayMs } from '../../format.js';
-import { storedObservable, useObservable } from '../../observable.js';
+import { dayMs } from '../../ui/format.js';
+import { storedObservable, useObservable } from '../../ui/observable.js';
 
 /** How far a new installation has come. */
 export interface Progress {

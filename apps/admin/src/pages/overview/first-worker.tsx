@@ -3,8 +3,8 @@ import type { Queue } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useSession } from '../../api/session.js';
-import { CopyText } from '../../components/buttons.js';
-import { UntrustedBlock } from '../../components/text.js';
+import { CopyText } from '../../ui/buttons/buttons.js';
+import { UntrustedBlock } from '../../ui/text/text.js';
 import { javaWorker, pythonWorker, typeScriptWorker, type SampleWorker } from './sample-workers.js';
 
 const Code = ({ label, text }: { readonly label: string; readonly text: string }) => (

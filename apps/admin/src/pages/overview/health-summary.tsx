@@ -1,11 +1,11 @@
 import { Button } from '@mantine/core';
 import type { HealthProblems, Queue } from '@spool/contracts';
 import { useState } from 'react';
-import { countProblems } from '../../components/problem-count.js';
-import { groupByQueue } from '../../components/problem-groups.js';
-import { FailingChannelList, WriteOutages } from '../../components/problem-list.js';
-import { StatusIcon } from '../../components/task-status.js';
-import { formatCount, formatCounted } from '../../format.js';
+import { countProblems } from '../../features/problems/problem-count.js';
+import { groupByQueue } from '../../features/problems/problem-groups.js';
+import { FailingChannelList, WriteOutages } from '../../features/problems/problem-list.js';
+import { StatusIcon } from '../../features/tasks/task-status.js';
+import { formatCount, formatCounted } from '../../ui/format.js';
 import { TroubledQueue } from './troubled-queue.js';
 import './health-summary.css';
 

@@ -7,16 +7,16 @@ import { useTopErrorGroups } from '../../api/dead-tasks.js';
 import { useProblems, useRecentErrors } from '../../api/monitoring.js';
 import { useAllQueues } from '../../api/queues.js';
 import { useThreadStrips } from '../../api/threads.js';
-import { ErrorGroupTable } from '../../components/error-groups.js';
-import { Page, Section } from '../../components/page.js';
-import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../components/query-result.js';
-import { RecentErrorsSection } from '../../components/recent-errors.js';
-import { StatisticsSection, TaskCountTiles } from '../../components/statistics.js';
-import { WriteProblems } from '../../components/subject-problems.js';
-import { StripList } from '../../strip/strip-list.js';
-import { ActivitySection, initialActivity } from '../audit/activity-section.js';
-import { FirstSteps, NoQueueNotice } from './first-steps.js';
+import { ActivitySection, initialActivity } from '../../features/activity/activity-section.js';
+import { ErrorGroupTable } from '../../features/error-lists/error-groups.js';
+import { RecentErrorsSection } from '../../features/error-lists/recent-errors.js';
+import { WriteProblems } from '../../features/problems/subject-problems.js';
+import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
+import { StatisticsSection, TaskCountTiles } from '../../features/statistics/statistics.js';
+import { StripList } from '../../features/threads/strip-list.js';
+import { Page, Section } from '../../ui/page/page.js';
 import { useFirstSteps } from './first-steps-progress.js';
+import { FirstSteps, NoQueueNotice } from './first-steps.js';
 import { HealthSummary } from './health-summary.js';
 
 const noCounts: QueueCounts = {

@@ -1,9 +1,9 @@
 import type { TaskSummary } from '@spool/contracts';
 import { sampleTag, sampleThreads, useEnqueueSamples } from '../../api/samples.js';
-import { ActionButton } from '../../components/buttons.js';
-import { ThreadLink } from '../../components/links.js';
-import { showFailure } from '../../components/toasts.js';
-import { LiveStrip } from '../../strip/live-strip.js';
+import { ThreadLink } from '../../features/addresses/links.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { LiveStrip } from '../../features/threads/live-strip.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
 import { failingPayload, sampleType } from './sample-workers.js';
 
 const steps = ['charge', 'pack', 'ship'];

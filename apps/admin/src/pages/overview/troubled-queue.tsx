@@ -2,12 +2,12 @@ import { harmOf, harmWords, type QueueCounts } from '@spool/contracts';
 import { IconChevronDown } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
-import { QueueLink } from '../../components/links.js';
-import type { ProblemGroup } from '../../components/problem-groups.js';
-import { headlineOf } from '../../components/problem-headline.js';
-import { ProblemList } from '../../components/problem-list.js';
-import { actionLabelOf, targetOf } from '../../components/problem-target.js';
-import { Count, IsolatedText } from '../../components/text.js';
+import { QueueLink } from '../../features/addresses/links.js';
+import type { ProblemGroup } from '../../features/problems/problem-groups.js';
+import { headlineOf } from '../../features/problems/problem-headline.js';
+import { ProblemList } from '../../features/problems/problem-list.js';
+import { actionLabelOf, targetOf } from '../../features/problems/problem-target.js';
+import { Count, IsolatedText } from '../../ui/text/text.js';
 
 const Numbers = ({ counts: { ready, waiting, backoff, dead } }: { readonly counts: QueueCounts }) => (
   <>

@@ -2,11 +2,11 @@ import { formatFilter, type KeyOverride, type QueueBacklog } from '@spool/contra
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { useOverrides } from '../../api/overrides.js';
-import { Section } from '../../components/page.js';
-import { PartResult } from '../../components/query-result.js';
-import { IsolatedText } from '../../components/text.js';
-import { actionsColumn, countColumn, DataTable, type Column } from '../../table/data-table.js';
-import { LimitKeyAction, PauseKeyAction } from './override-actions.js';
+import { LimitKeyAction, PauseKeyAction } from '../../features/overrides/override-actions.js';
+import { PartResult } from '../../features/reads/query-result.js';
+import { Section } from '../../ui/page/page.js';
+import { actionsColumn, countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
+import { IsolatedText } from '../../ui/text/text.js';
 
 type Row = QueueBacklog['keys'][number] & { readonly queue: string; readonly share: number };
 

@@ -14,17 +14,17 @@ import {
 } from '@spool/contracts';
 import { z } from 'zod';
 import { useEnqueue, useTask } from '../../api/tasks.js';
-import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { TaskLink } from '../../components/links.js';
-import { SidePanel } from '../../components/page.js';
-import { findPayloadIssue } from '../../components/payload-issue.js';
-import { QueryResult } from '../../components/query-result.js';
-import { priorityChoices } from '../../components/task-actions.js';
-import { timeOfField, useZone, zoneName } from '../../components/time.js';
-import { showSuccess } from '../../components/toasts.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
-import { formatCount, formatExactDuration } from '../../format.js';
-import { optionalDuration } from '../../components/field-values.js';
+import { TaskLink } from '../../features/addresses/links.js';
+import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { showSuccess } from '../../features/changes/toasts.js';
+import { QueryResult } from '../../features/reads/query-result.js';
+import { priorityChoices } from '../../features/task-actions/task-actions.js';
+import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
+import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { optionalDuration } from '../../ui/forms/field-values.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { SidePanel } from '../../ui/page/page.js';
+import { timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 
 const payloadText = z.string().superRefine((text, context) => {
   const issue = findPayloadIssue(text);

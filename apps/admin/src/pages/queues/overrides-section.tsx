@@ -2,15 +2,19 @@ import { Button, Group } from '@mantine/core';
 import type { KeyOverride, OverrideTerms } from '@spool/contracts';
 import { useState } from 'react';
 import { useOverrides } from '../../api/overrides.js';
-import { TextFilter } from '../../components/filters.js';
-import { Section } from '../../components/page.js';
-import { PartResult } from '../../components/query-result.js';
-import { Dash, IsolatedText } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
-import { formatCount } from '../../format.js';
-import { actionsColumn, type Column, DataTable, timeColumn } from '../../table/data-table.js';
+import {
+  LimitKeyAction,
+  RemoveLimitsAction,
+  ResumeKeyAction,
+} from '../../features/overrides/override-actions.js';
+import { PartResult } from '../../features/reads/query-result.js';
+import { formatCount } from '../../ui/format.js';
+import { TextFilter } from '../../ui/forms/filters.js';
+import { Section } from '../../ui/page/page.js';
+import { actionsColumn, type Column, DataTable, timeColumn } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
 import { KeyLink } from './backlog-section.js';
-import { LimitKeyAction, RemoveLimitsAction, ResumeKeyAction } from './override-actions.js';
 import { describeRate } from './queue-facts.js';
 
 /** A key that is both paused and limited has two rows, because each part has its own reason and end. */

@@ -1,8 +1,8 @@
 import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
 import { IconAlertTriangle } from '@tabler/icons-react';
-import { hasDeadTasks, linesOf } from '../../components/problem-groups.js';
-import { showMarks } from '../../components/text.js';
-import '../../components/problem-list.css';
+import { hasDeadTasks, linesOf } from '../../features/problems/problem-groups.js';
+import { showMarks } from '../../ui/text/text.js';
+import '../../features/problems/problem-list.css';
 
 /** Null for what the row of a queue shows anyway. It also shows the dead tasks that the queue keeps. */
 const labels: Readonly<Record<HealthProblemKind, string | null>> = {

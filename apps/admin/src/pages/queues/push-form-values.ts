@@ -1,7 +1,7 @@
 import { issueMessage, queuePush, queuePushRequest, type QueuePush } from '@spool/contracts';
 import { z } from 'zod';
-import { formatExactDuration } from '../../format.js';
-import { duration, number } from '../../components/field-values.js';
+import { formatExactDuration } from '../../ui/format.js';
+import { duration, number } from '../../ui/forms/field-values.js';
 
 /** One `Name: value` per line. No message repeats a value, which can be a secret. */
 const headerLines = z.string().transform((text, context) => {

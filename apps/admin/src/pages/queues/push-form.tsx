@@ -4,11 +4,11 @@ import { hiddenValue, type Queue } from '@spool/contracts';
 import { useState } from 'react';
 import { useWatch, type UseFormRegisterReturn } from 'react-hook-form';
 import { useConfigurePush } from '../../api/push.js';
-import { CopyText } from '../../components/buttons.js';
-import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { SidePanel } from '../../components/page.js';
-import { showSuccess } from '../../components/toasts.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
+import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { showSuccess } from '../../features/changes/toasts.js';
+import { CopyText } from '../../ui/buttons/buttons.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { SidePanel } from '../../ui/page/page.js';
 import { fieldErrorOf, newPushForm, newSigningSecret, pushForm, pushValuesOf } from './push-form-values.js';
 import { describeRefusal } from './queue-form.js';
 

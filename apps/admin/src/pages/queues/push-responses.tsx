@@ -1,13 +1,13 @@
 import type { PushResponse } from '@spool/contracts';
 import { usePushResponses } from '../../api/push.js';
-import { taskColumn } from '../../components/links.js';
-import { PartResult } from '../../components/query-result.js';
-import { StatusBadge } from '../../components/task-status.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { Dash } from '../../components/text.js';
-import { RelativeTime, useNow } from '../../components/time.js';
-import { formatPreciseDuration } from '../../format.js';
-import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
+import { taskColumn } from '../../features/addresses/links.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { PartResult } from '../../features/reads/query-result.js';
+import { StatusBadge } from '../../features/tasks/task-status.js';
+import { formatPreciseDuration } from '../../ui/format.js';
+import { DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash } from '../../ui/text/text.js';
+import { RelativeTime, useNow } from '../../ui/time/time.js';
 
 const columns: readonly Column<PushResponse>[] = [
   {

@@ -2,12 +2,12 @@ import { Textarea } from '@mantine/core';
 import type { PushTest } from '@spool/contracts';
 import { useState } from 'react';
 import { useTestPush } from '../../api/push.js';
-import { DialogForm } from '../../components/buttons.js';
-import { describeError } from '../../components/query-result.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { UntrustedBlock } from '../../components/text.js';
-import { releaseEdits } from '../../edits/unsaved-edits.js';
-import { formatCount } from '../../format.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { describeError } from '../../features/reads/query-result.js';
+import { DialogForm } from '../../ui/buttons/buttons.js';
+import { formatCount } from '../../ui/format.js';
+import { releaseEdits } from '../../ui/forms/unsaved-edits.js';
+import { UntrustedBlock } from '../../ui/text/text.js';
 
 const isJson = (text: string): boolean => {
   try {

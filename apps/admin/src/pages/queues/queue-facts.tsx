@@ -1,9 +1,9 @@
 import type { Queue, QueueBreaker, QueueDetail, QueueLimits } from '@spool/contracts';
-import { QueueLink } from '../../components/links.js';
-import { Facts, Section } from '../../components/page.js';
-import { IsolatedText } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
-import { formatCount, formatExactDuration } from '../../format.js';
+import { QueueLink } from '../../features/addresses/links.js';
+import { formatCount, formatExactDuration } from '../../ui/format.js';
+import { Facts, Section } from '../../ui/page/page.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
 
 interface QueueProps {
   readonly queue: Queue;

@@ -11,7 +11,7 @@ import { isObject } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { useFormContext, useFormState, useWatch, type FieldPath } from 'react-hook-form';
 import { useQueueNames } from '../../api/queues.js';
-import { FormFold } from '../../components/form-panel.js';
+import { FormFold } from '../../features/changes/form-panel.js';
 import { defaultValues, type ConfigurationValues } from './queue-form-values.js';
 
 export type Field = FieldPath<ConfigurationValues>;

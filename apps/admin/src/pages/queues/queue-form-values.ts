@@ -5,9 +5,9 @@ import {
   type QueueConfiguration,
 } from '@spool/contracts';
 import { z } from 'zod';
-import { formatExactDuration } from '../../format.js';
-import { duration, number, optionalDuration, optionalNumber } from '../../components/field-values.js';
-import { limit, limitValuesOf } from '../../components/limit-values.js';
+import { limit, limitValuesOf } from '../../features/queues/limit-values.js';
+import { formatExactDuration } from '../../ui/format.js';
+import { duration, number, optionalDuration, optionalNumber } from '../../ui/forms/field-values.js';
 
 const choice = z.string();
 

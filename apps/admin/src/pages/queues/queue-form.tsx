@@ -4,13 +4,13 @@ import { queueName, settingsOfQueue, type Queue } from '@spool/contracts';
 import { useEffect, useRef, useState } from 'react';
 import { FormProvider, useFormContext, useWatch } from 'react-hook-form';
 import { useConfigureQueue, useCreateQueue } from '../../api/queues.js';
-import { Forecast } from '../../components/forecast.js';
-import { PanelForm, useSchemaForm } from '../../components/form-panel.js';
-import { SidePanel } from '../../components/page.js';
-import { describeError } from '../../components/query-result.js';
-import { showSuccess } from '../../components/toasts.js';
-import { keepUnshown } from '../../components/unshown-settings.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
+import { PanelForm, useSchemaForm } from '../../features/changes/form-panel.js';
+import { showSuccess } from '../../features/changes/toasts.js';
+import { describeError } from '../../features/reads/query-result.js';
+import { Forecast } from '../../features/task-actions/forecast.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { keepUnshown } from '../../ui/forms/unshown-settings.js';
+import { SidePanel } from '../../ui/page/page.js';
 import { ConfigurationFields, type Field } from './queue-fields.js';
 import {
   configurationForm,

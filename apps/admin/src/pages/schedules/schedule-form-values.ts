@@ -2,10 +2,10 @@ import { JsonText } from '@spool/client';
 import { defaultPriority, scheduleConfiguration, scheduleName, type Schedule } from '@spool/contracts';
 import { z } from 'zod';
 import type { ScheduleDraft } from '../../api/schedules.js';
-import { findPayloadIssue } from '../../components/payload-issue.js';
-import { keepUnshown } from '../../components/unshown-settings.js';
-import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../format.js';
-import { duration, number, optionalDuration } from '../../components/field-values.js';
+import { findPayloadIssue } from '../../features/tasks/payload-issue.js';
+import { formatExactDuration, fromDateField, isoTime, type TimeZone, toDateField } from '../../ui/format.js';
+import { duration, number, optionalDuration } from '../../ui/forms/field-values.js';
+import { keepUnshown } from '../../ui/forms/unshown-settings.js';
 
 const orNone = z.string().transform((text) => (text === '' ? undefined : text));
 

@@ -13,23 +13,23 @@ import {
   useTrigger,
 } from '../../api/schedules.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionMenu } from '../../components/action-menu.js';
-import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../components/buttons.js';
-import { QueueLink, taskColumn, TaskLink, ThreadLink } from '../../components/links.js';
-import { Facts, Page, PageActions, Section } from '../../components/page.js';
-import { PauseButton } from '../../components/pause-button.js';
-import { describeError, QueryResult } from '../../components/query-result.js';
-import { BelowProblems } from '../../components/subject-problems.js';
-import { StatusBadge } from '../../components/task-status.js';
-import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
-import { AbsoluteTime, RelativeTime, useZone, zoneName } from '../../components/time.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { formatCounted, formatExactDuration, formatTime, fromDateField } from '../../format.js';
-import { DataTable, timeColumn, type Column } from '../../table/data-table.js';
-import { JsonView } from '../tasks/json-view.js';
+import { QueueLink, taskColumn, TaskLink, ThreadLink } from '../../features/addresses/links.js';
+import { PauseButton } from '../../features/changes/pause-button.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { BelowProblems } from '../../features/problems/subject-problems.js';
+import { describeError, QueryResult } from '../../features/reads/query-result.js';
+import { StatusBadge } from '../../features/tasks/task-status.js';
+import { ActionMenu } from '../../ui/buttons/action-menu.js';
+import { ActionButton, ConfirmedAction, DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
+import { formatCounted, formatExactDuration, formatTime, fromDateField } from '../../ui/format.js';
+import { Facts, Page, PageActions, Section } from '../../ui/page/page.js';
+import { DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { JsonView } from '../../ui/text/json-view.js';
+import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { AbsoluteTime, RelativeTime, useZone, zoneName } from '../../ui/time/time.js';
 import { SchedulePanel } from './schedule-form.js';
 import { catchUpWords, describeSpec, overlapWords, zoneOf } from './schedule-text.js';
-import '../../components/form-panel.css';
+import '../../features/changes/form-panel.css';
 import './schedules.css';
 
 interface ScheduleProps {

@@ -1,6 +1,6 @@
 import type { CatchUp, Overlap, Schedule } from '@spool/contracts';
 import cronstrue from 'cronstrue';
-import { formatExactDuration, formatTime } from '../../format.js';
+import { formatExactDuration, formatTime } from '../../ui/format.js';
 
 type Spec = Schedule['specs'][number];
 

@@ -6,9 +6,9 @@ import { useId, useMemo } from 'react';
 import { useFieldArray, useFormContext, useWatch, type FieldPath } from 'react-hook-form';
 import { z } from 'zod';
 import { useTimesPreview } from '../../api/schedules.js';
-import { describeError } from '../../components/query-result.js';
-import { IsolatedText } from '../../components/text.js';
-import { useZone, zoneName } from '../../components/time.js';
+import { describeError } from '../../features/reads/query-result.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { useZone, zoneName } from '../../ui/time/time.js';
 import { newSpec, specForm, windowForm, type ScheduleValues } from './schedule-form-values.js';
 import { describeSpec, formatDueTime, zoneOf } from './schedule-text.js';
 

@@ -5,17 +5,17 @@ import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { useApiKeys, useCreateKey, useRevokeKey, useRotateKey } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
-import { Section } from '../../components/page.js';
-import { IsolatedText } from '../../components/text.js';
-import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { dayMs, hourMs } from '../../format.js';
-import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import { CreateSecretPanel, SecretDialog, useSchemaForm } from '../../features/changes/form-panel.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { queuePatternsText, QueuesField } from '../../features/queues/queues-field.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
+import { dayMs, hourMs } from '../../ui/format.js';
+import { Section } from '../../ui/page/page.js';
+import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 import { type SettingsPartProps } from './operator-settings.js';
-import { queuePatternsText, QueuesField } from '../../components/queues-field.js';
 
 /** A new API key as texts of a form. They are parsed and then validated by the schema of the contract. */
 const keyForm = z

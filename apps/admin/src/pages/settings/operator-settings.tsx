@@ -19,18 +19,23 @@ import {
   useOperators,
 } from '../../api/access.js';
 import { useMissingPermission } from '../../api/session.js';
-import { ActionButton, ConfirmedAction } from '../../components/buttons.js';
-import { CreateSecretPanel, PanelForm, SecretDialog, useSchemaForm } from '../../components/form-panel.js';
-import { Facts, PageActions, Section, SidePanel } from '../../components/page.js';
-import { QueryResult } from '../../components/query-result.js';
-import { AbsoluteTime, RelativeTime } from '../../components/time.js';
-import { IsolatedText } from '../../components/text.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import { afterSave } from '../../edits/unsaved-edits.js';
-import type { SettingsSearch } from '../../routes/search.js';
-import type { Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { queuePatternsText, type FieldProps, QueuesField } from '../../components/queues-field.js';
+import type { SettingsSearch } from '../../features/addresses/search.js';
+import {
+  CreateSecretPanel,
+  PanelForm,
+  SecretDialog,
+  useSchemaForm,
+} from '../../features/changes/form-panel.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { queuePatternsText, type FieldProps, QueuesField } from '../../features/queues/queues-field.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { QueryResult } from '../../features/reads/query-result.js';
+import { ActionButton, ConfirmedAction } from '../../ui/buttons/buttons.js';
+import { afterSave } from '../../ui/forms/unsaved-edits.js';
+import { Facts, PageActions, Section, SidePanel } from '../../ui/page/page.js';
+import type { Column } from '../../ui/tables/data-table.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 
 /** The address of the settings, and the function that changes it. */
 export interface SettingsPartProps {

@@ -5,16 +5,16 @@ import { getRouteApi } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { z } from 'zod';
 import { useChangePassword, useEndSession, useOwnSessions, useSession } from '../../api/session.js';
-import { ActionButton } from '../../components/buttons.js';
-import { useSchemaForm } from '../../components/form-panel.js';
-import { Facts, Page, Section } from '../../components/page.js';
-import { describeError, QueryResult } from '../../components/query-result.js';
-import { IsolatedText, UntrustedText } from '../../components/text.js';
-import { AbsoluteTime } from '../../components/time.js';
-import { showFailure, showSuccess } from '../../components/toasts.js';
-import type { SettingsPart, SettingsSearch } from '../../routes/search.js';
-import { actionsColumn, timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import type { SettingsPart, SettingsSearch } from '../../features/addresses/search.js';
+import { useSchemaForm } from '../../features/changes/form-panel.js';
+import { showFailure, showSuccess } from '../../features/changes/toasts.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { describeError, QueryResult } from '../../features/reads/query-result.js';
+import { ActionButton } from '../../ui/buttons/buttons.js';
+import { Facts, Page, Section } from '../../ui/page/page.js';
+import { actionsColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { AbsoluteTime } from '../../ui/time/time.js';
 import { KeyPanel, KeySettings } from './key-settings.js';
 import {
   OperatorPanels,

@@ -1,6 +1,6 @@
 import { getRouteApi, useRouter } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { SignInForm } from './sign-in-form.js';
+import { SignInForm } from '../../features/sign-in/sign-in-form.js';
 
 const route = getRouteApi('/sign-in');
 

@@ -1,7 +1,7 @@
 import { compileFilter, formatFilter, parseFilter } from '@spool/contracts';
 import { useState } from 'react';
-import { ChoiceFilter, TimeFilter } from '../../components/filters.js';
-import { isoTime } from '../../format.js';
+import { isoTime } from '../../ui/format.js';
+import { ChoiceFilter, TimeFilter } from '../../ui/forms/filters.js';
 
 const labels = { from: 'Enqueued from', until: 'Until' } as const;
 type TimeKey = keyof typeof labels;

@@ -10,14 +10,14 @@ import {
   type OperationAction,
   type TaskFilter,
 } from '@spool/contracts';
-import { PlanRetryAction } from '../../components/retry-now.js';
-import { isoTime } from '../../format.js';
-import type { LiveList } from '../../live/live-list.js';
-import type { BulkActionSearch } from '../../routes/search.js';
-import { addressOfText } from '../dlq/search-text.js';
-import { BulkMenu } from '../operations/bulk-menu.js';
-import { isOnDeadTasks } from '../operations/operation-text.js';
-import { hasFailed } from './task-columns.js';
+import type { LiveList } from '../../api/live/live-list.js';
+import type { BulkActionSearch } from '../../features/addresses/search.js';
+import { BulkMenu } from '../../features/operations/bulk-menu.js';
+import { isOnDeadTasks } from '../../features/operations/operation-text.js';
+import { addressOfText } from '../../features/search/search-text.js';
+import { PlanRetryAction } from '../../features/task-actions/retry-now.js';
+import { hasFailed } from '../../features/tasks/task-columns.js';
+import { isoTime } from '../../ui/format.js';
 
 const onDead = ['restart', 'delete'] as const;
 const onEnqueued = ['retry-now', 'reschedule', 'prioritize', 'move', 'hold', 'cancel', 'purge'] as const;

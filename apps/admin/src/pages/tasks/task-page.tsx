@@ -2,12 +2,12 @@ import { SpoolProblem } from '@spool/client';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { useMissingPermission } from '../../api/session.js';
 import { useTaskWithChain } from '../../api/tasks.js';
-import { Page, Section } from '../../components/page.js';
-import { QueryResult } from '../../components/query-result.js';
-import { TaskActions } from '../../components/task-actions.js';
-import { taskName } from '../../components/task-name.js';
-import { TaskBadge } from '../../components/task-status.js';
-import { AuditEntries, TaskView } from './task-view.js';
+import { QueryResult } from '../../features/reads/query-result.js';
+import { TaskActions } from '../../features/task-actions/task-actions.js';
+import { AuditEntries, TaskView } from '../../features/task-details/task-view.js';
+import { taskName } from '../../features/tasks/task-name.js';
+import { TaskBadge } from '../../features/tasks/task-status.js';
+import { Page, Section } from '../../ui/page/page.js';
 
 /** The audit entries of a missing task: they show who deleted it, and when. */
 const MissingTaskAudit = ({ id, error }: { readonly id: string; readonly error: Error | null }) => {

@@ -1,24 +1,19 @@
 import type { ThreadView } from '@spool/client';
 import type { OneStrip, StripTask, TaskSummary, ThreadMember } from '@spool/contracts';
+import type { LiveList } from '../../api/live/live-list.js';
 import { useExplanation, useTask } from '../../api/tasks.js';
 import type { MemberRow, ThreadKey } from '../../api/threads.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { QueueLink, TaskLink, visibleTask } from '../../components/links.js';
-import { PageActions } from '../../components/page.js';
-import { describeError, PartResult } from '../../components/query-result.js';
-import { awaitsRetry, RetryNowAction } from '../../components/retry-now.js';
-import { TakeBackAction } from '../../components/take-back.js';
-import { TaskBadge } from '../../components/task-status.js';
-import { IsolatedText, UntrustedText } from '../../components/text.js';
-import { RelativeTime, useNow, useZone, zoneName } from '../../components/time.js';
-import { formatDuration } from '../../format.js';
-import type { LiveList } from '../../live/live-list.js';
-import { tasksOf } from '../../strip/chips.js';
-import { frontOf, StuckHeadline } from '../../strip/strip-status.js';
-import { Strip } from '../../strip/strip.js';
-import { describeExplanation } from '../tasks/explanation.js';
-import { lastErrorOf } from '../tasks/task-error.js';
-import { HoldBanner } from './thread-hold.js';
+import { QueueLink, TaskLink, visibleTask } from '../../features/addresses/links.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { describeError, PartResult } from '../../features/reads/query-result.js';
+import { awaitsRetry, RetryNowAction } from '../../features/task-actions/retry-now.js';
+import { TakeBackAction } from '../../features/task-actions/take-back.js';
+import { describeExplanation } from '../../features/tasks/explanation.js';
+import { lastErrorOf } from '../../features/tasks/task-error.js';
+import { TaskBadge } from '../../features/tasks/task-status.js';
+import { tasksOf } from '../../features/threads/chips.js';
+import { frontOf, StuckHeadline } from '../../features/threads/strip-status.js';
+import { Strip } from '../../features/threads/strip.js';
 import {
   agedForecast,
   describeCompletion,
@@ -28,7 +23,12 @@ import {
   describeOrder,
   type TimeContext,
   type VisibleHead,
-} from './thread-text.js';
+} from '../../features/threads/thread-text.js';
+import { formatDuration } from '../../ui/format.js';
+import { PageActions } from '../../ui/page/page.js';
+import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { RelativeTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
+import { HoldBanner } from './thread-hold.js';
 
 type Lease = NonNullable<TaskSummary['lease']>;
 

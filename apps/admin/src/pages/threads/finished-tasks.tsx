@@ -2,14 +2,14 @@ import type { Queue, TaskSummary } from '@spool/contracts';
 import { Link } from '@tanstack/react-router';
 import { useAllQueues } from '../../api/queues.js';
 import { useKeptTasks, type ThreadKey } from '../../api/threads.js';
-import { queueColumn, taskColumn, TaskLink } from '../../components/links.js';
-import { Section } from '../../components/page.js';
-import { PartResult } from '../../components/query-result.js';
-import { TaskBadge } from '../../components/task-status.js';
-import { shortenId } from '../../format.js';
-import { timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { attemptColumn, errorColumn, typeColumn } from '../tasks/task-columns.js';
+import { queueColumn, taskColumn, TaskLink } from '../../features/addresses/links.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { PartResult } from '../../features/reads/query-result.js';
+import { attemptColumn, errorColumn, typeColumn } from '../../features/tasks/task-columns.js';
+import { TaskBadge } from '../../features/tasks/task-status.js';
+import { shortenId } from '../../ui/format.js';
+import { Section } from '../../ui/page/page.js';
+import { timeColumn, type Column } from '../../ui/tables/data-table.js';
 
 const successorOf = ({ restartedAs, forwardedAs }: TaskSummary) => restartedAs ?? forwardedAs;
 

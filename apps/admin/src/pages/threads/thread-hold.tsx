@@ -3,16 +3,16 @@ import { limits, type ThreadHold, type ThreadStrip } from '@spool/contracts';
 import { useState } from 'react';
 import { useMissingPermission } from '../../api/session.js';
 import { useHold, type ThreadKey } from '../../api/threads.js';
-import { DialogAction, DialogForm } from '../../components/buttons.js';
-import { EndHoldAction, SkipGoneAction } from '../../components/death-hold.js';
-import { RestartWithPayloadAction } from '../../components/edit-and-restart.js';
-import { Forecast } from '../../components/forecast.js';
-import { TaskLink } from '../../components/links.js';
-import { IsolatedText } from '../../components/text.js';
-import { TimeField, type TypedTime } from '../../components/time-field.js';
-import { RelativeTime, timeOfField, useZone, zoneName } from '../../components/time.js';
-import { showFailure } from '../../components/toasts.js';
-import { holdingTaskOf, StuckHeadline } from '../../strip/strip-status.js';
+import { TaskLink } from '../../features/addresses/links.js';
+import { showFailure } from '../../features/changes/toasts.js';
+import { EndHoldAction, SkipGoneAction } from '../../features/task-actions/death-hold.js';
+import { RestartWithPayloadAction } from '../../features/task-actions/edit-and-restart.js';
+import { Forecast } from '../../features/task-actions/forecast.js';
+import { holdingTaskOf, StuckHeadline } from '../../features/threads/strip-status.js';
+import { DialogAction, DialogForm } from '../../ui/buttons/buttons.js';
+import { TimeField, type TypedTime } from '../../ui/forms/time-field.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime, timeOfField, useZone, zoneName } from '../../ui/time/time.js';
 
 interface ThreadProps {
   readonly thread: ThreadKey;

@@ -3,6 +3,7 @@ import type { ThreadView } from '@spool/client';
 import { formatFilterPart } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMemo, type ReactNode } from 'react';
+import type { LiveList } from '../../api/live/live-list.js';
 import {
   isThreadNotFound,
   useMembers,
@@ -12,26 +13,25 @@ import {
   type MemberRow,
   type ThreadKey,
 } from '../../api/threads.js';
-import { ErrorAbove, ErrorCause } from '../../components/error-cause.js';
-import { HiddenTask, QueueLink, TaskLink } from '../../components/links.js';
-import { Page, PageActions, Section } from '../../components/page.js';
-import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../components/query-result.js';
-import { BelowProblems } from '../../components/subject-problems.js';
-import { RestartRowButton } from '../../components/task-restart.js';
-import { TaskBadge } from '../../components/task-status.js';
-import { UntrustedText } from '../../components/text.js';
-import type { TimeSpan } from '../../components/time-axis.js';
-import { RelativeTime, useNow } from '../../components/time.js';
-import { formatCounted } from '../../format.js';
-import type { LiveList } from '../../live/live-list.js';
-import { actionsColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
+import { HiddenTask, QueueLink, TaskLink } from '../../features/addresses/links.js';
+import { ErrorAbove, ErrorCause } from '../../features/errors/error-cause.js';
+import { BelowProblems } from '../../features/problems/subject-problems.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
+import { RestartRowButton } from '../../features/task-actions/task-restart.js';
+import { TaskBadge } from '../../features/tasks/task-status.js';
+import { HistorySection } from '../../features/threads/history-section.js';
+import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/thread-text.js';
+import type { TimeSpan } from '../../ui/charts/time-axis.js';
+import { formatCounted } from '../../ui/format.js';
+import { Page, PageActions, Section } from '../../ui/page/page.js';
+import { actionsColumn, type Column } from '../../ui/tables/data-table.js';
+import { UntrustedText } from '../../ui/text/text.js';
+import { RelativeTime, useNow } from '../../ui/time/time.js';
 import { idOfPanelError, StripWithPanel, type LiveThread } from './chip-panel.js';
 import { FinishedTasks } from './finished-tasks.js';
-import { HistorySection } from './history-section.js';
 import { HoldAction } from './thread-hold.js';
-import { threadTaskRows, type ThreadTaskRow } from './thread-text.js';
-import './thread.css';
+import '../../features/threads/thread.css';
 
 const leadingColumns: readonly Column<ThreadTaskRow>[] = [
   {

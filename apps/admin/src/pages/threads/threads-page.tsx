@@ -9,22 +9,22 @@ import {
 import { getRouteApi } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { useHeldThreads, useLargestThreads, useThreadStrips } from '../../api/threads.js';
-import { ErrorCause } from '../../components/error-cause.js';
-import { TextFilter } from '../../components/filters.js';
-import { QueueFilter } from '../../components/queue-filter.js';
-import { threadColumn } from '../../components/links.js';
-import { Page, PageActions } from '../../components/page.js';
-import { ErrorNotice, FactSkeletons, StaleNotice } from '../../components/query-result.js';
-import { Dash, IsolatedText, UntrustedText } from '../../components/text.js';
-import { RelativeTime } from '../../components/time.js';
-import { formatCount } from '../../format.js';
-import type { ThreadsSearch } from '../../routes/search.js';
-import { StripList } from '../../strip/strip-list.js';
-import { holdingTaskOf } from '../../strip/strip-status.js';
-import { countColumn, timeColumn, type Column } from '../../table/data-table.js';
-import { LiveTable } from '../../table/live-table.js';
-import { BulkMenu } from '../operations/bulk-menu.js';
-import './thread.css';
+import { threadColumn } from '../../features/addresses/links.js';
+import type { ThreadsSearch } from '../../features/addresses/search.js';
+import { ErrorCause } from '../../features/errors/error-cause.js';
+import { BulkMenu } from '../../features/operations/bulk-menu.js';
+import { QueueFilter } from '../../features/queues/queue-filter.js';
+import { LiveTable } from '../../features/reads/live-table.js';
+import { ErrorNotice, FactSkeletons, StaleNotice } from '../../features/reads/query-result.js';
+import { StripList } from '../../features/threads/strip-list.js';
+import { holdingTaskOf } from '../../features/threads/strip-status.js';
+import { formatCount } from '../../ui/format.js';
+import { TextFilter } from '../../ui/forms/filters.js';
+import { Page, PageActions } from '../../ui/page/page.js';
+import { countColumn, timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
+import '../../features/threads/thread.css';
 
 const route = getRouteApi('/console/threads');
 

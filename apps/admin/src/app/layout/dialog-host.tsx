@@ -1,0 +1,29 @@
+import { Modal } from '@mantine/core';
+import { useLocation } from '@tanstack/react-router';
+import { Fragment, useEffect } from 'react';
+import { sessionEnd } from '../../api/session.js';
+import { useObservable } from '../../ui/observable.js';
+import { latestDialog, closeDialog, dismissDialog } from '../../ui/page/dialogs.js';
+import { restoreFocusAfterDialog } from '../../ui/page/page.js';
+import { visibleNode } from '../../ui/text/text.js';
+import { subjectOf } from './address-subject.js';
+
+const DialogOfPage = () => {
+  const { title, size = 'md', render, serial, isOpen } = useObservable(latestDialog);
+  useEffect(() => closeDialog, []);
+  return (
+    <Modal
+      opened={isOpen}
+      title={visibleNode(title)}
+      size={size}
+      closeOnEscape={useObservable(sessionEnd) !== 'locked'}
+      onClose={dismissDialog}
+      onExitTransitionEnd={restoreFocusAfterDialog}
+    >
+      <Fragment key={serial}>{render(closeDialog)}</Fragment>
+    </Modal>
+  );
+};
+
+/** Shows a dialog apart from the button that opened it, because a live update can remove that button at any time. */
+export const DialogHost = () => <DialogOfPage key={useLocation({ select: subjectOf })} />;

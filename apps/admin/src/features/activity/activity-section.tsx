@@ -1,0 +1,110 @@
+import { Button } from '@mantine/core';
+import { limits, type AuditEntry, type Page } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { Fragment, useState } from 'react';
+import { useActivity } from '../../api/access.js';
+import { useMissingPermission } from '../../api/session.js';
+import { Section } from '../../ui/page/page.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
+import { QueueLink, ThreadLink } from '../addresses/links.js';
+import { PartResult } from '../reads/query-result.js';
+import { detailOf, phraseOf } from './activity-text.js';
+import { Target } from './audit-columns.js';
+import './activity-section.css';
+
+interface EntryProps {
+  readonly entry: AuditEntry;
+}
+
+const LinkedTarget = ({ entry: { action, target, queue } }: EntryProps) => {
+  if (target.id === null) return <Target target={target} />;
+  if (action === 'queue.delete') return <IsolatedText text={target.id} />;
+  if (target.type === 'thread')
+    return (
+      <>
+        thread <ThreadLink threadId={target.id} queue={queue} />
+      </>
+    );
+  if (target.type === 'schedule' && action !== 'schedule.delete')
+    return (
+      <>
+        schedule{' '}
+        <Link to="/schedules/$schedule" params={{ schedule: target.id }}>
+          {target.id}
+        </Link>
+      </>
+    );
+  return <Target target={target} />;
+};
+
+const Sentence = ({ entry, namesQueue }: EntryProps & { readonly namesQueue: boolean }) => {
+  const { actor, queue } = entry;
+  const detail = detailOf(entry);
+  const limitKey = entry.after?.['limitKey'];
+  const partOf = (part: string) => {
+    if (part === '{target}') return <LinkedTarget entry={entry} />;
+    if (part === '{key}') return <IsolatedText text={typeof limitKey === 'string' ? limitKey : ''} />;
+    return part === '{queue}' ? <QueueLink queue={queue} /> : part;
+  };
+  return (
+    <span>
+      {actor.type === 'api-key' && 'The API key '}
+      <strong>
+        <IsolatedText text={actor.type === 'system' ? 'Spool' : actor.name} />
+      </strong>{' '}
+      {phraseOf(entry, namesQueue)
+        .split(/({target}|{queue}|{key})/)
+        .map((part, index) => (
+          <Fragment key={index}>{partOf(part)}</Fragment>
+        ))}
+      . {detail !== null && <IsolatedText className="faint" text={detail} />}
+    </span>
+  );
+};
+
+const Entries = ({ page, namesQueue }: { readonly page: Page<AuditEntry>; readonly namesQueue: boolean }) =>
+  page.items.length === 0 ? (
+    <p className="faint section-text">No recent change is recorded.</p>
+  ) : (
+    <ol className="activity">
+      {page.items.map((entry) => (
+        <li key={entry.id}>
+          <Sentence entry={entry} namesQueue={namesQueue} />
+          <RelativeTime at={entry.at} />
+        </li>
+      ))}
+    </ol>
+  );
+
+/** The number of entries that a page shows at first. */
+export const initialActivity = 6;
+
+const growth = 4;
+
+/** What people and programs did to one queue, or to all that the operator covers. */
+export const ActivitySection = ({ queue }: { readonly queue?: string }) => {
+  const [limit, setLimit] = useState(initialActivity);
+  const query = useActivity(limit, queue);
+  const readsAudit = useMissingPermission('admin') === null;
+  return (
+    <Section title="Activity" aside={readsAudit && <Link to="/audit">Whole log</Link>}>
+      <PartResult query={query} name="Activity">
+        {(page) => (
+          <>
+            <Entries page={page} namesQueue={queue === undefined} />
+            {page.nextCursor !== null && page.items.length === limit && limit < limits.listItems && (
+              <Button
+                variant="subtle"
+                size="compact-xs"
+                onClick={() => setLimit(Math.min(limits.listItems, limit * growth))}
+              >
+                Earlier changes
+              </Button>
+            )}
+          </>
+        )}
+      </PartResult>
+    </Section>
+  );
+};

@@ -1,0 +1,54 @@
+import { type AuditActor, type AuditEntry, type AuditTarget, auditTargetLabels } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import type { Column } from '../../ui/tables/data-table.js';
+import { Dash, IsolatedText, UntrustedText } from '../../ui/text/text.js';
+import { RelativeTime } from '../../ui/time/time.js';
+import { QueueLink, TaskLink } from '../addresses/links.js';
+import { describeChange, diffStates } from './audit-text.js';
+
+/** The operator, API key or system that acted. */
+export const Actor = ({ actor: { type, name } }: { readonly actor: AuditActor }) => (
+  <span>
+    {type === 'api-key' && 'key '}
+    <IsolatedText title={name} text={name} />
+  </span>
+);
+
+/** The target of an action, as a link where it has a page. */
+export const Target = ({ target: { type, id } }: { readonly target: AuditTarget }) => {
+  if (id === null) return auditTargetLabels[type];
+  if (type === 'queue') return <QueueLink queue={id} />;
+  if (type === 'task') return <TaskLink id={id} />;
+  if (type === 'operation')
+    return (
+      <Link to="/operations/$operationId" params={{ operationId: id }}>
+        operation <span className="untrusted">{id}</span>
+      </Link>
+    );
+  return (
+    <span>
+      {auditTargetLabels[type]} <UntrustedText text={id} />
+    </span>
+  );
+};
+
+const Changes = ({ entry: { action, reason, before, after } }: { readonly entry: AuditEntry }) => {
+  const changes = diffStates(before, after, action).map(describeChange);
+  const text = (reason === null ? changes : [`“${reason}”`, ...changes]).join('; ');
+  return text === '' ? <Dash /> : <UntrustedText text={text} />;
+};
+
+/** The columns of the audit log. */
+export const auditColumns: readonly Column<AuditEntry>[] = [
+  { name: 'Time', width: 114, cell: ({ at }) => <RelativeTime at={at} /> },
+  { name: 'Actor', width: 140, cell: ({ actor }) => <Actor actor={actor} /> },
+  { name: 'Action', width: 160, cell: ({ action }) => <span className="untrusted">{action}</span> },
+  {
+    name: 'Target',
+    width: 170,
+    idOf: ({ target: { id } }) => (id !== null && /^\d{1,19}$/.test(id) ? id : null),
+    widthBeforeId: 66,
+    cell: ({ target }) => <Target target={target} />,
+  },
+  { name: 'Changes', showsOnPhone: false, cell: (entry) => <Changes entry={entry} /> },
+];

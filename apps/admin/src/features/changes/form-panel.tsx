@@ -1,0 +1,156 @@
+import { zodResolver } from '@hookform/resolvers/zod';
+import { Button, Group, Modal } from '@mantine/core';
+import { issueMessage } from '@spool/contracts';
+import { useState, type FormEvent, type FormEventHandler, type KeyboardEvent, type ReactNode } from 'react';
+import { useForm, type DefaultValues, type FieldPath, type FieldValues } from 'react-hook-form';
+import type { z } from 'zod';
+import { isSignedOut } from '../../api/client.js';
+import { CopyText } from '../../ui/buttons/buttons.js';
+import { guardPageForm } from '../../ui/forms/unsaved-edits.js';
+import { SidePanel } from '../../ui/page/page.js';
+import { UntrustedBlock, visibleNode } from '../../ui/text/text.js';
+import { describeError, sessionEndedText } from '../reads/query-result.js';
+import './form-panel.css';
+
+/** A form whose values are parsed by a schema, and validated when a field loses the focus. */
+export const useSchemaForm = <Input extends FieldValues, Output>(
+  schema: z.ZodType<Output, Input>,
+  defaultValues: DefaultValues<Input>,
+) => {
+  const form = useForm<Input, unknown, Output>({
+    resolver: zodResolver(schema, { error: issueMessage }),
+    defaultValues,
+    mode: 'onTouched',
+  });
+  return {
+    form,
+    /** The properties of the input of a field. */
+    field: (name: FieldPath<Input>) => ({
+      ...form.register(name),
+      error: form.getFieldState(name, form.formState).error?.message,
+    }),
+    /** The handler of the form's submit event. */
+    submit: (onValues: (values: Output) => void) => (event: FormEvent) =>
+      void form.handleSubmit(onValues)(event),
+  };
+};
+
+interface PanelFormProps {
+  /** The accessible name, when the panel has more than the form. */
+  readonly label?: string;
+  readonly submitLabel: string;
+  readonly isBusy: boolean;
+  readonly error: Error | null;
+  readonly describe?: (error: Error) => string;
+  readonly onSubmit: FormEventHandler;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** A form in a panel, with its error and its buttons. Its call must end in `afterSave`, or the panel asks before it closes. */
+export const PanelForm = (props: PanelFormProps) => {
+  const { label, submitLabel, isBusy, error, describe = describeError, onSubmit, onClose, children } = props;
+  // Fields keep keys from the panel. React also reports the keys of a dialog that the form has opened.
+  const closeOnEscape = ({ key, defaultPrevented, target, currentTarget }: KeyboardEvent) => {
+    const isInForm = target instanceof Node && currentTarget.contains(target);
+    if (key === 'Escape' && !defaultPrevented && isInForm) onClose();
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys are those of its fields
+    <form
+      className="panel-form"
+      aria-label={label}
+      onSubmit={onSubmit}
+      ref={guardPageForm}
+      onKeyDown={closeOnEscape}
+    >
+      {children}
+      <div className="form-footer">
+        {error !== null && (
+          <p className="form-failure" role="alert">
+            {isSignedOut(error) ? sessionEndedText : describe(error)}
+          </p>
+        )}
+        <Group justify="flex-end" gap="xs">
+          <Button variant="default" onClick={onClose}>
+            Cancel
+          </Button>
+          <Button type="submit" loading={isBusy}>
+            {submitLabel}
+          </Button>
+        </Group>
+      </div>
+    </form>
+  );
+};
+
+interface FormFoldProps {
+  readonly title: string;
+  /** Whether a value in it is not the default. */
+  readonly isChanged: boolean;
+  readonly hasError: boolean;
+  readonly children: ReactNode;
+}
+
+/** Fields that few need. It is open at first if it holds a changed value, and stays open while it holds an error. */
+export const FormFold = ({ title, isChanged, hasError, children }: FormFoldProps) => {
+  const [isOpen, setOpen] = useState(isChanged);
+  if (hasError && !isOpen) setOpen(true);
+  return (
+    <details className="form-fold" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary onClick={(event) => hasError && event.preventDefault()}>
+        {title}
+        {isChanged && <span className="faint"> differs from the defaults</span>}
+      </summary>
+      <div>{children}</div>
+    </details>
+  );
+};
+
+interface Secret {
+  readonly title: string;
+  /** The kind of secret, such as `API key`. */
+  readonly label: string;
+  readonly secret: string;
+}
+
+/** Shows a secret, once. */
+export const SecretDialog = ({
+  title,
+  label,
+  secret,
+  onClose,
+}: Secret & { readonly onClose: () => void }) => (
+  <Modal opened onClose={onClose} title={visibleNode(title)} closeOnClickOutside={false}>
+    <p className="dialog-text">Copy it now: it is not stored and cannot be shown again.</p>
+    <UntrustedBlock label={label} text={secret} />
+    <Group justify="flex-end" gap="xs" mt="md">
+      <CopyText text={secret} label={`Copy ${label}`} />
+      <Button onClick={onClose}>Done</Button>
+    </Group>
+  </Modal>
+);
+
+interface CreateSecretPanelProps extends PanelFormProps {
+  readonly title: string;
+  /** The new secret; null until it is created. */
+  readonly created: Secret | null;
+  /** Called when the dialog of the secret is closed. */
+  readonly onSecretSeen: () => void;
+}
+
+/** A form in a panel that creates something with a secret, and then shows the secret once. */
+export const CreateSecretPanel = ({ title, created, onSecretSeen, ...form }: CreateSecretPanelProps) => {
+  if (created !== null) {
+    const close = () => {
+      form.onClose();
+      onSecretSeen();
+    };
+    return <SecretDialog {...created} onClose={close} />;
+  }
+  return (
+    <SidePanel label={title} title={title} onClose={form.onClose}>
+      <PanelForm {...form} />
+    </SidePanel>
+  );
+};

@@ -1,0 +1,90 @@
+import { TextInput, type ButtonProps } from '@mantine/core';
+import { useState, type ReactNode } from 'react';
+import { useAction, type Action, type PauseChange } from '../../api/client.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ActionButton, DialogForm } from '../../ui/buttons/buttons.js';
+import { openDialog } from '../../ui/page/dialogs.js';
+import { showFailure, showUndoable } from './toasts.js';
+
+/** The texts of the dialog that pauses a queue or a schedule. */
+interface PauseTexts {
+  readonly effect: ReactNode;
+  readonly reasonLabel: string;
+  readonly reasonCharacters: number;
+  readonly submitLabel: string;
+}
+
+interface PauseFormProps {
+  readonly texts: PauseTexts;
+  readonly pause: (reason: string) => Promise<void>;
+  readonly notifyFailure: (error: Error) => void;
+  readonly onClose: () => void;
+}
+
+const PauseForm = ({ texts, pause, notifyFailure, onClose }: PauseFormProps) => {
+  const [reason, setReason] = useState('');
+  const { run, isPending } = useAction({ mutationFn: pause });
+  return (
+    <DialogForm
+      submitLabel={texts.submitLabel}
+      isBusy={isPending}
+      onSubmit={() => run(reason.trim(), { onSuccess: onClose, notifyFailure })}
+    >
+      <p className="dialog-text">{texts.effect}</p>
+      <TextInput
+        label={texts.reasonLabel}
+        description="Shown to every operator; optional"
+        data-autofocus
+        maxLength={texts.reasonCharacters}
+        value={reason}
+        onChange={(event) => setReason(event.currentTarget.value)}
+      />
+    </DialogForm>
+  );
+};
+
+const pauseWith = (reason: string | null): PauseChange => ({ isPaused: true, ...(reason ? { reason } : {}) });
+
+interface PauseButtonProps<Data> extends Pick<ButtonProps, 'variant' | 'size'> {
+  readonly name: string;
+  readonly isPaused: boolean;
+  /** The reason of the present pause, which an undo of its end restores. */
+  readonly reason: string | null;
+  readonly action: Action<Data, PauseChange>;
+  readonly texts: PauseTexts;
+}
+
+/** Pauses a queue or a schedule with a reason, or resumes it. Both can be undone. */
+export const PauseButton = <Data,>(props: PauseButtonProps<Data>) => {
+  const { name, isPaused, reason, texts, variant = 'subtle', size = 'compact-xs' } = props;
+  const { run, runAsync, isPending } = props.action;
+  const notifyFailure = (error: Error) => showFailure(`${name} was not changed`, error);
+  const showChange = (message: string, undoneMessage: string, undoing: PauseChange) => () =>
+    showUndoable({ message, undo: () => runAsync(undoing).then(() => undoneMessage) });
+  const resume = () =>
+    run(
+      { isPaused: false },
+      { notifyFailure, notify: showChange(`Resumed ${name}`, `Paused ${name} again`, pauseWith(reason)) },
+    );
+  const pause = (given: string) =>
+    runAsync(pauseWith(given)).then(showChange(`Paused ${name}`, `Resumed ${name}`, { isPaused: false }));
+  const askForReason = () =>
+    openDialog({
+      title: `Pause ${name}`,
+      render: (close) => (
+        <PauseForm texts={texts} pause={pause} notifyFailure={notifyFailure} onClose={close} />
+      ),
+    });
+  const label = isPaused ? 'Resume' : 'Pause';
+  return (
+    <ActionButton
+      label={label}
+      name={`${label} ${name}`}
+      variant={variant}
+      size={size}
+      disabledReason={useMissingPermission('operate')}
+      isBusy={isPending && isPaused}
+      onClick={isPaused ? resume : askForReason}
+    />
+  );
+};

@@ -1,0 +1,168 @@
+/** The dialogs that pause a limit key, or give it its own limits. */
+import { MultiSelect, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { type KeyOverride, keyLimitsRequest, limitKey as limitKeySchema, limits } from '@spool/contracts';
+import { useController } from 'react-hook-form';
+import { z } from 'zod';
+import { usePauseKey, useSetKeyLimits } from '../../api/overrides.js';
+import { useQueueNames } from '../../api/queues.js';
+import { DialogForm } from '../../ui/buttons/buttons.js';
+import { dayMs, hourMs, minuteMs } from '../../ui/format.js';
+import { openDialog } from '../../ui/page/dialogs.js';
+import { useSchemaForm } from '../changes/form-panel.js';
+import { showSuccess } from '../changes/toasts.js';
+import { limit, limitValuesOf } from '../queues/limit-values.js';
+import { describeError } from '../reads/query-result.js';
+
+const durations = [
+  { value: '', label: 'until somebody ends it' },
+  { value: String(15 * minuteMs), label: '15 minutes' },
+  { value: String(hourMs), label: 'an hour' },
+  { value: String(4 * hourMs), label: 'four hours' },
+  { value: String(dayMs), label: 'a day' },
+  { value: String(7 * dayMs), label: 'a week' },
+];
+
+const terms = {
+  forMs: z.string().transform((text) => (text === '' ? undefined : Number(text))),
+  reason: z.string().transform((text) => text.trim() || undefined),
+};
+const reasonField = {
+  label: 'Reason',
+  description: 'Shown to every operator; optional',
+  autoComplete: 'off',
+  maxLength: limits.reasonCharacters,
+};
+
+/** The dialog asks for the key only if it was opened without one. */
+const keyField = { label: 'Limit key', autoComplete: 'off', spellCheck: false, 'data-autofocus': true };
+
+const Failure = ({ text }: { readonly text: string }) => (
+  <p className="form-failure" role="alert">
+    {text}
+  </p>
+);
+
+const pauseForm = z.object({
+  limitKey: limitKeySchema,
+  queues: z.array(z.string()).min(1, 'Choose at least one queue.'),
+  ...terms,
+});
+
+interface PauseKeyProps {
+  readonly limitKey: string;
+  readonly queues: readonly string[];
+  readonly onClose: () => void;
+}
+
+const PauseKeyForm = ({ limitKey, queues, onClose }: PauseKeyProps) => {
+  const { form, field, submit } = useSchemaForm(pauseForm, {
+    limitKey,
+    queues: [...queues],
+    forMs: '',
+    reason: '',
+  });
+  const chosen = useController({ control: form.control, name: 'queues' });
+  const names = [...new Set([...queues, ...useQueueNames()])];
+  const { run, isPending, data: refusals = [] } = usePauseKey();
+  const pause = submit((values) =>
+    run(values, {
+      onSuccess: (refused) => refused.length === 0 && onClose(),
+      notify: (refused) => {
+        const paused = values.queues.filter((queue) => refused.every((one) => one.queue !== queue));
+        if (paused.length > 0) showSuccess(`Paused key ${values.limitKey} in ${paused.join(', ')}`);
+      },
+    }),
+  );
+  return (
+    <DialogForm submitLabel="Pause key" isBusy={isPending} onSubmit={pause}>
+      <p className="dialog-text">
+        Workers get no old or new task with this key until it is resumed. Running tasks continue, and so do
+        the tasks of other keys.
+      </p>
+      <Stack gap="sm">
+        {limitKey === '' && <TextInput {...keyField} {...field('limitKey')} />}
+        <MultiSelect
+          label="Queues"
+          data={names}
+          size="xs"
+          searchable
+          value={chosen.field.value}
+          error={chosen.fieldState.error?.message}
+          onChange={chosen.field.onChange}
+        />
+        <NativeSelect label="Lasts" data={durations} {...field('forMs')} />
+        <TextInput {...reasonField} data-autofocus {...field('reason')} />
+        {refusals.map(({ queue, error }) => (
+          <Failure key={queue} text={`The key was not paused in ${queue}. ${describeError(error)}`} />
+        ))}
+      </Stack>
+    </DialogForm>
+  );
+};
+
+/** Asks in which queues and for how long to pause a key. With an empty key, it also asks for the key. */
+export const askToPauseKey = (limitKey: string, queues: readonly string[]): void =>
+  openDialog({
+    title: limitKey === '' ? 'Pause a key' : `Pause key ${limitKey}`,
+    render: (close) => <PauseKeyForm limitKey={limitKey} queues={queues} onClose={close} />,
+  });
+
+const limitsForm = z
+  .object({ limitKey: z.string(), ...limit.shape, ...terms })
+  .refine(({ maxInProgress, rate }) => (maxInProgress ?? rate) !== undefined, {
+    path: ['maxInProgress'],
+    message: 'Enter this limit, a rate or both.',
+  })
+  .transform((values): unknown => values)
+  .pipe(keyLimitsRequest);
+
+interface KeyLimitsProps extends Pick<KeyOverride, 'queue' | 'limitKey' | 'limits'> {
+  readonly onClose: () => void;
+}
+
+const KeyLimitsForm = ({ queue, limitKey, limits: present, onClose }: KeyLimitsProps) => {
+  const values = { limitKey, ...limitValuesOf(present ?? {}), forMs: '', reason: present?.reason ?? '' };
+  const { field, submit } = useSchemaForm(limitsForm, values);
+  const { run, isPending, error } = useSetKeyLimits(queue);
+  const save = submit((request) =>
+    run(
+      { ...request, until: null },
+      {
+        onSuccess: onClose,
+        notify: () => showSuccess(`Limited key ${request.limitKey} in ${queue}`),
+      },
+    ),
+  );
+  return (
+    <DialogForm submitLabel="Set limits" isBusy={isPending} onSubmit={save}>
+      <p className="dialog-text">
+        For this key, these limits replace the limits that {queue} has for each key. Higher limits than those
+        need the permission “admin”.
+      </p>
+      <Stack gap="sm">
+        {limitKey === '' && <TextInput {...keyField} {...field('limitKey')} />}
+        <SimpleGrid cols={2} spacing="sm">
+          <TextInput
+            label="Tasks in progress"
+            placeholder="as for each key"
+            data-autofocus
+            {...field('maxInProgress')}
+          />
+          <TextInput label="Dequeues in a period" placeholder="as for each key" {...field('rate.tasks')} />
+          <TextInput label="Period" {...field('rate.perMs')} />
+          <TextInput label="Burst" placeholder="0" {...field('rate.burst')} />
+        </SimpleGrid>
+        <NativeSelect label="Lasts" data={durations} {...field('forMs')} />
+        <TextInput {...reasonField} {...field('reason')} />
+        {error !== null && <Failure text={`The limits were not set. ${describeError(error)}`} />}
+      </Stack>
+    </DialogForm>
+  );
+};
+
+/** Asks for the own limits of a key. With an empty key, it also asks for the key. */
+export const askToLimitKey = (key: Omit<KeyLimitsProps, 'onClose'>): void =>
+  openDialog({
+    title: key.limitKey === '' ? 'Limit a key' : `Limit key ${key.limitKey}`,
+    render: (close) => <KeyLimitsForm {...key} onClose={close} />,
+  });

@@ -1,0 +1,53 @@
+/**
+ * The search field shows one text, but the address has a parameter for each common part, and `q` for the rest. Links of
+ * earlier releases have those parameters, and their replicas know them.
+ */
+import {
+  compileDeadFilter,
+  type DeadTaskHistogram,
+  formatFilter,
+  type FilterPart,
+  parseFilter,
+} from '@spool/contracts';
+import { formatCounted } from '../../ui/format.js';
+import type { DlqSearch } from '../addresses/search.js';
+
+const parameters = [
+  ['queue', 'queue'],
+  ['thread', 'thread'],
+  ['type', 'type'],
+  ['tag', 'tag'],
+  ['errorType', 'error'],
+  ['from', 'from'],
+  ['until', 'to'],
+] as const;
+
+export const searchPartsOf = (search: DlqSearch): FilterPart[] => [
+  ...parameters.flatMap(([key, name]) => {
+    const value = search[name];
+    return value === undefined ? [] : { key, value };
+  }),
+  ...parseFilter(search.q ?? ''),
+];
+
+export const searchIssuesOf = (search: DlqSearch) =>
+  compileDeadFilter(formatFilter(searchPartsOf(search)) ?? '').issues;
+
+/** The address for a text. A typed `*` is a wildcard, but a `*` that came in a link is a part of the name. */
+export const addressOfText = (text: string | undefined, before: DlqSearch): Partial<DlqSearch> => {
+  let rest = parseFilter(text ?? '');
+  const address: Partial<DlqSearch> = {};
+  for (const [key, name] of parameters) {
+    const part = rest.find(
+      (one) => one.key === key && (!one.value.includes('*') || one.value === before[name]),
+    );
+    address[name] = part?.value;
+    rest = rest.filter((one) => one !== part);
+  }
+  return { ...address, q: formatFilter(rest) };
+};
+
+export const describeMatches = ({ total, isExact }: DeadTaskHistogram): string =>
+  total === 0 && !isExact
+    ? 'No match among the newest dead tasks'
+    : `${isExact ? '' : 'At least '}${formatCounted(total, 'dead task matches', 'dead tasks match')}`;

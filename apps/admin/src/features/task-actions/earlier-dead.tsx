@@ -1,0 +1,66 @@
+import { Link } from '@tanstack/react-router';
+import { useEarlierDead, type EarlierDead } from '../../api/earlier-dead.js';
+import { formatCounted } from '../../ui/format.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { TaskLink, ThreadLink } from '../addresses/links.js';
+import { PartUnknown } from '../reads/query-result.js';
+import '../../ui/page/notice.css';
+
+const shownThreads = 3;
+
+interface EarlierDeadWarningProps {
+  readonly earlier: EarlierDead;
+  /** Whether each thread links to the plan of its whole restart; true by default. */
+  readonly hasLinks?: boolean;
+  readonly isRetry?: boolean;
+}
+
+/** Warns that a restart or a retry would run tasks before earlier ones of their threads. */
+export const EarlierDeadWarning = ({
+  earlier: { threadCount, sample },
+  hasLinks = true,
+  isRetry = false,
+}: EarlierDeadWarningProps) => (
+  <section className="hold-notice" aria-label="Earlier dead tasks">
+    <div>
+      <p>
+        <strong>
+          An earlier task stays dead in {formatCounted(threadCount, 'thread')}, so this{' '}
+          {isRetry ? 'retry' : 'restart'} changes the order.
+        </strong>
+        {isRetry &&
+          ' To keep the order, pause the queue, restart its dead tasks, retry the failed tasks, and then resume the queue.'}
+      </p>
+      {sample.slice(0, shownThreads).map(({ id, queue, type, threadId }) => (
+        <p key={id}>
+          Task <TaskLink id={id} />
+          {type !== undefined && (
+            <>
+              {' '}
+              (<IsolatedText text={type} />)
+            </>
+          )}{' '}
+          ran earlier in thread <ThreadLink threadId={threadId} queue={queue} />.{' '}
+          {hasLinks && (
+            <Link to="/dlq/plan" search={{ action: 'restart', thread: threadId }}>
+              Restart the whole thread in order
+            </Link>
+          )}
+        </p>
+      ))}
+      {threadCount > shownThreads && (
+        <p>
+          The same is true of {formatCounted(threadCount - shownThreads, 'more thread')}.
+          {hasLinks && !isRetry && ' Widen the filter to include their tasks.'}
+        </p>
+      )}
+    </div>
+  </section>
+);
+
+/** The warning for the restart of one task, if it applies. */
+export const EarlierDeadNotice = ({ id }: { readonly id: string }) => {
+  const { data, error } = useEarlierDead(id);
+  if (data === undefined) return error !== null && <PartUnknown name="Earlier dead tasks" error={error} />;
+  return data !== null && <EarlierDeadWarning earlier={data} />;
+};

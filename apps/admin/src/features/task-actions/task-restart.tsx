@@ -1,0 +1,198 @@
+import { Button, Group, Modal } from '@mantine/core';
+import {
+  describePending,
+  describeSideEffects,
+  type Operation,
+  type OperationPreview,
+} from '@spool/contracts';
+import { Link, useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import { useAction } from '../../api/client.js';
+import { withWholeThreads, type EarlierDead } from '../../api/earlier-dead.js';
+import {
+  undoOperation,
+  useRestartTasks,
+  type RestartRequest,
+  type RestartResult,
+} from '../../api/operations.js';
+import { useMissingPermission } from '../../api/session.js';
+import { ActionButton, type ActionButtonProps } from '../../ui/buttons/buttons.js';
+import { formatCounted } from '../../ui/format.js';
+import { restoreFocusAfterDialog } from '../../ui/page/page.js';
+import { visibleNode } from '../../ui/text/text.js';
+import { TaskLink } from '../addresses/links.js';
+import { showFailure, showUndoable } from '../changes/toasts.js';
+import { SideEffectsWarning } from '../operations/side-effects.js';
+import { type NamedTask, taskNameAndId } from '../tasks/task-name.js';
+import { EarlierDeadWarning } from './earlier-dead.js';
+
+const describeUndo = ({ undone, done }: Operation, ids: readonly string[]): string => {
+  if (ids.length === 1) {
+    const [id = ''] = ids;
+    return undone === 1 ? `Task ${id} is dead again` : `Task ${id} had already started and stays restarted`;
+  }
+  const kept = done === 0 ? '' : `, ${done} had already started`;
+  return `${formatCounted(undone, 'task is', 'tasks are')} dead again${kept}`;
+};
+
+/** The new id of a restarted task. */
+export const RestartedTask = ({ id, newId }: { readonly id: string; readonly newId: string }) => (
+  <span>
+    Restarted task {id} as task <TaskLink id={newId} />
+  </span>
+);
+
+const RestartMessage = ({ ids, newId, operation }: RestartResult) => {
+  const [id = ''] = ids;
+  if (ids.length === 1 && newId !== null) return <RestartedTask id={id} newId={newId} />;
+  const missing = ids.length - operation.total;
+  return (
+    <span>
+      Restarted {formatCounted(operation.done, 'task')}
+      {missing > 0 &&
+        (operation.pendingIn === undefined
+          ? `; ${missing} were no longer dead`
+          : `; ${missing} were left out. See ${operation.pendingIn.map(describePending).join(' and ')}`)}
+    </span>
+  );
+};
+
+/** Shows the result of a restart, and offers to undo it. */
+const showRestart = (restart: RestartResult): void =>
+  showUndoable({
+    message: (
+      <>
+        <RestartMessage {...restart} />.{' '}
+        <Link to="/operations/$operationId" params={{ operationId: restart.operation.id }}>
+          See the result
+        </Link>
+      </>
+    ),
+    undo: async () => describeUndo(await undoOperation(restart.operation.id), restart.ids),
+  });
+
+/** The other dead tasks can be many, expired or in other queues, so the operator sees their preview first. */
+const PlanWholeThreads = ({
+  ids,
+  earlier,
+}: Pick<RestartRequest, 'ids'> & { readonly earlier: EarlierDead }) => {
+  const navigate = useNavigate();
+  const search = useAction({ mutationFn: () => withWholeThreads(ids, earlier) });
+  const plan = () =>
+    search.run(undefined, {
+      onSuccess: (all) =>
+        void navigate({ to: '/dlq/plan', search: { action: 'restart', ids: all.join(',') } }),
+      notifyFailure: (error) => showFailure('The tasks were not restarted', error),
+    });
+  return (
+    <Button loading={search.isPending} onClick={plan}>
+      Restart all in order…
+    </Button>
+  );
+};
+
+interface RestartQuestionProps {
+  readonly preview: OperationPreview;
+  readonly subject: string;
+  readonly isBusy: boolean;
+  readonly ids: readonly string[];
+  readonly onRestart: () => void;
+  readonly onClose: () => void;
+}
+
+const RestartQuestion = ({ preview, subject, isBusy, ids, onRestart, onClose }: RestartQuestionProps) => {
+  const { earlierDead: earlier } = preview;
+  return (
+    <>
+      <SideEffectsWarning sentences={describeSideEffects(preview)} />
+      {earlier !== undefined && (
+        <>
+          <EarlierDeadWarning earlier={earlier} hasLinks={false} />
+          <p className="dialog-text">
+            “Restart all in order” previews the restart of every dead task of{' '}
+            {earlier.threadCount === 1 ? 'that thread' : 'those threads'}, in the order in which they first
+            ran.
+          </p>
+        </>
+      )}
+      <Group justify="flex-end" gap="xs" mt="md">
+        <Button variant="default" onClick={onClose}>
+          Cancel
+        </Button>
+        <Button variant={earlier === undefined ? 'filled' : 'default'} loading={isBusy} onClick={onRestart}>
+          {earlier === undefined ? 'Restart anyway' : `Restart only ${subject}`}
+        </Button>
+        {earlier !== undefined && <PlanWholeThreads ids={ids} earlier={earlier} />}
+      </Group>
+    </>
+  );
+};
+
+interface RestartButtonProps extends Pick<ActionButtonProps, 'name' | 'variant' | 'size' | 'isHidden'> {
+  readonly ids: readonly string[];
+  /** The task of a single id, whose name the dialog then shows. */
+  readonly task?: NamedTask;
+  readonly label?: string;
+  readonly onRestarted?: () => void;
+}
+
+/** Restarts a few dead tasks; the toast offers an undo. It asks only when the preview has a warning. */
+export const RestartButton = ({ ids, task, onRestarted, ...button }: RestartButtonProps) => {
+  const missing = useMissingPermission('operate');
+  const restart = useRestartTasks();
+  const [preview, setPreview] = useState<OperationPreview | null>(null);
+  const subject = ids.length === 1 ? `task ${ids.join()}` : formatCounted(ids.length, 'task');
+  const close = () => setPreview(null);
+  const run = (choice: RestartRequest['earlier']) =>
+    restart.run(
+      { ids, earlier: choice },
+      {
+        onSuccess: (result) => {
+          setPreview('operation' in result ? null : result);
+          if ('operation' in result) onRestarted?.();
+        },
+        notify: (result) => 'operation' in result && showRestart(result),
+        notifyFailure: (error) =>
+          showFailure(
+            ids.length === 1 ? `Task ${ids.join()} was not restarted` : 'The tasks were not restarted',
+            error,
+          ),
+      },
+    );
+  return (
+    <>
+      <ActionButton
+        label="Restart"
+        {...button}
+        disabledReason={missing}
+        isBusy={restart.isPending}
+        onClick={() => run('ask')}
+      />
+      <Modal
+        opened={preview !== null}
+        onClose={close}
+        onExitTransitionEnd={restoreFocusAfterDialog}
+        title={visibleNode(
+          `Restart ${task === undefined ? subject : taskNameAndId(task)}${preview?.earlierDead === undefined ? '' : ' out of order'}?`,
+        )}
+        size="lg"
+      >
+        {preview !== null && (
+          <RestartQuestion
+            preview={preview}
+            subject={subject}
+            isBusy={restart.isPending}
+            ids={ids}
+            onRestart={() => run('ignore')}
+            onClose={close}
+          />
+        )}
+      </Modal>
+    </>
+  );
+};
+
+/** The restart button of a row. */
+export const RestartRowButton = ({ task }: { readonly task: NamedTask }) => (
+  <RestartButton ids={[task.id]} task={task} name={`Restart ${task.id}`} variant="subtle" size="compact-xs" />
+);

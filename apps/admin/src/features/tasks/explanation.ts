@@ -1,0 +1,136 @@
+import type { Cause, Explanation, NextStep, TaskState, TaskSummary } from '@spool/contracts';
+import { formatRelativeTime } from '../../ui/format.js';
+import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
+
+/** The badge and the error of a dead task say it all. */
+const stateSentences: Record<Exclude<TaskState, 'ENQUEUED'>, string> = {
+  IN_PROGRESS: 'It is in progress.',
+  COMPLETED: 'It is completed.',
+  DEAD: '',
+  RESTARTED: 'It was restarted as a new task.',
+  FORWARDED: 'It was forwarded to another queue as a new task.',
+  CANCELLED: 'It is cancelled. It can be restored until its retention ends.',
+};
+
+const taskLabel = (id: string | undefined): string => (id === undefined ? 'another task' : `task ${id}`);
+
+const timeLabel = (at: string | undefined, nowMs: number): string =>
+  at === undefined ? '' : ` ${formatRelativeTime(at, nowMs)}`;
+
+/** The task that the sentences are about, and the current time. */
+interface ExplanationContext {
+  readonly taskId: string | null;
+  readonly nowMs: number;
+}
+
+const possessive = (taskId: string | undefined, context: ExplanationContext): string =>
+  taskId === undefined || taskId === context.taskId ? 'its' : `task ${taskId}’s`;
+
+/** Describes the limit that holds a task back, and who has its slots. */
+export const describeLimit = (
+  { code, queue, limitKey, limit, holders = [], since, until, suspect, override }: Cause,
+  nowMs: number,
+): string => {
+  const limited = limitKey === undefined ? `queue ${queue ?? ''}` : `key ${limitKey}`;
+  const author = override === undefined ? '' : `, set ${describeAuthor(override)},`;
+  if (code === 'rate_limit')
+    return `the rate limit of ${limited}${author} allows the next task${timeLabel(until, nowMs)}`;
+  if (code === 'breaker_open')
+    return `the breaker of ${limited} opened${timeLabel(since, nowMs)} (next probe due${timeLabel(until, nowMs)})`;
+  if (code === 'breaker_ramp')
+    return `the breaker of ${limited} is ramping up and allows ${limit ?? ''} in progress`;
+  const named = holders.map(({ taskId, workerId }) => `${taskId} on ${workerId}`).join(', ');
+  if (suspect === true)
+    return `this task is a suspect after repeated crashes, and waits for other suspects to end${named === '' ? '' : ` (${named})`}`;
+  return `${limited} is at its limit of ${limit ?? ''} in progress${author.slice(0, -1)} (${named})`;
+};
+
+/** Describes the pause of a queue, or of one of its keys. */
+export const describePause = ({ queue = '', limitKey, override }: Cause): string =>
+  override === undefined ? `queue ${queue} is paused` : `key ${describeKeyPause(limitKey, queue, override)}`;
+
+const describeCause = (cause: Cause, context: ExplanationContext): string => {
+  const { nowMs } = context;
+  if (cause.hidden === true) return 'it is behind a task in a queue that you may not read';
+  switch (cause.code) {
+    case 'not_due':
+      return `${possessive(cause.taskId, context)} scheduled time is${timeLabel(cause.until, nowMs)}`;
+    case 'backoff':
+      return `${possessive(cause.taskId, context)} retry is due${timeLabel(cause.until, nowMs)}`;
+    case 'behind_in_thread':
+      return `it is behind ${taskLabel(cause.taskId)} in its thread`;
+    case 'blocking_retry':
+      return cause.taskId === context.taskId
+        ? 'it waits for its own retry'
+        : 'no task overtakes a retry in this thread';
+    case 'thread_held':
+      return `its thread is held (${cause.reason ?? ''})`;
+    case 'in_progress':
+      return cause.workerId === undefined
+        ? `${taskLabel(cause.taskId)} is in progress`
+        : `${taskLabel(cause.taskId)} is in progress on ${cause.workerId}`;
+    case 'queue_paused':
+      return describePause(cause);
+    case 'in_progress_limit':
+    case 'rate_limit':
+    case 'breaker_open':
+    case 'breaker_ramp':
+      return describeLimit(cause, nowMs);
+    case 'less_urgent_head':
+      return `${taskLabel(cause.taskId)} waits with the less urgent priority ${cause.priority ?? ''}`;
+    case 'no_worker_seen':
+      return cause.queue === undefined
+        ? 'no worker was seen in the last few minutes'
+        : `no worker was seen on ${cause.queue} in the last few minutes`;
+    case 'no_worker_for_type':
+      return `no worker asks for ${possessive(cause.taskId, context)} type`;
+  }
+};
+
+const subjectOf = (taskId: string | undefined, context: ExplanationContext): string =>
+  taskId === undefined || taskId === context.taskId ? 'It' : `Task ${taskId}`;
+
+/** Describes what runs next, and when; empty when that is not known. */
+export const describeNextStep = (
+  next: NextStep,
+  context: ExplanationContext,
+  causes: readonly Cause[] = [],
+): string => {
+  const isKeyPaused = causes.some(({ code, override }) => code === 'queue_paused' && override !== undefined);
+  switch (next.code) {
+    case 'ready':
+      return `${subjectOf(next.taskId, context)} runs as soon as a worker dequeues from its queue.`;
+    case 'at_time':
+      return `${subjectOf(next.taskId, context)} may run${timeLabel(next.at, context.nowMs)}.`;
+    case 'after_task':
+      return `The next task runs as soon as ${taskLabel(next.taskId)} leaves the thread.`;
+    case 'after_resume':
+      return `${subjectOf(next.taskId, context)} runs when its ${isKeyPaused ? 'key' : 'queue'} is resumed.`;
+    case 'after_release':
+      return `The thread goes on when it is released${timeLabel(next.at, context.nowMs)}.`;
+    case 'after_probe':
+      return `${subjectOf(next.taskId, context)} runs as a probe, or when the breaker has closed.`;
+    case 'after_slot':
+      return `${subjectOf(next.taskId, context)} may run when a slot is free.`;
+    case 'none':
+      return '';
+  }
+};
+
+/** Describes why a task is not running, from the nearest cause to the root. */
+export const describeExplanation = ({ state, causes }: Explanation, context: ExplanationContext): string => {
+  if (state !== 'ENQUEUED') return stateSentences[state];
+  const [nearest, ...deeper] = causes.map((cause) => describeCause(cause, context));
+  if (nearest === undefined) return 'It is ready.';
+  return `It is not running because ${[nearest, ...deeper].join('; ')}.`;
+};
+
+/** Describes the end of a task that has expired. */
+export const describeExpiry = ({ state, attempt, expiresAt }: TaskSummary, nowMs: number): string => {
+  const expired = `It expired${timeLabel(expiresAt, nowMs)}, before attempt ${attempt + 1} could start.`;
+  return state === 'ENQUEUED' ? expired : `${expired} ${stateSentences[state]}`.trim();
+};
+
+/** Describes the backoff of a task whose explanation is about the tasks in front of it. */
+export const describeOwnBackoff = ({ attempt, scheduledAt }: TaskSummary, nowMs: number): string =>
+  `Attempt ${attempt} failed, and its retry is due${timeLabel(scheduledAt, nowMs)}.`;

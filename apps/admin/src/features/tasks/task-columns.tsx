@@ -1,0 +1,108 @@
+import type { FoundTask, TaskFilter, TaskSummary } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { timeColumn, type Column } from '../../ui/tables/data-table.js';
+import { Dash, UntrustedText } from '../../ui/text/text.js';
+import { queueColumn, threadColumn } from '../addresses/links.js';
+import { ErrorCause } from '../errors/error-cause.js';
+import { PayloadExcerpt } from '../search/payload-search.js';
+import { BriefTaskBadge } from './task-status.js';
+
+const OpenLink = ({ id }: { readonly id: string }) => (
+  <Link to="/tasks" search={(before) => ({ ...before, open: id })} className="untrusted">
+    {id}
+  </Link>
+);
+
+const task: Column<TaskSummary> = {
+  name: 'Task',
+  width: 92,
+  idOf: ({ id }) => id,
+  cell: ({ id }) => <OpenLink id={id} />,
+};
+const state: Column<TaskSummary> = {
+  name: 'State',
+  width: 108,
+  cell: (row) => <BriefTaskBadge task={row} />,
+};
+
+/** The type of a task. */
+export const typeColumn: Column<TaskSummary> = {
+  name: 'Type',
+  showsOnPhone: false,
+  cell: ({ type }) => (type === null ? <Dash /> : <UntrustedText text={type} />),
+};
+
+/** The attempts that a task has used. */
+export const attemptColumn: Column<TaskSummary> = {
+  name: 'Attempt',
+  width: 76,
+  align: 'end',
+  showsOnPhone: false,
+  cell: ({ attempt, maxAttempts }) => `${attempt} of ${maxAttempts}`,
+};
+
+/** The latest error of a task. */
+export const errorColumn: Column<TaskSummary> = {
+  name: 'Error',
+  cell: ({ error }) => (error === undefined ? <Dash /> : <ErrorCause inline error={error} />),
+};
+
+const payload: Column<FoundTask> = {
+  name: 'Payload',
+  cell: ({ payloadMatch }) => payloadMatch !== undefined && <PayloadExcerpt match={payloadMatch} />,
+};
+const scheduled = timeColumn<TaskSummary>('Scheduled', ({ scheduledAt }) => scheduledAt, {
+  showsOnPhone: false,
+});
+const enqueued = timeColumn<TaskSummary>('Enqueued', ({ enqueuedAt }) => enqueuedAt);
+
+const usual = [
+  task,
+  state,
+  queueColumn<TaskSummary>(130),
+  { ...typeColumn, showsWhenNarrow: true },
+  threadColumn<TaskSummary>(),
+  attemptColumn,
+  scheduled,
+  enqueued,
+];
+
+/** These leave the remaining width to an error or a payload. */
+const compact = [
+  task,
+  state,
+  queueColumn<TaskSummary>(110),
+  { ...typeColumn, width: 120 },
+  threadColumn<TaskSummary>({ width: 130, showsOnPhone: false }),
+];
+const withError = [...compact, errorColumn, attemptColumn, scheduled];
+const withExpiry = [
+  ...usual.filter((column) => column !== scheduled && column !== enqueued),
+  { ...enqueued, showsOnPhone: false },
+  timeColumn<TaskSummary>('Expired', ({ expiresAt }) => expiresAt),
+];
+const withEnd = [
+  ...usual.filter((column) => column !== scheduled && column !== enqueued),
+  { ...enqueued, showsOnPhone: false },
+  timeColumn<TaskSummary>('Ended', ({ finishedAt }) => finishedAt),
+];
+const withPayload = [...compact, payload, { ...enqueued, showsOnPhone: false }];
+
+/** Whether a task is in its queue again after a failed attempt. */
+export const hasFailed = (row: TaskSummary): boolean => row.state === 'ENQUEUED' && row.error !== undefined;
+
+/** The columns of a list of tasks: with the payload that was searched, or with the errors of failing tasks. */
+export const taskColumns = (
+  { values, texts }: TaskFilter,
+  rows: readonly TaskSummary[],
+): readonly Column<FoundTask>[] => {
+  if (texts.some(({ field }) => field === 'payload')) return withPayload;
+  if (values.expired === true) return withExpiry;
+  const asksForEnd =
+    (values.minEndAgeMs ?? values.maxEndAgeMs ?? values.endedFrom ?? values.endedTo) !== undefined;
+  // The summary of a dead task does not have the time of its death.
+  if (asksForEnd) return rows.some((row) => row.state === 'DEAD') ? withError : withEnd;
+  const asksForErrors =
+    values.phase === 'backoff' || values.state === 'DEAD' || texts.some(({ field }) => field === 'error');
+  return asksForErrors || rows.some(hasFailed) ? withError : usual;
+};

@@ -1,0 +1,84 @@
+import type { ThreadStrip } from '@spool/contracts';
+import { useState, type KeyboardEvent } from 'react';
+import { keyOfThread } from '../../api/threads.js';
+import { useKeyCommands } from '../../ui/keys.js';
+import { ThreadLink } from '../addresses/links.js';
+import { useSteadyRows, type StripRow } from './steady-rows.js';
+import { frontOf, StripStatus } from './strip-status.js';
+import { Strip } from './strip.js';
+import './strip-list.css';
+
+const toneOf = ({ strip, isGone }: StripRow): string => {
+  if (isGone) return 'gone';
+  if (strip.stuck === null) return 'moving';
+  return frontOf(strip)?.state === 'DEAD' ? 'dead' : 'stuck';
+};
+
+/** Three lines of the column. A longer id is cut in its middle. */
+const maxWholeId = 60;
+
+/** `j` and `k` focus the id of a thread, so the arrow keys lead from there into its strip. */
+const enterStrip = (event: KeyboardEvent<HTMLElement>): void => {
+  if (!['ArrowLeft', 'ArrowRight'].includes(event.key) || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  event.currentTarget.closest('tr')?.querySelector<HTMLElement>('.chip[tabindex="0"]')?.focus();
+};
+
+const Row = ({ strip, isGone }: StripRow) => (
+  <tr className="strip-row" data-tone={toneOf({ strip, isGone })}>
+    <td className="strip-thread" data-whole={strip.threadId.length <= maxWholeId}>
+      <ThreadLink threadId={strip.threadId} queue={strip.queue} onKeyDown={enterStrip} />
+      {strip.queue !== null && <div className="faint">in {strip.queue}</div>}
+    </td>
+    <td className="strip-cell">
+      <Strip strip={strip} isAligned />
+    </td>
+    <td className="strip-status">
+      {isGone ? <span className="faint">No longer in this list</span> : <StripStatus strip={strip} />}
+    </td>
+  </tr>
+);
+
+interface StripListProps {
+  readonly pages: readonly (readonly ThreadStrip[])[];
+  readonly emptyText: string;
+}
+
+/** Strips one above the other, aligned on their fronts. */
+export const StripList = ({ pages, emptyText }: StripListProps) => {
+  const [list, setList] = useState<HTMLElement | null>(null);
+  const rows = useSteadyRows(pages, list);
+  const move = (by: number): void => {
+    const shown = [...(list?.querySelectorAll('.strip-row') ?? [])];
+    const at = shown.findIndex((row) => row.contains(document.activeElement));
+    shown[Math.max(0, at + by)]?.querySelector('a')?.focus();
+  };
+  useKeyCommands('Threads', [
+    { keys: 'j', description: 'Next thread', run: () => move(1) },
+    { keys: 'k', description: 'Previous thread', run: () => move(-1) },
+  ]);
+  return (
+    <div ref={setList} className="strip-list">
+      {rows.length === 0 ? (
+        <p className="faint section-text">{emptyText}</p>
+      ) : (
+        <table aria-label="Threads">
+          <thead>
+            <tr>
+              <th className="strip-thread">Thread</th>
+              <th className="strip-cell">
+                <span>Ended</span> <span>Now</span> <span>Waiting</span>
+              </th>
+              <th className="strip-status">Status</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <Row key={keyOfThread(row.strip)} {...row} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  );
+};

@@ -1,0 +1,135 @@
+import type { OverrideTerms, StuckReason, TaskSummary, ThreadStrip } from '@spool/contracts';
+import { Link } from '@tanstack/react-router';
+import { formatDuration } from '../../ui/format.js';
+import { IsolatedText } from '../../ui/text/text.js';
+import { useNow } from '../../ui/time/time.js';
+import { visibleTask } from '../addresses/links.js';
+import { ErrorCause } from '../errors/error-cause.js';
+import { describeAuthor, describeKeyPause } from '../overrides/override-text.js';
+import { EndHoldAction, SkipGoneAction } from '../task-actions/death-hold.js';
+import { RetryNowAction } from '../task-actions/retry-now.js';
+import { TakeBackAction } from '../task-actions/take-back.js';
+
+interface StripProps {
+  readonly strip: ThreadStrip;
+}
+
+/** The task at the front; null if there is none, or if the operator may not read it. */
+export const frontOf = ({ front }: ThreadStrip): TaskSummary | null => front && visibleTask(front);
+
+/** The dead task that holds a thread, if the operator may read it. */
+export const holdingTaskOf = (strip: ThreadStrip): TaskSummary | undefined => {
+  const front = frontOf(strip);
+  return front !== null && front.id === strip.hold?.deadTaskId ? front : undefined;
+};
+
+const headlines: Readonly<Record<StuckReason, string>> = {
+  held: 'Held',
+  retry: 'Blocked',
+  'long-run': 'Blocked',
+  paused: 'Paused',
+  'open-breaker': 'Not started',
+  'no-workers': 'Not started',
+  'no-worker-for-type': 'Not started',
+  ready: 'Not started',
+};
+
+/** How long a thread has been stuck; nothing if it is not. */
+export const StuckHeadline = ({ strip }: StripProps) => {
+  const nowMs = useNow();
+  if (strip.stuck === null) return null;
+  const { reason, since } = strip.stuck;
+  return (
+    <strong className="stuck-headline" data-dead={frontOf(strip)?.state === 'DEAD'}>
+      {headlines[reason]} for {formatDuration(Math.max(0, nowMs - Date.parse(since)))}
+    </strong>
+  );
+};
+
+const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, lease }: TaskSummary): string =>
+  ({
+    retry: 'The tasks wait behind a retry.',
+    'long-run': `The run on ${lease?.workerId ?? 'its worker'} takes unusually long.`,
+    paused: `Queue ${queue} is paused.`,
+    'open-breaker': `The breaker of ${queue} is open.`,
+    'no-workers': `Queue ${queue} has no worker.`,
+    'no-worker-for-type': `No worker of ${queue} takes ${type ?? 'tasks without a type'}.`,
+    ready: `The workers of queue ${queue} are busy, or one of its limits is reached.`,
+  })[reason];
+
+const describeOverride = (
+  { obstacle }: ThreadStrip,
+  { limitKey, queue }: TaskSummary,
+  terms: OverrideTerms,
+): string =>
+  obstacle === 'paused'
+    ? `Key ${describeKeyPause(limitKey, queue, terms)}.`
+    : `Key ${limitKey ?? ''} has its own limits, set ${describeAuthor(terms)}.`;
+
+/** Why a thread is stuck, or what is already known to keep its tasks waiting. */
+const reasonOf = (strip: ThreadStrip): StuckReason | undefined => {
+  const isBehindRetry = frontOf(strip)?.phase === 'backoff' && strip.waiting.length > 0;
+  return strip.stuck?.reason ?? strip.obstacle ?? (isBehindRetry ? 'retry' : undefined);
+};
+
+const Cause = ({ strip }: StripProps) => {
+  const { hold, rootCause } = strip;
+  const reason = reasonOf(strip);
+  const front = frontOf(strip);
+  const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
+  if (front?.state === 'DEAD') return <>Died of {error}</>;
+  if (hold?.deadTaskId !== undefined && hold.deadTaskGone === true)
+    return `Task ${hold.deadTaskId} died and is gone. Skip goes on without it.`;
+  if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
+  if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
+  if (front.phase === 'backoff' && error !== undefined) return <>Failed with {error}</>;
+  if (strip.override !== undefined) {
+    const text = describeOverride(strip, front, strip.override);
+    return <IsolatedText text={text} title={text} />;
+  }
+  if (reason !== undefined && reason !== 'held') return <IsolatedText text={describeStuck(reason, front)} />;
+  return (
+    front.lease !== undefined && (
+      <IsolatedText className="faint" text={`Running on ${front.lease.workerId}`} />
+    )
+  );
+};
+
+const size = 'compact-xs';
+
+const Remedy = ({ strip }: StripProps) => {
+  const { threadId, queue, hold } = strip;
+  const reason = reasonOf(strip);
+  const front = frontOf(strip);
+  if (front === null && strip.front !== null) return null;
+  if (hold !== null) {
+    const { deadTaskId, deadTaskGone } = hold;
+    const shared = { thread: { threadId, queue: queue ?? undefined }, deadTaskId, size };
+    if (deadTaskId === undefined) return <EndHoldAction {...shared} action="release" />;
+    if (deadTaskGone === true) return <SkipGoneAction {...shared} deadTaskId={deadTaskId} />;
+    return <EndHoldAction key={deadTaskId} {...shared} task={holdingTaskOf(strip)} action="retry" />;
+  }
+  if (front === null) return null;
+  if (reason === 'retry') return <RetryNowAction ids={[front.id]} size={size} />;
+  if (reason === 'long-run') return <TakeBackAction task={front} size={size} />;
+  return (
+    <Link to="/queues/$queue" params={{ queue: front.queue }}>
+      Open queue
+    </Link>
+  );
+};
+
+/** For a thread that is stuck or cannot go on, its cause and the action that helps. For a running thread its worker. */
+export const StripStatus = ({ strip }: StripProps) => (
+  <>
+    {reasonOf(strip) !== undefined && (
+      <div className="strip-remedy">
+        {strip.stuck === null ? <span className="faint">Waiting</span> : <StuckHeadline strip={strip} />}
+        <Remedy strip={strip} />
+      </div>
+    )}
+    <div className="strip-cause">
+      <Cause strip={strip} />
+    </div>
+  </>
+);

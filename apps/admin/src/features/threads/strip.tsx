@@ -1,0 +1,172 @@
+import { Link } from '@tanstack/react-router';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { formatCount } from '../../ui/format.js';
+import { IsolatedText, showMarks } from '../../ui/text/text.js';
+import { useNow } from '../../ui/time/time.js';
+import { StatusIcon, statusLabel } from '../tasks/task-status.js';
+import { chipsIn, useChipMotion } from './chip-motion.js';
+import { fit, piecesOf, type Chip, type ChipOptions, type DrawnStrip, type Piece } from './chips.js';
+import './strip.css';
+
+interface StripProps extends Omit<ChipOptions, 'nowMs'> {
+  readonly strip: DrawnStrip;
+  /** Puts the front in the middle and draws only what fits, for a list. Otherwise the strip scrolls. */
+  readonly isAligned?: boolean;
+  /** Makes the chips buttons. Otherwise they link to their tasks. */
+  readonly onSelect?: ((id: string) => void) | undefined;
+}
+
+interface ChipViewProps extends Pick<StripProps, 'selectedId' | 'onSelect'> {
+  readonly chip: Chip;
+  readonly isFront?: boolean;
+  /** The chip that Tab reaches. The arrow keys reach the others. */
+  readonly tabStopId: string | undefined;
+  readonly onFocus: (id: string) => void;
+  readonly onKeyDown: (event: KeyboardEvent<HTMLElement>) => void;
+}
+
+const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...on }: ChipViewProps) => {
+  const { task, name, status, note, count } = chip;
+  const content = (
+    <>
+      {status !== 'waiting' && <StatusIcon status={status} />}
+      <IsolatedText className="chip-name" text={name} /> {count > 1 && <span>×{formatCount(count)}</span>}{' '}
+      {note !== '' && <span className="chip-note">{note}</span>}
+    </>
+  );
+  if (task === null)
+    return (
+      <span className="chip" data-state="hidden" title="In a queue that you may not read">
+        {content}
+      </span>
+    );
+  // Voice control needs the visible text at the beginning of the name.
+  const text = [name, count > 1 && `×${formatCount(count)}`, note].filter(Boolean).join(' ');
+  const label = showMarks(isFront ? text : `${text}, ${statusLabel(status)}`);
+  const isSelected = task.id === selectedId;
+  const shared = {
+    className: 'chip',
+    'data-task': task.id,
+    // The router sets `data-status` on the link to the present page.
+    'data-state': status,
+    'data-expired': chip.isExpired,
+    'data-selected': isSelected,
+    'aria-label': label,
+    title: `${label} (task ${task.id} in ${task.queue})`,
+    tabIndex: task.id === tabStopId ? 0 : -1,
+    onFocus: () => on.onFocus(task.id),
+    onKeyDown: on.onKeyDown,
+  };
+  return onSelect === undefined ? (
+    <Link to="/tasks/$taskId" params={{ taskId: task.id }} {...shared}>
+      {content}
+    </Link>
+  ) : (
+    <button type="button" aria-pressed={isSelected} onClick={() => onSelect(task.id)} {...shared}>
+      {content}
+    </button>
+  );
+};
+
+const idOf = (piece: Piece | null): string | undefined =>
+  piece?.kind === 'chip' ? piece.task?.id : undefined;
+
+interface SideProps extends Omit<ChipViewProps, 'chip' | 'isFront'> {
+  readonly side: 'ended' | 'waiting';
+  readonly pieces: readonly Piece[];
+}
+
+const Side = ({ side, pieces, ...chip }: SideProps) => (
+  <div className={`strip-${side}`}>
+    {pieces.map((piece, at) =>
+      piece.kind === 'chip' ? (
+        <ChipView key={idOf(piece) ?? `at ${at}`} chip={piece} {...chip} />
+      ) : (
+        <span key={`at ${at}`} className="strip-label">
+          {piece.text}
+        </span>
+      ),
+    )}
+  </div>
+);
+
+/** The width of each side of an aligned strip. It is measured before the first paint, so that no chip moves. */
+const useSideWidth = (strip: RefObject<HTMLElement | null>, isAligned: boolean): number => {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const side = strip.current?.querySelector('.strip-waiting') ?? null;
+    if (!isAligned || side === null) return undefined;
+    const measure = () => setWidth(side.clientWidth);
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(side);
+    return () => observer.disconnect();
+  }, [strip, isAligned]);
+  return isAligned ? width : Infinity;
+};
+
+/** One stop for Tab, and the arrow keys within the strip. */
+const useChipFocus = (strip: RefObject<HTMLElement | null>, ids: readonly string[], mainId?: string) => {
+  const [focusedId, setFocusedId] = useState<string>();
+  const focused = useRef<Element | null>(null);
+  const tabStopId = [focusedId, mainId, ids[0]].find((id) => id !== undefined && ids.includes(id));
+  useLayoutEffect(() => {
+    // A chip that passes the front is drawn anew, and the focus would be lost with the old one.
+    if (focused.current?.isConnected === false && document.activeElement === document.body)
+      chipsIn(strip.current)
+        .find((chip) => chip.tabIndex === 0)
+        ?.focus({ preventScroll: true });
+    if (focused.current !== document.activeElement) focused.current = null;
+  });
+  const onFocus = (id: string): void => {
+    focused.current = document.activeElement;
+    setFocusedId(id);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    const chips = chipsIn(strip.current);
+    const at = chips.indexOf(event.currentTarget);
+    const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: chips.length - 1 }[event.key];
+    if (to === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    chips[to]?.focus();
+  };
+  return { tabStopId, onFocus, onKeyDown };
+};
+
+/** Scrolls a long strip, and not the page, to a chip that is out of view. */
+const useReveal = (strip: RefObject<HTMLElement | null>, id: string | undefined): void =>
+  useLayoutEffect(() => {
+    const frame = strip.current;
+    const chip = chipsIn(frame).find(({ dataset }) => dataset['task'] === id);
+    if (frame === null || chip === undefined) return;
+    const left = chip.offsetLeft - frame.scrollLeft;
+    if (left < 0 || left + chip.offsetWidth > frame.clientWidth)
+      frame.scrollTo({ left: chip.offsetLeft - (frame.clientWidth - chip.offsetWidth) / 2 });
+  }, [strip, id]);
+
+/** A thread as chips in running order: what ended, the task at the front, and what waits. */
+export const Strip = ({ strip, isAligned = false, onSelect, selectedId, names }: StripProps) => {
+  const frame = useRef<HTMLFieldSetElement>(null);
+  const width = useSideWidth(frame, isAligned);
+  const { front, ...sides } = piecesOf(strip, { nowMs: useNow(), selectedId, names });
+  const ended = fit(sides.ended, 'ended', width).toReversed();
+  const waiting = fit(sides.waiting, 'waiting', width);
+  const ids = [...ended, front, ...waiting].flatMap((piece) => idOf(piece) ?? []);
+  const mainId = [selectedId, idOf(front), ids.at(-1)].find((id) => id !== undefined && ids.includes(id));
+  const chip = { selectedId, onSelect, ...useChipFocus(frame, ids, mainId) };
+  useChipMotion(frame, `${idOf(front) ?? ''} ${strip.waiting.length + strip.moreWaiting}`);
+  useReveal(frame, mainId);
+  return (
+    <fieldset ref={frame} className="strip" data-aligned={isAligned} aria-label="Running order">
+      <Side side="ended" pieces={ended} {...chip} />
+      <div className="strip-front">
+        {front === null ? (
+          <span className="strip-label">idle</span>
+        ) : (
+          <ChipView key={idOf(front)} chip={front} isFront {...chip} />
+        )}
+      </div>
+      <Side side="waiting" pieces={waiting} {...chip} />
+    </fieldset>
+  );
+};

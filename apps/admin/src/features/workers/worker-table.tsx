@@ -1,0 +1,113 @@
+import { formatFilterPart, type Worker, workerAttemptMinutes } from '@spool/contracts';
+import { IconAlertTriangle } from '@tabler/icons-react';
+import { Link } from '@tanstack/react-router';
+import { useProblems } from '../../api/monitoring.js';
+import { formatCount } from '../../ui/format.js';
+import { countColumn, DataTable, type Column } from '../../ui/tables/data-table.js';
+import { UntrustedText } from '../../ui/text/text.js';
+import { RelativeTime, useNow } from '../../ui/time/time.js';
+import { QueueLink } from '../addresses/links.js';
+
+/** The service reports no shorter silence, so the problems are not read for it. */
+const shortestSilenceMs = 60_000;
+
+interface WorkerProps {
+  readonly worker: Worker;
+}
+
+/** The time of a worker's last call, highlighted while the service reports the worker as silent. */
+const SilentWorkerTime = ({ worker: { workerId, lastCallAt } }: WorkerProps) => {
+  const problems = useProblems().data?.items ?? [];
+  const isSilent = problems.some(({ kind, subject }) => kind === 'silent-worker' && subject.id === workerId);
+  return (
+    <span
+      className={isSilent ? 'silent' : undefined}
+      title={isSilent ? 'This worker has running tasks, but has stopped calling Spool' : undefined}
+    >
+      <RelativeTime at={lastCallAt} />
+      {isSilent && <span className="screen-reader-only"> silent</span>}
+    </span>
+  );
+};
+
+const LastHeard = ({ worker }: WorkerProps) => {
+  const silenceMs = useNow() - Date.parse(worker.lastCallAt);
+  return worker.leases > 0 && silenceMs > shortestSilenceMs ? (
+    <SilentWorkerTime worker={worker} />
+  ) : (
+    <RelativeTime at={worker.lastCallAt} />
+  );
+};
+
+/** Leads to the tasks that the worker has run, and is highlighted while the service reports the worker as failing. */
+const Failures = ({ worker: { workerId, queues, failed = 0 } }: WorkerProps) => {
+  const isFailing = (useProblems().data?.items ?? []).some(
+    ({ kind, queue, subject }) =>
+      kind === 'failing-worker' && subject.id === workerId && queues.includes(queue),
+  );
+  return (
+    <Link
+      to="/tasks"
+      search={{ q: formatFilterPart({ key: 'worker', value: workerId }) }}
+      title={isFailing ? 'This worker fails far more than the others of its queue' : undefined}
+    >
+      {isFailing && <IconAlertTriangle size={12} color="var(--state-dead)" aria-hidden />}
+      {isFailing && <span className="screen-reader-only">failing</span>} {formatCount(failed)}
+    </Link>
+  );
+};
+
+export const workerColumns: readonly Column<Worker>[] = [
+  { name: 'Worker', cell: ({ workerId }) => <UntrustedText text={workerId} /> },
+  {
+    name: 'Queues',
+    showsOnPhone: false,
+    cell: ({ queues }) => (
+      <span className="link-list">
+        {queues.map((queue) => (
+          <QueueLink key={queue} queue={queue} />
+        ))}
+      </span>
+    ),
+  },
+  {
+    name: 'Running',
+    width: 72,
+    align: 'end',
+    cell: ({ workerId, leases }) =>
+      leases === 0 ? (
+        <span className="faint">0</span>
+      ) : (
+        <Link
+          to="/tasks"
+          search={{ q: `state:running ${formatFilterPart({ key: 'worker', value: workerId })}` }}
+        >
+          {formatCount(leases)}
+        </Link>
+      ),
+  },
+  countColumn('Completed', ({ completed = 0 }) => completed, {
+    meaning: `Attempts that completed in the last ${workerAttemptMinutes} minutes.`,
+  }),
+  {
+    name: 'Failed',
+    meaning: `Attempts that failed in the last ${workerAttemptMinutes} minutes.`,
+    width: 72,
+    align: 'end',
+    cell: (worker) =>
+      (worker.failed ?? 0) === 0 ? <span className="faint">0</span> : <Failures worker={worker} />,
+  },
+  {
+    name: 'Last heard',
+    width: 114,
+    showsOnPhone: false,
+    showsWhenNarrow: true,
+    align: 'end',
+    cell: (worker) => <LastHeard worker={worker} />,
+  },
+];
+
+/** A few workers. */
+export const WorkerTable = ({ workers }: { readonly workers: readonly Worker[] }) => (
+  <DataTable label="Workers" columns={workerColumns} rows={workers} rowKey={({ workerId }) => workerId} />
+);
