@@ -41,9 +41,19 @@ interface OverrideRow {
 const endlessMs = Date.parse('9999-12-31T23:59:59.999Z');
 
 const valueColumns = [
-  ...['paused_at', 'paused_until', 'paused_by', 'pause_reason'],
-  ...['limited_at', 'limited_until', 'limited_by', 'limit_reason'],
-  ...['max_in_progress', 'rate_tasks', 'rate_per_ms', 'rate_burst', 'expires_at'],
+  'paused_at',
+  'paused_until',
+  'paused_by',
+  'pause_reason',
+  'limited_at',
+  'limited_until',
+  'limited_by',
+  'limit_reason',
+  'max_in_progress',
+  'rate_tasks',
+  'rate_per_ms',
+  'rate_burst',
+  'expires_at',
 ];
 const columns = `queue_id, limit_key, ${valueColumns.join(', ')}`;
 const fromOverrides = 'FROM overrides FORCE INDEX (PRIMARY)';
