@@ -294,7 +294,15 @@ export const monitoringRoutes = {
   listWorkers: route('GET', '/v1/workers', {
     permission: ['read'],
     summary: 'List the workers that called Spool in the last few minutes or are running tasks',
-    query: listQuery.extend({ queue: queueName.optional() }),
+    query: listQuery.extend({
+      queue: queueName.optional(),
+      name: z
+        .string()
+        .min(1)
+        .max(255)
+        .optional()
+        .describe('A text that the id of the worker contains, in upper or lower case.'),
+    }),
     responses: { 200: pageOf(worker) },
   }),
   getStatistics: route('GET', '/v1/statistics', {

@@ -26,7 +26,7 @@ export const stuckReason = z
     '`held`: the thread is on hold. `retry`: due tasks have waited for five minutes behind a retry. ' +
       '`long-run`: tasks wait behind a run that takes unusually long. ' +
       'With the other reasons, the first task has been ready for five minutes, or for an hour if its queue or its key is paused. ' +
-      '`ready` means that it waits for a free worker or for a limit.',
+      '`ready` means that Spool names no cause: the task may wait for a worker or for a limit.',
   );
 export type StuckReason = z.infer<typeof stuckReason>;
 
@@ -89,7 +89,8 @@ export const threadStripQuery = z.strictObject({
     .enum(['active', 'stuck', 'running', 'all'])
     .default('active')
     .describe(
-      '`active` lists the held threads, the other stuck threads, the running threads, and then a sample of those whose next task is ready or being retried. ' +
+      '`active` lists the stuck threads, the running threads, and then a sample of those whose next task is ready or being retried. ' +
+        'Among the stuck threads, those that a death holds come first, and those that somebody paused or held come last. ' +
         '`all` lists every thread that has a task, oldest first.',
     ),
   queue: queueName.optional(),

@@ -110,6 +110,7 @@ export const threadRun = z.object({
   ...taskAttempt.shape,
   taskId,
   queue: queueName,
+  type: z.string().optional().describe('The type of the task, if it has one.'),
   error: taskError.omit({ stack: true }).optional(),
   overtook: z
     .object({ taskId, reason: z.enum(['backoff', 'restart', 'scheduled_at']) })

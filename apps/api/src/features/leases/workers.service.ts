@@ -23,7 +23,12 @@ export class WorkersService {
 
   /** A page of workers, by name, on one queue or on all that the caller covers. Throws `queue_not_found`. */
   async list(
-    query: { queue?: string | undefined; limit: number; cursor?: string | undefined },
+    query: {
+      queue?: string | undefined;
+      name?: string | undefined;
+      limit: number;
+      cursor?: string | undefined;
+    },
     caller: Caller,
   ): Promise<Page<Worker>> {
     const page = this.cursors.page('workers', query, [workerIdValue]);
@@ -35,7 +40,12 @@ export class WorkersService {
           ? [await findVisibleQueue(sql, caller, query.queue)]
           : (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
-      const rows = await readWorkersSeen(sql, { queueIds: [...names.keys()], after, limit: page.rows });
+      const rows = await readWorkersSeen(sql, {
+        queueIds: [...names.keys()],
+        name: query.name,
+        after,
+        limit: page.rows,
+      });
       const attempts = await readWorkerAttempts(
         sql,
         rows.map(({ workerId }) => workerId),

@@ -5,8 +5,11 @@ import type { ThreadFront } from '../../store/threads/thread-fronts.js';
 import type { ThreadIdentity } from '../../store/threads/threads.js';
 import type { ActiveSample } from './active-threads.js';
 
-/** The parts of the list, in their order. The holds come from their table, and the rest from the sample. */
-export const parts = { held: 0, stuck: 1, running: 2, next: 3 } as const;
+/**
+ * The parts of the list, in their order. What somebody paused or held comes last among the stuck threads, so that it
+ * buries no trouble. The holds come from their table, and the rest from the sample.
+ */
+export const parts = { dead: 0, stuck: 1, paused: 2, held: 3, running: 4, next: 5 } as const;
 
 export type StripPosition = readonly [part: number, sinceMs: number, key: string];
 
@@ -21,8 +24,9 @@ export const comparePositions = (left: StripPosition, right: StripPosition): num
 /** Threads that make progress are in the order of their keys, which no start or end of a task changes. */
 const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null => {
   const stuck = stuckOf(thread, nowMs);
-  if (stuck !== null) return [parts.stuck, stuck.sinceMs, thread.key];
   const { front, nextDueAtMs, key } = thread;
+  const isPaused = stuck?.kind === 'ready' && front?.isQueuePaused === true;
+  if (stuck !== null) return [isPaused ? parts.paused : parts.stuck, stuck.sinceMs, key];
   if (front === null) return null;
   if (front.startedAtMs !== null) return [parts.running, 0, key];
   return Math.min(front.readyAtMs ?? Infinity, nextDueAtMs ?? Infinity) <= nowMs
@@ -50,6 +54,6 @@ export const listSample = (
 
 export const partsShown: Readonly<Record<Exclude<ThreadStripQuery['show'], 'all'>, readonly number[]>> = {
   active: Object.values(parts),
-  stuck: [parts.held, parts.stuck],
+  stuck: [parts.dead, parts.stuck, parts.paused, parts.held],
   running: [parts.running],
 };

@@ -26,7 +26,7 @@ import {
   readThreadFronts,
   sampleThreadsOfPrefix,
 } from '../../store/threads/thread-fronts.js';
-import { readHolds, selectHolds } from '../../store/threads/thread-holds.js';
+import { countMatchingHolds, type HoldKind, listHolds, readHolds } from '../../store/threads/thread-holds.js';
 import { hasMemberIn, searchThreads } from '../../store/threads/thread-views.js';
 import { threadKeyOf } from '../../store/threads/threads.js';
 import { type ActiveSample, ActiveThreads } from './active-threads.js';
@@ -63,19 +63,20 @@ const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds
   return { listed: listSample(threads, sample, queueIds), isWhole: keys.length < mostSampled.ofPrefix };
 };
 
+/** The holds of one part of the list that come after the cursor. */
+const findHolds = async (sql: Sql, selection: Selection, part: number, kind: HoldKind): Promise<Listed[]> => {
+  const { show, prefix, queueIds, after, rows } = selection;
+  if (show === 'all' || !partsShown[show].includes(part) || (after?.[0] ?? 0) > part || rows <= 0) return [];
+  const from = after?.[0] === part ? { heldAtMs: after[1], key: after[2] } : null;
+  const holds = await listHolds(sql, { queueIds, prefix, keys: null, group: null, after: from, rows }, kind);
+  return holds.map((hold) => ({ thread: hold, position: [part, hold.heldAtMs, hold.key] }));
+};
+
 const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) => {
   const { show, prefix, queueIds, after, rows } = selection;
   const shown = show === 'all' ? [] : partsShown[show];
-  const listsHolds = shown.includes(parts.held) && (after?.[0] ?? parts.held) === parts.held;
-  const [{ holds, total }, candidates] = await Promise.all([
-    selectHolds(sql, {
-      queueIds,
-      prefix,
-      keys: null,
-      group: null,
-      after: after && { heldAtMs: after[1], key: after[2] },
-      rows: listsHolds ? rows : 0,
-    }),
+  const [holds, candidates] = await Promise.all([
+    countMatchingHolds(sql, { queueIds, prefix, keys: null, group: null }),
     readCandidates(sql, sample, selection),
   ]);
   const countOf = (part: number): number =>
@@ -86,14 +87,24 @@ const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) 
     ({ position }) =>
       shown.includes(position[0]) && (after === null || comparePositions(position, after) > 0),
   );
-  const held = holds.map((hold): Listed => ({
-    thread: hold,
-    position: [parts.held, hold.heldAtMs, hold.key],
-  }));
+  // The counts spare the statement for a kind of hold that does not occur.
+  const hasDeliberate = holds.threads > holds.deaths;
+  const dead =
+    holds.deaths > 0 ? await findHolds(sql, selection, parts.dead, hasDeliberate ? 'deaths' : 'all') : [];
+  const room = rows - dead.length - rest.filter(({ position }) => position[0] < parts.held).length;
+  const held = hasDeliberate
+    ? await findHolds(sql, { ...selection, rows: room }, parts.held, 'deliberate')
+    : [];
+  const listed = [...dead, ...held, ...rest].sort((left, right) =>
+    comparePositions(left.position, right.position),
+  );
   return {
-    listed: [...held, ...rest].slice(0, rows),
+    listed: listed.slice(0, rows),
     searchedTo: null,
-    stuck: { count: total + countOf(parts.stuck), isAtLeast: isCut(sample.cut.stuck) },
+    stuck: {
+      count: holds.threads + countOf(parts.stuck) + countOf(parts.paused),
+      isAtLeast: isCut(sample.cut.stuck),
+    },
     running: { count: countOf(parts.running), isAtLeast: isCut(sample.cut.running) },
   };
 };

@@ -33,7 +33,7 @@ import { selectThreadMembers, type TaskRecord } from '../../store/tasks/task-vie
 import { readOwnBackoff } from '../../store/tasks/tasks.js';
 import {
   latestRun,
-  readOrigins,
+  readTasksOfRuns,
   readRunning,
   type RunPosition,
   selectThreadRuns,
@@ -280,6 +280,7 @@ const readEarliestWaiting = async (
 };
 
 interface MarkedRun extends ThreadRunRecord {
+  readonly type: string | null;
   readonly overtook: Overtake | null;
   /** The earliest arrival of this run and all after it. */
   readonly earliest: Turn;
@@ -291,22 +292,24 @@ const markOvertakes = async (
   runs: readonly ThreadRunRecord[],
   later: Turn | null,
 ): Promise<MarkedRun[]> => {
-  const origins = await readOrigins(
+  const tasks = await readTasksOfRuns(
     sql,
     runs.map(({ taskId }) => taskId),
   );
   let earliest = later;
   return runs.map((run) => {
-    const turn = { ...run, restartedFrom: origins.get(run.taskId) ?? null };
+    const { type = null, restartedFrom = null } = tasks.get(run.taskId) ?? {};
+    const turn = { ...run, restartedFrom };
     const overtook = overtakeOf(turn, earliest);
     earliest = earliestArrival(earliest, turn);
-    return { ...run, overtook, earliest };
+    return { ...run, type, overtook, earliest };
   });
 };
 
 const toRunResponse = (run: MarkedRun, queues: ReadonlyMap<number, QueueRecord>): ThreadRun => ({
   taskId: run.taskId,
   queue: queues.get(run.queueId)?.name ?? '',
+  ...(run.type === null ? {} : { type: run.type }),
   attempt: run.attempt,
   workerId: run.workerId,
   startedAt: isoTime(run.startedAtMs),

@@ -35,7 +35,8 @@ const upsertCalls = (count: number): string => `
   INSERT INTO workers (worker_id, queue_id, types, last_call_at)
   VALUES ${Array.from({ length: count }, () => '(?, ?, ?, NOW(3))').join(', ')}
   ON DUPLICATE KEY UPDATE types = VALUES(types), last_call_at = NOW(3)`;
-const selectSeen = `
+const nameContains = 'LOCATE(LOWER(?), LOWER(CONVERT(s.worker_id USING utf8mb4)) COLLATE utf8mb4_bin) > 0';
+const selectSeen = (hasName: boolean): string => `
   SELECT /* scan: leases have no index by worker, and one pass counts them all */
     s.worker_id, GROUP_CONCAT(DISTINCT s.queue_id) AS queue_ids, MAX(s.called_at) AS last_call_at, SUM(s.leases) AS leases
   FROM (
@@ -44,7 +45,7 @@ const selectSeen = `
     UNION ALL
     SELECT l.worker_id, l.queue_id, MAX(COALESCE(l.heard_at, l.started_at)), COUNT(*) FROM leases l
     WHERE l.queue_id IN (?) AND l.worker_id > ? GROUP BY l.worker_id, l.queue_id) s
-  GROUP BY s.worker_id ORDER BY s.worker_id LIMIT ?`;
+  ${hasName ? `WHERE ${nameContains}` : ''} GROUP BY s.worker_id ORDER BY s.worker_id LIMIT ?`;
 const deleteUnseen = `DELETE FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY LIMIT ?`;
 
 /** Stores that workers called now. */
@@ -66,16 +67,22 @@ const recordCalls = async (sql: Sql, calls: readonly WorkerCall[]): Promise<void
 /** Workers that called on these queues in the last five minutes or hold tasks of them, by name, from after one. */
 export const readWorkersSeen = async (
   sql: Sql,
-  which: { readonly queueIds: readonly number[]; readonly after: string; readonly limit: number },
+  which: {
+    readonly queueIds: readonly number[];
+    readonly name?: string | undefined;
+    readonly after: string;
+    readonly limit: number;
+  },
 ): Promise<WorkerRecord[]> => {
   if (which.queueIds.length === 0) return [];
   const after = Buffer.from(which.after, 'utf8');
+  const names = which.name === undefined ? [] : [which.name];
   const rows = await sql.rows<{
     worker_id: Buffer;
     queue_ids: string;
     last_call_at: Date;
     leases: string | number;
-  }>(selectSeen, [which.queueIds, after, which.queueIds, after, which.limit]);
+  }>(selectSeen(names.length > 0), [which.queueIds, after, which.queueIds, after, ...names, which.limit]);
   return rows.map((row) => ({
     workerId: row.worker_id.toString('utf8'),
     queueIds: row.queue_ids.split(',').map(Number),

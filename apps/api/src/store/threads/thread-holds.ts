@@ -132,28 +132,74 @@ export interface HoldSelection {
   readonly rows: number;
 }
 
-/** Lists holds, oldest first, and counts those of all pages. */
-export const selectHolds = async (
-  sql: Sql,
-  { queueIds, keys, group, prefix = null, after, rows }: HoldSelection,
-): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
-  if (queueIds?.length === 0) return { holds: [], total: 0 };
+type HoldFilter = Omit<HoldSelection, 'after' | 'rows'>;
+
+const conditionsOf = ({ queueIds, keys, group, prefix = null }: HoldFilter): Condition[] => {
   const conditions: Condition[] = [];
   if (queueIds !== null) conditions.push(['queue_id IN (?)', queueIds]);
   if (keys !== null) conditions.push(['thread_key IN (?)', keyValues(keys)]);
   if (group !== null) conditions.push(['error_group = ?', Buffer.from(group, 'hex')]);
   if (prefix !== null) conditions.push(['thread_id LIKE ?', likePrefix(prefix)]);
-  const matching = `/* scan: holds are few */ FROM thread_holds WHERE ${whereOf(conditions)}`;
+  return conditions;
+};
+
+const fromHolds = '/* scan: holds are few */ FROM thread_holds';
+
+/** Counts the holds of a filter, and those of deaths among them. */
+export const countMatchingHolds = async (
+  sql: Sql,
+  filter: HoldFilter,
+): Promise<Omit<HoldCounts, 'sinceMs'>> => {
+  if (filter.queueIds?.length === 0) return { threads: 0, deaths: 0 };
+  const conditions = conditionsOf(filter);
+  const [row] = await sql.rows<{ holds: number | string; deaths: number | string }>(
+    `SELECT COUNT(*) AS holds, COUNT(dead_task_id) AS deaths ${fromHolds} WHERE ${whereOf(conditions)}`,
+    valuesOf(conditions),
+  );
+  return { threads: Number(row?.holds ?? 0), deaths: Number(row?.deaths ?? 0) };
+};
+
+const pageOfHolds = (where: string): string =>
+  `WHERE ${where} AND held_at >= ? AND (held_at > ? OR thread_key > ?) ORDER BY held_at, thread_key LIMIT ?`;
+
+/** The index by age lacks the dead task, so it would read the row of every other hold on its way to a late death. */
+const selectKinds = {
+  all: (where: string) => `SELECT ${columns} ${fromHolds} ${pageOfHolds(where)}`,
+  deliberate: (where: string) =>
+    `SELECT ${columns} ${fromHolds} ${pageOfHolds(`${where} AND dead_task_id IS NULL`)}`,
+  deaths: (where: string) => `
+    SELECT ${columns} FROM (
+      SELECT thread_key AS found_key ${fromHolds} IGNORE INDEX (thread_holds_by_age)
+      ${pageOfHolds(`${where} AND dead_task_id IS NOT NULL`)}) found
+    STRAIGHT_JOIN thread_holds FORCE INDEX (PRIMARY) ON thread_key = found_key ORDER BY held_at, thread_key`,
+};
+
+export type HoldKind = keyof typeof selectKinds;
+
+/** Lists the holds of one kind, oldest first. */
+export const listHolds = async (
+  sql: Sql,
+  selection: HoldSelection,
+  kind: HoldKind,
+): Promise<HoldRecord[]> => {
+  const { queueIds, after, rows } = selection;
+  if (queueIds?.length === 0) return [];
+  const conditions = conditionsOf(selection);
   const afterAt = new Date(after?.heldAtMs ?? 0);
-  const [[counted], found] = await Promise.all([
-    sql.rows<{ count: number | string }>(`SELECT COUNT(*) AS count ${matching}`, valuesOf(conditions)),
-    sql.rows<HoldRow>(
-      `SELECT ${columns} ${matching} AND held_at >= ? AND (held_at > ? OR thread_key > ?)
-       ORDER BY held_at, thread_key LIMIT ?`,
-      [...valuesOf(conditions), afterAt, afterAt, Buffer.from(after?.key ?? '', 'hex'), rows],
-    ),
+  const values = [...valuesOf(conditions), afterAt, afterAt, Buffer.from(after?.key ?? '', 'hex'), rows];
+  return (await sql.rows<HoldRow>(selectKinds[kind](whereOf(conditions)), values)).map(recordOf);
+};
+
+/** Lists holds, oldest first, and counts those of all pages. */
+export const selectHolds = async (
+  sql: Sql,
+  selection: HoldSelection,
+): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
+  const [{ threads }, holds] = await Promise.all([
+    countMatchingHolds(sql, selection),
+    listHolds(sql, selection, 'all'),
   ]);
-  return { holds: found.map(recordOf), total: Number(counted?.count ?? 0) };
+  return { holds, total: threads };
 };
 
 /** The holds that are listed under a queue: all, those of deaths, and the time of the first. */

@@ -130,16 +130,24 @@ export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promi
   return runs.flat().sort(newestFirst).slice(0, selection.rows);
 };
 
-const selectRestarts = taskTables
-  .map((table) => `SELECT id, restarted_from FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`)
+const selectTasksOfRuns = taskTables
+  .map((table) => `SELECT id, type, restarted_from FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`)
   .join(' UNION ALL ');
 
-/** The dead task that each of these tasks is the restart of, by id; null for none. */
-export const readOrigins = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string | null>> => {
+/** What a run does not say about its task. */
+export interface TaskOfRun {
+  readonly type: string | null;
+  /** The dead task that it is the restart of. */
+  readonly restartedFrom: string | null;
+}
+
+export const readTasksOfRuns = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskOfRun>> => {
   if (ids.length === 0) return new Map();
-  const rows = await sql.rows<{ id: string; restarted_from: string | null }>(
-    selectRestarts,
+  const rows = await sql.rows<{ id: string; type: Buffer | null; restarted_from: string | null }>(
+    selectTasksOfRuns,
     taskTables.map(() => idValues(ids)),
   );
-  return new Map(rows.map((row) => [row.id, row.restarted_from]));
+  return new Map(
+    rows.map((row) => [row.id, { type: textOrNull(row.type), restartedFrom: row.restarted_from }]),
+  );
 };

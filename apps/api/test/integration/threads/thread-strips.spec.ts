@@ -199,12 +199,43 @@ describe('A list of strips', () => {
 
     const pages = await here.pages(threadStripPage, `/v1/thread-strips?prefix=${queue}-&limit=2`);
     expect(pages.map((items) => items.length)).toEqual([2, 2, 1]);
-    expect(reasons({ items: pages.flat() })).toEqual([[id('held'), 'held'], ...expected]);
+    expect(reasons({ items: pages.flat() })).toEqual(expected.toSpliced(2, 0, [id('held'), 'held']));
     expect(reasons(await list({ queue, show: 'running' }))).toEqual([expected[2]]);
     expect(reasons(await list({ queue, show: 'stuck' }))).toEqual(expected.slice(0, 2));
     expect(
       (await here.pages(threadStripPage, `/v1/thread-strips?queue=${queue}&show=all&limit=3`)).flat(),
     ).toHaveLength(5);
+  });
+
+  it('has deaths first, and pauses and deliberate holds last among the stuck, on pages of any size', async () => {
+    const prefix = freshName('order');
+    const [queue, unserved, paused] = [
+      await here.makeQueue({ onDeath: 'hold' }),
+      await here.makeQueue(),
+      await here.makeQueue(),
+    ];
+    for (const name of ['held-1', 'held-2', 'held-3'])
+      await here.command(`${prefix}-${name}`, 'hold', { reason: 'audit' });
+    await enqueue(paused, `${prefix}-paused`, ['a'], { scheduledAt: ago(3 * hourMs) });
+    await here.pause(paused);
+    await enqueue(unserved, `${prefix}-unserved`, ['a'], { scheduledAt: ago(hourMs) });
+    await backdateEnqueues(spool, paused, unserved);
+    for (const name of ['dead-1', 'dead-2', 'running']) {
+      await enqueue(queue, `${prefix}-${name}`, ['a']);
+      const task = await here.takeOne(queue);
+      if (name !== 'running') await failWith(task, wrapped, { retryable: false });
+    }
+
+    for (const limit of [1, 3, 20]) {
+      const strips = (
+        await here.pages(threadStripPage, `/v1/thread-strips?prefix=${prefix}&limit=${limit}`)
+      ).flat();
+      expect(new Set(strips.map(({ threadId }) => threadId)).size).toBe(8);
+      expect(
+        strips.map(({ threadId }) => threadId.split('-').findLast((word) => word.length > 1)).join(' '),
+      ).toBe('dead dead unserved paused held held held running');
+    }
+    expect((await list({ prefix, show: 'stuck' })).stuck.count).toBe(7);
   });
 
   it('does not call a thread stuck while it works off an old backlog', async () => {
