@@ -38,8 +38,16 @@ const workerIdOf = ({ workerId }: Worker): string => workerId;
 const leases: LiveScope = { changes: ['tasks'], minIntervalMs: 2_000 };
 
 /** Workers that called in the last minutes, as a live list. */
-export const useWorkerList = () =>
-  useLiveList(['workers', 'list'], (page, options) => client.workers.list(page, options), workerIdOf, leases);
+export const useWorkerList = (filter: {
+  readonly name: string | undefined;
+  readonly queue: string | undefined;
+}) =>
+  useLiveList(
+    ['workers', 'list', filter],
+    (page, options) => client.workers.list({ ...filter, ...page }, options),
+    workerIdOf,
+    leases,
+  );
 
 const maxWorkers = 200;
 

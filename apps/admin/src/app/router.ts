@@ -171,6 +171,7 @@ const scheduleRoute = createRoute({
 const workersRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/workers',
+  validateSearch: search.workersSearch,
   component: lazyPage(() => import('../pages/workers/workers-page.js'), 'WorkersPage'),
 });
 

@@ -80,6 +80,9 @@ export const threadsSearch = z.object({
 
 export type ThreadsSearch = z.output<typeof threadsSearch>;
 
+/** The list of workers; `name` is a part of their ids. */
+export const workersSearch = z.object({ name: text, queue: text });
+
 /** One thread; `task` is the selected chip, and `runs` the shown span of its history, in milliseconds since 1970. */
 export const threadSearch = z.object({ threadId: z.string().catch(''), queue: text, runs: text, task: text });
 

@@ -58,14 +58,14 @@ export const WriteProblems = () => {
 
 /** The problems of a thread or a schedule, and then its page. The page waits for them, because they would move it. */
 export const BelowProblems = ({
-  subject,
   children,
-}: Pick<SubjectProblemsProps, 'subject'> & { readonly children: ReactNode }) => {
+  ...problems
+}: SubjectProblemsProps & { readonly children: ReactNode }) => {
   const { isFetched } = useProblems();
   if (!isFetched) return <FactSkeletons />;
   return (
     <>
-      <SubjectProblems subject={subject} />
+      <SubjectProblems {...problems} />
       {children}
     </>
   );

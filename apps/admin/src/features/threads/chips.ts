@@ -1,6 +1,7 @@
 import type { OneStrip, StripTask, ThreadStrip } from '@spool/contracts';
 import { formatCount, formatDuration, formatRelativeTime, minuteMs, shortenId } from '../../ui/format.js';
 import type { TaskStatus } from '../tasks/task-status.js';
+import type { Shorten } from './short-names.js';
 
 export type DrawnStrip = ThreadStrip & Pick<OneStrip, 'outside'>;
 
@@ -10,6 +11,8 @@ export interface Chip {
   /** The one of its tasks that is nearest to the front; null for tasks that the operator may not read. */
   readonly task: StripTask | null;
   readonly name: string;
+  /** The name as it is drawn, if that is shorter. */
+  readonly shortName?: string;
   readonly status: TaskStatus;
   readonly note: string;
   readonly isExpired?: true;
@@ -52,6 +55,10 @@ export const tasksOf = ({ ended, front, waiting, outside }: DrawnStrip): StripTa
   [...ended, front, ...waiting, outside?.task ?? null].flatMap((task) =>
     task === null || 'hidden' in task ? [] : task,
   );
+
+/** The names that the chips of strips may have. */
+export const namesOf = (strips: readonly DrawnStrip[]): string[] =>
+  strips.flatMap(tasksOf).map(({ type, queue }) => type ?? queue);
 
 /** A queue tells tasks without a type apart only in a thread that has several queues. */
 const namerOf = (strip: DrawnStrip, { names }: ChipOptions) => {
@@ -153,18 +160,46 @@ export const piecesOf = (strip: DrawnStrip, options: ChipOptions): Pieces => {
 };
 
 /** Estimates in pixels. A chip that turns out wider cuts its name short. */
-const widths = { character: 6.3, idCharacter: 8.4, chip: 30, icon: 18, label: 12, rest: 30, longestName: 24 };
+const widths = {
+  character: 6.3,
+  boldCharacter: 6.7,
+  idCharacter: 8.4,
+  chip: 30,
+  icon: 18,
+  label: 12,
+  rest: 30,
+  front: 60,
+};
+const nameLengths = { least: 8, most: 40 };
 
 const widthOf = (piece: Piece): number => {
   if (piece.kind === 'label') return widths.label + piece.text.length * widths.character;
-  const { name, note, count, status } = piece;
+  const { name, shortName = name, note, count, status } = piece;
   // Digits are wider than the average letter, and an id that is cut short names no task.
-  const nameWidth =
-    Math.min(name.length, widths.longestName) *
-    (name.startsWith('#') ? widths.idCharacter : widths.character);
+  const nameWidth = shortName.length * (name.startsWith('#') ? widths.idCharacter : widths.character);
   const characters = note.length + (count > 1 ? 4 : 0);
   return widths.chip + (status === 'waiting' ? 0 : widths.icon) + nameWidth + characters * widths.character;
 };
+
+const withinRoom = (chip: Chip, characters: number, shorten: Shorten): Chip => ({
+  ...chip,
+  shortName: shorten(
+    chip.name,
+    Math.min(Math.max(Math.floor(characters), nameLengths.least), nameLengths.most),
+  ),
+});
+
+/** Shortens the name of the front to the width of its column. */
+export const fitFront = (chip: Chip, width: number, shorten: Shorten): Chip =>
+  withinRoom(chip, (width - widths.front) / widths.boldCharacter, shorten);
+
+/** Shortens the names of a side, so that each chip fits a width. */
+export const fitNames = (pieces: readonly Piece[], width: number, shorten: Shorten): Piece[] =>
+  pieces.map((piece) => {
+    if (piece.kind === 'label') return piece;
+    const room = width - widthOf({ ...piece, name: '' }) - (pieces.length > 1 ? widths.rest : 0);
+    return withinRoom(piece, room / widths.character, shorten);
+  });
 
 /** Keeps the pieces of a side that fit a width, and at least one chip. A label stands for the rest. */
 export const fit = (pieces: readonly Piece[], side: 'ended' | 'waiting', width: number): readonly Piece[] => {

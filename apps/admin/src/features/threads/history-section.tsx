@@ -13,9 +13,17 @@ import {
 } from 'react';
 import { useThreadRuns, type ThreadKey } from '../../api/threads.js';
 import type { TimeSpan } from '../../ui/charts/time-axis.js';
-import { dayMs, formatTime, isoTime, minuteMs, shortenId } from '../../ui/format.js';
+import {
+  dayMs,
+  formatDuration,
+  formatPreciseDuration,
+  formatTime,
+  isoTime,
+  minuteMs,
+  shortenId,
+} from '../../ui/format.js';
 import { Section } from '../../ui/page/page.js';
-import { UntrustedText } from '../../ui/text/text.js';
+import { IsolatedText, showMarks, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, useNow, useZone, zoneName } from '../../ui/time/time.js';
 import { TaskLink } from '../addresses/links.js';
 import { ErrorCause } from '../errors/error-cause.js';
@@ -30,6 +38,8 @@ import {
   zoomSpan,
   type RunBar,
 } from './run-bars.js';
+import { lengthOf, scaleOf, type RunScale } from './run-scale.js';
+import { shortenerOf, type Shorten } from './short-names.js';
 import {
   describeOutcome,
   describeOvertake,
@@ -169,19 +179,26 @@ const barPosition = (bar: RunBar, next: RunBar | undefined, span: TimeSpan, widt
   return { x, width: Math.max(Math.min(wanted, room), 0.5) };
 };
 
+const barText = ({ type, taskId }: ThreadRun, width: number, shorten: Shorten): string => {
+  const room = Math.floor((width - labelPadding) / labelDigitWidth);
+  return type === undefined ? `#${shortenId(taskId, room - 1)}` : showMarks(shorten(type, room));
+};
+
 interface RunBarLinkProps {
   readonly bar: RunBar;
   readonly position: ReturnType<typeof barPosition>;
   readonly label: string;
+  readonly shorten: Shorten;
   readonly isCurrent: boolean;
   readonly onCurrent: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-const RunBarLink = ({ bar, position, label, isCurrent, onCurrent, onKeyDown }: RunBarLinkProps) => {
+const RunBarLink = ({ bar, position, label, shorten, isCurrent, onCurrent, onKeyDown }: RunBarLinkProps) => {
   const router = useRouter();
   const href = `/tasks/${bar.run.taskId}`;
   const { x, width } = position;
+  const text = width > minLabelWidth ? barText(bar.run, width, shorten) : '';
   const shape = { x, y: barTop, width, height: barHeight, rx: Math.min(maxRadius, width / 2) };
   return (
     <a
@@ -192,7 +209,8 @@ const RunBarLink = ({ bar, position, label, isCurrent, onCurrent, onKeyDown }: R
       data-overlaps={bar.overlaps}
       data-current={isCurrent}
       tabIndex={isCurrent ? 0 : -1}
-      aria-label={label}
+      // Voice control needs the visible text in the name.
+      aria-label={text.includes('…') ? `${text} ${label}` : label}
       onFocus={onCurrent}
       onPointerEnter={onCurrent}
       onKeyDown={onKeyDown}
@@ -204,9 +222,9 @@ const RunBarLink = ({ bar, position, label, isCurrent, onCurrent, onKeyDown }: R
     >
       <rect className="run-bar-background" {...shape} />
       <rect className="run-bar-body" {...shape} />
-      {width > minLabelWidth && (
+      {text !== '' && (
         <text className="run-bar-label" x={x + 7} y={barTop + 22} clipPath="inset(0)">
-          {shortenId(bar.run.taskId, Math.floor((width - labelPadding) / labelDigitWidth))}
+          {text}
         </text>
       )}
     </a>
@@ -240,33 +258,69 @@ const formatTick = (atMs: number, stepMs: number, zone: string): string => {
 
 interface TimeAxisProps {
   readonly span: TimeSpan;
+  readonly scale: RunScale;
   readonly width: number;
   readonly zone: string;
 }
 
-const TimeAxis = ({ span, width, zone }: TimeAxisProps) => {
-  const { atMs, stepMs } = ticksOf(span, Math.max(2, Math.floor(width / tickSpacing)));
-  return (
-    <g className="timeline-axis" aria-hidden="true">
-      <line x1={0} x2={width} y1={axisTop} y2={axisTop} />
-      {atMs.map((tick) => {
-        const x = positionOf(tick, span, width);
-        return (
-          <g key={tick}>
-            <line x1={x} x2={x} y1={axisTop} y2={axisTop + 4} />
-            {x > labelMargin && x < width - labelMargin && (
-              <text x={x} y={axisTop + 16} textAnchor="middle">
-                {formatTick(tick, stepMs, zone)}
-              </text>
-            )}
-          </g>
-        );
-      })}
-    </g>
-  );
+const pausesIn = ({ span, scale }: TimeAxisProps) =>
+  scale.pauses.filter(({ drawn }) => drawn.toMs > span.fromMs && drawn.fromMs < span.toMs);
+
+/** Round times would mislead on an axis with shortened pauses. It has the times at which the runs go on instead. */
+const axisTicks = (axis: TimeAxisProps): { readonly x: number; readonly text: string }[] => {
+  const { span, scale, width, zone } = axis;
+  const real = scale.toReal(span);
+  const pauses = pausesIn(axis);
+  const { atMs, stepMs } = ticksOf(real, Math.max(2, Math.floor(width / tickSpacing)));
+  if (pauses.length === 0)
+    return atMs.map((ms) => ({ x: positionOf(ms, real, width), text: formatTick(ms, stepMs, zone) }));
+  const textOf = (ms: number): string =>
+    lengthOf(real) >= dayMs
+      ? formatTime(isoTime(ms), zone).slice(5, 16)
+      : formatTick(ms, Math.min(stepMs, 1_000), zone);
+  const ticks = [{ x: 0, text: textOf(real.fromMs) }];
+  for (const pause of pauses) {
+    const x = positionOf(pause.drawn.toMs, span, width);
+    if (x - (ticks.at(-1)?.x ?? 0) >= tickSpacing) ticks.push({ x, text: textOf(pause.real.toMs) });
+  }
+  return ticks;
 };
 
+const TimeAxis = (axis: TimeAxisProps) => (
+  <g className="timeline-axis" aria-hidden="true">
+    <line x1={0} x2={axis.width} y1={axisTop} y2={axisTop} />
+    {axisTicks(axis).map(({ x, text }, at) => (
+      <g key={at}>
+        <line x1={x} x2={x} y1={axisTop} y2={axisTop + 4} />
+        {(x === 0 || x > labelMargin) && x < axis.width - labelMargin && (
+          <text x={x} y={axisTop + 16} textAnchor={x === 0 ? 'start' : 'middle'}>
+            {text}
+          </text>
+        )}
+      </g>
+    ))}
+  </g>
+);
+
+/** A shortened pause is a dotted line, with its length where that fits. */
+const Pauses = (axis: TimeAxisProps) =>
+  pausesIn(axis).map(({ real, drawn }) => {
+    const [x1 = 0, x2 = 0] = [drawn.fromMs, drawn.toMs].map((ms) => positionOf(ms, axis.span, axis.width));
+    const text = (lengthOf(real) < 1_000 ? formatPreciseDuration : formatDuration)(lengthOf(real));
+    return (
+      <g key={real.fromMs} className="timeline-pause" aria-hidden="true">
+        <line x1={x1} x2={x2} y1={barTop + 24} y2={barTop + 24} />
+        {x2 - x1 > text.length * labelDigitWidth && (
+          <text x={(x1 + x2) / 2} y={barTop + 17} textAnchor="middle">
+            {text}
+          </text>
+        )}
+      </g>
+    );
+  });
+
 interface RunTimelineProps {
+  readonly scale: RunScale;
   readonly bars: readonly RunBar[];
   readonly view: TimelineView;
   readonly current: RunBar | undefined;
@@ -274,18 +328,21 @@ interface RunTimelineProps {
 }
 
 /** The runs of a thread on one time axis, the oldest at the left. */
-const RunTimeline = ({ bars, view, current, onCurrent }: RunTimelineProps) => {
+const RunTimeline = ({ bars, scale, view, current, onCurrent }: RunTimelineProps) => {
   const { ref, width } = useElementSize<HTMLFieldSetElement>();
   const svg = useRef<SVGSVGElement>(null);
   const zone = zoneName(useZone());
   const pointer = useTimelinePointer(svg, view);
   const { focusedKey, onKeyDown } = useTimelineKeys({ svg, bars, view, onCurrent });
   const { span } = view;
+  const axis = { span, scale, width, zone };
+  const shorten = useMemo(() => shortenerOf(bars.flatMap(({ run }) => run.type ?? [])), [bars]);
   return (
     <fieldset ref={ref} className="timeline-frame" aria-label="Timeline of runs">
       <svg ref={svg} className="timeline" width={width} height={timelineHeight} {...pointer}>
         <OutcomePatterns />
         <rect className="timeline-background" x={0} y={barTop} width={width} height={barHeight} />
+        <Pauses {...axis} />
         {width > 0 &&
           bars.map((bar, index) => {
             const isInView = bar.toMs >= span.fromMs && bar.fromMs <= span.toMs;
@@ -295,14 +352,15 @@ const RunTimeline = ({ bars, view, current, onCurrent }: RunTimelineProps) => {
                 key={bar.key}
                 bar={bar}
                 position={barPosition(bar, bars[index + 1], span, width)}
-                label={describeRun(bar.run, zone)}
+                label={showMarks(describeRun(bar.run, zone))}
+                shorten={shorten}
                 isCurrent={bar.key === current?.key}
                 onCurrent={() => onCurrent(bar)}
                 onKeyDown={(event) => onKeyDown(event, index)}
               />
             );
           })}
-        <TimeAxis span={span} width={width} zone={zone} />
+        <TimeAxis {...axis} />
       </svg>
     </fieldset>
   );
@@ -350,9 +408,14 @@ const ZoomButtons = ({ view }: { readonly view: TimelineView }) => (
 
 const RunFacts = ({ run, showsError }: { readonly run: ThreadRun; readonly showsError: boolean }) => {
   const zone = zoneName(useZone());
-  const { taskId, attempt, workerId, error } = run;
+  const { taskId, type, attempt, workerId, error } = run;
   return (
     <p className="run-facts" data-outcome={runOutcome(run)}>
+      {type !== undefined && (
+        <strong>
+          <IsolatedText text={type} />
+        </strong>
+      )}
       <span>
         Task <TaskLink id={taskId} />, attempt {attempt}, <strong>{describeOutcome(run)}</strong> on{' '}
         <UntrustedText text={workerId} />
@@ -378,9 +441,6 @@ interface LoadedHistoryProps {
   readonly onSelectSpan: (span: TimeSpan | null) => void;
 }
 
-/** While no run is in progress, the end of the timeline moves in steps of this length. */
-const idleStepMs = 10_000;
-
 const LoadedHistory = ({
   runs,
   selectedSpan,
@@ -388,11 +448,17 @@ const LoadedHistory = ({
   isLastErrorAbove = false,
 }: LoadedHistoryProps) => {
   const nowMs = useNow();
-  const hasRunning = runs.some(({ endedAt }) => endedAt === null);
-  const endMs = hasRunning ? nowMs : Math.floor(nowMs / idleStepMs) * idleStepMs;
-  const bars = useMemo(() => buildBars(runs, endMs), [runs, endMs]);
-  const whole = useMemo(() => wholeSpan(bars, endMs), [bars, endMs]);
-  const view = useTimelineView(whole, selectedSpan, onSelectSpan);
+  // The timeline changes with the clock only while a run is in progress.
+  const endMs = runs.some(({ endedAt }) => endedAt === null) ? nowMs : 0;
+  const { bars, scale } = useMemo(() => {
+    const real = buildBars(runs, endMs);
+    const shortened = scaleOf(real);
+    return { scale: shortened, bars: real.map((bar) => ({ ...bar, ...shortened.toDrawn(bar) })) };
+  }, [runs, endMs]);
+  // The address has real times, and the view has the times of the scale.
+  const view = useTimelineView(wholeSpan(bars), selectedSpan && scale.toDrawn(selectedSpan), (span) =>
+    onSelectSpan(span && scale.toReal(span)),
+  );
   const [currentKey, setCurrentKey] = useState<string | null>(null);
   const current = bars.find(({ key }) => key === currentKey) ?? bars.at(-1);
   return (
@@ -402,7 +468,13 @@ const LoadedHistory = ({
         <Legend />
         <ZoomButtons view={view} />
       </div>
-      <RunTimeline bars={bars} view={view} current={current} onCurrent={({ key }) => setCurrentKey(key)} />
+      <RunTimeline
+        bars={bars}
+        scale={scale}
+        view={view}
+        current={current}
+        onCurrent={({ key }) => setCurrentKey(key)}
+      />
       {current !== undefined && (
         <RunFacts run={current.run} showsError={!isLastErrorAbove || current.key === currentKey} />
       )}

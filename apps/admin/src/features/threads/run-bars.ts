@@ -29,12 +29,12 @@ export const buildBars = (runs: readonly ThreadRun[], nowMs: number): RunBar[] =
 };
 
 const minSpanMs = 20;
-const margin = 0.02;
+const margin = 0.01;
 
-/** Returns the span from the first run to now, with a margin; the last minute when there are no runs. */
-export const wholeSpan = (bars: readonly RunBar[], nowMs: number): TimeSpan => {
-  const fromMs = bars[0]?.fromMs ?? nowMs - 60_000;
-  const toMs = Math.max(nowMs, ...bars.slice(-1).map((bar) => bar.toMs), fromMs + minSpanMs);
+/** Returns the span in which something ran, with a margin. */
+export const wholeSpan = (bars: readonly RunBar[]): TimeSpan => {
+  const fromMs = bars[0]?.fromMs ?? 0;
+  const toMs = bars.reduce((latest, bar) => Math.max(latest, bar.toMs), fromMs + minSpanMs);
   const roomMs = (toMs - fromMs) * margin;
   return { fromMs: fromMs - roomMs, toMs: toMs + roomMs };
 };

@@ -11,17 +11,54 @@ export interface StripRow {
 
 type Pages = readonly (readonly ThreadStrip[])[];
 
-/** The kept rows with their current strips, and then the other threads if they may be added. */
-const rowsOf = (pages: Pages, kept: readonly StripRow[], mayAdd: boolean): StripRow[] => {
-  // A thread whose state changes between two requests can be on two pages.
-  const fresh = new Map(pages.flat().map((strip) => [keyOfThread(strip), strip]));
-  const rows = kept.map(({ strip }) => {
+/** A thread whose state changes between two requests can be on two pages. */
+const byKey = (pages: Pages) => new Map(pages.flat().map((strip) => [keyOfThread(strip), strip]));
+
+const rowOf = (strip: ThreadStrip): StripRow => ({ strip, isGone: false });
+
+const stuckKeysOf = (pages: Pages): string[] =>
+  [...byKey(pages)].flatMap(([key, { stuck }]) => (stuck === null ? [] : key));
+
+interface Shown {
+  readonly pages: Pages;
+  readonly rows: readonly StripRow[];
+  /** The threads that have no row. */
+  readonly unlisted: number;
+  /** The threads that were stuck when the rows were put in order. */
+  readonly stuckKeys: ReadonlySet<string>;
+}
+
+const inOrder = (pages: Pages): Shown => ({
+  pages,
+  rows: [...byKey(pages).values()].map(rowOf),
+  unlisted: 0,
+  stuckKeys: new Set(stuckKeysOf(pages)),
+});
+
+/**
+ * The shown rows with their current strips. A new thread takes a row that was already empty at the update before, so
+ * that no click meets another thread than it was meant for. Only a further page adds rows.
+ */
+const inPlace = (shown: Shown, pages: Pages, usedPlaces: string): Shown => {
+  const fresh = byKey(pages);
+  const listed = new Set(shown.rows.map(({ strip }) => keyOfThread(strip)));
+  const others = [...fresh].flatMap(([key, strip]) => (listed.has(key) ? [] : rowOf(strip)));
+  const rows = shown.rows.map(({ strip, isGone }, at) => {
+    const isFree = isGone && !usedPlaces.split(' ').includes(String(at));
     const current = fresh.get(keyOfThread(strip));
-    fresh.delete(keyOfThread(strip));
-    return { strip: current ?? strip, isGone: current === undefined };
+    if (current !== undefined) return rowOf(current);
+    return (isFree ? others.shift() : undefined) ?? { strip, isGone: true };
   });
-  return mayAdd ? [...rows, ...[...fresh.values()].map((strip) => ({ strip, isGone: false }))] : rows;
+  if (pages.length <= shown.pages.length) return { ...shown, pages, rows, unlisted: others.length };
+  const stuckKeys = new Set([...shown.stuckKeys, ...stuckKeysOf(pages.slice(shown.pages.length))]);
+  return { pages, rows: [...rows, ...others], unlisted: 0, stuckKeys };
 };
+
+/** The places of the rows that have the pointer or the focus, as one text, which React can compare. */
+const usedPlacesOf = (list: HTMLElement | null): string =>
+  [...(list?.querySelectorAll('.strip-row') ?? [])]
+    .flatMap((row, at) => (row.matches(':hover, :focus-within') ? at : []))
+    .join(' ');
 
 const focusCheckMs = 500;
 
@@ -37,9 +74,9 @@ const watchFocus = (onChange: () => void) => {
 
 /**
  * The rows of a list of strips. They keep their places while the pointer or the focus is in the list, or a dialog is
- * open. Only a further page adds rows then.
+ * open. `moreStuck` and `unlisted` count what `putInOrder` would bring forward.
  */
-export const useSteadyRows = (pages: Pages, list: HTMLElement | null): readonly StripRow[] => {
+export const useSteadyRows = (pages: Pages, list: HTMLElement | null) => {
   const [isHovered, setHovered] = useState(false);
   useHover(list, setHovered);
   const hasFocus = useSyncExternalStore(
@@ -47,12 +84,14 @@ export const useSteadyRows = (pages: Pages, list: HTMLElement | null): readonly 
     () =>
       list?.contains(document.activeElement) === true || document.querySelector('[aria-modal=true]') !== null,
   );
+  const usedPlaces = useSyncExternalStore(watchFocus, () => usedPlacesOf(list));
   const isInUse = isHovered || hasFocus;
-  const [shown, setShown] = useState(() => ({ pages, isInUse, rows: rowsOf(pages, [], true) }));
+  const [shown, setShown] = useState(() => ({ ...inOrder(pages), isInUse }));
+  const putInOrder = () => setShown({ ...inOrder(pages), isInUse });
   if (shown.pages !== pages || shown.isInUse !== isInUse) {
-    const kept = isInUse ? shown.rows : [];
-    const mayAdd = kept.length === 0 || pages.length > shown.pages.length;
-    setShown({ pages, isInUse, rows: rowsOf(pages, kept, mayAdd) });
+    if (isInUse && shown.rows.length > 0) setShown({ ...inPlace(shown, pages, usedPlaces), isInUse });
+    else putInOrder();
   }
-  return shown.rows;
+  const moreStuck = stuckKeysOf(pages).filter((key) => !shown.stuckKeys.has(key)).length;
+  return { rows: shown.rows, unlisted: shown.unlisted, moreStuck, putInOrder };
 };

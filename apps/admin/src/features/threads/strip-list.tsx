@@ -1,8 +1,11 @@
+import { Button } from '@mantine/core';
 import type { ThreadStrip } from '@spool/contracts';
-import { useState, type KeyboardEvent } from 'react';
+import { useMemo, useState, type KeyboardEvent } from 'react';
 import { keyOfThread } from '../../api/threads.js';
 import { useKeyCommands } from '../../ui/keys.js';
 import { ThreadLink } from '../addresses/links.js';
+import { namesOf } from './chips.js';
+import { shortenerOf, type Shorten } from './short-names.js';
 import { useSteadyRows, type StripRow } from './steady-rows.js';
 import { frontOf, StripStatus } from './strip-status.js';
 import { Strip } from './strip.js';
@@ -24,14 +27,25 @@ const enterStrip = (event: KeyboardEvent<HTMLElement>): void => {
   event.currentTarget.closest('tr')?.querySelector<HTMLElement>('.chip[tabindex="0"]')?.focus();
 };
 
-const Row = ({ strip, isGone }: StripRow) => (
+/** The longest name that the narrow column of the fronts holds. */
+const maxNarrowName = 15;
+
+/** Nothing is known of a thread that has left the list, so its row keeps only the id. */
+const Row = ({ strip, isGone, shorten }: StripRow & { readonly shorten: Shorten }) => (
   <tr className="strip-row" data-tone={toneOf({ strip, isGone })}>
     <td className="strip-thread" data-whole={strip.threadId.length <= maxWholeId}>
       <ThreadLink threadId={strip.threadId} queue={strip.queue} onKeyDown={enterStrip} />
       {strip.queue !== null && <div className="faint">in {strip.queue}</div>}
     </td>
     <td className="strip-cell">
-      <Strip strip={strip} isAligned />
+      {isGone ? (
+        <div className="strip" data-aligned>
+          <div />
+          <div className="strip-front" />
+        </div>
+      ) : (
+        <Strip strip={strip} shorten={shorten} isAligned />
+      )}
     </td>
     <td className="strip-status">
       {isGone ? <span className="faint">No longer in this list</span> : <StripStatus strip={strip} />}
@@ -47,7 +61,9 @@ interface StripListProps {
 /** Strips one above the other, aligned on their fronts. */
 export const StripList = ({ pages, emptyText }: StripListProps) => {
   const [list, setList] = useState<HTMLElement | null>(null);
-  const rows = useSteadyRows(pages, list);
+  const { rows, unlisted, moreStuck, putInOrder } = useSteadyRows(pages, list);
+  const names = useMemo(() => namesOf(pages.flat()), [pages]);
+  const shorten = useMemo(() => shortenerOf(names), [names]);
   const move = (by: number): void => {
     const shown = [...(list?.querySelectorAll('.strip-row') ?? [])];
     const at = shown.findIndex((row) => row.contains(document.activeElement));
@@ -58,7 +74,18 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
     { keys: 'k', description: 'Previous thread', run: () => move(-1) },
   ]);
   return (
-    <div ref={setList} className="strip-list">
+    <div
+      ref={setList}
+      className="strip-list"
+      data-long-names={names.some(({ length }) => length > maxNarrowName)}
+    >
+      <output className="strip-news">
+        {moreStuck + unlisted > 0 && (
+          <Button size="compact-xs" radius="xl" onClick={putInOrder}>
+            {moreStuck > 0 ? `${moreStuck} more stuck` : `${unlisted} new`}
+          </Button>
+        )}
+      </output>
       {rows.length === 0 ? (
         <p className="faint section-text">{emptyText}</p>
       ) : (
@@ -74,7 +101,7 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
           </thead>
           <tbody>
             {rows.map((row) => (
-              <Row key={keyOfThread(row.strip)} {...row} />
+              <Row key={keyOfThread(row.strip)} {...row} shorten={shorten} />
             ))}
           </tbody>
         </table>

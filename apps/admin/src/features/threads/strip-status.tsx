@@ -54,7 +54,7 @@ const describeStuck = (reason: Exclude<StuckReason, 'held'>, { queue, type, leas
     'open-breaker': `The breaker of ${queue} is open.`,
     'no-workers': `Queue ${queue} has no worker.`,
     'no-worker-for-type': `No worker of ${queue} takes ${type ?? 'tasks without a type'}.`,
-    ready: `The workers of queue ${queue} are busy, or one of its limits is reached.`,
+    ready: `The task is ready in queue ${queue}.`,
   })[reason];
 
 const describeOverride = (
@@ -77,17 +77,20 @@ const Cause = ({ strip }: StripProps) => {
   const reason = reasonOf(strip);
   const front = frontOf(strip);
   const error = front?.error && <ErrorCause error={front.error} rootCause={rootCause} inline />;
-  if (front?.state === 'DEAD') return <>Died of {error}</>;
+  if (front?.state === 'DEAD') return error;
   if (hold?.deadTaskId !== undefined && hold.deadTaskGone === true)
-    return `Task ${hold.deadTaskId} died and is gone. Skip goes on without it.`;
+    return `Task ${hold.deadTaskId} died and is gone.`;
   if (hold !== null) return <IsolatedText text={hold.reason} title={hold.reason} />;
   if (front === null) return strip.front !== null && 'The task is in a queue that you may not read.';
-  if (front.phase === 'backoff' && error !== undefined) return <>Failed with {error}</>;
+  if (front.phase === 'backoff' && error !== undefined) return error;
   if (strip.override !== undefined) {
     const text = describeOverride(strip, front, strip.override);
     return <IsolatedText text={text} title={text} />;
   }
-  if (reason !== undefined && reason !== 'held') return <IsolatedText text={describeStuck(reason, front)} />;
+  if (reason !== undefined && reason !== 'held') {
+    const text = describeStuck(reason, front);
+    return <IsolatedText text={text} title={text} />;
+  }
   return (
     front.lease !== undefined && (
       <IsolatedText className="faint" text={`Running on ${front.lease.workerId}`} />

@@ -1,17 +1,30 @@
 import { Link } from '@tanstack/react-router';
-import { useLayoutEffect, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { formatCount } from '../../ui/format.js';
 import { IsolatedText, showMarks } from '../../ui/text/text.js';
 import { useNow } from '../../ui/time/time.js';
 import { StatusIcon, statusLabel } from '../tasks/task-status.js';
 import { chipsIn, useChipMotion } from './chip-motion.js';
-import { fit, piecesOf, type Chip, type ChipOptions, type DrawnStrip, type Piece } from './chips.js';
+import {
+  fit,
+  fitFront,
+  fitNames,
+  namesOf,
+  piecesOf,
+  type Chip,
+  type ChipOptions,
+  type DrawnStrip,
+  type Piece,
+} from './chips.js';
+import { shortenerOf, type Shorten } from './short-names.js';
 import './strip.css';
 
 interface StripProps extends Omit<ChipOptions, 'nowMs'> {
   readonly strip: DrawnStrip;
   /** Puts the front in the middle and draws only what fits, for a list. Otherwise the strip scrolls. */
   readonly isAligned?: boolean;
+  /** Tells names apart from those of other strips too. */
+  readonly shorten?: Shorten;
   /** Makes the chips buttons. Otherwise they link to their tasks. */
   readonly onSelect?: ((id: string) => void) | undefined;
 }
@@ -26,11 +39,12 @@ interface ChipViewProps extends Pick<StripProps, 'selectedId' | 'onSelect'> {
 }
 
 const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...on }: ChipViewProps) => {
-  const { task, name, status, note, count } = chip;
+  const { task, name, shortName = name, status, note, count } = chip;
   const content = (
     <>
       {status !== 'waiting' && <StatusIcon status={status} />}
-      <IsolatedText className="chip-name" text={name} /> {count > 1 && <span>×{formatCount(count)}</span>}{' '}
+      <IsolatedText className="chip-name" text={shortName} />{' '}
+      {count > 1 && <span>×{formatCount(count)}</span>}{' '}
       {note !== '' && <span className="chip-note">{note}</span>}
     </>
   );
@@ -41,8 +55,10 @@ const ChipView = ({ chip, isFront = false, selectedId, onSelect, tabStopId, ...o
       </span>
     );
   // Voice control needs the visible text at the beginning of the name.
-  const text = [name, count > 1 && `×${formatCount(count)}`, note].filter(Boolean).join(' ');
-  const label = showMarks(isFront ? text : `${text}, ${statusLabel(status)}`);
+  const text = [shortName, count > 1 && `×${formatCount(count)}`, note].filter(Boolean).join(' ');
+  const label = showMarks(
+    [text, !isFront && statusLabel(status), shortName !== name && name].filter(Boolean).join(', '),
+  );
   const isSelected = task.id === selectedId;
   const shared = {
     className: 'chip',
@@ -90,18 +106,18 @@ const Side = ({ side, pieces, ...chip }: SideProps) => (
   </div>
 );
 
-/** The width of each side of an aligned strip. It is measured before the first paint, so that no chip moves. */
-const useSideWidth = (strip: RefObject<HTMLElement | null>, isAligned: boolean): number => {
+/** The width of a part of an aligned strip. It is measured before the first paint, so that no chip moves. */
+const usePartWidth = (strip: RefObject<HTMLElement | null>, selector: string, isAligned: boolean): number => {
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
-    const side = strip.current?.querySelector('.strip-waiting') ?? null;
-    if (!isAligned || side === null) return undefined;
-    const measure = () => setWidth(side.clientWidth);
+    const part = strip.current?.querySelector(selector) ?? null;
+    if (!isAligned || part === null) return undefined;
+    const measure = () => setWidth(part.clientWidth);
     measure();
     const observer = new ResizeObserver(measure);
-    observer.observe(side);
+    observer.observe(part);
     return () => observer.disconnect();
-  }, [strip, isAligned]);
+  }, [strip, selector, isAligned]);
   return isAligned ? width : Infinity;
 };
 
@@ -145,12 +161,14 @@ const useReveal = (strip: RefObject<HTMLElement | null>, id: string | undefined)
   }, [strip, id]);
 
 /** A thread as chips in running order: what ended, the task at the front, and what waits. */
-export const Strip = ({ strip, isAligned = false, onSelect, selectedId, names }: StripProps) => {
+export const Strip = ({ strip, isAligned = false, onSelect, selectedId, names, shorten }: StripProps) => {
   const frame = useRef<HTMLFieldSetElement>(null);
-  const width = useSideWidth(frame, isAligned);
+  const width = usePartWidth(frame, '.strip-waiting', isAligned);
+  const frontWidth = usePartWidth(frame, '.strip-front', isAligned);
+  const short = useMemo(() => shorten ?? shortenerOf(namesOf([strip])), [shorten, strip]);
   const { front, ...sides } = piecesOf(strip, { nowMs: useNow(), selectedId, names });
-  const ended = fit(sides.ended, 'ended', width).toReversed();
-  const waiting = fit(sides.waiting, 'waiting', width);
+  const ended = fit(fitNames(sides.ended, width, short), 'ended', width).toReversed();
+  const waiting = fit(fitNames(sides.waiting, width, short), 'waiting', width);
   const ids = [...ended, front, ...waiting].flatMap((piece) => idOf(piece) ?? []);
   const mainId = [selectedId, idOf(front), ids.at(-1)].find((id) => id !== undefined && ids.includes(id));
   const chip = { selectedId, onSelect, ...useChipFocus(frame, ids, mainId) };
@@ -163,7 +181,7 @@ export const Strip = ({ strip, isAligned = false, onSelect, selectedId, names }:
         {front === null ? (
           <span className="strip-label">idle</span>
         ) : (
-          <ChipView key={idOf(front)} chip={front} isFront {...chip} />
+          <ChipView key={idOf(front)} chip={fitFront(front, frontWidth, short)} isFront {...chip} />
         )}
       </div>
       <Side side="waiting" pieces={waiting} {...chip} />

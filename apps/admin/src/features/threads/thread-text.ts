@@ -200,7 +200,7 @@ export const describeOvertake = ({ overtook }: ThreadRun): string =>
 
 /** Describes a run in one sentence. */
 export const describeRun = (run: ThreadRun, zone: string): string =>
-  `Task ${run.taskId}, attempt ${run.attempt}, ${describeOutcome(run)} on ${run.workerId}, ${describeRunTime(run, zone)}${describeOvertake(run)}`;
+  `${run.type === undefined ? '' : `${run.type}: `}Task ${run.taskId}, attempt ${run.attempt}, ${describeOutcome(run)} on ${run.workerId}, ${describeRunTime(run, zone)}${describeOvertake(run)}`;
 
 /** A row of the thread's tasks: a member, a hidden member, or a dead task at the position of its restart. */
 export type ThreadTaskRow =

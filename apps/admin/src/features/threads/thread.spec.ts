@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Cause, DeadTask, TaskSummary, ThreadRun } from '@spool/contracts';
 import { buildBars, moveSpan, positionOf, revealBar, ticksOf, wholeSpan, zoomSpan } from './run-bars.js';
+import { scaleOf } from './run-scale.js';
 import {
   agedForecast,
   describeCompletion,
@@ -208,11 +209,17 @@ describe('the bars of a timeline', () => {
 describe('the span of a timeline', () => {
   const whole = { fromMs: 0, toMs: 1_000 };
 
-  it('contains every run and ends now', () => {
-    const { fromMs, toMs } = wholeSpan(buildBars([run('1', 1_000, 2_000)], 11_000), 11_000);
+  it('ends with the last run', () => {
+    expect(wholeSpan(buildBars([run('1', 1_000, 2_000)], 11_000))).toEqual({ fromMs: 990, toMs: 2_010 });
+  });
 
-    expect([fromMs, toMs]).toEqual([800, 11_200]);
-    expect(wholeSpan([], 100_000)).toMatchObject({ fromMs: 38_800 });
+  it('shortens long pauses, and keeps the lengths of the runs', () => {
+    const runs = [0, 1_500, 3_600_000].map((fromMs) => ({ fromMs, toMs: fromMs + 1_000 }));
+    const { toDrawn, toReal, pauses } = scaleOf(runs);
+
+    expect(pauses.map(({ real }) => real)).toEqual([{ fromMs: 2_500, toMs: 3_600_000 }]);
+    expect(runs.map(toDrawn)).toEqual([runs[0], runs[1], { fromMs: 2_900, toMs: 3_900 }]);
+    expect(runs.map(toDrawn).map(toReal)).toEqual(runs);
   });
 
   it('zooms around a fixed time and within the whole span', () => {

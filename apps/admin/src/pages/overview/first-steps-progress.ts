@@ -2,6 +2,7 @@ import type { Queue, TaskSummary } from '@spool/contracts';
 import { useEffect, useState } from 'react';
 import { useSamples } from '../../api/samples.js';
 import { useMissingPermission } from '../../api/session.js';
+import { isInFirstSteps } from '../../features/threads/thread-meaning.js';
 import { dayMs } from '../../ui/format.js';
 import { storedObservable, useObservable } from '../../ui/observable.js';
 
@@ -53,6 +54,8 @@ export const useFirstSteps = (queues: readonly Queue[]) => {
   useEffect(() => {
     if (isOver) setFirstStepsClosed(true);
   }, [isOver]);
+  const isUnderWay = isWanted && !isPending && !hasRestart;
+  useEffect(() => isInFirstSteps.set(isUnderWay), [isUnderWay]);
   const [queue] = queues.toSorted((left, right) => Date.parse(left.createdAt) - Date.parse(right.createdAt));
   const progress: Progress = { queue, samples, hasRun, hasRestart };
   return { progress: isWanted && !isOver ? progress : null, isLoading: isWanted && isPending };

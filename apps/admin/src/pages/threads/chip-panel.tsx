@@ -32,7 +32,7 @@ import { HoldBanner } from './thread-hold.js';
 
 type Lease = NonNullable<TaskSummary['lease']>;
 
-/** The share of the lease below which its bar is highlighted. */
+/** The share of the lease below which its end is highlighted. */
 const lowShare = 0.2;
 
 /** The running time of a lease's task, and the time that is left until the lease lapses. */
@@ -43,22 +43,15 @@ const LeaseFacts = ({ lease }: { readonly lease: Lease }) => {
   const leftMs = Math.max(expiresMs - nowMs, 0);
   const share = Math.min(leftMs / Math.max(expiresMs - startedMs, 1), 1);
   return (
-    <>
-      <p className="state-line">
-        on <UntrustedText text={lease.workerId} /> for {formatDuration(Math.max(nowMs - startedMs, 0))}
-      </p>
-      <div className="lease">
-        <div className="lease-bar" aria-hidden="true">
-          <span style={{ width: `${share * 100}%` }} data-low={share < lowShare} />
-        </div>
-        <span className="faint">
-          {leftMs === 0
-            ? 'the lease has lapsed'
-            : `the lease lapses in ${formatDuration(leftMs)} without a keepalive`}
-          , last heard <RelativeTime at={lease.heardAt} />
-        </span>
-      </div>
-    </>
+    <p className="state-line">
+      Running on <UntrustedText text={lease.workerId} /> for {formatDuration(Math.max(nowMs - startedMs, 0))},
+      last heard <RelativeTime at={lease.heardAt} />.{' '}
+      <span className="faint lease-end" data-near={share < lowShare}>
+        {leftMs === 0
+          ? 'The lease has lapsed.'
+          : `Without a keepalive, the lease lapses in ${formatDuration(leftMs)}.`}
+      </span>
+    </p>
   );
 };
 

@@ -241,6 +241,9 @@ const Scope = ({ thread: { size, queue } }: ThreadProps) => (
   </span>
 );
 
+/** The panel of the strip says that a hold blocks the thread. */
+const toldByStrip = ({ hold }: ThreadView) => (hold === null ? [] : (['blocked-thread'] as const));
+
 const parseSpan = (text: string | undefined): TimeSpan | null => {
   const [fromMs = Number.NaN, toMs = Number.NaN] = (text ?? '').split('-').map(Number);
   return fromMs < toMs ? { fromMs, toMs } : null;
@@ -297,7 +300,10 @@ export const ThreadPage = () => {
       {!strip.isPending && !isThreadNotFound(query.error) && (
         <QueryResult query={query}>
           {(thread) => (
-            <BelowProblems subject={{ type: 'thread', id: threadId, scope: thread.queue }}>
+            <BelowProblems
+              subject={{ type: 'thread', id: threadId, scope: thread.queue }}
+              except={toldByStrip(thread)}
+            >
               <ThreadDetails
                 readAtMs={query.dataUpdatedAt}
                 thread={thread}

@@ -18,6 +18,7 @@ import { LiveTable } from '../../features/reads/live-table.js';
 import { ErrorNotice, FactSkeletons, StaleNotice } from '../../features/reads/query-result.js';
 import { StripList } from '../../features/threads/strip-list.js';
 import { holdingTaskOf } from '../../features/threads/strip-status.js';
+import { ThreadMeaning } from '../../features/threads/thread-meaning.js';
 import { formatCount } from '../../ui/format.js';
 import { TextFilter } from '../../ui/forms/filters.js';
 import { Page, PageActions } from '../../ui/page/page.js';
@@ -205,10 +206,7 @@ export const ThreadsPage = () => {
         </PageActions>
       }
     >
-      <p className="page-text thread-meaning">
-        Each row is a thread: the tasks that share a thread id. They run one at a time, from left to right, so
-        a stuck task stops those behind it. Different threads run side by side.
-      </p>
+      <ThreadMeaning />
       <div className="thread-controls">
         <ViewTabs view={view} counts={strips.data} onChange={(next) => change(searchOf(next))} />
         <search className="filters" aria-label="Filter threads">
