@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { setUpFolder } from '@spool/test-bed/support/eventually.js';
+import { makeDead, OperationCalls } from '@spool/test-bed/support/operation-calls.js';
 import { setUpSpool } from '@spool/test-bed/support/spool.js';
 import { TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import { commandLineOf } from './support/command-line.js';
@@ -38,6 +39,16 @@ describe('The command line: overrides', () => {
 
     expect((await overrides('resume', queue, 'acme')).stdout).toContain('is not paused');
     expect(await tasks.dequeue(queue)).toMatchObject([{ id: head.id }]);
+  });
+
+  it('names the paused key for which a restart waits', async () => {
+    const queue = await tasks.makeQueue();
+    await makeDead(tasks, queue, [{ limitKey: 'acme' }]);
+    await overrides('pause', queue, 'acme', '--reason', 'down');
+    const { id } = await new OperationCalls(spool.call).run({ action: 'restart', filter: { queue } });
+    expect((await cli.run(['operations', 'show', id])).stderr).toMatch(
+      /the key acme of .* is paused by .*\(down\)/,
+    );
   });
 
   it('names the own limit of a key', async () => {

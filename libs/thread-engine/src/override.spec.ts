@@ -85,6 +85,18 @@ describe('The room of a queue with overrides', () => {
   });
 
   it.each([
+    [undefined, nowMs + 5_000],
+    [{ rate: { ...perHour, perMs: 60_000 } }, nowMs + 60_000],
+  ])(
+    'L7: names the next token after the end of an own rate, with the perKey limits %j',
+    (perKey, freeAtMs) => {
+      const room = roomWith({ limits: { rate: perHour, untilMs: nowMs + 5_000 } }, { perKey });
+      room.addBucket('a', { missingTokens: 1, atMs: nowMs });
+      expect(room.rateFreeAtMsOf('a')).toBe(freeAtMs);
+    },
+  );
+
+  it.each([
     [{ pause: endless }, Infinity],
     [{ pause: { untilMs: nowMs + 2_000 } }, nowMs + 2_000],
     [{ pause: { untilMs: nowMs + 1_999 } }, null],

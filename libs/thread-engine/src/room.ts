@@ -211,8 +211,13 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /** When the rate of a key, or of the {@link wholeQueue}, allows the next task; null if it does now. */
-  rateFreeAtMsOf(key: string): number | null {
-    return rateFreeAtMs(this.limitOf(key), this.usageOf(key), this.nowMs);
+  rateFreeAtMsOf(key: string, usage = this.usageOf(key)): number | null {
+    const freeAtMs = rateFreeAtMs(this.limitOf(key), usage, this.nowMs);
+    const endMs = this.overrideOf(key).limits?.untilMs ?? Infinity;
+    // The rate of `perKey` applies again when the key's own limits end.
+    return freeAtMs === null || freeAtMs <= endMs
+      ? freeAtMs
+      : (rateFreeAtMs(this.limits.perKey ?? {}, usage, endMs) ?? endMs);
   }
 
   limitOf(key: string): Limit {

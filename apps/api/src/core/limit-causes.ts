@@ -1,12 +1,19 @@
 /** Tells operators how the limits and the breaker of a queue hold its tasks back (L7). */
-import { type Cause, type LaterTask, limits, type LimitUsage, type OverrideTerms } from '@spool/contracts';
+import {
+  type Cause,
+  type LaterTask,
+  limits,
+  type LimitUsage,
+  type NextStep,
+  type OverrideTerms,
+} from '@spool/contracts';
 import {
   freeSlots,
   type Keyed,
   type Limit,
   nextProbeAtMs,
+  overrideAt,
   rampOf,
-  rateFreeAtMs,
   type Room,
   startProbe,
   takeTokens,
@@ -15,7 +22,7 @@ import {
 import type { Sql } from '../database/pipelined-session.js';
 import { isoTime, isoTimeOrNull } from '../shared/time.js';
 import { findSlotHolders } from '../store/claim/limit-usage.js';
-import type { StoredTerms } from '../store/queues/overrides.js';
+import { readOverrides, type StoredTerms } from '../store/queues/overrides.js';
 import type { QueueRecord } from '../store/queues/queues.js';
 import { ReadyReader } from '../store/claim/ready-reader.js';
 import { admit, readRoom, type StoredRoom } from './claim/rooms.js';
@@ -85,6 +92,21 @@ export const explainLimits = async (
   return causes;
 };
 
+/** The next step of a thread whose head is ready, unless the key of that head is paused (L10). */
+export const unlessKeyPaused = async (
+  sql: Sql,
+  step: NextStep,
+  head: (Keyed & { readonly queueId: number }) | null,
+): Promise<NextStep> => {
+  if (step.code !== 'ready' || head === null || head.limitKey === null) return step;
+  const [[stored] = []] = await readOverrides(sql, [{ queueId: head.queueId, limitKeys: [head.limitKey] }]);
+  const untilMs = stored && overrideAt(stored, stored.nowMs).pause?.untilMs;
+  if (untilMs === undefined) return step;
+  // A step without a task is one that the caller may not read, so it gets no time either.
+  if (untilMs === Infinity || step.taskId === undefined) return { ...step, code: 'after_resume' };
+  return { ...step, code: 'at_time', at: isoTime(untilMs) };
+};
+
 /** The limit that refuses a ready task once the tasks before it have started, and when its rate allows another. */
 export const refusalByLimits = (
   room: StoredRoom,
@@ -104,7 +126,7 @@ export const refusalByLimits = (
   const bucket = takeTokens(limit.rate, usage.bucket, count, room.nowMs);
   return {
     reason: 'rate_limit',
-    at: isoTimeOrNull(rateFreeAtMs(limit, { ...usage, bucket }, room.nowMs)),
+    at: isoTimeOrNull(room.rateFreeAtMsOf(key, { ...usage, bucket })),
     ...ownLimitOf(room, key, 'rate'),
   };
 };

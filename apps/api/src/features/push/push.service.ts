@@ -1,6 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { defaultPriority, type LeasedTask, type PushSecret, type PushTest } from '@spool/contracts';
+import {
+  defaultPriority,
+  derivedIdempotencyKey,
+  type LeasedTask,
+  type PushSecret,
+  type PushTest,
+} from '@spool/contracts';
 import { AddressGuard } from '../../outbound/address-guard.js';
 import { newSigningSecret, rotated } from '../../outbound/signature.js';
 import { Notifier } from '../../core/transaction/notifier.js';
@@ -57,6 +63,7 @@ const testTaskOf = (queue: string, payload: string, nowMs: number): LeasedTask =
   priority: defaultPriority,
   scheduledAt: isoTime(nowMs),
   enqueuedAt: isoTime(nowMs),
+  idempotencyKey: derivedIdempotencyKey(largestId, nowMs),
   leaseToken: '1',
   leaseExpiresAt: isoTime(nowMs + testTimeoutMs),
 });

@@ -49,7 +49,12 @@ export class OverridesService {
   pause(queueName: string, request: KeyPauseRequest, audit: AuditContext): Promise<KeyOverride> {
     return this.change(queueName, request, audit, (present, nowMs) => {
       const terms = termsOf(request, audit.caller, nowMs);
-      const pause = { ...terms, sinceMs: present.pause?.sinceMs ?? nowMs };
+      // A pause that is only extended keeps its beginning, and its reason unless the request has another.
+      const pause = {
+        ...terms,
+        sinceMs: present.pause?.sinceMs ?? nowMs,
+        reason: terms.reason ?? present.pause?.reason ?? null,
+      };
       return { ...present, pause: request.shorten === true ? pause : longerPause(present.pause, pause) };
     });
   }

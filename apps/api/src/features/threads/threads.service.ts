@@ -15,6 +15,7 @@ import { decideFailure, earliestArrival, type Overtake, overtakeOf, type Turn } 
 import { ScanPacer } from '../../core/scan-pacer.js';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
+import { unlessKeyPaused } from '../../core/limit-causes.js';
 import { toHoldResponse, toNextStepResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
 import { Cursors, hexValue, idValue, numberValue, timeValue } from '../../shared/cursor.js';
@@ -97,7 +98,7 @@ export class ThreadsService {
       );
       return {
         ...toThreadSummaryResponse(thread, await readRelated(sql, [thread]), caller, queueIds),
-        next: toNextStepResponse(thread, caller),
+        next: await unlessKeyPaused(sql, toNextStepResponse(thread, caller), thread.head),
         ...(await forecastFailure(sql, thread.inProgress, caller)),
         deadCount: dead.reduce((sum, count) => sum + count, 0),
       };

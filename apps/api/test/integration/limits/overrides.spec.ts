@@ -69,6 +69,7 @@ describe('L10: a paused key', () => {
     const cause = { code: 'queue_paused', taskId: head.id, limitKey: 'a', override: pause };
     expect((await here.explain(next.id)).causes).toContainEqual(expect.objectContaining(cause));
     expect(await here.explain(head.id)).toMatchObject({ phase: 'ready', next: { code: 'after_resume' } });
+    expect((await here.thread(threadId)).next).toEqual({ code: 'after_resume', taskId: head.id });
     expect((await here.call('GET', `/v1/queues/${queue}/next`)).body).toMatchObject({
       items: [],
       later: expect.arrayContaining([expect.objectContaining({ id: head.id, override: pause })]),
@@ -106,7 +107,7 @@ describe('L10: a paused key', () => {
     const endless = await change(queue, 'pause', { reason: 'fraud' });
     expect(await change(queue, 'pause', { forMs: 0, reason: 'Retry-After' })).toEqual(endless);
     expect(await takeKeys(queue)).toEqual([]);
-    await change(queue, 'pause', { forMs: 50, shorten: true });
+    expect((await change(queue, 'pause', { forMs: 50, shorten: true })).pause.reason).toBe('fraud');
     expect((await here.takeOne(queue, { waitMs: 30_000 })).limitKey).toBe('a');
   });
 

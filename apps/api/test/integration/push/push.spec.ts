@@ -366,7 +366,9 @@ describe('The settings of a push', () => {
       body: '<h1>No</h1>',
       error: { type: 'HTTP_404' },
     });
-    expect(deliveries).toMatchObject([{ task: { type: 'spool.test' } }]);
+    expect(deliveries).toMatchObject([
+      { task: { type: 'spool.test', idempotencyKey: expect.stringMatching(/^task_\d+_\d+$/) } },
+    ]);
     expect((await sendTest(await here.makeQueue())).code).toBe('conflict');
   });
 

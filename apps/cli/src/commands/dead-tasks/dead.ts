@@ -261,7 +261,11 @@ const addRestart = (dead: Command): void => {
       wholeNumberArgument,
     )
     .option('--at <time>', 'with ids: do not run the tasks before this time', timeArgument)
-    .option('--payload <json>', 'with one id: the new payload', jsonArgument)
+    .option(
+      '--payload <json>',
+      'with one id: the new payload; a changed payload gets a new idempotency key',
+      jsonArgument,
+    )
     .addOption(exactNumbersOption())
     .addHelpText(
       'after',

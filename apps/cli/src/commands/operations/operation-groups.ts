@@ -8,6 +8,7 @@ import {
 } from '@spool/contracts';
 import type { CommandContext } from '../../context.js';
 import { formatCounted, formatError, formatTime, type Column } from '../../terminal.js';
+import { describeTerms } from '../queues/limit-texts.js';
 
 const describeResult = (group: OperationGroup): string => {
   const { verified, pending, blocked, behind, failed, undone } = group;
@@ -74,6 +75,13 @@ export const printRetrying = async ({ output }: CommandContext, { retrying = [] 
   await output.line('');
   await output.table(retryingColumns, retrying.slice(0, maxRetryingRows));
 };
+
+/** A sentence for each paused key that keeps restarted tasks from starting. */
+export const describePausedKeys = ({ pausedKeys = [] }: OperationDetail): string[] =>
+  pausedKeys.map(
+    ({ queue, limitKey, override }) =>
+      `Restarted tasks wait, because the key ${limitKey} of ${queue} is paused ${describeTerms(override)}.`,
+  );
 
 const describeAnyway = (resume: string, { group, wouldPass }: OperationGroup): string =>
   `To go on without a canary: ${resume} --group ${group} --anyway` +

@@ -28,7 +28,7 @@ import {
   type Column,
   type ConfirmOptions,
 } from '../../terminal.js';
-import { describePause, printGroups, printRetrying } from './operation-groups.js';
+import { describePause, describePausedKeys, printGroups, printRetrying } from './operation-groups.js';
 import { ifReadable } from './side-effects.js';
 
 /** A filter of a later release can have any JSON. */
@@ -118,6 +118,7 @@ const showOperation = async (context: CommandContext, operation: OperationDetail
   ]);
   await printGroups(context, operation);
   await printRetrying(context, operation);
+  for (const sentence of describePausedKeys(operation)) output.note(sentence);
   if (failedAgain.length === 0 || operation.current?.completed === operation.total) return;
   await output.line('');
   await output.table(repeatedFailureColumns, failedAgain);
@@ -171,6 +172,7 @@ export const followOperation = async (
 ): Promise<OperationDetail> => {
   const { client, output, signal } = context;
   const bar = new ProgressBar(output.terminal.stderr);
+  const said = new Set<string>();
   const continues = `Operation ${id} continues. Show it: spool operations show ${id}; stop it: spool operations cancel ${id}`;
   output.terminal.ending.describe = () => `Show its state: spool operations show ${id}`;
   try {
@@ -181,6 +183,11 @@ export const followOperation = async (
         bar.clear();
         await printGroups(context, operation);
         throw new CommandError(describePause(operation), exitCodes.refused);
+      }
+      for (const sentence of describePausedKeys(operation).filter((one) => !said.has(one))) {
+        bar.clear();
+        output.note(sentence);
+        said.add(sentence);
       }
       bar.show(progressOf(operation));
       await wait(pollIntervalMs, undefined, { signal });
