@@ -232,6 +232,10 @@ export const heldThreadQuery = z.strictObject({
   queue: queueName.optional(),
   threadId: threadId.optional(),
   group: errorGroupId.optional(),
+  sort: z
+    .enum(['oldest', 'deaths-first'])
+    .optional()
+    .describe('`deaths-first` lists the holds of dead tasks before the others. The default is `oldest`.'),
   ...paging,
 });
 export type HeldThreadQuery = z.output<typeof heldThreadQuery>;

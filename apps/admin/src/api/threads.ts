@@ -84,11 +84,11 @@ export const useThread = ({ threadId, queue }: ThreadKey) =>
     membersAndHolds,
   );
 
-/** Held threads, oldest hold first. */
+/** Held threads, those of dead tasks first. */
 export const useHeldThreads = (queue: string | undefined) =>
   useLiveList(
     ['threads', 'held', queue],
-    (page, options) => client.threads.holds({ queue, ...page }, options),
+    (page, options) => client.threads.holds({ queue, sort: 'deaths-first', ...page }, options),
     keyOfThread,
     membersAndPauses,
   );

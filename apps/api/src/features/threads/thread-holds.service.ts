@@ -25,7 +25,7 @@ import {
   requireSharedThreads,
   systemAuditContext,
 } from '../../shared/caller.js';
-import { Cursors, hexValue, timeValue } from '../../shared/cursor.js';
+import { Cursors, hexValue, numberValue, timeValue } from '../../shared/cursor.js';
 import { SpoolError, threadNotFound, validationFailed } from '../../shared/spool-error.js';
 import { isoTime } from '../../shared/time.js';
 import { type AuditedAction, recordAudit } from '../../store/access/audit-log.js';
@@ -42,6 +42,11 @@ import {
 import { findQueueOfMember } from '../../store/threads/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 import { findUntakenHolds } from '../../store/sql/untaken-work.js';
+
+/** With the deaths first, a position also says whether it is past them. */
+type HoldPosition =
+  | readonly [heldAtMs: number, key: string]
+  | readonly [heldAtMs: number, key: string, isDeliberate: number];
 
 /** A thread as a request names it; `queue` is for a queue with its own threads. */
 interface ThreadName {
@@ -74,17 +79,27 @@ export class ThreadHoldsService {
     });
   }
 
-  /** A page of the holds of queues that the caller covers, oldest first. Throws `queue_not_found`. */
+  /** A page of the holds of queues that the caller covers. Throws `queue_not_found`. */
   list(query: HeldThreadQuery, caller: Caller, reads: Reads): Promise<HeldThreadPage> {
-    const page = this.cursors.page('thread-holds', query, [timeValue, hexValue]);
+    const areDeathsFirst = query.sort === 'deaths-first';
+    const page = this.cursors.page<HoldPosition>(
+      'thread-holds',
+      query,
+      areDeathsFirst ? [timeValue, hexValue, numberValue] : [timeValue, hexValue],
+    );
     return reads.readSnapshot(async (sql) => {
-      const { holds, total } = await selectHolds(sql, {
+      const selection = {
         queueIds: await visibleQueueIds(sql, caller, query.queue),
         keys: query.threadId === undefined ? null : await threadKeysOf(sql, query.threadId),
         group: query.group ?? null,
-        after: page.after && { heldAtMs: page.after[0], key: page.after[1] },
+        after: page.after && {
+          heldAtMs: page.after[0],
+          key: page.after[1],
+          isDeliberate: page.after[2] === 1,
+        },
         rows: page.rows,
-      });
+      };
+      const { holds, total } = await selectHolds(sql, selection, areDeathsFirst);
       const threads = await readThreads(
         sql,
         holds.map(({ key }) => key),
@@ -100,7 +115,12 @@ export class ThreadHoldsService {
         size: threads.get(hold.key)?.size ?? 0,
         ...toHoldResponse(hold, null, goneIds),
       });
-      return { ...page.of(holds, toResponse, ({ heldAtMs, key }) => [heldAtMs, key]), total };
+      return {
+        ...page.of(holds, toResponse, ({ heldAtMs, key, deadTaskId }) =>
+          areDeathsFirst ? [heldAtMs, key, Number(deadTaskId === null)] : [heldAtMs, key],
+        ),
+        total,
+      };
     });
   }
 

@@ -128,7 +128,7 @@ export interface HoldSelection {
   readonly keys: readonly string[] | null;
   readonly group: string | null;
   readonly prefix?: string | null;
-  readonly after: Pick<HoldRecord, 'heldAtMs' | 'key'> | null;
+  readonly after: (Pick<HoldRecord, 'heldAtMs' | 'key'> & { readonly isDeliberate?: boolean }) | null;
   readonly rows: number;
 }
 
@@ -190,16 +190,36 @@ export const listHolds = async (
   return (await sql.rows<HoldRow>(selectKinds[kind](whereOf(conditions)), values)).map(recordOf);
 };
 
-/** Lists holds, oldest first, and counts those of all pages. */
+/** Lists the holds of deaths and then the others. The counts spare the statement for a kind that does not occur. */
+const listDeathsFirst = async (
+  sql: Sql,
+  selection: HoldSelection,
+  { threads, deaths }: Omit<HoldCounts, 'sinceMs'>,
+): Promise<HoldRecord[]> => {
+  const isPastDeaths = selection.after?.isDeliberate === true;
+  const dead =
+    isPastDeaths || deaths === 0 ? [] : await listHolds(sql, selection, deaths < threads ? 'deaths' : 'all');
+  const rest = {
+    ...selection,
+    after: isPastDeaths ? selection.after : null,
+    rows: selection.rows - dead.length,
+  };
+  return rest.rows === 0 || deaths === threads
+    ? dead
+    : [...dead, ...(await listHolds(sql, rest, 'deliberate'))];
+};
+
+/** Lists holds, oldest first or deaths first, and counts those of all pages. */
 export const selectHolds = async (
   sql: Sql,
   selection: HoldSelection,
+  areDeathsFirst: boolean,
 ): Promise<{ readonly holds: HoldRecord[]; readonly total: number }> => {
-  const [{ threads }, holds] = await Promise.all([
-    countMatchingHolds(sql, selection),
-    listHolds(sql, selection, 'all'),
-  ]);
-  return { holds, total: threads };
+  const counts = await countMatchingHolds(sql, selection);
+  const holds = await (areDeathsFirst
+    ? listDeathsFirst(sql, selection, counts)
+    : listHolds(sql, selection, 'all'));
+  return { holds, total: counts.threads };
 };
 
 /** The holds that are listed under a queue: all, those of deaths, and the time of the first. */

@@ -1,5 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import { limits, oneStrip, threadStripPage } from '@spool/contracts';
+import { heldThreadPage, limits, oneStrip, threadStripPage } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
 import { byHand, countStatements, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { eventually } from '@spool/test-bed/support/eventually.js';
@@ -284,6 +284,24 @@ describe('A list of strips', () => {
     const { status, body } = await spool.call('GET', `/v1/thread-strips?limit=${limits.strips + 1}`);
     expect([status, body.errors[0].path]).toEqual([400, '/limit']);
   });
+});
+
+it('the list of holds has the deaths first on request, on pages of any size', async () => {
+  const queue = await here.makeQueue({ onDeath: 'hold' });
+  for (const place of [1, 2, 3, 4, 5]) {
+    const threadId = `${queue}-${place}`;
+    await enqueue(queue, threadId, ['a']);
+    if (place % 2 === 1) await here.command(threadId, 'hold', { reason: 'audit' });
+    else await failWith(await here.takeOne(queue), wrapped, { retryable: false });
+  }
+  const places = async (query) =>
+    (await here.pages(heldThreadPage, `/v1/thread-holds?queue=${queue}&${query}`))
+      .flat()
+      .map(({ threadId }) => threadId.at(-1))
+      .join('');
+
+  expect(await places('limit=2')).toBe('12345');
+  for (const limit of [1, 3]) expect(await places(`sort=deaths-first&limit=${limit}`)).toBe('24135');
 });
 
 it('a limited key sees only the tasks of its queues, and no thread in which it has none', async () => {
