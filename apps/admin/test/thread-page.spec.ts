@@ -1,6 +1,7 @@
 // @nightly It follows long paths in a browser.
 import { describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { byHand } from '@spool/test-bed/support/database-faults.js';
 import {
   enqueue,
   makeBusyThread,
@@ -53,6 +54,22 @@ describe('a thread', () => {
     await expectSoundPage(page, 'Why this task?', picturesOf('thread'));
   });
 
+  it('is explained on Threads only during the first steps', async () => {
+    const page = await stage.open('/');
+    const visit = (name: string) =>
+      page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
+    const meaning = page.getByText('Each row is a thread');
+    await expectShown(part(page, 'First steps'));
+    await visit('Threads');
+    await expectShown(meaning);
+
+    await visit('Overview');
+    await part(page, 'First steps').getByRole('button', { name: 'Hide' }).click();
+    await visit('Threads');
+    await expectShown(rowWith(page, 'Threads', story.threadId));
+    await expectGone(meaning);
+  });
+
   it('keeps its tasks in place when its history comes late', async () => {
     const release = await holdRequests(stage.tab.page, /\/v1\/threads\/.*\/history/);
     const page = await stage.open(pathOf(story.threadId));
@@ -78,7 +95,7 @@ describe('a thread', () => {
   it('R1: shows the runs on a timeline, on which no two overlap, and is used with the keyboard', async () => {
     const page = await stage.open(pathOf(story.threadId));
     const history = part(page, 'History');
-    const runs = history.getByRole('link', { name: /^Task \d+, attempt/ });
+    const runs = history.getByRole('link', { name: /Task \d+, attempt/ });
     await expectCount(runs, story.pastIds.length + 2);
 
     expect(await history.getByRole('alert').count()).toBe(0);
@@ -125,6 +142,35 @@ describe('a thread', () => {
     await expectShown(part(page, 'History').getByText(`Task ${dead}, attempt 1`));
   });
 
+  it('gives its history to the runs, however long ago they were, and names their tasks', async () => {
+    const { client, spool } = stage;
+    await client.queues.put('past', {});
+    for (const [type, hours] of [
+      ['create-order', 5],
+      ['charge-card', 3],
+      ['book-parcel', 1],
+    ] as const) {
+      await enqueue(client, 'past', { payload: 1, threadId: 'past', type });
+      const { id, leaseToken } = await takeOne(client, 'past');
+      await client.tasks.complete(id, { leaseToken });
+      await byHand(
+        spool,
+        `UPDATE finished_tasks SET started_at = finished_at - INTERVAL ? SECOND,
+           finished_at = finished_at - INTERVAL ? HOUR, finished_hour = finished_hour - ? WHERE id = ?`,
+        [hours * 3_600 + 2, hours, hours, id],
+      );
+    }
+    const page = await stage.open(pathOf('past'));
+
+    await expectCount(page.locator('.timeline-pause'), 2);
+    expect(await page.locator('.run-bar-label').allTextContents()).toEqual([
+      'create-order',
+      'charge-card',
+      'book-parcel',
+    ]);
+    await expectNoBarrier(page);
+  });
+
   it('is found by its prefix and opened from the list', async () => {
     const page = await stage.open('/threads?prefix=account-');
     await rowWith(page, 'Threads', story.threadId).getByRole('link', { name: story.threadId }).click();
@@ -161,6 +207,7 @@ describe('a ledger whose task died', () => {
     await held.getByRole('link').click();
     await expectShown(rowWith(page, 'Tasks of the thread', next));
     await expectShown(part(page, 'History').getByText(`Task ${dead}, attempt 1`).last());
+    await expectShown(part(page, 'History').getByRole('link', { name: /^deposit: Task/ }));
     await expectShown(rowWith(page, 'Tasks of the thread', 'The error above'));
     await expectCount(page.getByText('The bank answered 503'), 1);
     await expectNoBarrier(page);

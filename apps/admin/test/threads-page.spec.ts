@@ -5,7 +5,15 @@ import { eventually } from '@spool/test-bed/support/eventually.js';
 import { enqueue, takeOne } from '@spool/test-bed/support/picture.js';
 import { backdateEnqueues } from '@spool/test-bed/support/waits.js';
 import { movePointerAway, paletteField, rowsOf, rowWith, setUpConsole } from './support/console.js';
-import { expectCount, expectGone, expectShown, expectSoundPage, picturesOf } from './support/page-checks.js';
+import {
+  expectCount,
+  expectGone,
+  expectNoBarrier,
+  expectParameter,
+  expectShown,
+  expectSoundPage,
+  picturesOf,
+} from './support/page-checks.js';
 
 const minutesAgo = (minutes: number): string => new Date(Date.now() - minutes * 60_000).toISOString();
 
@@ -134,6 +142,90 @@ describe('Threads', () => {
     await expectGone(row('steady-1'));
   });
 
+  it.each(['pointer', 'focus'])('says nothing false under a resting %s, and reports a death', async (use) => {
+    const { client } = stage;
+    await client.queues.put(use, { onDeath: 'hold' });
+    await add(use, `${use}-ends`, ['sync']);
+    const { id, leaseToken } = await takeOne(client, use);
+    const page = await stage.open(`/threads?queue=${use}&prefix=${use}&show=active`);
+    const ends = row(`${use}-ends`);
+    await expectShown(ends.getByText(/^running/));
+    await (use === 'pointer' ? ends.hover() : ends.getByRole('link').first().focus());
+
+    await client.tasks.complete(id, { leaseToken });
+    await expectShown(ends.getByText('No longer in this list'));
+    await expectCount(ends.locator('.chip'), 0);
+    await add(use, `${use}-dies`, ['sync']);
+    await fail(use, { error: unsupported, retryable: false });
+    await page.getByRole('button', { name: '1 more stuck' }).click();
+
+    await expectShown(row(`${use}-dies`).getByRole('button', { name: 'Restart in front' }));
+    await expectGone(ends);
+  });
+
+  it('hides the status of a task that has left a table under the pointer', async () => {
+    await stage.client.queues.put('table', {});
+    await add('table', 'table', ['first', 'second']);
+    const { id, leaseToken } = await takeOne(stage.client, 'table');
+    await enqueue(stage.client, 'table', { payload: 1 });
+    await takeOne(stage.client, 'table');
+    const page = await stage.open('/tasks?q=queue:table state:running');
+    await rowWith(page, 'Tasks', id).hover();
+    await stage.client.tasks.complete(id, { leaseToken });
+
+    const removed = page.locator('[data-removed=true]');
+    await expectShown(removed);
+    expect(await removed.getByText('running').isVisible()).toBe(false);
+  });
+
+  it('fills only the button of the row in use', async () => {
+    const page = await stage.open('/threads?queue=orders');
+    const fill = `getComputedStyle(document.querySelector('.strip-row button')).backgroundColor`;
+    await expectShown(row('customer-4711'));
+    expect(await page.evaluate(fill)).toBe('rgb(255, 255, 255)');
+    await page.keyboard.press('j');
+    expect(await page.evaluate(fill)).toBe('rgb(67, 56, 202)');
+  });
+
+  it('tells long names apart, and gives no cause that it does not know', async () => {
+    await stage.client.queues.put('java', {});
+    const classes = ['ReserveStock', 'PublishStockLevels', 'ReconcileInventoryJob'];
+    for (const name of classes)
+      await add(
+        'java',
+        name,
+        [name, 'NotifyCustomer'].map((one) => `com.example.warehouse.${one}`),
+        { scheduledAt: minutesAgo(9) },
+      );
+    await backdateEnqueues(stage.spool, 'java');
+    await takeOne(stage.client, 'java');
+    const page = await stage.open('/threads?queue=java&show=all');
+
+    await expectShown(row('PublishStockLevels').getByText('The task is ready in queue java.'));
+    for (const name of classes)
+      await expectShown(row(name).locator('.strip-front').getByText(name.slice(0, 16)));
+    const cut = `[...document.querySelectorAll('.chip-name')].filter((name) => name.scrollWidth > name.clientWidth).length`;
+    expect(await page.evaluate(cut)).toBe(0);
+    await expectNoBarrier(page);
+  });
+
+  it('does not repeat a hold above the strip of its thread', async () => {
+    const { client, spool } = stage;
+    for (const queue of ['first', 'second']) await client.queues.put(queue, { onDeath: 'hold' });
+    await add('first', 'told', ['charge'], { scheduledAt: minutesAgo(20) });
+    await fail('first', { error: unsupported, retryable: false });
+    await add('second', 'told', ['ship'], { scheduledAt: minutesAgo(10) });
+    await backdateEnqueues(spool, 'second');
+    await eventually(
+      'the problem',
+      async () => (await client.problems.list()).items.find(({ subject }) => subject.id === 'told') ?? null,
+    );
+    const page = await stage.open('/threads/line?threadId=told');
+
+    await expectShown(page.getByRole('region', { name: 'Hold' }));
+    await expectGone(page.getByText('is blocked by a hold'));
+  });
+
   it('shows whole ids and a known cause at once, and leads from `j` into the strip', async () => {
     await stage.client.queues.put('halted', {});
     await stage.client.queues.pause('halted');
@@ -184,5 +276,21 @@ describe('Threads', () => {
 
     for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
     await expectShown(page.getByRole('heading', { name: `Thread client-${id}` }));
+  });
+});
+
+describe('Workers', () => {
+  it('finds a worker beyond the first page by a part of its id, and keeps the filter in the address', async () => {
+    await stage.client.queues.put('fleet', {});
+    for (const workerId of [...Array.from({ length: 101 }, (_, at) => `fleet-${at}`), 'zone-Ü_50%-b'])
+      await stage.spool.call('POST', '/v1/queues/fleet/dequeue', { workerId });
+    const page = await stage.open('/workers');
+
+    await page.getByLabel('Name contains').fill('ü_50%');
+    await expectParameter(page, 'name', 'ü_50%');
+    await page.reload();
+
+    await expectShown(rowWith(page, 'Workers', 'zone-Ü_50%-b'));
+    await expectCount(rowsOf(page, 'Workers'), 1);
   });
 });

@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core';
 import type { ThreadStrip } from '@spool/contracts';
-import { useMemo, useState, type KeyboardEvent } from 'react';
+import { useMemo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { keyOfThread } from '../../api/threads.js';
 import { useKeyCommands } from '../../ui/keys.js';
 import { ThreadLink } from '../addresses/links.js';
@@ -69,6 +69,11 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
     const at = shown.findIndex((row) => row.contains(document.activeElement));
     shown[Math.max(0, at + by)]?.querySelector('a')?.focus();
   };
+  const showNews = ({ detail }: MouseEvent): void => {
+    putInOrder();
+    // The button goes, so the keyboard goes on at the first row.
+    if (detail === 0) requestAnimationFrame(() => list?.querySelector('a')?.focus());
+  };
   useKeyCommands('Threads', [
     { keys: 'j', description: 'Next thread', run: () => move(1) },
     { keys: 'k', description: 'Previous thread', run: () => move(-1) },
@@ -81,7 +86,7 @@ export const StripList = ({ pages, emptyText }: StripListProps) => {
     >
       <output className="strip-news">
         {moreStuck + unlisted > 0 && (
-          <Button size="compact-xs" radius="xl" onClick={putInOrder}>
+          <Button size="compact-xs" radius="xl" onClick={showNews}>
             {moreStuck > 0 ? `${moreStuck} more stuck` : `${unlisted} new`}
           </Button>
         )}

@@ -1,4 +1,3 @@
-import { Group } from '@mantine/core';
 import type { ThreadView } from '@spool/client';
 import { formatFilterPart } from '@spool/contracts';
 import { getRouteApi, Link } from '@tanstack/react-router';
@@ -157,7 +156,7 @@ const ThreadTasks = ({
     <Section
       title="Tasks"
       aside={
-        <Group gap="md">
+        <div className="thread-links">
           {deadCount > 0 && (
             <Link to="/dlq" search={{ thread: thread.threadId, queue: scope ?? undefined }}>
               {formatCounted(deadCount, 'dead task')} of this thread
@@ -166,7 +165,7 @@ const ThreadTasks = ({
           <Link to="/tasks" search={{ q: formatFilterPart({ key: 'thread', value: thread.threadId }) }}>
             Show finished tasks too
           </Link>
-        </Group>
+        </div>
       }
     >
       {dead === undefined && deadError !== null && <PartUnknown name="Dead tasks" error={deadError} />}
@@ -241,8 +240,12 @@ const Scope = ({ thread: { size, queue } }: ThreadProps) => (
   </span>
 );
 
-/** The panel of the strip says that a hold blocks the thread. */
-const toldByStrip = ({ hold }: ThreadView) => (hold === null ? [] : (['blocked-thread'] as const));
+/** The problems above the strip leave out that a hold blocks the thread, because its panel says so. */
+const problemsOf = ({ threadId, queue, hold }: ThreadView) =>
+  ({
+    subject: { type: 'thread', id: threadId, scope: queue },
+    except: hold === null ? [] : (['blocked-thread'] as const),
+  }) as const;
 
 const parseSpan = (text: string | undefined): TimeSpan | null => {
   const [fromMs = Number.NaN, toMs = Number.NaN] = (text ?? '').split('-').map(Number);
@@ -300,10 +303,7 @@ export const ThreadPage = () => {
       {!strip.isPending && !isThreadNotFound(query.error) && (
         <QueryResult query={query}>
           {(thread) => (
-            <BelowProblems
-              subject={{ type: 'thread', id: threadId, scope: thread.queue }}
-              except={toldByStrip(thread)}
-            >
+            <BelowProblems {...problemsOf(thread)}>
               <ThreadDetails
                 readAtMs={query.dataUpdatedAt}
                 thread={thread}
