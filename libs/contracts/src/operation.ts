@@ -338,6 +338,7 @@ export const repeatedFailure = z.object({
   sampleTaskId: taskId,
   errorType: z.string().nullable(),
   message: z.string().nullable(),
+  rootCause: rootCause.optional(),
 });
 export type RepeatedFailure = z.infer<typeof repeatedFailure>;
 

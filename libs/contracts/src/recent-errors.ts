@@ -4,6 +4,7 @@ import { limits } from './limits.js';
 import { noMembers, route } from './route.js';
 import { queueName, taskId } from './scalars.js';
 import { timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 const listedMessage = z
   .string()
@@ -15,6 +16,11 @@ const listedMessage = z
 export const recentError = z.object({
   queue: queueName,
   error: z.object({ type: z.string().nullable(), message: listedMessage }),
+  rootCause: rootCause.optional().describe('The innermost error in the stack trace of the latest attempt.'),
+  group: z
+    .string()
+    .optional()
+    .describe('The error group that a task joins if it dies of the error of the latest attempt.'),
   count: z
     .int()
     .describe(
@@ -70,7 +76,7 @@ export const recentErrorRoutes = {
     summary: 'List the errors of recent failed attempts, newest first',
     description: paragraphs(
       'Shows why attempts have failed in the last day, so you can see an error before any task has died of it. Pass `queue` to see one queue. Without that parameter, you see all queues that your key can access.',
-      'Errors with the same type, the same codes and the same words in their message appear as one item with a `count`, whatever their stack traces.',
+      'Errors with the same type, the same codes and the same words in their message appear as one item with a `count`, wherever they were thrown. An error that wraps another one is counted under its root cause.',
       aboutEntries,
     ),
     query: recentErrorQuery,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { limits } from './limits.js';
 import { taskId } from './scalars.js';
 import { timestampOut } from './time.js';
+import { rootCause } from './traces/root-cause.js';
 
 const count = z.int().min(0);
 
@@ -31,6 +32,7 @@ export const retryingTask = z.object({
   maxAttempts: count,
   errorType: z.string().nullable(),
   message: z.string().describe('The error of its latest failed attempt.'),
+  rootCause: rootCause.optional(),
   nextAttemptAt: timestampOut.nullable().describe('When its retry is due. Null while the retry is running.'),
 });
 export type RetryingTask = z.infer<typeof retryingTask>;

@@ -1,11 +1,13 @@
 /** How the latest attempts of a queue ended, in a bounded size. The summaries of replicas merge in any order. */
-import { errorSummary, limits } from '@spool/contracts';
+import { errorSummary, limits, type RootCause } from '@spool/contracts';
 import { groupBy } from './collections.js';
 import { dayMs } from './time.js';
 
 export interface ListedError {
   readonly type: string | null;
   readonly message: string;
+  /** It names the error where it is known. */
+  readonly rootCause?: RootCause | undefined;
 }
 
 export interface AttemptMark {
@@ -17,6 +19,8 @@ export interface AttemptMark {
 export interface ErrorTally extends AttemptMark, ListedError {
   /** Equal for errors that differ only in values, such as ids and names. */
   readonly key: string;
+  /** The error group of the latest. Tallies of release 0.6.0 and earlier have none. */
+  readonly group?: string | undefined;
   readonly count: number;
   readonly firstAtMs: number;
 }
@@ -123,18 +127,24 @@ const mergeFailures = (all: readonly Failures[], lastCompletedAtMs: number | nul
   };
 };
 
+/** The type and the message that name an error: those of its root cause, where that is known. */
+export const namedError = (error: ListedError): ListedError => {
+  const { type, message } = error.rootCause ?? error;
+  return { type, message };
+};
+
 /** The summary of one failed attempt. */
 export const summaryOfFailure = (
   { taskId, atMs }: AttemptMark,
-  { key, ...error }: ListedError & Pick<ErrorTally, 'key'>,
+  { key, group, ...error }: ListedError & Pick<ErrorTally, 'key' | 'group'>,
   isUnkeptDeath: boolean,
 ): AttemptSummary => ({
   ...noAttempts,
   failures: {
     streak: { count: 1, sinceMs: atMs },
     latest: [{ taskId, atMs }],
-    errors: [{ taskId, atMs, key, count: 1, firstAtMs: atMs, ...error }],
-    unkeptDeath: isUnkeptDeath ? { taskId, atMs, ...error } : null,
+    errors: [{ taskId, atMs, key, group, count: 1, firstAtMs: atMs, ...error }],
+    unkeptDeath: isUnkeptDeath ? { taskId, atMs, ...namedError(error) } : null,
   },
 });
 

@@ -52,7 +52,8 @@ export const recordStats = ({
     // An expiry ends no attempt. Only a death that leaves no dead task is noted, for its alert.
     if (change.kind === 'dead' && lease === null) {
       stats.add(queueId, 'died');
-      if (isUnkeptDeath(locked, change)) attempts.addFailure(queueId, mark, change.failure, true);
+      if (isUnkeptDeath(locked, change))
+        attempts.addFailure(queueId, mark, { queue: change.queue.name, ...change.failure }, true);
       continue;
     }
     if (lease !== null) {
@@ -65,7 +66,13 @@ export const recordStats = ({
     if (change.kind === 'dead') stats.add(queueId, 'died');
     if (change.kind !== 'completed' && change.failure.lapsed) stats.add(queueId, 'lapsed');
     if (change.kind === 'completed') attempts.addCompletion(queueId, locked.nowMs);
-    else attempts.addFailure(queueId, mark, change.failure, isUnkeptDeath(locked, change));
+    else
+      attempts.addFailure(
+        queueId,
+        mark,
+        { queue: change.queue.name, ...change.failure },
+        isUnkeptDeath(locked, change),
+      );
     if (ranBeforeEarlierArrival(locked, change.task)) stats.add(queueId, 'overtook');
   }
 };

@@ -1,17 +1,26 @@
+import type { RootCause } from '@spool/contracts';
 import {
   type AttemptMark,
   type AttemptSummary,
   listedMessage,
-  type ListedError,
   mergeSummaries,
   noAttempts,
   type PushAnswer,
   summaryOfFailure,
 } from '../../shared/attempt-summary.js';
-import { fingerprintOf } from '../../shared/error-fingerprint.js';
+import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
 
 /** So many summaries of a queue are collected before they are merged. */
 const mergedAt = 100;
+
+/** The names in a trace can have any length, and the errors of a queue share one column of 64 KiB. */
+const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
+  const cause = listedCauseOf(error);
+  if (cause === undefined) return undefined;
+  const brief = { type: cause.type && listedMessage(cause.type), message: cause.message };
+  return cause.function === undefined ? brief : { ...brief, function: listedMessage(cause.function) };
+};
 
 /** How attempts ended, in memory: those of one transaction, or of a replica since they were last stored. */
 export class UnwrittenAttempts {
@@ -27,10 +36,20 @@ export class UnwrittenAttempts {
     if (atMs > (this.completedAtMs.get(queueId) ?? 0)) this.completedAtMs.set(queueId, atMs);
   }
 
-  addFailure(queueId: number, mark: AttemptMark, error: ListedError, isUnkeptDeath: boolean): void {
-    const { type } = error;
-    const key = fingerprintOf({ queue: '', type, message: error.message, stack: null });
-    const listed = { key, type, message: listedMessage(error.message) };
+  /** A death brings its group along, which saves reading its trace once more. */
+  addFailure(
+    queueId: number,
+    mark: AttemptMark,
+    error: ErrorTraits & { readonly group?: string },
+    isUnkeptDeath: boolean,
+  ): void {
+    const reported = { type: error.type, message: listedMessage(error.message) };
+    const rootCause = briefCauseOf(error);
+    const isWrapped =
+      rootCause !== undefined && (rootCause.type !== reported.type || rootCause.message !== reported.message);
+    const { type, message } = isWrapped ? rootCause : error;
+    const key = fingerprintOf({ queue: '', type, message, stack: null });
+    const listed = { key, group: error.group ?? fingerprintOf(error), ...reported, rootCause };
     this.add(queueId, summaryOfFailure(mark, listed, isUnkeptDeath));
   }
 

@@ -29,7 +29,7 @@ import {
 } from '../../store/dead-tasks/error-groups.js';
 import { hidePending } from '../../store/operations/pending-operations.js';
 import { readClock } from '../../store/sql/clock.js';
-import { groupsWithRootCauses } from './root-causes.js';
+import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
 
 /** Reads groups of dead tasks with the same error, and changes their status. */
 @Injectable()

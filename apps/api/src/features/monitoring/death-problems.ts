@@ -1,6 +1,6 @@
 /** The problems of tasks that have died. */
 import type { HealthProblem } from '@spool/contracts';
-import { dyingMs, type ListedError } from '../../shared/attempt-summary.js';
+import { dyingMs, type ListedError, namedError } from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
 import type { ErrorFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue, sumOf } from './check-parts.js';
@@ -81,12 +81,14 @@ const ofGroup = (
   taskId: sampleTaskId,
 });
 
-const nameOf = ({ group: { errorType, message } }: ErrorFacts): string =>
-  errorType ?? errorText({ type: null, message });
+const errorOf = ({ group: { errorType: type, message }, rootCause }: ErrorFacts): ListedError =>
+  namedError({ type, message, rootCause });
+
+const nameOf = (facts: ErrorFacts): string => errorOf(facts).type ?? errorText(errorOf(facts));
 
 /** An error without a type is named by its text already. */
-const textOf = ({ group: { errorType: type, message } }: ErrorFacts): string =>
-  type === null ? '' : lastErrorText({ type, message });
+const textOf = (facts: ErrorFacts): string =>
+  errorOf(facts).type === null ? '' : lastErrorText(errorOf(facts));
 
 const isResolved = ({ group: { resolvedAtMs, lastSeenAtMs } }: ErrorFacts): boolean =>
   resolvedAtMs !== null && lastSeenAtMs <= resolvedAtMs;

@@ -1,5 +1,5 @@
 import { lastErrorWords } from '@spool/contracts';
-import { listedMessage, type ListedError } from '../../shared/attempt-summary.js';
+import { listedMessage, type ListedError, namedError } from '../../shared/attempt-summary.js';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../shared/time.js';
 
 export const formatCount = (count: number): string => count.toLocaleString('en');
@@ -14,8 +14,11 @@ export const inWords = (ms: number): string => {
   return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} min` : `${Math.floor(ms / secondMs)} s`;
 };
 
-export const errorText = ({ type, message }: ListedError): string =>
-  [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
+/** An error by its root cause, as the console names it. */
+export const errorText = (error: ListedError): string => {
+  const { type, message } = namedError(error);
+  return [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
+};
 
 /** It ends a message, because an error has no full stop of its own, and alerts truncate the end. */
 export const lastErrorText = (error: ListedError | null | undefined): string =>

@@ -25,6 +25,7 @@ import { leaseBoundsOf } from './lease-problems.js';
 import { LockedLimits } from './locked-limits.js';
 import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
+import { withRootCauses } from './problem-root-causes.js';
 
 /** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
 const usualRunsFreshMs = 300_000;
@@ -85,7 +86,8 @@ export class ProblemFactsCache implements ProblemFactsSource {
     });
     const lockedMs = await this.lockedLimits.read(this.database, records, stored.queues);
     const queues = stored.queues.map((queue) => ({ ...queue, limitsLockedMs: lockedMs.get(queue.id) }));
-    const facts = { ...stored, queues, leases, invalidSchedules, oldestTransaction };
+    const found = { ...stored, queues, leases, invalidSchedules, oldestTransaction };
+    const facts = await this.database.read((sql) => withRootCauses(sql, found));
     this.latest = { facts, atMs: performance.now() };
     return facts;
   }

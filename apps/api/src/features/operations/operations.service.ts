@@ -33,6 +33,7 @@ import {
 import { Cursors, idValue, numberValue } from '../../shared/cursor.js';
 import { SpoolError } from '../../shared/spool-error.js';
 import { isoTime, isoTimeOrNull } from '../../shared/time.js';
+import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
 import { recordAudit } from '../../store/access/audit-log.js';
 import { eraseFinalTasks, listAsErased } from '../../store/operations/final-tasks.js';
 import {
@@ -135,7 +136,10 @@ export class OperationsService {
         ...operation,
         groups: size === undefined ? undefined : await describeGroups(sql, id, size),
         failures: failures.filter(({ count }) => count > 0),
-        failedAgain: await readRepeatedFailures(sql, id, maxRepeatedFailures),
+        failedAgain: await groupsWithRootCauses(
+          sql,
+          await readRepeatedFailures(sql, id, maxRepeatedFailures),
+        ),
       };
       return await withResult(sql, detail, caller);
     });

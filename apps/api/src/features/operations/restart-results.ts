@@ -18,6 +18,7 @@ import { isoTime } from '../../shared/time.js';
 import { readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
 import { type LatestRestart, readLatestRestarts } from '../../store/operations/latest-restarts.js';
 import { type BriefTask, readBriefTasks } from '../../store/operations/operation-tasks.js';
+import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { listQueues } from '../../store/queues/queues.js';
 import { selectLiveTasks, type TaskRecord } from '../../store/tasks/task-views.js';
 import { awaitsEnds } from './operation-steps.js';
@@ -127,6 +128,7 @@ const findDelays = async (
   const watched = await selectLiveTasks(sql, [...groupOf.keys()].slice(0, maxWatchedTasks));
   // A task may have been moved to a queue that the caller does not cover.
   const tasks = watched.filter(({ queue }) => coversQueue(caller, queue));
+  const causes = await readRootCauses(sql, tasks);
   const retrying = tasks
     .toSorted((left, right) => left.scheduledAtMs - right.scheduledAtMs)
     .flatMap(({ error, lease, ...task }): RetryingTask | [] =>
@@ -139,6 +141,7 @@ const findDelays = async (
             maxAttempts: task.maxAttempts,
             errorType: error.type,
             message: listedMessage(error.message),
+            rootCause: causes.get(task.id),
             nextAttemptAt: lease === null ? isoTime(task.scheduledAtMs) : null,
           },
     );

@@ -29,6 +29,7 @@ import { listQueues, type QueueRecord, threadScopeOf, visibleQueueIds } from '..
 import { readThreadParts, threadKeysOf } from '../../store/threads/thread-scopes.js';
 import { readClock } from '../../store/sql/clock.js';
 import { searchTasks } from '../../store/search/task-search.js';
+import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { findTagsWithValue } from '../../store/tasks/task-tags.js';
 import { readTask, type TaskRecord } from '../../store/tasks/task-views.js';
 import { readThreadIdsAround, searchThreads, type ThreadView } from '../../store/threads/thread-views.js';
@@ -66,8 +67,10 @@ export class SearchService {
       });
       const searchedTo = searchedDownTo === null ? null : ([searchedDownTo] as const);
       const matches = inPayload === undefined ? null : await readPayloadMatches(sql, rows, inPayload);
+      const causes = await readRootCauses(sql, rows);
       const toFound = (row: TaskRecord): FoundTask => ({
         ...toTaskSummaryResponse(row),
+        rootCause: causes.get(row.id),
         payloadMatch: matches?.get(row.id),
       });
       return { lookedBackTo, ...page.of(rows, toFound, ({ id }) => [id], searchedTo) };
@@ -85,10 +88,14 @@ export class SearchService {
       const threads = await findThreads(sql, text, queues, queueIds);
       const isKey = limitKey.safeParse(text).success;
       const ofKey = isKey ? await findQueuesOfLimitKey(sql, text, [...names.keys()]) : [];
+      const shown = task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null;
+      const tagged = await findNewestTagged(sql, text, queueIds);
+      const causes = await readRootCauses(sql, shown === null ? tagged : [shown, ...tagged]);
+      const withCause = (one: TaskSummary) => ({ ...one, rootCause: causes.get(one.id) });
       return {
         limitKeyQueues: ofKey.length === 0 ? undefined : ofKey.flatMap((id) => names.get(id) ?? []),
-        task: task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null,
-        tagged: await findNewestTagged(sql, text, queueIds),
+        task: shown && withCause(shown),
+        tagged: tagged.map(withCause),
         queues: containing([...names.values()], text).slice(0, limits.suggestions),
         threads: threads.map(({ threadId, scopeQueueId, size }) => ({
           threadId,

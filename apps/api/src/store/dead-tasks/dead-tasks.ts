@@ -1,5 +1,4 @@
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ListedError } from '../../shared/attempt-summary.js';
 import { idsOf } from '../../shared/collections.js';
 import { sqlTime } from '../../shared/time.js';
 import { noteDeaths, noteRemovals } from './error-group-changes.js';
@@ -70,7 +69,6 @@ const columns =
 export const selectDeadById = `SELECT ${columns} FROM ${joinById}`;
 const lockDeadById = `${selectDeadById} FOR UPDATE`;
 const selectDeadPayloads = `SELECT d.id, d.payload FROM ${joinById}`;
-const selectDeadErrors = `SELECT d.id, d.error_type, d.error_message FROM ${joinById}`;
 const deleteDeadById = `DELETE d FROM ${joinById}`;
 const selectExpiredDead = `
   SELECT d.id FROM dead_tasks d FORCE INDEX (dead_tasks_by_queue)
@@ -120,16 +118,6 @@ export const lockDead = async (sql: Sql, ids: readonly string[]): Promise<Map<st
 export const readDeadPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
   const rows = await sql.rows<{ id: string; payload: string }>(selectDeadPayloads, [idList(ids)]);
   return new Map(rows.map((row) => [row.id, row.payload]));
-};
-
-/** The errors of which tasks died, by id. A task that expired did not die of its last attempt. */
-export const readDeadErrors = async (sql: Sql, ids: readonly string[]): Promise<Map<string, ListedError>> => {
-  if (ids.length === 0) return new Map();
-  const rows = await sql.rows<{ id: string; error_type: string | null; error_message: string }>(
-    selectDeadErrors,
-    [idList(ids)],
-  );
-  return new Map(rows.map((row) => [row.id, { type: row.error_type, message: row.error_message }]));
 };
 
 /** Deletes tasks from the DLQ and from the counts of their groups; returns how many. */

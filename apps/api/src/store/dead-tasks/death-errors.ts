@@ -1,5 +1,8 @@
+import type { RootCause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
-import type { ErrorTraits } from '../../shared/error-fingerprint.js';
+import type { ListedError } from '../../shared/attempt-summary.js';
+import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
+import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idList, idTable } from '../sql/key-lists.js';
 
 /** The error of which a task died. */
@@ -29,3 +32,29 @@ export async function* readDeathErrors(
   for (let from = 0; from < ids.length; from += tasksPerStatement)
     yield* await sql.rows<DeathError>(selectDeathErrors, [idList(ids.slice(from, from + tasksPerStatement))]);
 }
+
+/** The errors of which tasks died, with their root causes, by id. */
+export const readDeathCauses = async (
+  sql: Sql,
+  ids: readonly string[],
+): Promise<Map<string, ListedError>> => {
+  const errors = new Map<string, ListedError>();
+  for await (const error of readDeathErrors(sql, ids))
+    if (error.queue !== '')
+      errors.set(error.id, { type: error.type, message: error.message, rootCause: listedCauseOf(error) });
+  return errors;
+};
+
+/** A group of an earlier release can mix causes, so that of its sample would mislead. Its id is not today's fingerprint. */
+export const groupsWithRootCauses = async <
+  Group extends { readonly group: string; readonly sampleTaskId: string },
+>(
+  sql: Sql,
+  groups: readonly Group[],
+): Promise<(Group & { rootCause: RootCause | undefined })[]> => {
+  const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
+  const causes = new Map<string, RootCause | undefined>();
+  for await (const error of readDeathErrors(sql, sampleIds))
+    causes.set(`${fingerprintOf(error)} ${error.id}`, listedCauseOf(error));
+  return groups.map((group) => ({ ...group, rootCause: causes.get(`${group.group} ${group.sampleTaskId}`) }));
+};

@@ -1,4 +1,4 @@
-import { limits, type QueuePush } from '@spool/contracts';
+import { limits, type QueuePush, type RootCause } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { OpenTransaction } from '../../database/server/open-transactions.js';
 import { type AttemptSummary, type ListedError, noAttempts } from '../../shared/attempt-summary.js';
@@ -6,7 +6,7 @@ import { dayMs, hourMs } from '../../shared/time.js';
 import { type ChannelFailure, readChannelFailures } from '../alerts/alert-channels.js';
 import { type BlockedJoin, readBlockedJoins } from '../joins/blocked-joins.js';
 import { type BlockingRetry, readBlockingRetries } from './blocking-retries.js';
-import { readDeadErrors } from '../dead-tasks/dead-tasks.js';
+import { readDeathCauses } from '../dead-tasks/death-errors.js';
 import { readSketches, type Sketches } from './duration-sketches.js';
 import { type ErrorGroupRecord, readActiveErrorGroups, readGroupHours } from '../dead-tasks/error-groups.js';
 import { type FailingWork, readFailingWork } from './failing-tasks.js';
@@ -94,6 +94,8 @@ export interface QueueFacts extends Pick<
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
+  /** It is read only for a group that has a problem. */
+  readonly rootCause?: RootCause | undefined;
 }
 
 /** The facts from which the problems of the installation follow. */
@@ -289,7 +291,7 @@ const readQueueFacts = async (
     sql,
     numbers.filter(({ tasks }) => tasks.dead > 0).map(({ id }) => id),
   );
-  const deadErrors = await readDeadErrors(
+  const deadErrors = await readDeathCauses(
     sql,
     [...dead.values()].flatMap(({ newest_id: id }) => (id === null ? [] : String(id))),
   );

@@ -1,0 +1,34 @@
+import { limits } from '@spool/contracts';
+import type { Sql } from '../../database/pipelined-session.js';
+import { groupsWithRootCauses } from '../../store/dead-tasks/death-errors.js';
+import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
+import { readRootCauses } from '../../store/tasks/root-causes.js';
+import { findRegressedErrors, findRisingErrors } from './death-problems.js';
+import { findFailingAttempts } from './failing-attempts.js';
+
+const nameGroups = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['errors']> => {
+  const problems = [...findRisingErrors(facts), ...findRegressedErrors(facts)].slice(0, limits.problems);
+  const ids = new Set(problems.map(({ subject }) => subject.id));
+  const groups = facts.errors.map(({ group }) => group).filter(({ group }) => ids.has(group));
+  const causes = new Map((await groupsWithRootCauses(sql, groups)).map((one) => [one.group, one.rootCause]));
+  return facts.errors.map((error) => ({ ...error, rootCause: causes.get(error.group.group) }));
+};
+
+const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['failing']> => {
+  const ids = findFailingAttempts(facts).flatMap(({ taskId }) => taskId ?? []);
+  const works = [...facts.failing];
+  const tasks = ids.flatMap((id) => {
+    const error = works.find(([, { errors }]) => errors.has(id))?.[1].errors.get(id);
+    return error === undefined ? [] : { id, error };
+  });
+  const causes = await readRootCauses(sql, tasks);
+  const errors = new Map(tasks.map(({ id, error }) => [id, { ...error, rootCause: causes.get(id) }]));
+  return new Map(works.map(([queueId, work]) => [queueId, { ...work, errors }]));
+};
+
+/** Adds root causes to the errors that problems name. Traces are large, so no others are read. */
+export const withRootCauses = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts> => ({
+  ...facts,
+  errors: await nameGroups(sql, facts),
+  failing: await nameFailures(sql, facts),
+});
