@@ -26,6 +26,8 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'layout', tags: ['$initial'] },
+            // The first page and what it imports. Apart from `shared`, so that it loads no forms of other pages.
+            { name: 'overview', test: /overview-page\.tsx$/ },
             { name: 'shared', minShareCount: 3 },
           ],
         },

@@ -40,6 +40,7 @@ const pages = [
   ['schedule', '/schedules/nightly-report', '02:30:00.000'],
   ['workers', '/workers', 'orders-worker-1'],
   ['alerts', '/alerts?create=yes', 'Send alerts for'],
+  ['activity', '/activity', 'created queue'],
   ['audit', '/audit?action=queue.put', 'queue.put'],
   ['audit-entry', '/audit?open=6', 'Address'],
   ['account', '/settings', 'Sessions'],

@@ -69,11 +69,11 @@ describe('tasks in backoff', () => {
   it('show their error on the Overview and the page of their queue, where all are retried in order', async () => {
     await makeBackoff('orders');
     const page = await stage.open('/');
-    const error = rowsOf(page, 'Failed attempts').getByText('Down for maintenance', { exact: true });
-    await expectShown(error);
-    await rowsOf(page, 'Failed attempts').getByRole('link', { name: 'orders' }).click();
+    const errorIn = (table: string) => rowsOf(page, table).getByText('Down for maintenance', { exact: true });
+    await expectShown(errorIn('Errors'));
+    await rowsOf(page, 'Errors').getByRole('link', { name: 'orders' }).click();
     await expectShown(page.getByRole('heading', { name: 'orders', level: 1 }));
-    await expectShown(error);
+    await expectShown(errorIn('Failed attempts'));
 
     await button(page, 'Retry now…').click();
     await button(page, 'Retry 2 tasks now').click();

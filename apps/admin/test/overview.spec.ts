@@ -117,6 +117,7 @@ describe('the overview', () => {
       await call('POST', `/v1/queues/${queue}/pause`, { reason: 'A move' });
     const session = await signInNew(spool, { role: 'operator', queues: ['team-a'] });
     const page = await stage.open('/', session);
+    await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Activity' }).click();
     const sentences = page.getByRole('region', { name: 'Activity' }).locator('li > span');
     const expectSentences = async (place: string) => {
       await expectShown(sentences.first());

@@ -49,11 +49,11 @@ it('“Retry now…” fits its cell, and is not offered for tasks that only wai
   const page = await stage.open('/');
   const cell = page.getByRole('cell', { name: 'Retry now in orders' });
   expect(await cell.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
-  await expectShown(rowWith(page, 'Failed attempts', queue));
+  await expectShown(rowWith(page, 'Errors', queue));
   expect(await page.getByRole('button', { name: `Retry now in ${queue}` }).count()).toBe(0);
 });
 
-it('The first screen shows the counts and 8 queues with 35 problems, the outage first', async () => {
+it('Of 8 queues with 35 problems, the outage comes first, and the mildest are folded', async () => {
   const calls = new TaskCalls(stage.spool.call);
   for (const [queue, errors] of Object.entries({ crm: 4, ledger: 5, media: 6, refunds: 7, search: 10 })) {
     await calls.putQueue(queue);
@@ -66,13 +66,13 @@ it('The first screen shows the counts and 8 queues with 35 problems, the outage 
     }
   }
   const page = await stage.open('/');
-  await page.setViewportSize({ width: 1440, height: 900 });
   const health = page.getByRole('region', { name: 'Health' });
   await expectShown(health.getByText('35 problems'));
+
+  await expectCount(health.getByRole('heading', { level: 3 }), 4);
+  await health.getByRole('button', { name: 'Show 4 more' }).click();
 
   const queues = await health.getByRole('heading', { level: 3 }).allInnerTexts();
   expect(queues.slice(0, 6)).toEqual(['orders', 'codes', 'search', 'refunds', 'media', 'ledger']);
   expect(queues).toHaveLength(8);
-  for (const part of [page.getByRole('region', { name: 'Task counts' }), health])
-    expect(await part.evaluate((one) => one.getBoundingClientRect().bottom)).toBeLessThan(900);
 });

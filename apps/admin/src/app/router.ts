@@ -182,6 +182,12 @@ const alertsRoute = createRoute({
   component: lazyPage(() => import('../pages/alerts/alerts-page.js'), 'AlertsPage'),
 });
 
+const activityRoute = createRoute({
+  getParentRoute: () => consoleRoute,
+  path: '/activity',
+  component: lazyPage(() => import('../pages/activity/activity-page.js'), 'ActivityPage'),
+});
+
 const auditRoute = createRoute({
   getParentRoute: () => consoleRoute,
   path: '/audit',
@@ -220,6 +226,7 @@ const routeTree = rootRoute.addChildren([
     scheduleRoute,
     workersRoute,
     alertsRoute,
+    activityRoute,
     auditRoute,
     settingsRoute,
     unknownRoute,

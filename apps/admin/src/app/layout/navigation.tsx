@@ -1,4 +1,5 @@
 import {
+  IconActivity,
   IconArrowsJoin,
   IconBell,
   IconCalendarClock,
@@ -41,6 +42,7 @@ const groups = [
     title: 'Manage',
     items: [
       { to: '/alerts', label: 'Alerts', key: 'l', icon: IconBell },
+      { to: '/activity', label: 'Activity', key: 'y', icon: IconActivity },
       { to: '/audit', label: 'Audit', key: 'a', icon: IconHistory },
       { to: '/settings', label: 'Settings', key: 's', icon: IconSettings },
     ],

@@ -9,6 +9,7 @@ import {
   limits,
   type SuggestedThread,
   type TaskSummary,
+  withoutPackage,
 } from '@spool/contracts';
 import { useNavigate } from '@tanstack/react-router';
 import { useLive } from '../../api/live/live-updates.js';
@@ -88,8 +89,13 @@ const useKeyActions = (text: string, queues: readonly string[] = []): Action[] =
   ];
 };
 
-const describeTask = (task: TaskSummary): string =>
-  [`Task ${task.id}`, `${taskStatusLabel(task)} in ${task.queue}`, task.error?.type, ...(task.tags ?? [])]
+const describeTask = (task: FoundTask): string =>
+  [
+    `Task ${task.id}`,
+    `${taskStatusLabel(task)} in ${task.queue}`,
+    withoutPackage((task.rootCause ?? task.error)?.type ?? ''),
+    ...(task.tags ?? []),
+  ]
     .filter(Boolean)
     .join(' · ');
 
@@ -162,7 +168,7 @@ export const useFoundActions = (text: string) => {
   const isPending = isSuggesting || isMatching || threads.isPending;
   if (suggested === undefined)
     return { isPending, hasTask: false, isAmbiguous: false, found: [], meant: [], matching: [] };
-  const ofTask = (task: TaskSummary) => ({
+  const ofTask = (task: FoundTask) => ({
     ...action(taskName(task), opening.task(task.id), describeTask(task)),
     id: `Task ${task.id}`,
   });

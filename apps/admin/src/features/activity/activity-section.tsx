@@ -77,34 +77,46 @@ const Entries = ({ page, namesQueue }: { readonly page: Page<AuditEntry>; readon
     </ol>
   );
 
-/** The number of entries that a page shows at first. */
+/** The number of entries that the page of a queue shows at first. */
 export const initialActivity = 6;
 
 const growth = 4;
 
-/** What people and programs did to one queue, or to all that the operator covers. */
-export const ActivitySection = ({ queue }: { readonly queue?: string }) => {
-  const [limit, setLimit] = useState(initialActivity);
-  const query = useActivity(limit, queue);
-  const readsAudit = useMissingPermission('admin') === null;
+interface ActivityListProps {
+  /** The queue of the changes; all that the operator covers by default. */
+  readonly queue?: string;
+  readonly initialCount: number;
+}
+
+/** What people and programs did, newest first. */
+export const ActivityList = ({ queue, initialCount }: ActivityListProps) => {
+  const [limit, setLimit] = useState(initialCount);
   return (
-    <Section title="Activity" aside={readsAudit && <Link to="/audit">Whole log</Link>}>
-      <PartResult query={query} name="Activity">
-        {(page) => (
-          <>
-            <Entries page={page} namesQueue={queue === undefined} />
-            {page.nextCursor !== null && page.items.length === limit && limit < limits.listItems && (
-              <Button
-                variant="subtle"
-                size="compact-xs"
-                onClick={() => setLimit(Math.min(limits.listItems, limit * growth))}
-              >
-                Earlier changes
-              </Button>
-            )}
-          </>
-        )}
-      </PartResult>
-    </Section>
+    <PartResult query={useActivity(limit, queue)} name="Activity">
+      {(page) => (
+        <>
+          <Entries page={page} namesQueue={queue === undefined} />
+          {page.nextCursor !== null && page.items.length === limit && limit < limits.listItems && (
+            <Button
+              variant="subtle"
+              size="compact-xs"
+              onClick={() => setLimit(Math.min(limits.listItems, limit * growth))}
+            >
+              Earlier changes
+            </Button>
+          )}
+        </>
+      )}
+    </PartResult>
   );
 };
+
+/** Leads an administrator to the audit log. */
+export const AuditLink = () => useMissingPermission('admin') === null && <Link to="/audit">Whole log</Link>;
+
+/** What people and programs did to one queue. */
+export const ActivitySection = ({ queue }: { readonly queue: string }) => (
+  <Section title="Activity" aside={<AuditLink />}>
+    <ActivityList queue={queue} initialCount={initialActivity} />
+  </Section>
+);

@@ -67,7 +67,6 @@ const columns: readonly Column<DeadTaskGroup>[] = [
       </Link>
     ),
   },
-  { name: 'Queue', width: 110, showsOnPhone: false, cell: ({ queue }) => <bdi>{queue}</bdi> },
   {
     name: 'Last 24 h',
     width: 104,
@@ -79,20 +78,7 @@ const columns: readonly Column<DeadTaskGroup>[] = [
   timeColumn('Last', ({ lastSeenAt }) => lastSeenAt, { showsOnPhone: false }),
 ];
 
-const columnsOfOneQueue = columns.filter(({ name }) => name !== 'Queue');
-
-interface ErrorGroupTableProps {
-  readonly groups: readonly DeadTaskGroup[];
-  /** Whether every group is of the same queue, which is then not shown. */
-  readonly isOneQueue?: boolean;
-}
-
-/** A few error groups. */
-export const ErrorGroupTable = ({ groups, isOneQueue = false }: ErrorGroupTableProps) => (
-  <DataTable
-    label="Errors"
-    columns={isOneQueue ? columnsOfOneQueue : columns}
-    rows={groups}
-    rowKey={({ group }) => group}
-  />
+/** A few error groups of one queue. */
+export const ErrorGroupTable = ({ groups }: { readonly groups: readonly DeadTaskGroup[] }) => (
+  <DataTable label="Errors" columns={columns} rows={groups} rowKey={({ group }) => group} />
 );

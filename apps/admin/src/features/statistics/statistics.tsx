@@ -17,6 +17,7 @@ import { Section } from '../../ui/page/page.js';
 import { useNow } from '../../ui/time/time.js';
 import { PartResult } from '../reads/query-result.js';
 import { meaningOf, StatusIcon, statusLabel, type TaskStatus } from '../tasks/task-status.js';
+import type { OldestReady } from './oldest-ready.js';
 import '../../ui/charts/charts.css';
 import './tiles.css';
 
@@ -86,14 +87,13 @@ const ExpiredTile = ({ queue }: { readonly queue: string }) => {
 interface TaskCountTilesProps {
   readonly counts: QueueCounts;
   readonly shown: readonly (keyof QueueCounts)[];
-  /** The time of the oldest ready task in milliseconds; null for none. */
-  readonly oldestReadyMs: number | null;
+  readonly oldestReady: OldestReady | null;
   /** The queue of the counts; all queues by default. */
   readonly queue?: string;
 }
 
 /** The counts of tasks by status. Each links to the list of its tasks. */
-export const TaskCountTiles = ({ counts, shown, oldestReadyMs, queue }: TaskCountTilesProps) => {
+export const TaskCountTiles = ({ counts, shown, oldestReady, queue }: TaskCountTilesProps) => {
   const nowMs = useNow();
   const filter = queue === undefined ? '' : `queue:${queue} `;
   return (
@@ -116,9 +116,9 @@ export const TaskCountTiles = ({ counts, shown, oldestReadyMs, queue }: TaskCoun
         );
       })}
       <Tile
-        label="Oldest ready"
-        value={oldestReadyMs === null ? '–' : formatDuration(nowMs - oldestReadyMs)}
-        isDimmed={oldestReadyMs === null}
+        label={oldestReady?.mayBePaused === true ? 'Oldest ready or paused' : 'Oldest ready'}
+        value={oldestReady === null ? '–' : formatDuration(nowMs - oldestReady.atMs)}
+        isDimmed={oldestReady === null}
       />
       {queue !== undefined && <ExpiredTile queue={queue} />}
     </section>

@@ -42,9 +42,10 @@ export const attemptColumn: Column<TaskSummary> = {
 };
 
 /** The latest error of a task. */
-export const errorColumn: Column<TaskSummary> = {
+export const errorColumn: Column<FoundTask> = {
   name: 'Error',
-  cell: ({ error }) => (error === undefined ? <Dash /> : <ErrorCause inline error={error} />),
+  cell: ({ error, rootCause }) =>
+    error === undefined ? <Dash /> : <ErrorCause inline error={error} rootCause={rootCause} />,
 };
 
 const payload: Column<FoundTask> = {

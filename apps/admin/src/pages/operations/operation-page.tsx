@@ -227,9 +227,13 @@ const OperationFacts = ({ operation }: OperationProps) => {
 const failureColumns: readonly Column<RepeatedFailure>[] = [
   {
     name: 'Error',
-    cell: ({ errorType, message, group }) => (
+    cell: ({ errorType, message, rootCause, group }) => (
       <Link to="/dlq" search={{ group }} className="plain-link">
-        <ErrorCause inline error={{ type: errorType, message: message ?? 'message no longer kept' }} />
+        <ErrorCause
+          inline
+          error={{ type: errorType, message: message ?? 'message no longer kept' }}
+          rootCause={rootCause}
+        />
       </Link>
     ),
   },

@@ -46,7 +46,9 @@ const retryingColumns: readonly Column<RetryingTask>[] = [
   taskColumn('Task', ({ id }) => id, { width: 104 }),
   {
     name: 'Latest error',
-    cell: ({ errorType, message }) => <ErrorCause inline error={{ type: errorType, message }} />,
+    cell: ({ errorType, message, rootCause }) => (
+      <ErrorCause inline error={{ type: errorType, message }} rootCause={rootCause} />
+    ),
   },
   {
     name: 'Failed attempts',

@@ -1,4 +1,3 @@
-import { Button } from '@mantine/core';
 import type { HealthProblems, Queue } from '@spool/contracts';
 import { useState } from 'react';
 import { countProblems } from '../../features/problems/problem-count.js';
@@ -9,8 +8,8 @@ import { formatCount, formatCounted } from '../../ui/format.js';
 import { TroubledQueue } from './troubled-queue.js';
 import './health-summary.css';
 
-/** As many as fit below the charts on a laptop. */
-const initialQueues = 10;
+/** On a laptop, these lines leave room for three threads, also below the notice of a stall. */
+const initialLines = 4;
 
 interface HealthSummaryProps {
   readonly problems: HealthProblems;
@@ -22,6 +21,14 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
   const { items, more, failingChannels = [] } = problems;
   const [isExpanded, setExpanded] = useState(false);
   const groups = groupByQueue(items);
+  // The fold takes a line itself, so it never hides a single one.
+  const hasFold = groups.length + failingChannels.length > initialLines + 1;
+  const lineCount = hasFold && !isExpanded ? initialLines : Infinity;
+  const shownChannels = failingChannels.slice(0, Math.max(0, lineCount - groups.length));
+  const folded = [
+    ...groups.slice(lineCount).map(({ queue }) => queue),
+    ...failingChannels.slice(shownChannels.length).map(({ channel }) => `alert channel ${channel}`),
+  ];
   const { isHealthy, problemsText, notesText } = countProblems(problems);
   return (
     <section className="health-summary" aria-label="Health" data-healthy={isHealthy}>
@@ -37,7 +44,7 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
       </header>
       <WriteOutages problems={problems} />
       <ol>
-        {(isExpanded ? groups : groups.slice(0, initialQueues)).map((group) => (
+        {groups.slice(0, lineCount).map((group) => (
           <TroubledQueue
             key={group.queue}
             group={group}
@@ -45,11 +52,18 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
           />
         ))}
       </ol>
+      {shownChannels.length > 0 && <FailingChannelList channels={shownChannels} />}
       <footer>
-        {groups.length > initialQueues && (
-          <Button variant="subtle" size="compact-xs" onClick={() => setExpanded(!isExpanded)}>
-            Show {isExpanded ? 'fewer queues' : formatCounted(groups.length - initialQueues, 'more queue')}
-          </Button>
+        {hasFold && (
+          <button
+            type="button"
+            className="health-fold"
+            aria-expanded={isExpanded}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            <strong>Show {isExpanded ? 'fewer' : `${formatCount(folded.length)} more`}</strong>{' '}
+            <span className="faint">{folded.join(', ')}</span>
+          </button>
         )}
         {more > 0 && (
           <span className="faint">
@@ -57,7 +71,6 @@ export const HealthSummary = ({ problems, queues }: HealthSummaryProps) => {
           </span>
         )}
       </footer>
-      {failingChannels.length > 0 && <FailingChannelList channels={failingChannels} />}
     </section>
   );
 };

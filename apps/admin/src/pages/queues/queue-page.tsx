@@ -24,11 +24,11 @@ import type { QueueSearch } from '../../features/addresses/search.js';
 import { PauseButton } from '../../features/changes/pause-button.js';
 import { showFailure, showSuccess } from '../../features/changes/toasts.js';
 import { ErrorGroupTable } from '../../features/error-lists/error-groups.js';
-import { RecentErrorsSection } from '../../features/error-lists/recent-errors.js';
 import { PurgeAction } from '../../features/operations/bulk-menu.js';
 import { AnyKeyActions } from '../../features/overrides/override-actions.js';
 import { SubjectProblems } from '../../features/problems/subject-problems.js';
 import { FactSkeletons, PartResult, QueryResult } from '../../features/reads/query-result.js';
+import { oldestReadyOf } from '../../features/statistics/oldest-ready.js';
 import { QueueStatistics, TaskCountTiles } from '../../features/statistics/statistics.js';
 import { NextTasksAction } from '../../features/task-actions/forecast.js';
 import { StatusBadge } from '../../features/tasks/task-status.js';
@@ -40,6 +40,7 @@ import { IsolatedText } from '../../ui/text/text.js';
 import { RelativeTime } from '../../ui/time/time.js';
 import { BacklogSection } from './backlog-section.js';
 import { EnqueuePanel } from './enqueue-panel.js';
+import { FailedAttemptsSection } from './failed-attempts-section.js';
 import { OverridesSection } from './overrides-section.js';
 import { PushPanel } from './push-form.js';
 import { PushSection, RefusedPushBanner } from './push-section.js';
@@ -242,7 +243,7 @@ const Errors = ({ queue, query }: ErrorsProps) => (
     <PartResult query={query} name="Errors">
       {({ items }) =>
         items.length > 0 ? (
-          <ErrorGroupTable groups={items} isOneQueue />
+          <ErrorGroupTable groups={items} />
         ) : (
           <p className="faint section-text">None of its tasks is dead.</p>
         )
@@ -299,10 +300,10 @@ const QueueDetails = ({ queue, search, onSearch, onConfigurePush }: QueueDetails
       <TaskCountTiles
         counts={queue.counts}
         shown={shownCounts}
-        oldestReadyMs={queue.oldestReadyAt === null ? null : Date.parse(queue.oldestReadyAt)}
+        oldestReady={oldestReadyOf([queue], problems.data)}
         queue={name}
       />
-      <RecentErrorsSection query={errors} queue={name} queues={[queue]} />
+      <FailedAttemptsSection query={errors} queue={queue} />
       {isPushed && pushSection}
       <Limits queue={queue} />
       <OverridesSection key={name} queue={name} />

@@ -1,0 +1,83 @@
+import type { DeadTaskGroup, Page, Queue, RecentError, RootCause } from '@spool/contracts';
+
+/** One error of one queue, with its failed attempts and its dead tasks. */
+export interface ErrorRow {
+  readonly key: string;
+  readonly queue: string;
+  readonly error: RecentError['error'];
+  readonly rootCause: RootCause | undefined;
+  readonly group: DeadTaskGroup | undefined;
+  /** Null if none is recorded for the last day. */
+  readonly attempts: number | null;
+  /** Null if its dead tasks may be in a group that was not read. */
+  readonly dead: number | null;
+  readonly taskId: string;
+  readonly firstAt: string;
+  readonly lastAt: string;
+}
+
+const rowOfGroup = (group: DeadTaskGroup): ErrorRow => ({
+  key: `${group.queue} ${group.group}`,
+  queue: group.queue,
+  error: { type: group.errorType, message: group.message },
+  rootCause: group.rootCause,
+  group,
+  attempts: null,
+  dead: group.count,
+  taskId: group.sampleTaskId,
+  firstAt: group.firstSeenAt,
+  lastAt: group.lastSeenAt,
+});
+
+const withAttempts = (row: ErrorRow, { count, taskId, firstAt, lastAt }: RecentError): ErrorRow => ({
+  ...row,
+  attempts: (row.attempts ?? 0) + count,
+  firstAt: firstAt < row.firstAt ? firstAt : row.firstAt,
+  ...(lastAt > row.lastAt ? { taskId, lastAt } : {}),
+});
+
+/** An error that an earlier release has recorded names no group, so its text has to find one. */
+const keyOf = ({ queue, group, error, taskId }: RecentError, groups: readonly DeadTaskGroup[]): string => {
+  const isAlike = (one: DeadTaskGroup) =>
+    one.queue === queue &&
+    one.errorType === error.type &&
+    (one.sampleTaskId === taskId || one.message === error.message);
+  return `${queue} ${group ?? groups.find(isAlike)?.group ?? JSON.stringify(error)}`;
+};
+
+/** Joins failed attempts and error groups. The largest groups come first, then the other errors, newest first. */
+export const errorRowsOf = (
+  recent: readonly RecentError[],
+  groups: Page<DeadTaskGroup> | undefined,
+  queues: readonly Queue[],
+): ErrorRow[] => {
+  const listed = groups?.items ?? [];
+  const hasAllDeadOf = (queue: string): boolean =>
+    groups?.nextCursor === null ||
+    queues.find(({ name }) => name === queue)?.counts.dead ===
+      listed.reduce((sum, one) => sum + (one.queue === queue ? one.count : 0), 0);
+  const rows = new Map(listed.map(rowOfGroup).map((row) => [row.key, row]));
+  for (const one of recent) {
+    const { queue, error, rootCause, taskId, firstAt, lastAt } = one;
+    const key = keyOf(one, listed);
+    const dead = hasAllDeadOf(queue) ? 0 : null;
+    const first = {
+      key,
+      queue,
+      error,
+      rootCause,
+      group: undefined,
+      attempts: null,
+      dead,
+      taskId,
+      firstAt,
+      lastAt,
+    };
+    rows.set(key, withAttempts(rows.get(key) ?? first, one));
+  }
+  return [...rows.values()];
+};
+
+/** Backoffs run out during a pause, and a retry then still puts the failed tasks of a thread back in order. */
+export const mayAwaitRetry = ({ counts, paused }: Queue): boolean =>
+  counts.backoff > 0 || (paused && counts.waiting > 0);
