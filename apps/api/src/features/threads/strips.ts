@@ -7,10 +7,9 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { toHoldResponse, toTaskSummaryResponse } from '../../http/task-presenter.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { indexBy } from '../../shared/collections.js';
-import { listedCauseOf } from '../../shared/listed-cause.js';
 import { isoTime } from '../../shared/time.js';
 import { type KeyRestriction, readRestrictionsOfTasks } from '../../store/monitoring/overridden-tasks.js';
-import { readLatestTraces } from '../../store/tasks/failed-attempts.js';
+import { readRootCauses } from '../../store/tasks/root-causes.js';
 import { listQueues, type QueueRecord } from '../../store/queues/queues.js';
 import {
   type Period,
@@ -114,24 +113,6 @@ const readObstacles = async (
     return typeof types === 'object' && !types.has(type) ? 'no-worker-for-type' : undefined;
   };
   return new Map(ready.map((task) => [task.id, reasonOf(task)]));
-};
-
-const readRootCauses = async (
-  sql: Sql,
-  tasks: readonly TaskRecord[],
-): Promise<Map<string, RootCause | undefined>> => {
-  const failed = tasks.filter(({ error }) => error !== null);
-  const traces = await readLatestTraces(
-    sql,
-    failed.map(({ id }) => id),
-  );
-  return new Map(
-    failed.map(({ id, error }) => {
-      const trace = traces.get(id);
-      // A task that expired died of another error than its last attempt.
-      return [id, trace !== undefined && trace.type === error?.type ? listedCauseOf(trace) : undefined];
-    }),
-  );
 };
 
 interface Found {
