@@ -101,7 +101,7 @@ describe('an error that wraps another one', () => {
     const row = rowWith(page, 'Errors', queue);
     await expectCount(row, 1);
 
-    const [error, , attempts, dead] = await row.getByRole('cell').allInnerTexts();
+    const [error, , , dead, attempts] = await row.getByRole('cell').allInnerTexts();
     expect([error, attempts, dead]).toEqual([expect.stringContaining(name), '10', '8']);
     await expectShown(row.getByRole('button', { name: `Retry now in ${queue}` }));
     await row.getByRole('link', { name }).click();

@@ -147,11 +147,13 @@ const sessionPath = '/v1/session';
 /** Each address, and the paths below `/v1` that it calls besides the queues and the session. */
 const pages: Readonly<Record<string, readonly string[]>> = {
   '/workers': ['problems', 'workers'],
-  '/': ['activity', 'dead-tasks/groups', 'problems', 'recent-errors', 'statistics', 'tasks', 'thread-strips'],
+  '/activity': ['activity'],
+  '/': ['dead-tasks/groups', 'problems', 'recent-errors', 'statistics', 'tasks', 'thread-strips'],
   '/queues': ['problems', 'statistics/queues', 'workers'],
   '/queues/orders': [
     'activity',
     'dead-tasks/groups',
+    'overrides',
     'problems',
     'queues/orders',
     'queues/orders/backlog',
@@ -192,7 +194,7 @@ const pages: Readonly<Record<string, readonly string[]>> = {
     'tasks/{deadId}',
     'workers',
   ],
-  '/dlq/plan?group={group}': ['dead-tasks/histogram', 'operations'],
+  '/dlq/plan?group={group}': ['dead-tasks/histogram', 'operations', 'overrides'],
   '/operations': ['operations'],
   '/operations/{operation}': ['operations/{operation}', 'operations/{operation}/tasks'],
   '/operations/plan?action=cancel&queue=orders': ['operations'],

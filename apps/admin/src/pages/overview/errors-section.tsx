@@ -12,8 +12,19 @@ import { PageActions, Section } from '../../ui/page/page.js';
 import { actionsColumn, DataTable, timeColumn, type Column } from '../../ui/tables/data-table.js';
 import { Count, Dash } from '../../ui/text/text.js';
 
-/** The Overview lists this many error groups, and as many errors that only failed attempts have. */
-export const shownErrors = 6;
+/** The Overview lists this many of the largest error groups, and as many other errors of failed attempts. */
+const shownErrors = 6;
+
+/** The other errors can have dead tasks too, so more groups are read. */
+export const readGroups = 2 * shownErrors;
+
+const shownRowsOf = (rows: readonly ErrorRow[]): ErrorRow[] => {
+  const largest = rows.filter(({ group }) => group !== undefined).slice(0, shownErrors);
+  const recent = rows
+    .filter((row) => row.attempts !== null && !largest.includes(row))
+    .toSorted((left, right) => Date.parse(right.lastAt) - Date.parse(left.lastAt));
+  return [...largest, ...recent.slice(0, shownErrors)];
+};
 
 const ErrorLink = ({ row: { queue, error, rootCause, group, taskId } }: { readonly row: ErrorRow }) => {
   const cause = <ErrorCause compact error={error} rootCause={rootCause} />;
@@ -28,19 +39,34 @@ const ErrorLink = ({ row: { queue, error, rootCause, group, taskId } }: { readon
   );
 };
 
-const countCell = (count: number | null) => (count === null ? <Dash /> : <Count count={count} />);
+const unknownDead = (
+  <span className="faint" title="The page of dead tasks has the number.">
+    ?
+  </span>
+);
 
 const columnsOf = (retryable: ReadonlySet<string>): readonly Column<ErrorRow>[] => [
   { name: 'Error', hasTwoLines: true, cell: (row) => <ErrorLink row={row} /> },
-  { ...queueColumn<ErrorRow>(130), showsOnPhone: false, showsWhenNarrow: true },
-  { name: 'Attempts', width: 76, align: 'end', cell: ({ attempts }) => countCell(attempts) },
-  { name: 'Dead', width: 64, align: 'end', cell: ({ dead }) => countCell(dead) },
+  { ...queueColumn<ErrorRow>(130), showsOnPhone: true },
   {
     name: 'Deaths in 24 h',
-    width: 112,
-    align: 'end',
+    width: 104,
     showsOnPhone: false,
     cell: ({ group }) => group !== undefined && <DeathsSparkline group={group} />,
+  },
+  {
+    name: 'Dead',
+    width: 64,
+    align: 'end',
+    cell: ({ dead }) => (dead === null ? unknownDead : <Count count={dead} />),
+  },
+  {
+    name: 'Attempts',
+    width: 84,
+    align: 'end',
+    showsOnPhone: false,
+    showsWhenNarrow: true,
+    cell: ({ attempts }) => (attempts === null ? <Dash /> : <Count count={attempts} />),
   },
   taskColumn('Last task', ({ taskId }) => taskId, { align: 'end', showsOnPhone: false }),
   timeColumn('Last', ({ lastAt }) => lastAt, { showsOnPhone: false }),
@@ -73,10 +99,7 @@ export const ErrorsSection = ({ recent, groups, queues }: ErrorsSectionProps) =>
     .map(({ name }) => name)
     .join(' ');
   const columns = useMemo(() => columnsOf(new Set(retryable.split(' '))), [retryable]);
-  const rows = errorRowsOf(recent.data?.items ?? [], groups.data, queues).slice(
-    0,
-    (groups.data?.items.length ?? 0) + shownErrors,
-  );
+  const rows = shownRowsOf(errorRowsOf(recent.data?.items ?? [], groups.data, queues));
   const isEmpty = rows.length === 0 && recent.isSuccess && groups.isSuccess;
   return (
     <Section

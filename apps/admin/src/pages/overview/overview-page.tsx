@@ -10,7 +10,7 @@ import { oldestReadyOf } from '../../features/statistics/oldest-ready.js';
 import { StatisticsSection, TaskCountTiles } from '../../features/statistics/statistics.js';
 import { StripList } from '../../features/threads/strip-list.js';
 import { Page, Section } from '../../ui/page/page.js';
-import { ErrorsSection, shownErrors } from './errors-section.js';
+import { ErrorsSection, readGroups } from './errors-section.js';
 import { useFirstSteps } from './first-steps-progress.js';
 import { FirstSteps, NoQueueNotice } from './first-steps.js';
 import { HealthSummary } from './health-summary.js';
@@ -45,7 +45,7 @@ const Overview = ({ queues }: { readonly queues: readonly Queue[] }) => {
   const loads = {
     problems: useProblems(),
     errors: useRecentErrors(),
-    groups: useTopErrorGroups({ limit: shownErrors }),
+    groups: useTopErrorGroups({ limit: readGroups }),
     threads: useThreadStrips({ limit: shownThreads }),
   };
   const { progress, isLoading } = useFirstSteps(queues);
