@@ -16,14 +16,20 @@ const nameGroups = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['
 
 const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts['failing']> => {
   const ids = findFailingAttempts(facts).flatMap(({ taskId }) => taskId ?? []);
-  const works = [...facts.failing];
-  const tasks = ids.flatMap((id) => {
-    const error = works.find(([, { errors }]) => errors.has(id))?.[1].errors.get(id);
-    return error === undefined ? [] : { id, error };
-  });
-  const causes = await readRootCauses(sql, tasks);
-  const errors = new Map(tasks.map(({ id, error }) => [id, { ...error, rootCause: causes.get(id) }]));
-  return new Map(works.map(([queueId, work]) => [queueId, { ...work, errors }]));
+  const known = new Map(
+    [...facts.failing.values()].flatMap(({ errors, tasks }) =>
+      tasks.flatMap(({ id }) => {
+        const error = errors.get(id);
+        return error === undefined ? [] : [[id, error] as const];
+      }),
+    ),
+  );
+  const causes = await readRootCauses(
+    sql,
+    ids.map((id) => ({ id, error: known.get(id) })),
+  );
+  const errors = new Map([...known].map(([id, error]) => [id, { ...error, rootCause: causes.get(id) }]));
+  return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));
 };
 
 /** Adds root causes to the errors that problems name. Traces are large, so no others are read. */
