@@ -2,7 +2,7 @@ import type { TaskDetail } from '@spool/contracts';
 import type { ReactNode } from 'react';
 import { CopyIcon } from '../../ui/buttons/buttons.js';
 import { Facts } from '../../ui/page/page.js';
-import { UntrustedText } from '../../ui/text/text.js';
+import { IsolatedText, UntrustedText } from '../../ui/text/text.js';
 import { AbsoluteTime, RelativeTime } from '../../ui/time/time.js';
 import { JoinLink, QueueLink, TagLinks, TaskLink, ThreadLink } from '../addresses/links.js';
 
@@ -47,7 +47,9 @@ export const TaskFacts = ({ task }: { readonly task: TaskDetail }) => {
         Type: task.type !== null && <UntrustedText text={task.type} />,
         Tags: task.tags !== undefined && <TagLinks tags={task.tags} />,
         'Idempotency key': task.idempotencyKey !== undefined && (
-          <CopiedId label="idempotency key" text={task.idempotencyKey} />
+          <CopiedId label="idempotency key" text={task.idempotencyKey}>
+            <IsolatedText className="untrusted" text={task.idempotencyKey} />
+          </CopiedId>
         ),
         Attempt: `${task.attempt} of ${task.maxAttempts}`,
         'Refunded attempts': task.refundedAttempts,

@@ -15,7 +15,7 @@ const BoundedCount = ({ count }: { readonly count: number }) => (
 );
 
 const RestartOrder = ({ thread: { tasks, count } }: { readonly thread: PreviewedThread }) => (
-  <span>
+  <span className="preview-order">
     {tasks.map(({ id, queue, type }, index) => (
       <span key={id}>
         {index > 0 && <span className="faint"> → </span>}
@@ -33,6 +33,7 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
     name: 'Completed',
     meaning: 'The later tasks of the thread that have completed since one of these tasks died.',
     width: 96,
+    showsOnPhone: false,
     align: 'end',
     cell: ({ ranPast }) => <BoundedCount count={ranPast} />,
   },
@@ -40,6 +41,7 @@ const threadColumns: readonly Column<PreviewedThread>[] = [
     name: 'Ahead',
     meaning: 'The later tasks of the thread that are waiting or running, and run before the restarted ones.',
     width: 72,
+    showsOnPhone: false,
     align: 'end',
     cell: ({ laterAhead = 0 }) => <BoundedCount count={laterAhead} />,
   },
