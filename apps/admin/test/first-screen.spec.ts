@@ -124,6 +124,21 @@ describe('an error that wraps another one', () => {
       expect(await page.getByRole('main').innerText()).not.toMatch(wrappers);
     }
   });
+
+  it('has its usual name on the page of a thread, while it waits for a retry and after it has ended', async () => {
+    const calls = new TaskCalls(stage.spool.call);
+    const queue = await calls.makeQueue({ backoff: { type: 'fixed', initialMs: 600_000 } });
+    const { id } = await calls.enqueue(queue, { threadId: 'wrapped' });
+    await calls.fail([await calls.takeOne(queue)], { error: python });
+    for (const isCancelled of [false, true]) {
+      if (isCancelled) await stage.client.tasks.cancel(id);
+      const page = await stage.open('/threads/line?threadId=wrapped');
+      await expectShown(page.getByRole('table').getByText('ValueError').first());
+      await expectCount(page.getByRole('main').getByText(wrappers), 0);
+    }
+    await calls.delete([id]);
+    await calls.call('DELETE', `/v1/queues/${queue}`);
+  });
 });
 
 describe('the first screen of a laptop', () => {

@@ -18,6 +18,7 @@ import { BelowProblems } from '../../features/problems/subject-problems.js';
 import { LiveTable } from '../../features/reads/live-table.js';
 import { FactSkeletons, PartResult, PartUnknown, QueryResult } from '../../features/reads/query-result.js';
 import { RestartRowButton } from '../../features/task-actions/task-restart.js';
+import { AttemptError } from '../../features/tasks/attempt-error.js';
 import { TaskBadge } from '../../features/tasks/task-status.js';
 import { HistorySection } from '../../features/threads/history-section.js';
 import { threadTaskRows, type ThreadTaskRow } from '../../features/threads/thread-text.js';
@@ -81,12 +82,10 @@ const columnsOf = (idOfErrorAbove: string | undefined): readonly Column<ThreadTa
       row.task.error !== undefined &&
       (row.task.id === idOfErrorAbove ? (
         <ErrorAbove />
+      ) : row.kind === 'dead' ? (
+        <ErrorCause inline error={row.task.error} rootCause={row.task.rootCause} />
       ) : (
-        <ErrorCause
-          inline
-          error={row.task.error}
-          rootCause={row.kind === 'dead' ? row.task.rootCause : undefined}
-        />
+        <AttemptError taskId={row.task.id} attempt={row.task.attempt} error={row.task.error} />
       )),
   },
   {
