@@ -10,9 +10,13 @@ export class Search {
     return this.transport.call(routes.searchTasks, { query }, options);
   }
 
-  /** Suggests tasks, queues and threads that match a search text. */
-  suggestions(text: string, options?: CallOptions) {
-    return this.transport.call(routes.getSuggestions, { query: { text } }, options);
+  /** Suggests tasks, queues and threads that match a search text. With `limitKeys`, it also searches live tasks for that key. */
+  suggestions(text: string, { limitKeys, ...options }: CallOptions & { readonly limitKeys?: boolean } = {}) {
+    return this.transport.call(
+      routes.getSuggestions,
+      { query: { text, ...(limitKeys === true && { limitKeys }) } },
+      options,
+    );
   }
 }
 

@@ -15,7 +15,7 @@ import {
   viewName,
   workerId,
 } from './scalars.js';
-import type { TaskQuery } from './task-query.js';
+import { booleanText, type TaskQuery } from './task-query.js';
 import { taskSummary, type TaskState } from './task.js';
 import { rootCause } from './traces/root-cause.js';
 import { timestampIn } from './time.js';
@@ -343,7 +343,7 @@ export const suggestions = z.object({
     .array(queueName)
     .optional()
     .describe(
-      'The queues in which the text is the `limitKey` of a live task or of an override. Absent if Spool found none.',
+      'The queues in which the text is the `limitKey` of a live task or of an override. Present only with `limitKeys`, and if Spool found any.',
     ),
 });
 export type Suggestions = z.infer<typeof suggestions>;
@@ -362,7 +362,14 @@ export const searchRoutes = {
   getSuggestions: route('GET', '/v1/search/suggestions', {
     permission: ['read'],
     summary: 'Suggest tasks, queues and threads that match a search text',
-    query: z.strictObject({ text: z.string().min(1).max(limits.filterCharacters) }),
+    query: z.strictObject({
+      text: z.string().min(1).max(limits.filterCharacters),
+      limitKeys: booleanText
+        .optional()
+        .describe(
+          'With true, Spool also looks for the text among the limit keys of live tasks, for up to half a second.',
+        ),
+    }),
     responses: { 200: suggestions },
   }),
 };

@@ -34,7 +34,7 @@ const taskStates = z
   });
 
 /** A boolean in a query, where it arrives as text. */
-const booleanText = z
+export const booleanText = z
   .custom<boolean>((given) => ['true', 'false'].includes(String(given)), 'This must be true or false.')
   .transform((given) => String(given) === 'true')
   .meta({ type: 'boolean' });

@@ -27,6 +27,16 @@ export const findTask = (id: string, signal: AbortSignal) =>
     throw error;
   });
 
+/** The failed attempts of a task with their traces. They are read again only for a later attempt. */
+export const useAttemptTraces = (id: string, attempt: number) =>
+  useQuery({
+    queryKey: ['traces', id, attempt],
+    queryFn: async ({ signal }) =>
+      (await findTask(id, signal))?.history.filter(({ error }) => error !== undefined) ?? [],
+    staleTime: Infinity,
+    meta: { isLive: false },
+  });
+
 const logEveryMs = 2_000;
 
 /** The log of a task. A new line causes no event, so the log of a running task is polled. */
@@ -148,10 +158,10 @@ export const useTasks = (q: string) => {
 };
 
 /** The task, queues and threads that a text may mean: read once, and not for an empty text. */
-export const useSuggestions = (text: string) =>
+export const useSuggestions = (text: string, limitKeys = false) =>
   useQuery({
-    queryKey: ['search', 'suggestions', text],
-    queryFn: ({ signal }) => client.search.suggestions(text, { signal }),
+    queryKey: ['search', 'suggestions', text, limitKeys],
+    queryFn: ({ signal }) => client.search.suggestions(text, { limitKeys, signal }),
     enabled: text !== '',
     meta: { isLive: false },
   });

@@ -300,7 +300,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   cancelOperation: { params: byOperation, body: {} },
   undoOperation: { params: byOperation, body: {} },
   searchTasks: { query: { q: 'state:dead broken', ...paged } },
-  getSuggestions: { query: { text: 'customer-42' } },
+  getSuggestions: { query: { text: 'customer-42', limitKeys: 'true' }, required: { text: 'customer-42' } },
   listViews: {},
   saveView: { body: { name: 'Dead', filter: 'state:dead', shared: true } },
   deleteView: { params: { id: '999999' } },

@@ -159,7 +159,7 @@ const useThreadActions = (
 export const useFoundActions = (text: string) => {
   const opening = useOpenActions();
   const searched = useWhenPaused(text);
-  const { data: suggested, isPending: isSuggesting } = useSuggestions(searched);
+  const { data: suggested, isPending: isSuggesting } = useSuggestions(searched, true);
   const { data: matches, isPending: isMatching } = useFirstMatches(
     searched === '' ? null : filterOf(searched),
   );

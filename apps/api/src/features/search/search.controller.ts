@@ -19,7 +19,7 @@ export class SearchController {
 
   @Serves(routes.getSuggestions)
   suggest({ query, caller, reads }: Call<typeof routes.getSuggestions>) {
-    return this.search.suggest(query.text, caller, reads);
+    return this.search.suggest(query, caller, reads);
   }
 
   @Serves(routes.listViews)

@@ -79,14 +79,18 @@ export class SearchService {
   }
 
   /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
-  suggest(text: string, caller: Caller, reads: Reads): Promise<Suggestions> {
+  suggest(
+    { text, limitKeys }: { readonly text: string; readonly limitKeys?: boolean | undefined },
+    caller: Caller,
+    reads: Reads,
+  ): Promise<Suggestions> {
     return reads.readSnapshot(async (sql) => {
       const queues = (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name));
       const names = new Map(queues.map(({ id, name }) => [id, name]));
       const task = taskId.safeParse(text).success ? await readTask(sql, text) : null;
       const queueIds = coversEveryQueue(caller) ? null : [...names.keys()];
       const threads = await findThreads(sql, text, queues, queueIds);
-      const isKey = limitKey.safeParse(text).success;
+      const isKey = limitKeys === true && limitKey.safeParse(text).success;
       const ofKey = isKey ? await findQueuesOfLimitKey(sql, text, [...names.keys()]) : [];
       const shown = task !== null && names.has(task.queueId) ? toTaskSummaryResponse(task) : null;
       const tagged = await findNewestTagged(sql, text, queueIds);

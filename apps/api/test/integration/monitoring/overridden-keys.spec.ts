@@ -141,7 +141,7 @@ describe('The suggestions for a limit key', () => {
     await enqueueOld(large, 5_000, { limitKey: 'other' });
     await change(empty, 'pause', { limitKey });
     const suggest = async (text: string) =>
-      (await spool.call('GET', `/v1/search/suggestions?text=${text}`)).body;
+      (await spool.call('GET', `/v1/search/suggestions?limitKeys=true&text=${text}`)).body;
     expect(await suggest(limitKey)).toMatchObject({ limitKeyQueues: expect.arrayContaining([large, empty]) });
     expect(await suggest(`${limitKey}0`)).not.toHaveProperty('limitKeyQueues');
   });
