@@ -2,7 +2,10 @@ import type { Sql } from '../database/pipelined-session.js';
 import { systemAuditContext } from '../shared/caller.js';
 import { recordAudit } from './access/audit-log.js';
 
-/** The migration from which replicas know each feature. Older ones would break its rules. */
+/**
+ * For each feature, the first migration whose replicas know it. Older replicas would break the feature's rules. The
+ * schema floor is the migration that a replica must know in order to serve.
+ */
 const floors = {
   lookahead: 1_764_770_000_000,
   push: 1_764_771_000_000,
@@ -20,7 +23,10 @@ export type Feature = keyof typeof floors;
 
 const raiseFloor = 'UPDATE schema_floor SET floor = ? WHERE id = 1 AND floor < ?';
 
-/** Keeps the replicas that do not know a feature from serving (ADR 29). The one transaction that changes the row says so. */
+/**
+ * Raises the schema floor, so that replicas which do not know a feature stop serving (ADR 29). Only the transaction
+ * that changes the floor writes an audit entry and a warning.
+ */
 export const requireReplicasWith = (sql: Sql, feature: Feature): void => {
   const floor = floors[feature];
   sql.changeThen(raiseFloor, [floor, floor], ({ affectedRows }) => {

@@ -10,7 +10,7 @@ const whileCurrent =
     `IF(${alias}.previous_ends_at > NOW(3), ${alias}.${column}, NULL)`;
 const hasExpired = (alias: string): string => `COALESCE(${alias}.expires_at <= NOW(3), 0)`;
 
-/** A scope of a later release allows nothing here. */
+/** Drops the scopes that this release does not know, so a scope of a later release allows nothing here. */
 const storedScopes = z
   .array(z.string())
   .transform((scopes) => scopes.flatMap((scope) => permission.safeParse(scope).data ?? []));
@@ -22,7 +22,9 @@ export class ApiKeyRecord {
   @PrimaryColumn('varchar') declare readonly id: string;
   @Column('varchar') declare readonly name: string;
   @Column('binary', { name: 'secret_hash' }) declare readonly secretHash: Buffer;
-  /** The secret before the last rotation, while it is valid; by the database's clock (R15), when it was read. */
+  /**
+   * The hash of the secret before the last rotation. Null once that secret has ended, by the database's clock (R15).
+   */
   @VirtualColumn('binary', { query: whileCurrent('previous_secret_hash') })
   declare readonly previousSecretHash: Buffer | null;
   @VirtualColumn('datetime', { query: whileCurrent('previous_ends_at'), transformer: milliseconds })
@@ -35,11 +37,10 @@ export class ApiKeyRecord {
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('expires_at') declare readonly expiresAtMs: number | null;
   @TimeColumn('last_used_at') declare readonly lastUsedAtMs: number | null;
-  /** By the database's clock (R15), when it was read. */
+  /** Whether the key had expired when it was read, by the database's clock (R15). */
   @VirtualColumn('tinyint', { query: hasExpired, transformer: flag }) declare readonly hasExpired: boolean;
 }
 
-/** An API key to store. */
 export type NewApiKeyRecord = Pick<
   ApiKeyRecord,
   'id' | 'name' | 'secretHash' | 'scopes' | 'queuePatterns' | 'sharesThreads' | 'expiresAtMs'

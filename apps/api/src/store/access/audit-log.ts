@@ -10,10 +10,10 @@ import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
 type State = Readonly<Record<string, unknown>>;
 
-/** A target without an id is its type alone. */
+/** Formats a target as `type:id`, or as `type` if it has no id. */
 const targetText = ({ type, id }: AuditTarget): string => (id === null ? type : `${type}:${id}`);
 
-// Both were written by this service, from the contract's own types.
+// The cast is safe, because this service wrote the text from the contract's own type.
 const parseTarget = (text: string): AuditTarget => {
   const colon = text.indexOf(':');
   const type = (colon === -1 ? text : text.slice(0, colon)) as AuditTarget['type'];
@@ -78,7 +78,7 @@ const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
 const jsonOrNull = (state: State | null | undefined): string | null =>
   state === null || state === undefined ? null : JSON.stringify(state);
 
-/** Nobody has to repeat these actions if a failover loses their commits. */
+/** Nobody has to repeat these actions if a failover loses their commits, so they do not count as changes by users. */
 const actionsWithoutChange: ReadonlySet<AuditAction> = new Set([
   'alert-channel.read-secret',
   'alert-channel.test',
@@ -93,8 +93,8 @@ const actionsWithoutChange: ReadonlySet<AuditAction> = new Set([
 ]);
 
 /**
- * Records a change, in its own transaction: without the entry the change does not happen. Writes nothing for a call
- * that is not audited.
+ * Records a change within the transaction that makes it, so the change cannot commit without its entry. Writes nothing
+ * for a call that is not audited.
  */
 export const recordAudit = (
   sql: Sql,
@@ -122,11 +122,13 @@ export const recordAudit = (
 /** A change of tasks to record. */
 export interface AuditedTaskAction extends Pick<AuditedAction, 'reason' | 'before' | 'after'> {
   readonly ids: readonly string[];
-  /** The queues of the tasks; the entry names a queue where it is the only one. */
+  /** The queues of the tasks. The entry names a queue only if all tasks are in that queue. */
   readonly queues: Iterable<string>;
 }
 
-/** Records a change of tasks in one entry with their number and the first hundred ids; none for no task. */
+/**
+ * Records a change of tasks as one entry, with their number and the first hundred ids. Writes nothing without tasks.
+ */
 export const recordAuditOfTasks = (
   sql: Sql,
   context: AuditContext,
@@ -211,7 +213,10 @@ const selectRevokedByName = `
   FROM ${latestWith('action', 'api-key.delete')} b STRAIGHT_JOIN audit_log a FORCE INDEX (PRIMARY) ON a.id = b.id
   WHERE JSON_UNQUOTE(JSON_EXTRACT(a.before_state, '$.name')) IN (?) ORDER BY a.id DESC LIMIT ?`;
 
-/** The ids of the newest keys with one of these names. The entry of a key's revocation outlives its other entries. */
+/**
+ * The ids of the newest API keys with one of these names. A revoked key is found by the audit entry of its revocation,
+ * which is pruned later than the key's other entries.
+ */
 export const findKeysNamed = async (sql: Sql, names: readonly string[], most: number): Promise<string[]> => {
   const [present, revoked] = await Promise.all([
     sql.rows<{ id: string }>(selectKeysByName, [names, most]),
@@ -224,7 +229,7 @@ export const findKeysNamed = async (sql: Sql, names: readonly string[], most: nu
 /** The part of an entry that tells whom it concerns. */
 export type AuditHead = Pick<AuditRecord, 'id' | 'atMs' | 'action' | 'target' | 'queue'>;
 
-/** Reads the heads of entries, newest first. */
+/** Reads the {@link AuditHead} of each entry, newest first. */
 export const selectAuditHeads = async (
   sql: Sql,
   selection: Pick<AuditSelection, 'before' | 'rows'>,

@@ -20,7 +20,10 @@ export class OperatorRecord {
   @Column('varchar', { transformer: storedRole }) declare readonly role: Role;
   @JsonColumn('queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly queuePatterns: readonly string[];
-  /** The queues that were set by hand, or every queue. Null unless groups have replaced them in `queuePatterns`. */
+  /**
+   * The queue patterns that were set by hand, or every queue. This is null unless the operator's groups at the identity
+   * provider have replaced those patterns in `queuePatterns`.
+   */
   @JsonColumn('own_queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly ownQueuePatterns: readonly string[] | null;
   @FlagColumn('enabled') declare readonly isEnabled: boolean;
@@ -71,7 +74,7 @@ export const listOperators = (
     take: limit,
   });
 
-/** All operators, locked: a change of one must leave an administrator. */
+/** Locks all operators, so that the caller can check that its change leaves at least one administrator. */
 export const lockOperators = ({ manager }: Sql): Promise<OperatorRecord[]> =>
   manager.find(OperatorRecord, {
     order: { username: 'ASC' },
@@ -118,14 +121,13 @@ export const lockUnchanged = async (
   return operator !== null;
 };
 
-/** Notes that an operator has just signed in; false, and nothing noted, where {@link lockUnchanged} is false. */
+/** Notes that an operator has just signed in. Returns false and notes nothing if {@link lockUnchanged} fails. */
 export const noteSignedIn = async (sql: Sql, operator: OperatorRecord): Promise<boolean> => {
   if (!(await lockUnchanged(sql, operator))) return false;
   await sql.manager.update(OperatorRecord, { id: operator.id }, { lastSignedInAtMs: databaseTime });
   return true;
 };
 
-/** Removes an operator. */
 export const deleteOperator = async ({ manager }: Sql, id: string): Promise<void> => {
   await manager.delete(OperatorRecord, { id });
 };

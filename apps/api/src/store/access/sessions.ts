@@ -20,7 +20,7 @@ export class OwnSessionRecord {
   @BytesTextColumn('username') declare readonly username: string;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('last_used_at') declare readonly lastUsedAtMs: number;
-  /** The earlier of its absolute end and the end of its idle time. */
+  /** When the session ends: at its absolute end or after its idle time, whichever comes first. */
   @VirtualColumn('datetime', { query: endOf, transformer: milliseconds })
   declare readonly expiresAtMs: number;
   @BytesTextColumn('address') declare readonly address: string | null;
@@ -77,8 +77,8 @@ const noToken = Buffer.alloc(32);
 export const sessionIdOf = (tokenHash: Buffer): string => tokenHash.subarray(0, idBytes).toString('hex');
 
 /**
- * The sessions of tokens' hashes, by the hash in hexadecimal. Those that have ended, by the database's clock (R15), or
- * whose operator is barred are missing.
+ * Finds sessions by the hashes of their tokens, in hexadecimal. The result leaves out sessions that have ended by the
+ * database's clock (R15), and sessions of disabled operators.
  */
 export const findSessions = async (
   sql: Sql,

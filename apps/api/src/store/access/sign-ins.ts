@@ -3,7 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { BytesTextColumn } from '../tasks/columns.js';
 import { keyValues } from '../sql/key-lists.js';
 
-/** How often a subject tried within its window, and when that ends. */
+/** How many sign-ins a subject has attempted in its current window, and the time until that window ends. */
 export interface CountedAttempts {
   readonly attempts: number;
   readonly windowEndsInMs: number;
@@ -64,7 +64,7 @@ const upsertKnown = `
 const deleteUnseen = `
   DELETE FROM known_addresses WHERE seen_at <= NOW(3) - INTERVAL ${knownDays} DAY ORDER BY seen_at LIMIT ?`;
 
-/** Whether a right password came from a subject, an operator at an address, in the last 90 days. */
+/** Whether a subject has given a correct password in the last 90 days. The subject is an operator at an address. */
 export const isKnownAddress = async (sql: Sql, subject: string): Promise<boolean> =>
   (await sql.rows(selectKnown, keyValues([subject]))).length > 0;
 
@@ -77,7 +77,7 @@ export const noteKnownAddress = async (sql: Sql, subject: string): Promise<void>
 export const pruneKnownAddresses = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteUnseen, [limit])).affectedRows;
 
-/** How long the operator has at the provider. */
+/** How long an operator may take to sign in at the identity provider. */
 export const providerSignInSeconds = 600;
 
 /** A pending sign-in at the identity provider: the values that its response must match, and the page to return to. */
@@ -109,7 +109,7 @@ export const insertProviderSignIn = async (
   await sql.manager.insert(PendingSignIn, { ...signIn, tokenHash, expiresAt });
 };
 
-/** Takes a sign-in, once over all replicas; null when it has expired or was taken. */
+/** Reads and deletes a pending sign-in, so that only one replica can use it. Null if it has expired or was used. */
 export const takeProviderSignIn = async (
   { manager }: Sql,
   tokenHash: Buffer,

@@ -22,11 +22,11 @@ export interface ChannelTarget extends SigningSecrets {
 }
 
 export interface ChannelRecord extends Pick<ChannelTarget, 'name' | 'settings'> {
-  /** Its secrets, which may be encrypted. */
+  /** The channel's secrets as they are stored, which may be encrypted. */
   readonly stored: SigningRow & { readonly url: string };
-  /** The time of the facts that it was last compared with. */
+  /** The time of the facts about problems that the channel was last checked against. */
   readonly checkedAtMs: number | null;
-  /** The message that is on its way. */
+  /** The message that is waiting to be delivered, if any. */
   readonly messageId: string | null;
   readonly attempts: number;
   /** Whether that message waits neither for its backoff nor for another replica. */
@@ -95,7 +95,7 @@ const updateWorking = `
 
 const recordOf = (row: ChannelRow): ChannelRecord => ({
   name: row.name,
-  // The contract checked them when they were stored.
+  // The contract checked the settings when they were stored.
   settings: JSON.parse(row.settings) as ChannelSettings,
   stored: row,
   checkedAtMs: msOrNull(row.checked_at),
@@ -118,7 +118,10 @@ export const findChannel = async (sql: Sql, name: string): Promise<ChannelRecord
 export const lockChannel = async (sql: Sql, name: string): Promise<ChannelRecord | null> =>
   (await sql.rows<ChannelRow>(`${selectOne} FOR UPDATE`, [name])).map(recordOf)[0] ?? null;
 
-/** Makes those who add channels or silences take turns, so that the limits hold. An empty table has no row to lock. */
+/**
+ * Serializes the transactions that add channels or silences, so that the limits on their numbers hold. It locks the
+ * single row of `schema_floor`, because an empty table of channels has no row to lock.
+ */
 export const lockAlertLimits = (sql: Sql): Promise<unknown> => sql.rows(lockSingleRow);
 
 const rowName = (name: string): string => `alert_channels/${name}`;
@@ -132,8 +135,8 @@ export const signingSecretsOf = (keyring: Keyring, { name, stored }: ChannelReco
   new RowSecrets(keyring, rowName(name)).openSigning(stored);
 
 /**
- * A channel that exists keeps its secret and what it was told. Its message is tried again at once. The caller has
- * {@link lockAlertLimits}.
+ * Creates or updates a channel. An existing channel keeps its secret and the record of what it was told, and its
+ * pending message is tried again at once. The caller must hold {@link lockAlertLimits}.
  */
 export const storeChannel = (
   sql: Sql,
@@ -150,11 +153,11 @@ export const storeChannel = (
   ]);
 };
 
-/** Changes the settings of a channel whose address stays, whether or not this replica can decrypt it. */
+/** Changes a channel's settings but not its address, so it works even if this replica cannot decrypt the address. */
 export const storeSettings = (sql: Sql, { name, stored }: ChannelRecord, settings: ChannelSettings): void =>
   sql.defer(upsert, [name, JSON.stringify(settings), stored.url, stored.secret]);
 
-/** The caller has {@link lockAlertLimits}. */
+/** The caller must hold {@link lockAlertLimits}. */
 export const storeSigningSecrets = (
   sql: Sql,
   keyring: Keyring,
@@ -173,7 +176,7 @@ const columnsOf = ({ name, stored: { url, secret, previous_secret } }: ChannelRe
 export const listChannelSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
   (await listChannels(sql)).map((channel) => ({ name: channel.name, columns: columnsOf(channel) }));
 
-/** Stores the secrets of a channel with the first key. */
+/** Encrypts a channel's secrets again, with the first key of the keyring. */
 export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: string): Promise<void> => {
   raiseFloorIfEncrypting(sql, keyring);
   const channel = await lockChannel(sql, name);
@@ -202,7 +205,7 @@ export const storeCheck = (sql: Sql, name: string, atMs: number): void =>
 export const storeMessage = (sql: Sql, name: string, id: string, message: string): void =>
   sql.defer(updateMessage, [id, message, name]);
 
-/** The message that is on its way, as JSON. */
+/** The channel's pending message, as JSON. */
 export const readMessage = async (sql: Sql, name: string): Promise<string | null> =>
   (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
 
@@ -210,7 +213,7 @@ export const readMessage = async (sql: Sql, name: string): Promise<string | null
 export const rewriteMessage = (sql: Sql, { name, messageId }: ChannelRecord, message: string): void =>
   sql.defer(updateText, [message, name, messageId]);
 
-/** Keeps other replicas from the message of a locked channel, and returns it as JSON. */
+/** Leases the pending message of a locked channel, so that no other replica sends it. Returns the message as JSON. */
 export const leaseMessage = async (sql: Sql, name: string, leaseMs: number): Promise<string | null> => {
   sql.defer(updateLease, [leaseMs * 1_000, name]);
   return await readMessage(sql, name);
@@ -222,7 +225,7 @@ export const renewLease = (
   leaseMs: number,
 ): void => sql.defer(updateRenewed, [leaseMs * 1_000, name, messageId]);
 
-/** Ends the lease of a message. It changes nothing where the channel has gone on to another one. */
+/** Stores the result of a delivery and ends its lease. Does nothing if the channel has gone on to another message. */
 export const settleMessage = (
   sql: Sql,
   { name, messageId }: ChannelRecord,
@@ -234,7 +237,7 @@ export const settleMessage = (
   else sql.defer(updateFailed, [...failure, backoffMs * 1_000, name, messageId]);
 };
 
-/** Begins or ends a failure that is no attempt of a message. */
+/** Sets or clears a channel's error, for a failure that did not come from an attempt to deliver a message. */
 export const storeFailure = (sql: Sql, name: string, error: string | null): void =>
   sql.defer(updateError, [error, Number(error !== null), name]);
 

@@ -7,7 +7,7 @@ import { insertEntity } from '../sql/insert-entity.js';
 @Entity('alert_silences')
 export class SilenceRecord {
   @PrimaryGeneratedColumn({ type: 'bigint' }) declare readonly id: string;
-  /** A pattern. */
+  /** A pattern of queue names. */
   @Column('varchar', { name: 'queue_pattern' }) declare readonly queue: string;
   @Column('varchar', { nullable: true }) declare readonly kind: HealthProblemKind | null;
   @TimeColumn('ends_at') declare readonly untilMs: number;
@@ -23,7 +23,7 @@ const ending = (comparison: '>' | '<=') =>
 export const listSilences = ({ manager }: Sql): Promise<SilenceRecord[]> =>
   manager.find(SilenceRecord, { where: { untilMs: ending('>') }, order: { untilMs: 'ASC', id: 'ASC' } });
 
-/** Stores a silence and returns its id. Those that have ended go with it, so the table needs no job. */
+/** Stores a silence and returns its id. It also deletes the silences that have ended, so the table needs no job. */
 export const insertSilence = async (sql: Sql, silence: Omit<SilenceRecord, 'id'>): Promise<string> => {
   await sql.manager.delete(SilenceRecord, { untilMs: ending('<=') });
   return await insertEntity(sql, SilenceRecord, silence);

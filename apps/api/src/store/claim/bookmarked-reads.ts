@@ -1,4 +1,7 @@
-/** The reads that set and move the bookmark of a queue, and the polls that begin there. Those with stoppers need a transaction. */
+/**
+ * The reads that set and move a queue's bookmark (see `bookmarks.ts`), and the polls that begin at a bookmark. A read
+ * that uses stoppers (see `leases/stoppers.ts`) needs a transaction.
+ */
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Bookmarks } from './bookmarks.js';
@@ -42,7 +45,7 @@ const selectWaitAtBookmark = `
 export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>
   (await timed(sql, () => findReady(sql, { queueId, after: firstPosition, entries: timedEntries }))).tookMs;
 
-/** For each priority, the time of the first due task at or behind a bookmark; Infinity for none. */
+/** For each priority, the time of the first due task at or after a bookmark. Infinity if there is no such task. */
 export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): Promise<Timed<number[]>> => {
   const parameters = from.map((atMs, priority) => [queueId, priority, new Date(atMs)]);
   const { result: rows, ...times } = await stoppedAtEnds(sql, queueId, () =>
@@ -52,7 +55,10 @@ export const findFirstDue = async (sql: Sql, queueId: number, from: Bookmark): P
   return { result: priorities.map((priority) => firstMs.get(priority) ?? Infinity), ...times };
 };
 
-/** Reads `aheadMs` into the main lane of each queue, from its bookmark if it has one. A deleted queue is missing. */
+/**
+ * Looks in the main lane of each queue for a task that is due within `aheadMs`. The read begins at the queue's
+ * bookmark, if it has one. The result leaves out deleted queues.
+ */
 export const pollQueues = async (
   database: Database,
   bookmarks: Bookmarks,

@@ -1,6 +1,10 @@
 /**
- * While a transaction keeps an old snapshot, the database keeps the index entries of every task that has passed. A read
- * from the start of a queue goes through them all. A bookmark lets the read begin behind them (ADR 49).
+ * While any transaction keeps an old snapshot, the database cannot purge the index entries of tasks that have left a
+ * queue. A read from the start of the queue has to skip all those entries. A bookmark lets the read begin after them
+ * (ADR 49).
+ *
+ * Two kinds of read maintain a bookmark. A look begins at the bookmark, and moves it forward. A sweep begins at the
+ * start of the index, and moves the bookmark back if it finds an earlier task.
  */
 import { type Bookmark, indexStart } from './ready-index.js';
 import type { ReadyNotices } from './ready-notices.js';
@@ -15,19 +19,22 @@ const earlierOf = (left: Bookmark, right: Bookmark | undefined): Bookmark =>
 
 const nothing: Bookmark = indexStart.map(() => Infinity);
 
-/** The bookmark of one queue on this replica. Its times are the database's, and all others are `performance.now()`. */
+/**
+ * The bookmark of one queue on this replica. The times in a bookmark are by the database's clock. All other times are
+ * from `performance.now()`.
+ */
 export class QueueBookmark {
   private place = indexStart;
   /** The earliest tasks that were noticed since the last look. A look that is under way may have missed them. */
   private noticed = nothing;
   private trustedUntilMs = 0;
 
-  /** Where reads begin. Without a recent sweep, a task before the bookmark could wait for too long. */
+  /** Where reads begin. Without a recent sweep they begin at the start, so that no earlier task waits too long. */
   at(nowMs: number): Bookmark {
     return nowMs < this.trustedUntilMs ? this.place : indexStart;
   }
 
-  /** Goes back for tasks that are eligible from these times, by priority. */
+  /** Moves the bookmark back for tasks that are eligible from these times. There is one time for each priority. */
   notice(earliestMs: Bookmark): void {
     this.place = earlierOf(this.place, earliestMs);
     this.noticed = earlierOf(this.noticed, earliestMs);
@@ -45,7 +52,7 @@ export class QueueBookmark {
     this.stay();
   }
 
-  /** Ends a look that was quick. The further back a bookmark is, the fewer tasks have to wait for a sweep. */
+  /** Ends a quick look without moving the bookmark. The further back it stays, the fewer tasks need a sweep. */
   stay(): void {
     this.noticed = nothing;
   }
@@ -61,12 +68,15 @@ export class Bookmarks {
   /** How many reads have begun at a bookmark. */
   reads = 0;
 
-  /** Whether the database keeps many deleted entries. That holds for all of its indexes at once. */
+  /** Whether the database is keeping many deleted index entries. If one queue shows that, it affects all indexes. */
   get isPurgeBehind(): boolean {
     return this.byQueue.size > 0;
   }
 
-  /** Where a read of a queue begins, if not at the start. A transaction gives the tasks that it has made eligible. */
+  /**
+   * Where a read of a queue begins; undefined if the queue has no bookmark. A transaction passes the tasks that it has
+   * made eligible as `uncommitted`, so that its own reads find them.
+   */
   of(queueId: number, uncommitted?: ReadyNotices): Bookmark | undefined {
     const bookmark = this.byQueue.get(queueId);
     if (bookmark === undefined) return undefined;

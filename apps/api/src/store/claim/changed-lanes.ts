@@ -1,4 +1,4 @@
-/** Writes the table `lanes` at the end of a transaction, so that its rows stay locked only briefly. */
+/** Writes the table `lanes` (see `lanes.ts`) at the end of a transaction, so that its rows stay locked only briefly. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { type QueueRecord, readQueues } from '../queues/queues.js';
@@ -23,17 +23,19 @@ const updateWaits = `
   SET n.wait_rate = IF(j.ms = 0, '', ?), n.wait_until_ms = j.ms`;
 const clearWait = "UPDATE lanes SET wait_rate = '', wait_until_ms = 0 WHERE queue_id = ? AND lane = ?";
 
-/** A transaction writes no more waits for one queue. The next claims write the others. */
+/** The most waits of lanes that a transaction writes for one queue. Later claims write the rest. */
 const maxWaits = 2_000;
 const longestWaitMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** New waits by limit key, and the queue whose settings and overrides they follow from. */
+/** New waits by limit key, and the queue record from whose settings and overrides they were computed. */
 interface Waits {
   readonly queue: QueueRecord;
   readonly untilMs: Map<string, number>;
 }
 
-/** The lanes whose first task or whose wait a transaction may have changed. It locks them all at once, at its end. */
+/**
+ * The lanes whose first task or wait a transaction may have changed. The transaction locks them together at its end.
+ */
 export class ChangedLanes {
   private readonly byQueue = new Map<number, Set<string>>();
   private readonly waits = new Map<number, Waits>();
@@ -42,7 +44,6 @@ export class ChangedLanes {
     return this.byQueue.size === 0 && this.waits.size === 0;
   }
 
-  /** Adds the lane of a key. */
   add(queueId: number, limitKey: string): void {
     this.byQueue.set(queueId, (this.byQueue.get(queueId) ?? new Set<string>()).add(limitKey));
   }
@@ -68,8 +69,8 @@ export class ChangedLanes {
   }
 
   /**
-   * Gives the lanes the positions of their first tasks, and deletes the empty ones. It locks before it reads, so of two
-   * transactions the later one sees the tasks of both.
+   * Stores the position of each lane's first task, and deletes the rows of empty lanes. The lanes are locked before
+   * their tasks are read, so the later of two transactions sees the tasks of both.
    */
   private async storePositions(sql: Sql): Promise<void> {
     if (this.byQueue.size === 0) return;
@@ -95,8 +96,10 @@ export class ChangedLanes {
 }
 
 /**
- * A wait only saves work, so a lane that another transaction has locked keeps what it has. The queue is read after the
- * locks: a change of an override either shows there, or has yet to lock its lane and then ends the wait itself.
+ * Stores the waits of lanes. A wait only saves work, so a lane that another transaction has locked is skipped.
+ *
+ * The queue is read after the locks, to detect a changed override. Either that read shows the change, or the change has
+ * yet to lock its lane and will then end the wait itself.
  */
 const storeWaits = async (sql: Sql, { queue, untilMs }: Waits): Promise<void> => {
   const listOf = (lanes: readonly Buffer[]): string =>
@@ -111,7 +114,10 @@ const storeWaits = async (sql: Sql, { queue, untilMs }: Waits): Promise<void> =>
     sql.defer(updateWaits, [listOf(locked.map(({ lane }) => lane)), queue.id, waitRateOf(queue)]);
 };
 
-/** Lets claims find the lane of a key again after a change of its override. It also locks a lane that does not exist yet. */
+/**
+ * Ends the wait of a key's lane after its override has changed, so that claims find the lane again. The lane is locked
+ * even if it has no row yet.
+ */
 export const endWaitOfLane = async (sql: Sql, queueId: number, limitKey: string): Promise<void> => {
   const lanes = new ChangedLanes();
   lanes.add(queueId, limitKey);

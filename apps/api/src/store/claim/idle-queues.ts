@@ -5,7 +5,10 @@ import { revisionColumn } from '../queues/queues.js';
 import { selectEach } from '../sql/statements.js';
 import { withStoppersBefore } from '../leases/stoppers.js';
 
-/** A marker gets its time before its commit, so the last commit need not have the latest marker. */
+/**
+ * Each transaction leaves a marker row, whose time is set before the commit. The last commit therefore need not have
+ * the latest marker, so the digest covers this many markers.
+ */
 const latestMarkers = 50;
 const selectCommitsDigest = `
   SELECT SUM(CRC32(m.mark)) AS digest FROM (
@@ -38,7 +41,7 @@ export interface QueueStates {
   readonly byId: ReadonlyMap<number, Omit<QueueWait, 'waitMs'>>;
 }
 
-/** Needs a snapshot, so that the digest is that of the states. */
+/** The caller must read in a snapshot, so that the digest matches the states. */
 export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
   const [digest, rows] = await Promise.all([
     readQueuesDigest(sql),
@@ -55,7 +58,7 @@ export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
   };
 };
 
-/** Consecutive ids share a range, in which an empty queue costs nothing. */
+/** Merges consecutive queue ids into ranges. An empty queue within a range adds nothing to the read. */
 const rangesOf = (ids: readonly number[]): [first: number, last: number][] => {
   const ranges: [number, number][] = [];
   for (const id of ids.toSorted((left, right) => left - right)) {
@@ -70,14 +73,14 @@ interface Scan {
   readonly queueIds: readonly number[];
   readonly aheadMs: number;
   readonly maxEntries: number;
-  /** Stoppers need a transaction. */
+  /** Whether to end each range with a stopper (see `leases/stoppers.ts`). That needs a transaction. */
   readonly hasStoppers: boolean;
 }
 
 export interface Scanned {
   /**
-   * The queues that have a task due within `aheadMs` in any lane, each with the time until that holds for its main lane.
-   * Null if they have too many entries to read them all.
+   * The queues that have a task due within `aheadMs` in any lane. Each value is the time until a task of the queue's
+   * main lane is due. The map is null if the queues have too many entries to read them all.
    */
   readonly waitsMs: Map<number, number> | null;
   /** As in {@link QueueStates}. */
@@ -106,7 +109,7 @@ export const scanForDue = async (sql: Sql, scan: Scan): Promise<Scanned> => {
   };
 };
 
-/** Those of these queues that may have parked tasks. */
+/** The given queues that may have parked tasks (see `lanes.ts`). */
 export const findQueuesWithLanes = async (sql: Sql, queueIds: readonly number[]): Promise<number[]> => {
   const rows = await selectEach<{ queue_id: number }>(
     sql,

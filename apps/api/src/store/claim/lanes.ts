@@ -59,7 +59,7 @@ export const waitRateOf = ({ configuration }: QueueRecord): string => {
 const selectLanes = (index: string, condition: string): string => `
   (SELECT ? AS part, lane, ${positionColumns}, wait_until_ms FROM lanes FORCE INDEX (${index})
     WHERE ${condition} AND queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?)`;
-/** The three parameters are the present `wait_rate`. */
+/** The condition for a lane whose wait no longer counts. All three parameters are the queue's present `wait_rate`. */
 const hasEndedWait = `(wait_rate > '' AND wait_rate < ? OR wait_rate > ?
   OR wait_rate = ? AND wait_until_ms <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01', NOW(3)) DIV 1000)`;
 const selectAllLanes = selectLanes('lanes_by_position', 'TRUE');
@@ -87,7 +87,10 @@ export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT
   SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
   AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;
 
-/** The condition for the lanes that can have tasks which are not due. A task was due when it was parked (R15). */
+/**
+ * The condition for the lanes that can hold tasks which are not due. A task is due when it is parked, so this is only
+ * the main lane unless the database's clock has stepped back (R15).
+ */
 export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
   (await hasClockSteppedBack(sql))
     ? `/* scan: parked tasks, until the clock has caught up */ (${inMainLane} OR lane > '')`
@@ -136,7 +139,7 @@ export interface LaneRead {
   readonly from?: ReadyPosition;
 }
 
-/** The first tasks of each of these lanes, in no order; with a filter, the first that it takes. */
+/** The first tasks of each of these lanes, in no order. With a filter, only the tasks that match it count. */
 export const findParked = async (
   sql: Sql,
   queueId: number,
@@ -178,7 +181,7 @@ export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<KeyedEntry[]
     (row) => ({ id: row.id, limitKey: row.limit_key.toString('utf8') }),
   );
 
-/** Parks tasks that have a limit key, as far as they are still ready and not locked. Returns their keys and types. */
+/** Parks the given tasks that are still ready and not locked. Returns their limit keys and types. */
 export const parkTasks = async (
   sql: Sql,
   queueId: number,

@@ -1,10 +1,10 @@
-/** The rows under whose locks the claims of a limited queue take turns: its row of `rate_buckets`, and its breaker. */
+/** The locks that serialize the claims of a limited queue: the queue's row in `rate_buckets`, and its breaker's row. */
 import { isLimiting } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { hasBreaker, lockBreakers } from './breakers.js';
 
-/** `claims` changes the row, so that claims on two nodes of a Galera cluster conflict (ADR 34). */
+/** Counting `claims` changes the row, so that claims on two nodes of a Galera cluster conflict (ADR 34). */
 const lockQueueBuckets = (count: number): string => `
   INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at)
   VALUES ${Array<string>(count).fill("(?, '', 0, NOW(3))").join(', ')} ON DUPLICATE KEY UPDATE claims = claims + 1`;
@@ -13,7 +13,7 @@ const selectBuckets =
 const selectBreakers =
   'SELECT /* any order */ queue_id, turns FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
 
-/** The lock of its breaker is enough for a queue that has no other limit. */
+/** A queue whose only limit is its breaker needs no bucket row, because the breaker's lock is enough. */
 const hasBucketRow = ({ configuration: { limits }, overridden }: QueueRecord): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || overridden === 'limits';
 
@@ -44,8 +44,8 @@ const findBusyRows = async (sql: Sql, select: string, ids: readonly number[]): P
 };
 
 /**
- * Locks the rows that are free, and waits for none. Returns the queues of the other rows by id, each with a number that
- * grows whenever a holder of such a row commits.
+ * Locks the rows that are free, without waiting. Returns the queues whose rows another transaction has locked, by id.
+ * Each has a counter that grows whenever a holder of its lock commits.
  */
 export const findBusyLimits = async (
   sql: Sql,

@@ -38,7 +38,7 @@ export const countLeases = async (
   return counts;
 };
 
-/** A task that has a slot of a limit. */
+/** A running task that counts towards a limit on tasks in progress. */
 export interface SlotHolder {
   readonly taskId: string;
   readonly workerId: string;
@@ -66,13 +66,13 @@ export const findSlotHolders = async (
   }));
 };
 
-/** Some limit keys of a queue, among which may be the {@link wholeQueue}. */
+/** Some limit keys of a queue. One of them may be {@link wholeQueue}. */
 export interface BucketKeys {
   readonly queueId: number;
   readonly limitKeys: readonly string[];
 }
 
-/** The token buckets of keys, with a map for each part. A full bucket is null. */
+/** Reads token buckets, and returns one map by limit key for each element of `parts`. A full bucket is null. */
 export const readBuckets = async (
   sql: Sql,
   parts: readonly BucketKeys[],

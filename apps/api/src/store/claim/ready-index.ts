@@ -17,15 +17,23 @@ import type { LiveTask } from '../tasks/tasks.js';
 
 export const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);
 
-/** With this list a condition on `ready_at` is one range a priority: the servers skip what waits or is not due. */
+/**
+ * Listing every priority turns a condition on `ready_at` into one index range per priority. The servers can then skip
+ * the tasks that wait in their threads or are not due.
+ */
 export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
 /** The condition for the main lane of a queue; a range of `ready_at` may follow. */
 export const inMainLane = `lane = '' AND ${everyPriority}`;
-/** The range of `ready_at` of ready tasks. Without its lower end it begins at the waiting tasks. */
+/** The range of `ready_at` for ready tasks. Without the lower bound, a read would begin at the waiting tasks (NULL). */
 export const isDue = "ready_at >= '1000-01-01' AND ready_at <= NOW(3)";
-/** The same for the tasks that are due within a time; its parameter is that time in microseconds. */
+/**
+ * Like {@link isDue}, but includes the tasks that are due within a time. The parameter is that time in microseconds.
+ */
 export const isDueSoon = "ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND";
-/** The condition for entries at or behind a {@link Bookmark}, whose times are its parameters. It leaves out stoppers. */
+/**
+ * The condition for entries at or after a {@link Bookmark}, whose times are the parameters. `id > 0` leaves out
+ * stoppers, which are temporary rows that end a read (see `leases/stoppers.ts`).
+ */
 export const isAtBookmark = `id > 0 AND (${priorities.map((one) => `ready_priority = ${one} AND ready_at >= ?`).join(' OR ')})`;
 /** The columns of a position, in the order of the index. */
 export const positionColumns = 'ready_priority, ready_at, id';
@@ -41,7 +49,7 @@ export const fromReadyAfter = `${fromMainLane} AND ${isDue} AND ${isAfterPositio
 
 const fromBookmarkAfter = `${fromMainLane} AND ${isDue} AND ${isAtBookmark} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
 
-/** For each priority, the time at which a read of the main lane begins. */
+/** For each priority, the time at which a read of the main lane begins (see `bookmarks.ts`). */
 export type Bookmark = readonly number[];
 
 /** The bookmark that leaves out nothing. */
@@ -56,7 +64,7 @@ export const stoppedAtEnds = <Result>(
   read: () => Promise<Result>,
 ): Promise<Result> => withReadyStoppers(sql, queueId, endsOfMainLane, read);
 
-/** The most that a task adds to a response beside its payload. */
+/** The most bytes that a task adds to a response, apart from its payload. */
 export const envelopeBytes = 3_200;
 
 /** The start of the ready index. */
@@ -76,7 +84,6 @@ export interface PositionRow {
   id: string;
 }
 
-/** The position that a row has. */
 export const positionOf = (row: PositionRow): ReadyPosition => ({
   rank: rankOf(row.ready_priority, row.ready_at.getTime()),
   id: row.id,
@@ -97,8 +104,9 @@ interface EntryRow extends PositionRow {
 }
 
 /**
- * A step of a walk: so many entries of the ready index, whatever their types are. Only the condition outside reads the
- * types, so no statement reads without a bound. The last entry is read in the same snapshot: the next step begins there.
+ * Selects one step of a walk along the ready index: a fixed number of entries, of any type. An outer condition filters
+ * them by type, so no statement reads without a bound. `stepEnd` reads the step's last entry in the same snapshot, and
+ * the next step begins there.
  */
 export const stepEntries = (step: ReadyStep): string =>
   `SELECT ${positionColumns}, payload_bytes, type, lapses, limit_key ${fromStep(step)} LIMIT ?`;
@@ -121,7 +129,7 @@ export interface ReadyStep {
   readonly queueId: number;
   readonly after: ReadyPosition;
   readonly entries: number;
-  /** The step leaves out the tasks before it. Such a step needs a transaction. */
+  /** If set, the step leaves out the tasks before this bookmark. Such a step needs a transaction. */
   readonly bookmark?: Bookmark | undefined;
 }
 
@@ -135,13 +143,13 @@ export const readStep = <Row>(sql: Sql, step: ReadyStep, ...statement: Prepared)
     ? sql.rows<Row>(...statement)
     : stoppedAtEnds(sql, step.queueId, () => sql.rows<Row>(...statement));
 
-/** The parameters of {@link fromStep} and of the number that follows it. */
+/** The parameters of {@link fromStep}, and then the value of the LIMIT or OFFSET that follows it. */
 export const stepValues = (
   { queueId, after, entries, bookmark = [] }: ReadyStep,
   limitOrOffset = entries,
 ): unknown[] => [queueId, ...bookmark.map((atMs) => new Date(atMs)), ...positionValues(after), limitOrOffset];
 
-/** Selects the entries of a step. Further columns begin with a comma. */
+/** Selects the entries of a step. The text of any further `columns` must begin with a comma. */
 export const entriesOf = (step: ReadyStep, [columns, values]: Prepared = ['', []]): Prepared =>
   step.after === firstPosition && step.bookmark === undefined
     ? [
@@ -163,10 +171,10 @@ export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]
 
 /** The ready tasks that a claim wants. */
 export interface ReadyFilter {
-  /** Their types, where null stands for tasks without a type; undefined for all. */
+  /** The task types, where null stands for tasks without a type. Undefined means all types. */
   readonly list: readonly (string | null)[] | undefined;
   readonly skipsSuspects?: boolean | undefined;
-  /** The limit keys whose tasks the claim passes. */
+  /** The limit keys whose tasks the claim skips. */
   readonly refusedKeys?: readonly string[];
 }
 
@@ -187,12 +195,12 @@ export const filterCondition = ({ list, skipsSuspects, refusedKeys = [] }: Ready
   return [whereOf(conditions), ...valuesOf(conditions)];
 };
 
-/** The types in one step, each with its first rank. */
+/** The task types in one step, each with the rank of its first task. A rank combines priority and time. */
 export interface SeenTypes {
   readonly types: ReadonlyMap<string | null, number>;
-  /** The last rank of all, 0 for none. */
+  /** The rank of the step's last task, or 0 if the step is empty. */
   readonly lastRank: number;
-  /** The same as `end` of {@link findReadyOfTypes}. */
+  /** The last entry of the step, or null if the lane ends within the step. */
   readonly end: ReadyPosition | null;
 }
 

@@ -4,15 +4,15 @@ import { priorities } from './ready-index.js';
 /** Undefined where the transaction has not read the task's type. */
 type NoticedType = string | null | undefined;
 
-/** Where tasks became eligible: the first rank of each type. */
+/** The types of the tasks that became eligible, each with the rank of its first task. */
 export type ReadyTypes = ReadonlyMap<NoticedType, number>;
 
-/** Stands for tasks of every type that are in the index already, as of a queue that was resumed. */
+/** Stands for tasks of any type that are already in the index, for example when a queue is resumed. */
 export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
 
 /** The tasks that a transaction has added to the ready index, and has not claimed itself. */
 export class ReadyNotices {
-  /** For each queue, the types of its tasks by their rank. A new task has no id yet. */
+  /** For each queue, the types of its tasks by rank. The key is not the id, because a new task has no id yet. */
   private readonly byQueue = new Map<number, Map<number, NoticedType[]>>();
 
   get queueIds(): Iterable<number> {

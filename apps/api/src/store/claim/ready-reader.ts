@@ -55,8 +55,9 @@ class Batch<Request extends { readonly queueId: number }, Result> {
 }
 
 /**
- * Reads the ready tasks of many queues. Each method takes a request for one queue, and the requests of one tick share a
- * statement for each method, and one packet. Code that is written for one queue thus costs no more for fifty.
+ * Reads the ready tasks of many queues. Each method takes a request for one queue. The requests of one tick share one
+ * statement per method, and all statements share one packet. Code that is written for one queue therefore needs no more
+ * round trips for fifty queues.
  */
 export class ReadyReader {
   private readonly locking = new Batch<LockStep, LockedStep>(lockSteps);
@@ -90,7 +91,7 @@ export class ReadyReader {
     return locked;
   }
 
-  /** Whether {@link lockStep} needs only one statement. Otherwise it ignores the filter of its step. */
+  /** Whether {@link lockStep} reads and locks in one statement. If not, `lockStep` ignores the step's filter. */
   locksAsItReads(queueId: number): boolean {
     return !this.bookmarks.byQueue.has(queueId) && traitsOf[this.sql.serverKind].skipsToNulls;
   }
@@ -158,7 +159,8 @@ export class ReadyReader {
     const queueIds = ofTasks.flatMap((batch) => batch.queueIds);
     for (const batch of [...ofTasks, this.lanes, this.buckets, this.overrides]) void batch.send(this.sql);
     if (queueIds.length === 0) return;
-    // Any lock may be the last of its claim, so the queues follow in the same packet.
+    // The claim needs its queue as it is after its last lock. Any lock may be the last, so each packet reads the
+    // queues.
     const reading = readQueuesNow(this.sql, queueIds);
     reading.catch(() => undefined);
     for (const id of queueIds) this.queuesAfterLocks.set(id, reading);

@@ -36,7 +36,10 @@ const selectReadyOfTypes = (step: ReadyStep, isOfTypes: string): string => `
 const lockReadyById = `
   SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) AND t.queue_id IN (?) AND t.ready_at <= NOW(3) AND ${isUnexpired} FOR UPDATE SKIP LOCKED`;
-/** The derived table is read without locks; the rows are locked by primary key and checked again, else null. */
+/**
+ * Reads the derived table without locks, then locks each task by primary key and checks it again. The columns of `t`
+ * are null for a task that was not locked.
+ */
 const lockEntries = (selectEntries: string, isLocked: string): string => `
   SELECT r.part, r.id AS entry_id, r.ready_priority AS entry_priority, r.ready_at AS entry_at,
     r.payload_bytes AS entry_bytes, ${liveColumns}, t.payload FROM (${selectEntries}) r
@@ -62,7 +65,7 @@ const readyTaskOf = (row: ReadyRow): ReadyTask =>
     payload: row.payload,
   });
 
-/** Runs a statement for each hundred steps, and returns the rows of each step. A bookmark needs a statement of its own. */
+/** Runs one statement per hundred steps, and returns the rows of each step. A step with a bookmark runs alone. */
 const rowsOfSteps = async <Step extends ReadyStep, Row extends PartRow>(
   sql: Sql,
   steps: readonly Step[],
@@ -78,7 +81,7 @@ const rowsOfSteps = async <Step extends ReadyStep, Row extends PartRow>(
   return (await Promise.all(found)).flat();
 };
 
-/** A step that looks for the first `limit` entries that a filter takes. */
+/** A step that looks for the first `limit` entries that match a filter. */
 export interface SearchStep extends ReadyStep {
   readonly filter: ReadyFilter;
   readonly limit: number;
@@ -133,7 +136,7 @@ export interface ReadyIds {
   readonly ids: readonly string[];
 }
 
-/** Locks those of the tasks that are still ready and that no other transaction is claiming; a list for each part. */
+/** Locks the given tasks that are still ready and not locked by another transaction. Returns one list for each part. */
 export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): Promise<ReadyTask[][]> => {
   const allIds = parts.flatMap(({ ids }) => ids);
   const queueIds = parts.map(({ queueId }) => queueId);
@@ -147,16 +150,16 @@ export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): P
 
 /** A step whose tasks are locked as it is read. */
 export interface LockStep extends ReadyStep {
-  /** The tasks behind so many bytes of a response are not locked. */
+  /** Tasks are locked only while their total size in a response stays within this many bytes. */
   readonly maxBytes: number;
-  /** Neither are larger tasks. */
+  /** A task with a larger payload is not locked. */
   readonly maxPayloadBytes: number;
-  /** Nor those that it does not take. */
+  /** A task that does not match this filter is not locked. */
   readonly filter: ReadyFilter | undefined;
 }
 
 export interface LockedStep {
-  /** In order. */
+  /** All entries that were read, in the order of the index. */
   readonly entries: ReadyEntry[];
   readonly tasks: ReadyTask[];
 }
@@ -164,7 +167,7 @@ export interface LockedStep {
 const alwaysFits = ({ entries, maxBytes, maxPayloadBytes }: LockStep): boolean =>
   entries * (Math.min(maxPayloadBytes, limits.payloadBytes) + envelopeBytes) <= maxBytes;
 
-/** The column `room` has the bytes of the response, or 0 for an entry that is not to be locked. */
+/** The column `room` is the step's `maxBytes`, or 0 for an entry that must not be locked. */
 const partOf = (step: LockStep, part: number): Prepared => {
   const [isTaken, ...values] = filterCondition(step.filter ?? { list: undefined });
   const columns = `, queue_id, ? AS part, IF(payload_bytes <= ? AND ${isTaken}, ?, 0) AS room`;

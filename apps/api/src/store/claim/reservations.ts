@@ -17,7 +17,7 @@ import { readThreads, type ThreadRecord } from '../threads/threads.js';
 export interface OthersSearch {
   readonly threadKey: string;
   readonly runningId: string;
-  /** The running member's time, where it is known to be the first: the read then passes no deleted entries. */
+  /** The running member's time, if that member is known to be the first. The read then begins after deleted entries. */
   readonly fromMs: number | null;
   readonly limit: number;
 }
@@ -59,7 +59,7 @@ const otherOf = (row: OtherRow): OtherMember => ({
   expiresAtMs: msOrNull(row.expiry),
 });
 
-/** The members of each search in their order, by position; without a lock. */
+/** Finds the members for each search, in running order and without a lock. The lists have the order of `searches`. */
 export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): Promise<OtherMember[][]> => {
   const rows = await selectEach<OtherRow>(
     sql,
@@ -76,8 +76,8 @@ export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): P
 };
 
 /**
- * Narrows searches by the rows of their threads, so that they pass none of the deleted entries that an old snapshot
- * keeps. A search begins at the start of the line, and ends at the last member.
+ * Narrows searches with what the rows of their threads say, so that they avoid the deleted index entries that an old
+ * snapshot keeps. A search then begins at the thread's `lineStartMs`, and ends at the thread's last member.
  */
 const withinLines = (
   searches: readonly OthersSearch[],
@@ -129,14 +129,14 @@ const markById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = LEAST(t.lapses + 1, ${isolatedLapses})
   WHERE t.id IN (?)`;
 
-/** Marks members of locked threads (A6), and counts the lapse as `lapsesAfter` does (R33). */
+/** Marks members of locked threads as possibly run (A6), and counts their lapse as `lapsesAfter` does (R33). */
 export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };
 
 /**
- * The members that each lease still reserves, by its key. No command writes to a lease: what a command leaves of a
- * reservation is found here, from the thread and its queue as they are (A5).
+ * The members that each lease still reserves, by lease key. A command such as a pause or a hold does not write to the
+ * lease. What remains of a reservation is therefore worked out here, from the present thread and queue (A5).
  */
 export const readStandingIds = async (
   sql: Sql,

@@ -1,7 +1,7 @@
-/** The queues whose reads from the start are slow, as replicas have reported them. */
+/** The queues for which replicas have reported that a read from the start of the ready index is slow (ADR 49). */
 import type { Sql } from '../../database/pipelined-session.js';
 
-/** A report counts for this long. Replicas repeat theirs every five seconds, but a slow timing can delay that. */
+/** A report counts for 30 seconds. Replicas repeat their reports every five seconds, but a slow read can delay that. */
 const isCurrent = 'seen_at > NOW(3) - INTERVAL 30 SECOND';
 /** The assignments are made from left to right, so the first one sees the time of the last report. */
 const upsertReports = (count: number): string => `
@@ -15,7 +15,7 @@ const deleteOfQueue = 'DELETE FROM slow_queues WHERE queue_id = ?';
 export interface SlowQueue {
   readonly queueId: number;
   readonly sinceMs: number;
-  /** What a read from the start takes. */
+  /** How long a read from the start of the index takes. */
   readonly readMs: number;
 }
 

@@ -17,7 +17,7 @@ export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${q
 
 const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
 export const isSuspect = `t.lapses >= ${suspectLapses}`;
-/** As `isIsolated` of the engine, for a task whose running attempt is counted already. */
+/** The SQL form of the engine's `isIsolated`, for a task whose running attempt is already counted. */
 export const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
 const selectLastHeld = `
   SELECT h.worker_id, ${runsIsolated} AS is_isolated FROM suspect_holders h FORCE INDEX (PRIMARY)
@@ -48,7 +48,7 @@ interface HolderRow {
   queue_id: number;
 }
 
-/** Stores the lapses in a row of locked tasks. */
+/** Stores the number of consecutive lapses of each locked task. */
 export const storeLapses = (
   sql: Sql,
   tasks: readonly { readonly id: string; readonly lapses: number }[],
@@ -57,7 +57,10 @@ export const storeLapses = (
     sql.defer(updateLapses, [JSON.stringify(tasks.map(({ id, lapses }) => ({ id, lapses })))]);
 };
 
-/** The rooms as far as the last suspects show them. A holder with the room `any` may still hold earlier ones. */
+/**
+ * Which suspects each holder may still get, judged only by its last suspect. A holder with the result `any` may still
+ * be running an earlier suspect.
+ */
 const readHolders = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
   const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
   if (holders.length === 0) return rooms;
@@ -76,8 +79,9 @@ const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<st
 };
 
 /**
- * The rooms of these holders, up to the room that the claim can use. No other claim gives a suspect to those that have
- * room until this transaction ends. Holders of an isolated suspect call again and again, so the first read takes no lock.
+ * Returns which suspects each holder may get, checked only as far as `needed`. A holder that may get any stays locked
+ * until this transaction ends, so no other claim gives it a suspect. The first read takes no lock, because workers that
+ * hold an isolated suspect keep calling.
  */
 export const lockHolders = async (
   sql: Sql,

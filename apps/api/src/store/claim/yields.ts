@@ -35,11 +35,11 @@ export const readYields = async (sql: Sql, queueIds: readonly number[]): Promise
   return new Map(rows.map((row) => [row.queue_id, JSON.parse(row.yields ?? '[]') as Yield[]]));
 };
 
-/** Needs the lock of the queue's limits. */
+/** The caller must hold the lock of the queue's limits. */
 export const storeYields = (sql: Sql, queueId: number, yields: readonly Yield[]): void =>
   sql.defer(upsertYields, [queueId, JSON.stringify(yields)]);
 
-/** A ready task that a claim has passed because of its type. */
+/** A ready task that a claim has skipped because of its type. */
 export interface PassedTask extends ReadyPosition {
   readonly type: string | null;
   readonly limitKey: string | null;
@@ -55,7 +55,7 @@ export interface PassedSearch {
   readonly entries: number;
 }
 
-/** The first tasks of lanes that a filter does not take, in order. */
+/** The tasks at the front of these lanes that do not match a filter, in order. */
 export const findPassed = async (
   sql: Sql,
   { queueId, lanes, last, entries }: PassedSearch,

@@ -8,7 +8,7 @@ import { failureNumber, outcomeNumber as outcome } from '../operations/operation
 export interface ConsistencyCheckOptions {
   /** Every id that the service has accepted, with the new ids of restarted and forwarded tasks. */
   readonly acceptedIds?: Iterable<string>;
-  /** Those of them that were deleted, or are past their retention. */
+  /** The accepted ids whose tasks were deleted, or are past their retention. */
   readonly deletedIds?: Iterable<string>;
   /** About how many rows are read together; 20,000 by default. */
   readonly rowsAtOnce?: number;
@@ -34,7 +34,7 @@ const sentencesPerCheck = 20;
 const checkRows = async (sql: Sql, options: ConsistencyCheckOptions): Promise<string[]> => {
   const { rowsAtOnce = 20_000, onPage } = options;
   const found = new Map<string, string[]>();
-  /** Started in one turn, the checks share a packet. */
+  /** The checks start in the same turn of the event loop, so they share a packet. */
   const runChecks = async (checks: readonly string[], page: Page | null): Promise<unknown> =>
     Promise.all(
       checks.map(async (check) => {
@@ -52,16 +52,16 @@ const checkRows = async (sql: Sql, options: ConsistencyCheckOptions): Promise<st
     }
   }
   await runChecks(sumChecks, null);
-  // These read the task tables whole, which an installation without joins is spared.
+  // The checks of joins read the whole task tables, so an installation without joins skips them.
   if ((await sql.rows('SELECT 1 FROM joins LIMIT 1')).length > 0) await runChecks(joinChecks, null);
   return [...found.values()].flat();
 };
 
-/** The rows of a walk after one value of its key, up to another. */
+/** A page of a walk: the rows whose key is above `after`, up to and including `last`. */
 interface Page {
   readonly after: string | Buffer;
   readonly last: string | Buffer;
-  /** The requested number of rows; there are more where many have the last value. */
+  /** The number of rows counted. The page has more rows if many share the key `last`. */
   readonly rows: number;
 }
 
@@ -133,10 +133,10 @@ const thread = (column: string): string => `'thread ', HEX(${column})`;
 /** Names a task in a sentence, by its id. */
 const task = (column: string): string => `'task ', ${column}`;
 
-/** The ids of leased tasks, each once: servers give a derived table an index where they join it. */
+/** The distinct ids of leased tasks. This is a derived table, because the servers index such a table for a join. */
 const held = '(SELECT DISTINCT task_id FROM leases)';
 
-/** The page's members of threads that a worker holds, under whichever key their lease is. */
+/** The thread members in the page that have a lease, whatever key that lease has. */
 const holders = `(
   SELECT t.thread_key, t.id FROM ${held} l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('t.thread_key')})`;
 
@@ -176,7 +176,7 @@ const leaseSumChecks: readonly string[] = [
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE t.thread_key IS NOT NULL GROUP BY t.thread_key HAVING COUNT(*) > 1`,
 ];
 
-/** The page's members in the order of their threads, the pinned or earliest at place 1. */
+/** The page's members, numbered within each thread. Place 1 is the pinned member, or else the earliest. */
 const orderedMembers = `(
   SELECT t.id, t.thread_key, t.ready_at, o.thread_key IS NOT NULL AS is_held,
     ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY p.thread_key IS NULL, t.scheduled_at, t.id) AS place
@@ -409,7 +409,7 @@ const groupCheck = `
    WHERE COALESCE(g.dead, 0) + COALESCE(j.dead, 0) <> COALESCE(d.dead, 0)
      OR (j.dead IS NULL AND COALESCE(g.threads, 0) <> COALESCE(d.threads, 0))`;
 
-/** The checks of whole tables: each reads along an index and keeps a row a queue, a group or a lease. */
+/** The checks of whole tables. Each reads along an index, and keeps only one row per queue, group or lease. */
 const sumChecks: readonly string[] = [...leaseSumChecks, ...counterChecks, groupCheck, ...operationSumChecks];
 
 /** A table that is read along an index, a page at a time, and the checks of each page. */

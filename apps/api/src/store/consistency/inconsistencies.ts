@@ -28,7 +28,7 @@ export interface InconsistencyPage<Position> {
 
 /** Members are counted up to this number, so that a page costs little at any size. */
 const countedMembers = 1_000;
-/** The members that a page of threads counts in all. */
+/** The most members that one page of threads counts in total. */
 const countedMembersPerPage = 5_000;
 
 const ownKey = leaseKeyOfTask('t');
@@ -37,7 +37,10 @@ const inOrder = 'ORDER BY m.thread_key, m.scheduled_at, m.id';
 
 const selectThreadSizes =
   'SELECT thread_key, size FROM threads WHERE thread_key > ? ORDER BY thread_key LIMIT ?';
-/** The current member is the leased one, else the pinned or earliest, which is eligible unless held; the size is right. */
+/**
+ * Finds threads that break one of two rules. The current member is the leased one, or else the pinned or earliest one,
+ * which must be eligible unless the thread is held. And the stored size equals the number of members.
+ */
 const selectInconsistentThreads = `
   SELECT h.thread_key FROM threads h FORCE INDEX (PRIMARY)
   LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = h.thread_key
@@ -57,7 +60,10 @@ const selectLeasePage = `
   SELECT l.slot, t.id IS NULL OR l.slot <> ${ownKey} AS is_inconsistent
   FROM leases l FORCE INDEX (PRIMARY) LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id
   WHERE l.slot > ? ORDER BY l.slot LIMIT ?`;
-/** A task without a thread is eligible or leased; a member's thread exists, and names it when it is eligible. */
+/**
+ * Checks each task. A task without a thread must be either eligible or leased. A member's thread must exist. If the
+ * member is eligible, the thread must name it as its current member and have no lease.
+ */
 const taskPage = `
   SELECT t.id, t.thread_key, t.ready_priority, t.ready_at, CASE WHEN t.thread_key IS NULL
     THEN (t.ready_at IS NULL) = (l.slot IS NULL)
@@ -190,7 +196,7 @@ const count = async (sql: Sql, statement: string, threadKey: string): Promise<nu
   return Number(row?.count ?? 0);
 };
 
-/** The number of a thread's members. A recorded size above a thousand is trusted while there are as many members. */
+/** The number of a thread's members. A recorded size above 1,000 is trusted if more than 1,000 members exist. */
 export const readSize = async (sql: Sql, threadKey: string, recordedSize: number): Promise<number> => {
   const atLeast = await count(sql, countSomeMembers, threadKey);
   if (atLeast <= countedMembers) return atLeast;

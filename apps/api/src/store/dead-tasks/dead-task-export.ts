@@ -96,7 +96,7 @@ export const readExportWindow = async (
   return { tasks: rows.map(sizedOf), end };
 };
 
-/** The tasks that an export has not passed yet. */
+/** The tasks that an export has not reached yet. */
 export interface ExportedRange {
   readonly selection: Omit<DeadTaskSelection, 'rows'>;
   readonly after: DeadTaskPosition | null;

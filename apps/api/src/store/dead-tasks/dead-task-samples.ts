@@ -1,4 +1,4 @@
-/** What the newest and the oldest tasks of a selection tell about it, at a cost that does not grow with its size. */
+/** Describes a selection from its newest and oldest tasks, so the cost does not grow with the selection's size. */
 import { parseTrace, type PendingOperation, rootCauseOf } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
@@ -26,7 +26,7 @@ const bothEnds = (selection: Selection, tasks: number): Prepared => {
   return [`(${end('DESC')} UNION ${end('ASC')}) t`, [...parameters, ...parameters]];
 };
 
-/** The messages of root causes. Those that differ in more than their numbers and ids come first. */
+/** Some messages of root causes. Messages that differ in more than their numbers and ids come first. */
 export const readSomeMessages = async (sql: Sql, selection: Selection): Promise<string[]> => {
   if (selection.queueIds?.length === 0) return [];
   const [table, parameters] = bothEnds(selection, tasksPerEnd.messages);

@@ -15,7 +15,9 @@ export const searchBudgetMs = 120;
 
 const minuteMs = 60_000;
 
-/** The progress of a search that has reached a task. It has whole minutes, since the caller may not cover that task. */
+/**
+ * The time that a search has reached. It is rounded to minutes, since the caller may not be allowed to see that task.
+ */
 export const lookedBackTo = (
   reachedMs: number,
   { from = 0, to = Infinity }: Pick<DeadTaskQuery, 'from' | 'to'>,
@@ -69,7 +71,7 @@ export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dead
   };
 };
 
-/** The search for a statement that reads every match. It needs no order, so it can read one range for each group. */
+/** The search for a statement that reads every match. Without an order, it can read one index range per error group. */
 export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
   const { ids, threadKeys, groups } = selection;
   const search = deadTaskSearch(selection);
@@ -77,7 +79,9 @@ export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dea
   return isByGroups ? { ...search, index: 'dead_tasks_by_group' } : search;
 };
 
-/** The same selection, with the ids of its tag or its join where they are few: the primary key then finds its tasks. */
+/**
+ * Adds the ids of the tasks with the selection's tag or join, if they are few. The primary key then finds the tasks.
+ */
 export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
   sql: Sql,
   selection: Selection,

@@ -28,7 +28,7 @@ export interface DeadTaskRecord extends TaskAttributes {
   readonly queueId: number;
   readonly threadId: string | null;
   readonly type: string | null;
-  /** As it was enqueued, without refunds (B5). */
+  /** The value from the enqueue, without the attempts that a breaker has refunded (B5). */
   readonly maxAttempts: number;
   readonly scheduledAtMs: number;
   readonly enqueuedAtMs: number;
@@ -127,7 +127,10 @@ export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<numb
   return (await sql.change(deleteDeadById, [idList(ids)])).affectedRows;
 };
 
-/** Locks dead tasks whose retention has ended, and skips locked ones. The search is apart, so that it locks no join. */
+/**
+ * Locks dead tasks whose retention has ended, and skips locked ones. The search is a separate statement, so that it
+ * locks no row of `joins`.
+ */
 export const lockExpiredDead = async (
   sql: Sql,
   {

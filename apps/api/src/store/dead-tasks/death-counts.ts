@@ -15,7 +15,7 @@ export interface DeathWindow {
   readonly newestMs: number | null;
   /** The time of death at which the window ends; null if it has the whole selection. */
   readonly stoppedAtMs: number | null;
-  /** Counts its tasks by the number of whole steps between `fromMs` and their death. */
+  /** Counts the window's tasks by the number of whole steps between `fromMs` and their death. */
   countBySteps(fromMs: number, stepMs: number): Promise<Map<number, number>>;
 }
 

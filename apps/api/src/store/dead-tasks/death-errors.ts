@@ -10,10 +10,10 @@ export interface DeathError extends ErrorTraits {
   readonly id: string;
 }
 
-/** Few, since each task may have 40 KiB of text. */
+/** This is small, because each task may have 40 KiB of text. */
 const tasksPerStatement = 100;
 
-/** The last attempt of a task that expired has another error than its death. */
+/** The error types are compared, because a task that expired did not die of the error of its last attempt. */
 const selectDeathErrors = `
   SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message,
     COALESCE(q.name, '') AS queue, a.error_stack AS stack
@@ -24,7 +24,7 @@ const selectDeathErrors = `
   LEFT JOIN failed_attempts a FORCE INDEX (PRIMARY) ON a.task_id = j.id
     AND a.attempt = COALESCE(d.attempt, f.attempt) AND a.error_type <=> COALESCE(d.error_type, f.error_type)`;
 
-/** The errors of dead or restarted tasks, with their traces. A task that is gone has an empty one. */
+/** The errors of dead or restarted tasks, with their traces. A task that is gone gets an empty error. */
 export async function* readDeathErrors(
   sql: Sql,
   ids: readonly string[],
@@ -45,7 +45,10 @@ export const readDeathCauses = async (
   return errors;
 };
 
-/** A group of an earlier release can mix causes, so that of its sample would mislead. Its id is not today's fingerprint. */
+/**
+ * Adds the root cause of each group's sample task. A group of an earlier release can mix causes, so the cause of its
+ * sample would mislead. Such a group gets none, and is recognized by an id that is not the sample's fingerprint.
+ */
 export const groupsWithRootCauses = async <
   Group extends { readonly group: string; readonly sampleTaskId: string },
 >(

@@ -7,7 +7,10 @@ import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { lockOldest } from '../sql/pruning.js';
 import type { Prepared } from '../sql/statements.js';
 
-/** The changes of dead tasks in the journal. A return is no death: it makes no group regress. */
+/**
+ * The kinds of change in the journal of dead tasks. A `return` puts a task back into the DLQ. It is not a death, so it
+ * does not make a resolved group regress. For `unquote`, see {@link isUnquote}.
+ */
 const steps = { death: 1, removal: -1, return: 2, unquote: 0 } as const;
 
 /** A change of the DLQ that is not counted in the groups yet: an entry of the journal. */
@@ -30,12 +33,12 @@ export const deathsOf = ({ step, times }: GroupChange): number => (step === step
 export const addedDeadOf = ({ step, times }: GroupChange): number =>
   step === steps.removal ? -times : times;
 
-/** Whether the change is the end of a restarted task's record, which an empty group may quote. */
+/** Whether the change says that a restarted task was deleted. An empty group may still quote that task's error. */
 export const isUnquote = ({ step }: GroupChange): boolean => step === steps.unquote;
 
 const changeRows = new EntityRows(GroupChange);
 export const messageCharacters = 500;
-/** Only older replicas read the error of a change. */
+/** The error's type and message are written only for replicas of older releases, which read them. */
 const insertChanges = (step: number, lock: '' | 'FOR UPDATE'): string => `
   INSERT INTO error_group_changes
     (task_id, died_at, step, times, error_group, queue_id, thread_key, error_type, message)
@@ -47,7 +50,7 @@ const noteDeathsById = insertChanges(steps.death, '');
 const noteReturnsById = insertChanges(steps.return, '');
 /** Locks the tasks, so that two transactions that remove the same task record one removal. */
 const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
-/** A restarted task has no group. Older replicas skip a change without one. */
+/** The change has no group, because a restarted task has none. Older replicas skip such a change. */
 const insertUnquotes = `
   INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
   SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue, '' FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
@@ -63,7 +66,7 @@ const changesByKey = `${rowTable({ id: 'BIGINT', died: 'DATETIME(3)', step: 'INT
 const selectChanges = `SELECT ${changeRows.select('c')} FROM ${changesByKey}`;
 const deleteChanges = `DELETE c FROM ${changesByKey}`;
 
-/** Records deaths in the journal: inserts, so that no two deaths wait for each other's row. */
+/** Records deaths in the journal. Each death inserts its own row, so deaths do not wait for a shared row. */
 export const noteDeaths = (sql: Sql, ids: readonly string[]): void => {
   sql.defer(noteDeathsById, [idList(ids)]);
 };
@@ -87,7 +90,7 @@ export const noteUnquotes = (sql: Sql, tasks: readonly DeletedTask[]): void => {
 /** Whether the journal has changes that the groups do not count yet. */
 export const hasGroupChanges = async (sql: Sql): Promise<boolean> => (await sql.rows(selectAny)).length > 0;
 
-/** Takes the lock that admits one fold at a time in the installation, until this transaction ends. */
+/** Takes the lock that lets only one transaction at a time fold the journal into the counts of the groups. */
 export const holdGroupFold = async (sql: Sql): Promise<void> => {
   await sql.rows(lockFold);
 };

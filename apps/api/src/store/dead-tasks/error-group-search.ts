@@ -4,7 +4,7 @@ import { type ErrorGroup, type ErrorGroupRecord, groupRecordOf, selectGroups } f
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 import { groupTextCondition } from '../search/text-conditions.js';
 
-/** The value by which a list is sorted, then the last death and the id. */
+/** A position in a list of groups: the value that the list is sorted by, then the last death, then the group's id. */
 export type GroupPosition = readonly [value: number, lastSeenAtMs: number, group: string];
 
 export interface ErrorGroupSelection {

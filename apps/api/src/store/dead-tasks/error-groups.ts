@@ -6,7 +6,7 @@ import { databaseTime, EntityRows, hexadecimal, SafeBigintColumn, TimeColumn } f
 import { type GroupChange, noteDeaths } from './error-group-changes.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 
-/** An update of a group by a fold. */
+/** What a fold of the journal (see `error-group-changes.ts`) changes in a group. */
 export interface GroupUpdate {
   readonly group: string;
   readonly queueId: number;
@@ -37,7 +37,7 @@ type GroupThreadRow = Omit<GroupThread, 'dead'> & { readonly dead: number | stri
 
 const bytes = (hex: string): Buffer => Buffer.from(hex, 'hex');
 
-/** One SELECT a group: the servers start at the end of the index only where the group is a constant. */
+/** One SELECT per group, because the servers start at the end of the index only if the group is a constant. */
 const selectNewestDead = (groupCount: number): string =>
   Array.from(
     { length: groupCount },
@@ -58,7 +58,7 @@ const upsertThreads =
 const upsertHours =
   'INSERT INTO error_group_hours (error_group, hour_at, deaths) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE deaths = deaths + VALUES(deaths)';
-// A queue that is created again under its name has the same groups, and a higher id.
+// A queue that is created again under the same name has the same groups and a higher id, so the higher id wins.
 const upsertGroups =
   'INSERT INTO error_groups (error_group, queue_id, error_type, message, dead, threads, first_seen_at, last_seen_at, ' +
   'sample_task_id) VALUES ? ON DUPLICATE KEY UPDATE ' +
@@ -82,7 +82,7 @@ export const readNewestDead = async (sql: Sql, groups: readonly string[]): Promi
   return newest;
 };
 
-/** How many dead tasks of these threads are in groups, by {@link groupThreadKey}; without threads that have none. */
+/** The number of dead tasks of each thread in each group, by {@link groupThreadKey}. Pairs without any are left out. */
 export const readGroupThreads = async (
   sql: Sql,
   threads: readonly Omit<GroupThread, 'dead'>[],
@@ -98,7 +98,7 @@ export const readGroupThreads = async (
 export const groupThreadKey = ({ group, threadKey }: Omit<GroupThread, 'dead'>): string =>
   `${group}:${threadKey}`;
 
-/** Stores how many dead tasks of threads are in groups; threads without one have no row. */
+/** Stores the number of dead tasks of each thread in each group. A count of 0 deletes the row. */
 export const writeGroupThreads = async (sql: Sql, threads: readonly GroupThread[]): Promise<void> => {
   const kept = threads.filter(({ dead }) => dead !== 0);
   const empty = threads.filter(({ dead }) => dead === 0);
@@ -179,7 +179,7 @@ const selectAfter = `
   SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (PRIMARY)
   WHERE g.error_group > ? ORDER BY g.error_group LIMIT ?`;
 
-/** The groups after one, also the empty ones and those of deleted queues. */
+/** The groups after the given one, including empty groups and the groups of deleted queues. */
 export const listGroupsAfter = async (sql: Sql, group: string, limit: number): Promise<ErrorGroup[]> =>
   (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
 
@@ -204,7 +204,7 @@ const selectQuotable = `
   LEFT JOIN dead_tasks d FORCE INDEX (PRIMARY) ON d.id = j.id
   LEFT JOIN finished_tasks f FORCE INDEX (PRIMARY) ON f.id = j.id`;
 
-/** The errors of dead or restarted tasks. A task that is gone has an empty one. */
+/** The errors of dead or restarted tasks. A task that is gone gets an empty error. */
 export const readQuotableErrors = async (
   sql: Sql,
   ids: readonly string[],
@@ -259,7 +259,7 @@ export const storeGroupStatus = async (
   await manager.update(ErrorGroup, { group }, note === undefined ? status : { ...status, note });
 };
 
-/** Sparklines show a day. */
+/** The hourly rows feed the sparklines, which show one day. */
 const deleteOldHours = `
   DELETE FROM error_group_hours WHERE hour_at < NOW(3) - INTERVAL 25 HOUR ORDER BY hour_at LIMIT ?`;
 /** An empty group is kept for a while, so that it can regress. */

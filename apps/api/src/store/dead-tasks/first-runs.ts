@@ -8,8 +8,9 @@ const firstAttemptOf = (taskId: string): string =>
   `(SELECT fa.token FROM failed_attempts fa FORCE INDEX (PRIMARY) WHERE fa.task_id = ${taskId} AND fa.attempt = 1)`;
 
 /**
- * The token with which the task of this alias first ran; NULL if it has not failed and restarts none. The record of a
- * restarted task passes its token on. Releases up to 0.2.0 store none there, so two generations are looked up.
+ * The lease token with which a task first ran. NULL if the task has not failed and is not a restart. A restart gets the
+ * token from the record of the task that it restarts. Releases up to 0.2.0 store no token in that record, so the
+ * attempts of two generations are looked up as well.
  */
 export const firstTokenOf = (task: string): string => `COALESCE(
   (SELECT COALESCE(fr.first_token, ${firstAttemptOf('fr.restarted_from')}, ${firstAttemptOf('fr.id')})
@@ -17,8 +18,9 @@ export const firstTokenOf = (task: string): string => `COALESCE(
   ${firstAttemptOf(`${task}.id`)})`;
 
 /**
- * The same for a dead task `t`. One that never ran takes the token of the first dead task of its thread with a larger
- * id, and so goes before that task. The search begins at the attempts, because thousands may have expired without one.
+ * Like {@link firstTokenOf}, for a dead task `t`. A task that never ran borrows the earliest first token among the dead
+ * tasks of its thread with larger ids, and so goes before them. The search begins at the attempts, because thousands of
+ * tasks may have expired without an attempt.
  */
 const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
   SELECT MIN(${firstTokenOf('fo')}) FROM failed_attempts fx FORCE INDEX (failed_attempts_by_thread)
@@ -32,7 +34,10 @@ export const byFirstRun = (rows: string): string =>
 /** The columns that {@link withFirstTokens} needs of a dead task `t`. */
 export const firstRunColumns = 't.id, t.thread_key, t.restarted_from, t.attempt';
 
-/** Up to this many tasks of a thread that never ran, or this many attempts, each task searches the attempts itself. */
+/**
+ * Each task searches its thread's attempts itself, unless the thread has more than this many attempts and more than
+ * this many tasks that never ran.
+ */
 const fewInThread = 10;
 
 const scan = '/* scan: the selected dead tasks, and the attempts of their threads */';
@@ -46,15 +51,16 @@ const hasCrowdedThread = async (sql: Sql, [select, parameters]: Prepared): Promi
   return (await sql.rows(statement, parameters)).length > 0;
 };
 
-/** The dead tasks `fo` that ran, in the threads where a selected task never did. They lend it their tokens. */
+/** The lenders: dead tasks `fo` that ran, in threads where a selected task never ran and must borrow a token. */
 const fromLenders = (select: string): string => `
   FROM (SELECT DISTINCT t.thread_key FROM (${select}) t WHERE ${firstTokenOf('t')} IS NULL) k
   STRAIGHT_JOIN failed_attempts fx FORCE INDEX (failed_attempts_by_thread) ON fx.thread_key = k.thread_key
   STRAIGHT_JOIN dead_tasks fo FORCE INDEX (PRIMARY) ON fo.id = fx.task_id WHERE fx.attempt = 1`;
 
 /**
- * The lenders that ran after one with a larger id. Without them, the next lender of a task has the smallest token. SQL
- * cannot find them in one pass, because MariaDB computes MIN over a window anew for each row.
+ * Finds the lenders that first ran after a lender with a larger id. Once these are left out, a task's next lender by id
+ * has the smallest token. SQL cannot find them in one pass, because MariaDB computes MIN over a window anew for each
+ * row.
  */
 const findOvertaken = async (sql: Sql, [select, parameters]: Prepared): Promise<string[]> => {
   const lenders = await sql.rows<{ id: string; thread: string; token: string }>(

@@ -1,11 +1,11 @@
-/** What pushes and channels share in how they store their secrets. */
+/** How push targets and alert channels store their secrets. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Keyring, noKey, type StoredSecret } from '../../shared/keyring.js';
 import { requireReplicasWith } from '../schema-floor.js';
 
 export interface SigningSecrets {
   readonly secret: string;
-  /** The secret from before a rotation, while it signs too. */
+  /** The secret from before a rotation, for as long as requests are signed with it too. */
   readonly previous: { readonly secret: string; readonly untilMs: number } | null;
 }
 
@@ -65,13 +65,16 @@ export class RowSecrets {
   }
 }
 
-/** The values of the columns as the first key stores them, in their order. */
+/** The values of the columns in their order, encrypted again with the first key of the keyring. */
 export const convertedValuesOf = (keyring: Keyring, { row, values }: SecretColumns): (string | null)[] =>
   Object.entries(values).map(([column, stored]) =>
     stored === null ? null : keyring.convert({ scope: `${row}/${column}`, stored }),
   );
 
-/** Goes with every write of a secret: older replicas cannot read an encrypted one. */
+/**
+ * Call this with every write of a secret. If secrets are encrypted, it keeps older replicas from serving, because they
+ * cannot read them (see `schema-floor.ts`).
+ */
 export const raiseFloorIfEncrypting = (sql: Sql, keyring: Keyring): void => {
   if (keyring.firstId !== noKey) requireReplicasWith(sql, 'encryption');
 };

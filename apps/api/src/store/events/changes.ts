@@ -17,8 +17,8 @@ export interface ChangeSnapshot {
 
 const selectQueues = 'SELECT id, name, version, paused, updated_at FROM queues';
 /**
- * A sum over the shards: the latest time alone would hide a transaction that began earlier and was committed later.
- * It is a difference, because the Unix time of MariaDB 10.11 ends in January 2038.
+ * Sums the times of all shards. The latest time alone would hide a transaction that began earlier and committed later.
+ * TIMESTAMPDIFF replaces UNIX_TIMESTAMP, which ends in January 2038 on MariaDB 10.11.
  */
 const sumTouched = `
   SELECT queue_id, SUM(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', touched_at)) AS touched FROM counters GROUP BY queue_id`;
@@ -55,7 +55,10 @@ export const readChangeSnapshot = async (sql: Sql): Promise<ChangeSnapshot> => {
   };
 };
 
-/** Increments the versions of parts that no counter covers; at the end of a transaction, because others wait for the rows. */
+/**
+ * Increments the versions of parts that no counter covers. Call it at the end of a transaction, because other
+ * transactions wait for these rows.
+ */
 export const markChanged = async (sql: Sql, kind: ChangeKind, queueIds: Iterable<number>): Promise<void> => {
   const sorted = [...new Set(queueIds)].sort((left, right) => left - right);
   if (sorted.length > 0) await sql.change(upsertMarks, [sorted.map((id) => [kind, id, 1])]);

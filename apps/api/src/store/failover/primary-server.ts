@@ -11,20 +11,20 @@ export interface ConfirmedCommit {
 }
 
 export interface ServerIdentity extends Pick<SeenServer, 'server' | 'isWritable'> {
-  /** Its host and port, for people. */
+  /** The server's host and port, for display. */
   readonly name: string;
   readonly nowMs: number;
 }
 
 export interface ServerFacts extends SeenServer, ServerIdentity {
   readonly storedName: string | null;
-  /** The first id of the last raise that it knows of. */
+  /** The first id after the last raise of ids that this server knows of (see `raise-ids.ts`). */
   readonly firstId: bigint;
 }
 
 type Reader = Pick<Sql, 'rows' | 'serverKind'>;
 
-/** The session may be unprepared, so no time depends on its zone. */
+/** Converts a time without using the session's time zone, which may not be set yet. */
 const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
 
 const selectIdentity = ({ serverKind }: Reader): string => `
@@ -61,7 +61,10 @@ interface StoredRow {
 /** The time of a confirmed commit is an estimate. */
 const clockMarginMs = 60_000;
 
-/** A job deletes old markers. Its transaction leaves a marker too, so without a much newer marker no job has done that. */
+/**
+ * Whether a commit is lost. Each commit leaves a marker row, but a job deletes old markers. That job's transaction
+ * leaves a marker too. So if no much newer marker exists, the job cannot have deleted the missing one.
+ */
 const isLost = (commit: ConfirmedCommit, row: MarkerRow): boolean =>
   Number(row.markers) === 0 && Number(row.newest_marker_ms) < commit.atMs + markersKeptMs - clockMarginMs;
 
@@ -85,7 +88,7 @@ const describe = async <Row extends IdentityRow>(
   return [identity, row];
 };
 
-/** Reads no table. */
+/** This reads only the server's variables, and no table. */
 export const readServerIdentity = async (sql: Reader): Promise<ServerIdentity> =>
   (await describe(sql, sql.rows<IdentityRow>(selectIdentity(sql))))[0];
 

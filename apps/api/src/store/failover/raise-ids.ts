@@ -3,11 +3,11 @@ import { firstIdAfterLoss } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { tablesWithHeldIds } from '../../database/server/held-ids.js';
 
-/** These ids are too narrow for the clock. Only replicas hold them, in their caches. */
+/** The ids of these tables are too narrow to be derived from the clock. Only the caches of replicas hold them. */
 const tablesWithCachedIds = ['operators', 'schedules', 'queues'] as const;
-/** Replicas and callers with `If-Match` take an equal version for an equal configuration. */
+/** Replicas, and callers with `If-Match`, assume that an equal version means an equal configuration. */
 const tablesWithVersions = ['schedules', 'queues'] as const;
-/** More queues than anybody creates, and more changes than one queue gets, while a standby lags. */
+/** This exceeds the number of queues created, and the number of changes to one queue, while a standby lags. */
 const margin = 10_000;
 
 const idColumnOf = (table: string): string => (table === 'leases' ? 'token' : 'id');
@@ -24,8 +24,8 @@ const insertAndDelete = async (sql: Sql, table: string, id: bigint | null): Prom
 };
 
 /**
- * An inserted id moves the table's counter above itself. ALTER TABLE would wait for a backup's snapshot, and could lower
- * a counter. Returns the highest of the new first ids.
+ * Raises the AUTO_INCREMENT counters by inserting a high id into each table. ALTER TABLE would wait for a backup's
+ * snapshot, and could lower a counter. Returns the highest of the new first ids.
  */
 export const raiseIds = async (sql: Sql, lastFirstId: bigint, nowMs: number): Promise<bigint> => {
   for (const table of tablesWithVersions)

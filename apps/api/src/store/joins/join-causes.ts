@@ -16,8 +16,8 @@ const selectFirstMembers = `
   WHERE join_id = ? ORDER BY task_id LIMIT ?`;
 
 /**
- * Selects the first tasks of a join. Most of the further tasks of a large join may have finished, so those are looked
- * for among the rows that the table still has.
+ * Selects the first `limit` tasks of a join, and up to `limit` further candidates. Most later tasks of a large join may
+ * have finished, so the further candidates come from the rows that `table` still has.
  */
 const candidatesOf = async (sql: Sql, table: Table, joinId: string, limit: number): Promise<Condition> => {
   const id = BigInt(joinId);

@@ -5,7 +5,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idValues } from '../sql/key-lists.js';
 
 export interface JoinTotals extends JoinCounts {
-  /** Those of its dead tasks that are in the DLQ. Retention does not lower it, and spares the tasks where it matters. */
+  /**
+   * How many of the join's dead tasks are in the DLQ. Retention does not lower this count. It needs no lowering,
+   * because retention spares the dead tasks that an open join waits for.
+   */
   readonly inDlq: number;
 }
 

@@ -1,4 +1,4 @@
-/** The index of the tasks of joins. An index of the task tables would cost every task. */
+/** The table `join_tasks` lists the tasks of each join. An index on the task tables would slow down every task. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
@@ -18,7 +18,10 @@ export const insertJoinTasks = (
 
 const maxTasksOfSmallJoin = 5_000;
 
-/** The ids of all tasks of a join. Null without a join, after its retention, and for one so large that another index may be narrower. */
+/**
+ * The ids of all tasks of a join. Null if no join is given, if its retention has ended, or if it is so large that
+ * another index may be narrower.
+ */
 export const findTasksOfSmallJoin = async (
   sql: Sql,
   joinId: string | undefined,

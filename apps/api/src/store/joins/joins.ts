@@ -19,10 +19,10 @@ export interface JoinRecord {
   readonly finalQueueId: number;
   readonly finalTask: FinalFields;
   readonly createdAtMs: number;
-  /** When its tasks had ended. From then on its counts do not change. */
+  /** When the join's tasks had all ended. Its counts do not change after that. */
   readonly closedAtMs: number | null;
   readonly taskId: string | null;
-  /** Null until it is closed. */
+  /** Null until the join is closed. */
   readonly counts: JoinCounts | null;
 }
 
@@ -119,7 +119,9 @@ export const readFinalPayload = async (sql: Sql, id: string): Promise<string> =>
   return row.final_payload;
 };
 
-/** Of the joins of tasks that become live again, those that are open. They stay open until the transaction ends (J3). */
+/**
+ * Takes tasks that become live again, and returns their open joins. These stay open until the transaction ends (J3).
+ */
 export const keepJoinsOpen = async (
   sql: Sql,
   tasks: readonly { readonly joinId: string | null }[],
@@ -141,7 +143,7 @@ export const storeClosed = (sql: Sql, id: string, taskId: string | null, counts:
 
 export const storeDeleted = (sql: Sql, id: string): void => sql.defer(updateDeleted, [BigInt(id)]);
 
-/** An open join whose batch or final task is of a queue. */
+/** The id of an open join whose batch or final task belongs to a queue, or null. */
 export const findOpenJoinOfQueue = async (sql: Sql, queueId: number): Promise<string | null> =>
   (await sql.rows<{ id: string }>(selectOpenOfQueue, [queueId, queueId]))[0]?.id ?? null;
 

@@ -10,8 +10,9 @@ import { deferRows, idValues, keyValues, rowTable } from '../sql/key-lists.js';
 const keyBytes = 16;
 
 /**
- * The key of a task's lease: its thread's key, or its own id in 16 bytes for a task without a thread. As the primary
- * key it refuses a second lease of a thread (R1). The top bit, 1 for threads only, keeps the two apart.
+ * The key of a task's lease: its thread's key, or the task's id in 16 bytes if it has no thread. This is the primary
+ * key of `leases`, so the database refuses a second lease for a thread (R1). Only a thread's key has its top bit set,
+ * so the two kinds cannot collide.
  */
 export const leaseKeyOf = (taskId: string, threadKey: string | null): string =>
   threadKey ??
@@ -19,7 +20,7 @@ export const leaseKeyOf = (taskId: string, threadKey: string | null): string =>
     .toString(16)
     .padStart(keyBytes * 2, '0');
 
-/** The same as an SQL expression, for a row of `tasks` under an alias. */
+/** {@link leaseKeyOf} as an SQL expression, for a row of `tasks` under an alias. */
 export const leaseKeyOfTask = (alias: string): string =>
   `COALESCE(${alias}.thread_key, UNHEX(LPAD(HEX(${alias}.id), ${keyBytes * 2}, '0')))`;
 
@@ -28,7 +29,7 @@ const largestTaskId = 2n ** 63n - 1n;
 /** Whether a lease key is a thread's key. */
 export const isThreadKey = (leaseKey: string): boolean => Number.parseInt(leaseKey.charAt(0), 16) >= 8;
 
-/** The task without a thread that has a lease key; null where no task can have it. */
+/** The id of the task without a thread that has this lease key. Null if the key is too large for a task id. */
 export const taskIdOfLeaseKey = (leaseKey: string): string | null => {
   const id = BigInt(`0x${leaseKey}`);
   return id > largestTaskId ? null : id.toString();
@@ -42,14 +43,14 @@ export interface NewLease {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
-  /** What a keepalive without `extendMs` renews it by. Null in a lease of an older release. */
+  /** How far a keepalive without `extendMs` extends the lease. Null in a lease of an older release. */
   readonly timeoutMs: number | null;
   readonly limitKey: string | null;
-  /** In hex; undefined where the dequeue has no id. */
+  /** The digest of the dequeue's id, in hexadecimal. Undefined if the dequeue has no id. */
   readonly dequeueDigest: string | undefined;
-  /** The time of its dequeue. A lease that passes to a reserved member starts again. */
+  /** The time of the dequeue. Unlike `startedAtMs`, it stays when the lease passes to a reserved member. */
   readonly dequeuedAtMs: number;
-  /** Null where it has no members behind its task. */
+  /** Null if the lease reserves no members behind its task. */
   readonly reservation: Reservation | null;
 }
 
@@ -134,9 +135,9 @@ export const lockFreeLeases = async (sql: Sql, keys: readonly string[]): Promise
 export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(selectByKey, [keyValues(keys)]));
 
-/** Leases whose tokens come with the commit. */
+/** New leases. The database generates their tokens, which arrive with the response to the commit. */
 export interface InsertedLeases {
-  /** Before the commit, this may cost a packet. */
+  /** Calling this before the commit may cost an extra round trip. */
   byTask(): Promise<Map<string, Lease>>;
 }
 
@@ -172,7 +173,7 @@ const selectByToken = `
   SELECT l.token, l.task_id, l.reserved_ids, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = l.queue_id WHERE l.token IN (?)`;
 
-/** The task with the members behind it, and the queue, of each current token; without a lock. */
+/** For each current token, the ids of its task and reserved members, and the name of its queue. Takes no lock. */
 export const readLeasedTasks = async (
   sql: Sql,
   tokens: readonly string[],
@@ -208,7 +209,6 @@ export const findLeasesOfDequeues = async (
   }));
 };
 
-/** Extends leases. */
 export const extendLeases = async (sql: Sql, extensions: readonly LeaseExtension[]): Promise<void> => {
   const rows = extensions
     .toSorted((left, right) => (left.key < right.key ? -1 : 1))
@@ -234,11 +234,10 @@ export const passLeases = async (
   await deferRows(sql, passByKey, rows);
 };
 
-/** Whether a lease was given a member behind its task, which its worker may have started. */
+/** Whether a lease reserved this member, in which case its worker may have started the member. */
 export const hasReserved = (lease: Lease | undefined, id: string): boolean =>
   lease?.reservation?.ids.includes(id) === true;
 
-/** Deletes leases. */
 export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };

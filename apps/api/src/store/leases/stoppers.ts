@@ -22,7 +22,7 @@ const insertIntoLeases = `
   INSERT INTO leases (slot, token, task_id, queue_id, worker_id, started_at, expires_at)
   VALUES (?, ?, 0, 0, '', NOW(3), NOW(3) + INTERVAL 1 SECOND)`;
 
-/** Negative, so that no real row has it, and random, so that two sessions do not wait for each other. */
+/** An id for a stopper. It is negative, so no real row has it, and random, so sessions do not wait for each other. */
 const unusedId = (): number => -randomInt(2 ** 20, 2 ** 47);
 
 /** `read` must send its statements at once, and lock nothing: the rollback may release those locks. */
@@ -60,7 +60,7 @@ export const withStoppersBefore = <Result>(
 /** Reads the leases that have lapsed with a stopper behind them, in a transaction. */
 export const withLapseStopper = <Result>(sql: Sql, read: () => Promise<Result>): Promise<Result> => {
   const token = unusedId();
-  // The key of a thread begins with a set bit, and that of a task with eight bytes of zeros.
+  // No real lease has this key: a thread's key begins with a set bit, and a task's key with eight zero bytes.
   const slot = Buffer.from(`7f${(-token).toString(16).padStart(30, '0')}`, 'hex');
   return stopped(sql, [insertIntoLeases, [slot, token]], read);
 };

@@ -23,13 +23,13 @@ export interface WorkerCounts extends AttemptCounts {
 export interface WorkerFacts {
   readonly workerId: string;
   readonly whole: AttemptCounts;
-  /** Those of this minute and the one before. */
+  /** The attempts of this minute and the one before. */
   readonly recent: AttemptCounts;
   readonly lastAtMs: number;
   readonly firstFailureAtMs: number | null;
 }
 
-/** A queue with very many workers is judged by fewer minutes. */
+/** The most rows that are read for a queue. A queue with very many workers is therefore judged by fewer minutes. */
 const mostRows = 5_000;
 const rowsAtOnce = 1_000;
 const keptFrom = `NOW(3) - INTERVAL ${workerAttemptMinutes} MINUTE`;

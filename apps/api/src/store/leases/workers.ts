@@ -95,7 +95,7 @@ export const readWorkersSeen = async (
 export const pruneWorkers = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteUnseen, [limit])).affectedRows;
 
-/** The workers that dequeued on this replica, in memory until {@link flush}: a dequeue writes nothing for it. */
+/** Keeps the workers that dequeued on this replica in memory until {@link flush}, so a dequeue needs no extra write. */
 @Injectable()
 export class WorkersSeen {
   private readonly calls = new Map<string, WorkerCall>();
@@ -114,7 +114,7 @@ export class WorkersSeen {
       });
   }
 
-  /** Stores the noted calls. It resolves when those that an earlier flush took are stored too. */
+  /** Stores the noted calls. It resolves only when the calls of earlier flushes are stored too. */
   flush(): Promise<void> {
     const flushed = this.lastFlush.then(() => this.store());
     this.lastFlush = flushed.catch(() => null);
@@ -134,7 +134,7 @@ export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
 const mostWorkers = 2_000;
 const mostTasks = 2_000;
 
-/** The digest groups whole lists: a server may compare only the beginnings of texts. */
+/** The lists are grouped by their digest, because a server may compare only the beginnings of long texts. */
 const selectRequestedTypes = `
   SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (
     SELECT types FROM workers FORCE INDEX (workers_by_queue)
@@ -168,8 +168,8 @@ export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<Req
 };
 
 /**
- * The types of ready tasks that no worker of the queue asks for, the most frequent first, among the first 2,000 ready
- * tasks and as many parked ones. Empty while one takes every type, and while no worker was seen.
+ * The types of ready tasks that no worker of the queue asks for, the most frequent first. It reads the first 2,000
+ * ready tasks and as many parked ones. The result is empty if a worker takes every type, or if no worker was seen.
  */
 export const readUnhandledTypes = async (sql: Sql, queueId: number): Promise<UnhandledType[]> => {
   const requested = await readRequestedTypes(sql, queueId);

@@ -14,7 +14,7 @@ export interface BlockingRetry {
   readonly waitingSinceMs: number;
 }
 
-/** Of each queue, so many tasks that are not due are read, and so many of the threads that they block. */
+/** The most that is read per queue: tasks that are not due, and threads that those tasks block. */
 export const retriesRead = { tasks: 2_000, threads: 20 } as const;
 const selectPinnedHeads = `(
   SELECT h.id, h.queue_id, h.ready_at, h.thread_key, t.thread_id, t.scope_queue_id, t.size
@@ -25,7 +25,10 @@ const selectPinnedHeads = `(
 const selectEarliestOther = `(
   SELECT thread_key, scheduled_at, ${waitStart} AS since FROM tasks FORCE INDEX (tasks_line)
   WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
-/** Members that were enqueued with a time in the past stand before those that have waited longer. */
+/**
+ * This many members are read at each end of a range. The first member is not enough, because a member that was enqueued
+ * with a time in the past stands before members that have waited longer.
+ */
 const membersAtEnd = 500;
 const selectLongestWaits = ['ASC', 'DESC']
   .map(

@@ -35,7 +35,9 @@ export const insertDeploy = async (
   return (await sql.change(insertOne, [new Date(atMs), queueId, note])).insertId;
 };
 
-/** The latest selected deploys, newest first, with those of every queue and without those of deleted queues. */
+/**
+ * The latest selected deploys, newest first. Deploys for all queues are included, and those of deleted queues are not.
+ */
 export const readDeploys = async (
   sql: Sql,
   { fromMs, toMs, queueIds }: DeploySelection,

@@ -1,4 +1,7 @@
-/** The live tasks that have failed. `failed_attempts` has no index by queue, so they are found from several sides. */
+/**
+ * Finds the live tasks that have failed. `failed_attempts` has no index by queue, so the candidates come from tasks in
+ * backoff, from running retries, and from the latest failures.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import type { AttemptSummary, ListedError } from '../../shared/attempt-summary.js';
 import { batchesWithin, groupBy, idsOf } from '../../shared/collections.js';
@@ -17,7 +20,7 @@ export interface FailingTask {
   readonly lastAtMs: number;
 }
 
-/** The attempts of a queue from some time until now. Its times are those of buckets of the statistics. */
+/** The attempts of a queue from some time until now. The times are the starts of buckets in the statistics. */
 export interface AttemptPeriod {
   readonly failed: number;
   readonly completed: number;
@@ -41,7 +44,10 @@ interface QueueWithAttempts {
   readonly attempts: AttemptSummary;
 }
 
-/** Of each queue so many tasks that are not due and so many leases are read. Those with the most attempts are kept. */
+/**
+ * The most that is read per queue: tasks that are not due, and leases. `kept` is how many of each remain, preferring
+ * the tasks with the most attempts.
+ */
 const most = { notDue: 2_000, leases: 200, kept: 10 } as const;
 const idsAtOnce = 1_000;
 const periodsMs = [120_000, 600_000] as const;
@@ -109,7 +115,7 @@ const readCandidates = async (sql: Sql, queues: readonly QueueWithAttempts[]): P
 
 const failingTaskOf = ({ id, failures, first_at: firstAt, last_at: lastAt }: FailureRow): FailingTask[] => {
   if (lastAt === null) return [];
-  // A task that was moved here has failed here at least once.
+  // A task that was moved from another queue has no first attempt here, and counts as having failed once.
   const count = firstAt === null ? 1 : Number(failures);
   return [{ id, failures: count, firstAtMs: (firstAt ?? lastAt).getTime(), lastAtMs: lastAt.getTime() }];
 };

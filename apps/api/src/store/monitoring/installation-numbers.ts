@@ -41,7 +41,7 @@ export interface QueueNumbers {
   /** How long the longest-running task of a thread with waiting tasks has been IN_PROGRESS; 0 for none. */
   readonly heldThreadMs: number;
   readonly holds: HoldCounts;
-  /** Workers that dequeued in the last five minutes. */
+  /** The number of workers that dequeued in the last five minutes. */
   readonly workers: number;
   /** Ready tasks of types that none of these workers asks for. */
   readonly unhandledTasks: number;
@@ -56,7 +56,10 @@ export interface InstallationNumbers {
   readonly schemaVersion: number;
 }
 
-/** The walk of a queue reads so many tasks before and after now, and workers; the second walk is for queues with more tasks on both sides. */
+/**
+ * How many ready tasks, tasks that are not due, and workers a walk reads in each queue. The second walk is for queues
+ * in which both kinds of task reached the first limit.
+ */
 const walkLimit = { first: 2_000, second: 20_000 } as const;
 const maxLeases = 1_000;
 /** A schedule is late this long after its time. */
@@ -67,7 +70,7 @@ const selectQueues = `
   SELECT id, name, paused, had_limits OR JSON_CONTAINS_PATH(configuration, 'one', '$.limits.maxLive') AS is_limited
   FROM queues ORDER BY id`;
 const selectSchemaVersion = 'SELECT /* scan: every migration */ MAX(timestamp) AS version FROM migrations';
-/** Walks the main lane of a queue from now in both directions, and its workers. */
+/** Counts a queue's ready, future and parked tasks and its workers, each up to a limit. */
 const walkQueue = (inLanes: string): string => `
   SELECT ? AS queue_id,
     (SELECT COUNT(*) FROM (SELECT 1 ${fromFirstReady}) r) AS ready,
@@ -100,15 +103,15 @@ const atLeastZero = (count: number): number => Math.max(0, count);
 
 /** The result of a walk. */
 export interface EligibleWalk {
-  /** The limit of the walk: a side with so many tasks may have more. */
+  /** The limit of the walk. If `ready` or `future` has reached it, the queue may have more such tasks. */
   readonly limit: number;
   readonly ready: number;
   readonly future: number;
-  /** Of the future ones, those in backoff. */
+  /** How many of the future tasks are in backoff. */
   readonly backoff: number;
   readonly oldestReadyAgeMs: number;
   readonly workers: number;
-  /** Of the workers, those that take every type. */
+  /** How many of the workers take every type. */
   readonly workersOfAllTypes: number;
 }
 
@@ -141,7 +144,7 @@ export const walkEligible = async (
   );
 };
 
-/** Walks queues, and those a second time that have more tasks on both sides than the first walk reads. */
+/** Walks queues. A queue whose ready and future tasks both reach the first limit is walked again with a higher one. */
 const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, EligibleWalk>> => {
   const found = await walkEligible(sql, queueIds, walkLimit.first);
   const large = queueIds.filter((id) => {
@@ -153,8 +156,9 @@ const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<num
 };
 
 /**
- * The phases of a queue's tasks: its counters, divided by the result of a walk. When the walk read one side completely,
- * the rest is on the other side, else the rest is not due. Tasks that are not due are divided like those of the walk.
+ * Splits a queue's counters into phases, with the result of a walk. If the walk read all future tasks, the other
+ * eligible tasks are ready. Otherwise the tasks that it did not find ready count as not due. Those are split into
+ * `scheduled` and `backoff` in the proportion that the walk found.
  */
 export const phasesOf = (
   counters: CounterTotals,
@@ -221,7 +225,7 @@ const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecor
   const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers });
   if (overridden.count === 0) return { ...numbers, overridden };
   const others = tasks.ready - overridden.count;
-  // Other tasks may stand behind more overridden ones than were read, and have then waited as long at most.
+  // Other ready tasks may stand behind more overridden tasks than were read. They are at most as old as the oldest.
   const unknownAgeMs = others > 0 && !hasWorkers ? numbers.oldestReadyAgeMs : 0;
   const { othersSinceMs, otherTypes } = overridden;
   const requested = await readRequestedTypes(sql, queue.id);

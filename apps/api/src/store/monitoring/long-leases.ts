@@ -10,11 +10,11 @@ export interface LeaseFacts {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
-  /** When its worker last extended it, or took it. */
+  /** When the worker last extended the lease, or else when it took the lease. */
   readonly heardAtMs: number;
-  /** Whether that is longer ago than its queue's bound, and than half of the time that the worker asked for. */
+  /** Whether the worker has been silent for longer than the queue's bound, and for over half the time it asked for. */
   readonly isSilent: boolean;
-  /** Set if Spool should have ended it long ago. Only the replica's grace can tell. */
+  /** Set if Spool should have ended the lease long ago. That depends on the replica's grace, so the caller sets it. */
   readonly isOverdue?: true;
   /** Null for a task without a thread. */
   readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
@@ -29,7 +29,7 @@ export interface LeaseBounds {
 /** The most rows that are read: oldest leases, and long ones. */
 export const mostLeases = { oldest: 20_000, long: 1_000 } as const;
 
-/** A dequeue or a keepalive can ask for more time than the timeout of the queue. */
+/** A dequeue or keepalive can ask for more time than the queue's timeout, so silence counts only after half of it. */
 const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
 /** Tokens grow, so the oldest leases come first. Queues with the same bounds share a part of the condition. */
 const selectLongLeases = (partCount: number): string => `

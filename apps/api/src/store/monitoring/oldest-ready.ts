@@ -1,6 +1,7 @@
 /**
- * A ready task has waited since its enqueue or its `ready_at`, whichever is later. The index has the order of `ready_at`,
- * so its first task has waited longest, unless that task was enqueued with a time in the past.
+ * Finds the ready task that has waited longest. A task has waited since its enqueue or its `ready_at`, whichever is
+ * later. The index is ordered by `ready_at`, so its first task has waited longest, unless that task was enqueued with a
+ * time in the past.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
@@ -9,9 +10,9 @@ import { fromParked } from '../claim/lanes.js';
 import { fromMainLane, isDue, ofPriority, positionColumns } from '../claim/ready-index.js';
 import { selectEach } from '../sql/statements.js';
 
-/** The tasks that are read at an end of a range, and at each sample within it. */
+/** How many tasks are read at each end of a range, and at each sample point within it. */
 const most = { atEnd: 2_000, atSample: 100 } as const;
-/** From 16 seconds to 48 days, each twice the one before. */
+/** The ages of the sample points: from 16 seconds to 48 days, each twice the one before. */
 const sampleAgesMs = Array.from({ length: 19 }, (_, step) => 16 * secondMs * 2 ** step);
 
 const selectFirsts = `
@@ -77,7 +78,10 @@ const readFirsts = async (sql: Sql, queueIds: readonly number[]): Promise<FirstR
   return firsts;
 };
 
-/** The earliest start of a wait among the tasks behind a first one that were due before a time. Many are sampled. */
+/**
+ * The earliest start of a wait among the tasks from `first` on that were due before `beforeMs`. If there are many such
+ * tasks, only both ends and some samples are read.
+ */
 const searchBehind = async (sql: Sql, first: FirstRow, beforeMs: number): Promise<number> => {
   const firstMs = first.ready_at.getTime();
   const read = (order: 'ASC' | 'DESC', startsMs: readonly number[], limit: number): Promise<WaitRow[]> =>
@@ -106,7 +110,7 @@ const oldestOfQueue = async (sql: Sql, id: number, firsts: readonly FirstRow[]):
   return Math.min(knownMs, ...(await Promise.all(searches)));
 };
 
-/** Since when the ready task of each queue that has waited longest has waited. */
+/** For each queue, the time since which its longest-waiting ready task has waited. */
 export const readOldestReady = async (
   sql: Sql,
   queueIds: readonly number[],

@@ -16,12 +16,18 @@ export interface MemberRow {
   readonly since: Date;
 }
 
-/** No task has this time. With `IS NULL` alone, the servers sort all waiting tasks instead of following the index. */
+/**
+ * No task has the time in the second condition. With `IS NULL` alone, the servers would sort all waiting tasks instead
+ * of following the index.
+ */
 const isWaiting = "(ready_at IS NULL OR ready_at = '1000-01-01')";
 /** Its parameters are the queue's id and, for each priority, the id after which it begins. */
 const fromWaitingAfter = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = '' AND ${isWaiting}
   AND (${priorities.map((one) => `ready_priority = ${one} AND id > ?`).join(' OR ')}) ORDER BY ${positionColumns}`;
-/** Members behind a due or running task of their own queue are an ordinary backlog, which has other problems. */
+/**
+ * Leaves out members behind a due or running task of their own queue. They are an ordinary backlog, which other kinds
+ * of problem report.
+ */
 const selectStalled = `(
   SELECT w.id, w.queue_id, w.thread_key, w.since FROM (SELECT ${memberColumns} ${fromWaitingAfter} LIMIT ?) w
   STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = w.thread_key
@@ -58,7 +64,9 @@ export class WaitingWalk {
   /** The queues share `tasksPerRead`, so more queues do not make a read longer. */
   constructor(private readonly tasksPerRead = 20_000) {}
 
-  /** The members of the next page, and the watched ones, that have waited since before a time and may be stalled. */
+  /**
+   * Reads the next page and the watched tasks. Returns the members that have waited since `before` and may be stalled.
+   */
   async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
     const limit = Math.ceil(this.tasksPerRead / queueIds.length);
     const ofEach = (...rest: unknown[]): unknown[][] =>
@@ -76,7 +84,7 @@ export class WaitingWalk {
     return [...found, ...watched];
   }
 
-  /** Has the next read include these tasks, so that their problem lasts while the walk is elsewhere. */
+  /** Makes the next read include these tasks, so that their problem stays listed while the walk is elsewhere. */
   watch(taskIds: readonly string[]): void {
     this.watchedIds = taskIds;
   }

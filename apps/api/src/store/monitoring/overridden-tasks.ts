@@ -22,7 +22,7 @@ export interface KeyRestriction {
 /** How the ready tasks of a queue divide into those that overrides keep waiting, and the others. */
 export interface OverriddenTasks {
   readonly count: number;
-  /** For the keys that are known to have such tasks, since when the first one has waited. */
+  /** For each key that is known to have such tasks, the time since which its first task has waited. */
   readonly sinceMsByKey: ReadonlyMap<string, number>;
   /** Since when the oldest of the other ready tasks has waited; Infinity if none was found. */
   readonly othersSinceMs: number;
@@ -30,10 +30,13 @@ export interface OverriddenTasks {
   readonly otherTypes: readonly { readonly type: string | null; readonly tasks: number }[];
 }
 
-/** Only claims park tasks. Without workers a paused backlog stays in the main lane, and a long read must get past it. */
+/**
+ * Only claims park tasks (see `claim/lanes.ts`). Without workers, the backlog of a paused key stays in the main lane,
+ * so `behindOverridden` must be large enough to read past it.
+ */
 const most = { atFront: 1_000, behindOverridden: 250_000, parked: 500_000, idsAtOnce: 1_000 } as const;
 
-/** The condition for an override `o`; its parameters are {@link restrictionValues}. */
+/** The condition for an override `o` that keeps tasks waiting. Its parameters are {@link restrictionValues}. */
 const restricts = `(o.paused_until > NOW(3) OR ? AND o.limited_until > NOW(3)
   AND (o.max_in_progress > ? OR o.rate_tasks * ? > o.rate_per_ms * ?) IS NOT TRUE) IS TRUE`;
 const waitStart = 'CAST(MIN(GREATEST(r.ready_at, r.enqueued_at)) AS DATETIME(3))';
@@ -78,7 +81,7 @@ const countOf = (rows: readonly Pick<WaitRow, 'tasks'>[]): number =>
 const sinceMsOf = ({ since }: WaitRow): number => since?.getTime() ?? Infinity;
 const isRestricted = (row: MainRow): boolean => row.restricted_key !== null;
 
-/** Without workers, own limits are not what keeps a key's tasks waiting. */
+/** A key's own limits count only if the queue has workers. Otherwise they are not what keeps its tasks waiting. */
 const restrictionValues = ({ configuration }: QueueRecord, hasWorkers: boolean): unknown[] => {
   const { maxInProgress = null, rate } = configuration.limits.perKey ?? {};
   return [Number(hasWorkers), maxInProgress, rate?.perMs ?? null, rate?.tasks ?? null];
@@ -106,7 +109,7 @@ const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unk
   return { rows: rows.flat(), isWhole };
 };
 
-/** Divides the `ready` tasks of a queue with overrides. Tasks beyond its reads count as not overridden. */
+/** Splits a queue's `ready` tasks into overridden ones and others. Tasks beyond the reads count as not overridden. */
 export const readOverriddenTasks = async (
   sql: Sql,
   queue: QueueRecord,

@@ -45,7 +45,7 @@ export interface InvalidSchedule {
 /** The recent flow of a queue's tasks. */
 export interface QueueFlow {
   readonly enqueued: number;
-  /** Completed and died. */
+  /** The tasks that completed or died. */
   readonly finished: number;
   readonly died: number;
   /** Null when no task was dequeued. */
@@ -66,16 +66,16 @@ export interface QueueFacts extends Pick<
   | 'overridden'
 > {
   readonly ageMs: number;
-  /** Null while it is not paused. */
+  /** Null while the queue is not paused. */
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
   readonly restrictions?: readonly KeyRestriction[] | undefined;
-  /** Set while one transaction keeps its limits locked: for how long that has been seen. */
+  /** Set while one transaction keeps the queue's limits locked. The value is how long that has been observed. */
   readonly limitsLockedMs?: number | undefined;
-  /** Set while a replica refuses the address that it pushes to. */
+  /** Set while a replica refuses the address that the queue pushes to. */
   readonly pushRefusal?: PushRefusal | undefined;
   readonly flow: QueueFlow;
-  /** The 95th percentile of its runs; null for too few. */
+  /** The 95th percentile of the queue's run times. Null if there are too few runs. */
   readonly runP95Ms: number | null;
   readonly bounds: LeaseBounds;
   /** Dead tasks of error groups that no operator has resolved. */
@@ -94,7 +94,7 @@ export interface QueueFacts extends Pick<
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
-  /** It is read only for a group that has a problem. */
+  /** The root cause is read only for a group that has a problem. */
   readonly rootCause?: RootCause | undefined;
 }
 
@@ -107,7 +107,7 @@ export interface ProblemFacts {
   readonly stalls: readonly StalledThread[];
   /** By queue id, for the queues that have a task which has failed. */
   readonly failing: ReadonlyMap<number, FailingWork>;
-  /** By queue id, in the order of the queue. */
+  /** The suspects (R33) that no worker may take yet, by queue id and in the order of their queue. */
   readonly waitingSuspects: ReadonlyMap<number, readonly ReadySuspect[]>;
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
@@ -117,7 +117,7 @@ export interface ProblemFacts {
   readonly blockedJoins: readonly BlockedJoin[];
   readonly slowQueues: readonly SlowQueue[];
   readonly lostCommits: LostCommits | null;
-  /** It is looked for only while a queue is slow. */
+  /** The database's oldest open transaction. It is read only while a queue is slow. */
   readonly oldestTransaction: OpenTransaction | null;
   /** Whether the read covered every lease, waiting task, late schedule and active error group. */
   readonly isComplete: boolean;
@@ -142,7 +142,7 @@ const selectFlow = `
   SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
     SUM(died) AS died, SUM(failed) AS failed, ${sums('wait')} ${ofQueues}`;
 const selectRuns = `SELECT /* scan: every bucket of a day */ queue_id, ${sums('run')} ${ofQueues}`;
-/** One SELECT a queue: the servers start at an end of an index only where the queue is a constant. */
+/** One SELECT per queue, because the servers start at an end of an index only if the queue is a constant. */
 const selectDead = (queueCount: number): string =>
   Array.from(
     { length: queueCount },
@@ -349,7 +349,9 @@ const withRestrictions = async (sql: Sql, queue: QueueFacts, record?: QueueRecor
   return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
 };
 
-/** The retry of a paused key would not start if it were due, so the pause explains the wait of its thread. */
+/**
+ * Leaves out the retries of paused keys. They would not start even if due, so the pause explains their threads' wait.
+ */
 const withoutPausedKeys = async (
   sql: Sql,
   records: readonly QueueRecord[],

@@ -14,13 +14,11 @@ export const upperBoundsMs = [
   604_800_000,
 ] as const;
 
-/** How many buckets a histogram has. */
 export const histogramBuckets = upperBoundsMs.length + 1;
 
 /** The number of durations in each bucket. */
 export type Histogram = number[];
 
-/** A histogram without an entry. */
 export const emptyHistogram = (): Histogram => Array.from({ length: histogramBuckets }, () => 0);
 
 /** The bucket of a duration. */
@@ -33,8 +31,9 @@ export const bucketOf = (ms: number): number => {
 export const lowerBoundOf = (ms: number): number => upperBoundsMs[bucketOf(ms) - 1] ?? 0;
 
 /**
- * A quantile (`part` is 0 to 1) in milliseconds; null for an empty histogram. It is that of the sketch of the same
- * durations. Version 0.1.0 stores no sketch: its durations count as spread evenly in their bucket.
+ * A quantile in milliseconds, where `part` is from 0 to 1. Null for an empty histogram. The result comes from `sketch`
+ * if that covers all durations. Version 0.1.0 stores no sketch, so its durations count as spread evenly within their
+ * bucket.
  */
 export const quantileOf = (
   histogram: readonly number[],
@@ -56,7 +55,7 @@ export const quantileOf = (
   return upperBoundsMs[upperBoundsMs.length - 1] ?? null;
 };
 
-/** A lapse is also counted as a failure, and so is a death unless the task expired. `refused` counts requests. */
+/** A lapse also counts as a failure. So does a death, unless the task expired. `refused` counts requests, not tasks. */
 const storedEvents = ['enqueued', 'completed', 'failed', 'died', 'expired', 'refused'] as const;
 const events = [...storedEvents, 'retried', 'lapsed', 'refunded', 'overtook'] as const;
 type TaskEvent = (typeof events)[number];
@@ -102,7 +101,6 @@ export class QueueStats {
     return this.byQueue.size === 0;
   }
 
-  /** Counts events. */
   add(queueId: number, event: TaskEvent, count = 1): void {
     this.of(queueId).counts[event] += count;
   }
@@ -116,7 +114,6 @@ export class QueueStats {
     histogram[bucket] = (histogram[bucket] ?? 0) + 1;
   }
 
-  /** Adds other stats. */
   addAll(other: QueueStats): void {
     for (const [queueId, { counts, wait, run, sketches, sumMs }] of other.byQueue) {
       const own = this.of(queueId);
@@ -142,7 +139,6 @@ export class QueueStats {
     return taken;
   }
 
-  /** The stats of each queue. */
   entries(): IterableIterator<[number, StatsOfQueue]> {
     return this.byQueue.entries();
   }

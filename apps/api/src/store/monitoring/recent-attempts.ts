@@ -57,7 +57,10 @@ export const readRecentAttempts = async (
   return new Map(rows.map((row) => [row.queue_id, summaryOf(row)]));
 };
 
-/** Merges summaries into the stored ones. All queues that neither fail nor push share one statement, which locks the rows. */
+/**
+ * Merges summaries into the stored ones. One statement locks the rows of all queues, and is all that a queue needs if
+ * it has neither failures nor pushes.
+ */
 export const addRecentAttempts = async (
   sql: Sql,
   byQueue: ReadonlyMap<number, AttemptSummary>,
@@ -78,8 +81,9 @@ interface QueueSummaries {
 }
 
 /**
- * The quotes that must go: those of deleted tasks, and old ones of tasks that their queue has not kept. Nobody can tell
- * whose task such a one was, so an erasure makes them all old.
+ * Finds the quotes (texts of errors and responses) that must be removed: those of deleted tasks, and old quotes of
+ * tasks that no longer exist. An erasure cannot match a task that no longer exists, so every quote from before an
+ * erasure counts as old.
  */
 const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promise<Set<AttemptMark>> => {
   const quotes = queues.flatMap(({ summaries }) => summaries.flatMap(quotesOf));
@@ -96,7 +100,7 @@ const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promis
 
 const taskIdsOf = (marks: readonly AttemptMark[]): string[] => marks.map(({ taskId }) => taskId);
 
-/** Stores the lists of locked rows with what is added, and without unwanted quotes. */
+/** Rewrites the failures and responses of locked rows. It merges in `added`, and removes unwanted quotes. */
 const rewrite = async (
   sql: Sql,
   rows: readonly SummaryRow[],
@@ -121,7 +125,9 @@ const queuesWithUnwanted = async (sql: Sql, rows: readonly SummaryRow[]): Promis
     .map(({ row }) => row.queue_id);
 };
 
-/** Looks at `limit` queues after an id. `nextId` is where to go on, and 0 after the last queue. */
+/**
+ * Finds the queues with unwanted quotes among `limit` queues after an id. `nextId` is where to go on, or 0 at the end.
+ */
 export const findQuotingQueues = async (
   sql: Sql,
   afterId: number,
@@ -137,7 +143,10 @@ export const dropQuotes = async (sql: Sql, queueIds: readonly number[]): Promise
   if (quoting.length > 0) await rewrite(sql, await sql.rows<SummaryRow>(lockByQueues, [quoting]));
 };
 
-/** Removes the errors of all tasks that these queues have not kept, which no filter can find. Null is every queue. */
+/**
+ * Removes the errors of all tasks that no longer exist in these queues, because no filter of an erasure can find those
+ * tasks. Null means every queue.
+ */
 export const noteErasure = async (sql: Sql, queueIds: readonly number[] | null): Promise<void> => {
   const ids = queueIds ?? (await listQueues(sql)).map(({ id }) => id);
   if (ids.length === 0) return;

@@ -13,11 +13,11 @@ import { keyValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 import { threadKeyOf } from '../threads/threads.js';
 
-/** The hold of a thread, or else its current member. */
+/** What a stalled thread waits for: its hold, or else its current member. */
 export interface Blocker {
   /** 0 for a hold that is listed under no queue. */
   readonly queueId: number;
-  /** Null where the caller may not see its queue. */
+  /** Null if the caller may not see the blocker's queue. */
   readonly named: { readonly queue: string; readonly taskId: string; readonly key?: KeyRestriction } | null;
   readonly state:
     | 'held'
@@ -38,7 +38,7 @@ export interface StalledThread {
   readonly queueId: number;
   readonly thread: { readonly id: string; readonly scopeQueueId: number };
   readonly taskId: string;
-  /** Not before its enqueue. */
+  /** When the task became due, but not earlier than its enqueue. */
   readonly dueAtMs: number;
   readonly waiting: number;
   readonly blocker: Blocker;
@@ -56,7 +56,10 @@ interface Known {
   readonly nowMs: number;
 }
 
-/** The most that is read: waiting tasks per queue, threads of each kind of suspect, and members of a suspect. */
+/**
+ * The most that is read: waiting tasks per queue, threads from each source of {@link readSuspects}, and members of each
+ * such thread.
+ */
 const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
 /** Queues with more waiting tasks than one read covers share this sample. The walk finds their other stalls. */
 const crowdedSample = 3_000;
@@ -102,7 +105,10 @@ interface FrontRow extends KeyRow {
 
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
-/** Threads that are known to stand still. They lead to stalled tasks long before the walk over a large queue does. */
+/**
+ * Threads that are known to stand still. Reading their members finds stalled tasks long before the walk over a large
+ * queue reaches them. They have nothing to do with the suspects of R33.
+ */
 const readSuspects = async (
   sql: Sql,
   { queues, leases, retries }: Known,
@@ -190,7 +196,9 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
   return { ...where, state, atMs };
 };
 
-/** The tasks of the longest stalls of each cause, so that many stalls of a harmless cause displace no other. */
+/**
+ * The tasks of the longest stalls, chosen per cause, so that many stalls of a harmless cause displace no other cause.
+ */
 const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
   const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
   const alike = groupBy(sorted, ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`);

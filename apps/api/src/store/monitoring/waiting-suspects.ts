@@ -1,4 +1,7 @@
-/** The ready suspects that workers have no room for (R33). These reads are for operators, and take no lock. */
+/**
+ * Finds the ready suspects that no worker may take yet. A suspect is a task that is suspected of crashing workers
+ * (R33). These reads are for operators, and take no lock.
+ */
 import { roomAfter, type SuspectRoom, waitingSuspects } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
@@ -88,13 +91,16 @@ const readHeld = async (sql: Sql, queueId: number): Promise<HeldSuspect[]> => {
   }));
 };
 
-/** Workers without a suspect do not count while others hold some: they have crashed or are busy, or they would take one. */
+/**
+ * Which suspects the workers may still get. While some workers hold suspects, those without one do not count. They have
+ * crashed or are busy, because otherwise they would have taken one.
+ */
 const roomOfWorkers = (held: readonly HeldSuspect[]): SuspectRoom => {
   if (held.length === 0) return 'any';
   return held.every(({ isIsolated }) => isIsolated) ? 'none' : 'shared';
 };
 
-/** The ids of those of these ready tasks, in order, that the next dequeue would skip as suspects. */
+/** The given ready tasks that the next dequeue would skip as suspects. `ids` must be in the order of the queue. */
 export const findSkippedSuspects = async (
   sql: Sql,
   queueId: number,

@@ -28,8 +28,9 @@ const selectOneBeyond =
   'SELECT /* scan: until the offset */ id FROM dead_tasks FORCE INDEX (dead_tasks_by_death) LIMIT 1 OFFSET ?';
 
 /**
- * Threads that keep a dead task, among them those of the selection. Most threads come back whole, and cost no look at
- * their attempts. If most dead tasks are selected, one pass over the table is cheaper than a look into each thread.
+ * Finds the threads in which a dead task stays dead. The result includes all such threads of the selection, and may
+ * include others. Most threads are restarted whole, so their attempts need not be read. If most dead tasks are
+ * selected, one pass over the table is cheaper than a lookup in each thread.
  */
 const findSplitThreads = async (
   sql: Sql,

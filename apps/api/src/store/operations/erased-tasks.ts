@@ -18,13 +18,16 @@ import type { TaskTable } from '../tasks/task-views.js';
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
   readonly ids?: readonly string[] | undefined;
   readonly idRanges?: IdRanges | undefined;
-  /** For a sample. The servers fill a derived table of a union whole, whatever limit follows it. */
+  /** Limits each table's rows, for a sample. The servers fill a union's derived table whole, despite an outer limit. */
   readonly rowsPerTable?: number;
   /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
   readonly linkedIds?: readonly string[] | undefined;
 }
 
-/** An erasure goes stage by stage, so whatever keeps a selected task from starting goes after that task. */
+/**
+ * An erasure deletes tasks in the order of these stages. Whatever keeps a selected task from starting is therefore
+ * deleted after that task.
+ */
 const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4 } as const;
 
 const isRunning = `(SELECT l.task_id FROM leases l FORCE INDEX (PRIMARY) WHERE l.slot = ${leaseKeyOfTask('t')}) = t.id`;
@@ -64,7 +67,7 @@ const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
 const hasId = (ids: readonly string[]): Condition =>
   ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
 
-/** A final task also has the time of its join's creation, so it does not escape an erasure by being enqueued. */
+/** A join's final task also matches by the creation time of its join, so being enqueued later does not save it. */
 const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
   const bounds = [
     ...(from === undefined ? [] : [{ test: '>= ?', ms: from }]),
@@ -181,7 +184,7 @@ export interface LinkedTask {
   readonly queue: string;
   readonly queueId: number;
   readonly threadKey: string | null;
-  /** The tasks that it restarts or copies, and the one that restarts or copies it. They may be gone. */
+  /** The tasks that this task restarts or copies, and the task that restarts or copies it. They may be gone. */
   readonly linkedIds: readonly string[];
 }
 

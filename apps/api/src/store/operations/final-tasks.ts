@@ -15,9 +15,9 @@ export interface WaitingFinalTask {
 export interface FinalTaskSearch {
   /** The queues of the final tasks; null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The queues of the batches, which decide who sees a join; null for every queue. */
+  /** The queues of the joins' batches, which decide who may see a join. Null for every queue. */
   readonly coveredQueueIds: readonly number[] | null;
-  /** The times bound the creation of the join. */
+  /** `from` and `to` bound the time at which the join was created. */
   readonly from: number | undefined;
   readonly to: number | undefined;
   readonly matches: (task: FinalFields) => boolean;
@@ -32,7 +32,7 @@ const updateErased = `
 const insertErased =
   'INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, died_at, outcome) VALUES ?';
 
-/** In the order of their joins' ids, without a lock. */
+/** Returns the final tasks in the order of their joins' ids, without a lock. */
 export const findWaitingFinalTasks = async (
   sql: Sql,
   { queueIds, coveredQueueIds, from, to, matches }: FinalTaskSearch,
@@ -63,7 +63,7 @@ export const findWaitingFinalTasks = async (
   return found;
 };
 
-/** Deletes the joins with their names, and returns the final tasks of those that had not closed meanwhile. */
+/** Deletes the joins that are still open, with their names and final tasks. Returns the final tasks that it erased. */
 export const eraseFinalTasks = async (
   sql: Sql,
   tasks: readonly WaitingFinalTask[],
@@ -78,7 +78,9 @@ export const eraseFinalTasks = async (
   return erased;
 };
 
-/** Lists erased final tasks in their operation, behind the place `afterPlace`. They never had an id. */
+/**
+ * Adds erased final tasks to their operation's list, after `afterPlace`. They were never enqueued, so they have no id.
+ */
 export const listAsErased = (
   sql: Sql,
   operation: { readonly id: string; readonly createdAtMs: number },

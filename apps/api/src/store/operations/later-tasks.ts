@@ -12,7 +12,7 @@ import { membersCounted, type SelectedTask, tasksAThread } from './restart-previ
 /** The selected dead tasks by the keys of their threads. */
 type DeadByThread = ReadonlyMap<string, readonly SelectedTask[]>;
 
-/** The threads of a page share the rows that a preview may read. */
+/** The rows that each thread may read. The threads of a page share one limit. */
 const rowsForEach = ({ size }: DeadByThread, max: number): number =>
   Math.min(max, Math.ceil(limits.historyCompletions / size));
 
@@ -21,7 +21,7 @@ const selectRestarted = `
     (SELECT MAX(a.ended_at) FROM failed_attempts a FORCE INDEX (PRIMARY) WHERE a.task_id = t.id) AS died_at
   FROM finished_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
-/** Each earlier restart costs a statement. */
+/** How many earlier restarts of a task are followed. Each costs a statement. */
 const restartsFollowed = 20;
 
 /** When restarted tasks died for the first time, by id. A task that passed them then has still passed them. */
@@ -63,7 +63,7 @@ const withTokens = async (sql: Sql, completions: readonly Completion[]) => {
   return completions.map((completed) => ({ ...completed, firstToken: tokens.get(completed.id) ?? null }));
 };
 
-/** The tasks that have run past the dead ones. */
+/** When restarted tasks died for the first time, by id. A task that overtook them after that death still counts. */
 export interface RanPast {
   readonly counts: ReadonlyMap<string, number>;
   /** Set if a thread had too many completions: those before this time are not all counted. */
@@ -114,7 +114,7 @@ interface MemberRow {
   first_token: string | null;
 }
 
-/** The number of later tasks that are due, by thread. A restart goes behind those, unless its death holds the thread. */
+/** The number of later tasks that are due, by thread. A restart runs after them, unless the death holds the thread. */
 export const countLaterAhead = async (
   sql: Sql,
   threads: DeadByThread,

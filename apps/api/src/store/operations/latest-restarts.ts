@@ -7,7 +7,10 @@ import { outcomeNumber } from './operation-tasks.js';
 /** The last task of a series of restarts. */
 export interface LatestRestart {
   readonly id: string;
-  /** `restarting`: it is dead, and a running restart is about to take it. `removed` includes the end of its retention. */
+  /**
+   * `restarting` means that the task is dead, and that a running operation is about to restart it. `removed` includes a
+   * task whose retention has ended.
+   */
   readonly state: 'live' | 'dead' | 'restarting' | 'completed' | 'removed';
 }
 

@@ -20,7 +20,7 @@ const rowKind = {
 
 export interface StoredCanary extends CanaryTask {
   readonly id: string;
-  /** The id of its restart. For a retried task, that of its latest restart. */
+  /** The id of the task's restart. For a retried task, this is the id of its latest restart. */
   readonly newId: string | null;
   /** The id under which it is in the DLQ now. */
   readonly deadId: string | null;
@@ -57,7 +57,10 @@ const selectPending = `
   FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
   LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = o.thread_key
   WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
-/** The death of a task of an earlier release can move it to another group, but a canary task counts for the group that it tried. */
+/**
+ * Counts tasks by group and outcome. When a task of an earlier release dies again, it can move to another group. A
+ * canary task must count for the group that it tested, so the second SELECT moves its count back.
+ */
 const countOutcomes = `
   SELECT /* scan: every task of the operation */ LOWER(HEX(g.error_group)) AS \`group\`, g.outcome, SUM(g.count) AS count FROM (
     SELECT ${groupOfTask} AS error_group, o.outcome, COUNT(*) AS count FROM operation_tasks o

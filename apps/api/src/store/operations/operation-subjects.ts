@@ -37,7 +37,9 @@ export interface OperationSelection
   readonly coveredQueueIds: readonly number[] | null;
   /** Null for any thread. */
   readonly threadKeys: readonly string[] | null;
-  /** Only the order needs the pins of live tasks, which cost a lookup each. */
+  /**
+   * Whether the subjects will be sorted. Only the order needs to know which tasks are pinned, at one lookup per task.
+   */
   readonly isOrdered?: boolean;
 }
 
@@ -145,7 +147,7 @@ const heldThreads = (selection: OperationSelection, further: readonly Condition[
   ];
 };
 
-/** Selects one row a subject, with {@link taskColumns}, `since`, `error_group` and what {@link orderOf} sorts by. */
+/** Selects one row per subject, with {@link taskColumns}, `since`, `error_group` and what {@link orderOf} sorts by. */
 const selectSubjects = (selection: OperationSelection): Prepared => {
   switch (actionTraits[selection.action].subject) {
     case 'task':
@@ -216,8 +218,8 @@ export const countSelected = async (
 const maxNarrowedIds = 5_000;
 
 /**
- * The same selection with a shorter way to its tasks, since a preview reads them several times. The way is their ids
- * where they are few, and otherwise the ids of their time.
+ * Narrows a selection, because a preview reads its tasks several times. It adds the ids of the tasks if they are few,
+ * and otherwise the ranges of ids that match its times.
  */
 export const narrowSelection = async (sql: Sql, given: OperationSelection): Promise<OperationSelection> => {
   const { action, ids, threadKeys } = given;
@@ -271,7 +273,7 @@ export const findFirstIds = async (
   return idsOf(await sql.rows<{ id: string }>(statement, [...values, count]));
 };
 
-/** The operations for which a selection leaves dead tasks out; undefined for none. */
+/** The other operations in which some selected dead tasks are pending, so that this one leaves them out. */
 export const findOtherOperations = async (
   sql: Sql,
   selection: OperationSelection,
@@ -280,7 +282,7 @@ export const findOtherOperations = async (
   return isExcluded === isDeadTaskTaken ? await findPendingOperations(sql, [table, parameters]) : undefined;
 };
 
-/** Lets an operation cover up to `max` subjects of a selection, without those left out; returns how many. */
+/** Stores up to `max` subjects of a selection as an operation's tasks, without the excluded ones. Returns how many. */
 export const coverSelected = async (
   sql: Sql,
   operation: { readonly id: string; readonly parameters: OperationParameters },
@@ -323,7 +325,7 @@ export const addCoveredQueues = async (
   await sql.change(insertQueuesById, [operationId, queueIds]);
 };
 
-/** Stores the queues of an operation's tasks; where it covers none, the queues that were searched (null for every one). */
+/** Stores the queues of an operation's tasks. An operation without tasks gets the `searched` queues (null for all). */
 export const storeCoveredQueues = async (
   sql: Sql,
   operationId: string,
@@ -341,9 +343,9 @@ export interface SelectedOfQueue {
   readonly queue: string | null;
   readonly isPaused: boolean;
   readonly count: number;
-  /** Those that are left out. */
+  /** How many of the subjects are left out. */
   readonly excluded: number;
-  /** Those that would be done and have no thread. */
+  /** How many of the subjects are not left out and have no thread. */
   readonly withoutThread: number;
 }
 
@@ -371,8 +373,9 @@ const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
 const isRetriedSoon = `t.attempt > 0 AND t.scheduled_at <= NOW(3) + INTERVAL ${limits.previewReturnMs * 1_000} MICROSECOND`;
 
 /**
- * Counts the ENQUEUED tasks of a selection together with those that are between its states: a failing task runs, waits
- * for its retry, is ready, and runs again. One statement counts both, so a task that changes meanwhile counts once.
+ * Counts the ENQUEUED tasks of a selection, plus the tasks that will soon match it again. A failing task runs, waits
+ * for its retry, is ready, and runs again. One statement counts both kinds, so a task that changes meanwhile counts
+ * once.
  */
 export const countWithReturning = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
   const { action, phase } = selection;

@@ -31,7 +31,7 @@ export const failureNumber = {
   hold_changed: 17,
 } as const satisfies Readonly<Record<OperationFailureCode, number>>;
 
-/** The codes of tasks that cannot be done. */
+/** The codes for the reasons why an operation could not process a task. */
 export const failureCodes = Object.keys(failureNumber) as OperationFailureCode[];
 
 /** The counts of an operation beyond its progress, each with the number under which it is stored. */
@@ -50,7 +50,7 @@ export type CountKind = keyof typeof countKind;
 export interface CountedTask {
   readonly operationId: string;
   readonly kind: CountKind;
-  /** 16 hexadecimal digits for a task that failed again. */
+  /** The error group of a task that failed again, as 16 hexadecimal digits. */
   readonly group: string | null;
   /** The task whose error represents the group. */
   readonly sampleId: string;
@@ -61,9 +61,9 @@ interface Count {
   count: number;
 }
 
-/** Stands where a row names no task. */
+/** The task id of a row that names no task. */
 export const noTaskId = '0';
-/** The name of the queue of a hold that has none. Only a caller that covers every queue covers it. */
+/** The queue name for a hold that is listed under no queue. Only a caller with access to every queue may see it. */
 export const noQueueName = '*';
 export const noGroup = '0'.repeat(16);
 
@@ -100,7 +100,7 @@ const largestGroups = `
   LEFT JOIN finished_tasks f ON f.id = g.sample_id
   ORDER BY g.count DESC, g.kind, g.error_group`;
 
-/** Adds counts to the transaction's shard; one of its last statements. */
+/** Adds counts to the transaction's shard. Call it near the end of the transaction. */
 export const addToOperationCounts = (sql: Sql, shard: number, counts: OperationCounts): void => {
   const rows = counts
     .entries()
@@ -183,13 +183,13 @@ export class CoveredTask {
   /** The place in the order of the operation. */
   @PrimaryColumn('int') declare readonly place: number;
   @Column('bigint', { name: 'task_id' }) declare readonly taskId: string;
-  /** Its queue at the creation of the operation. */
+  /** The task's queue when the operation was created. */
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   @HexColumn('thread_key') declare readonly threadKey: string | null;
   @BytesTextColumn('thread_id') declare readonly threadId: string | null;
   /** The time that the filter bounds: for a dead task, its death. */
   @TimeColumn('died_at') declare readonly sinceMs: number;
-  /** The group of the error of which it died; null where it had none yet. */
+  /** The group of the error of which the task died. Null if it had no group yet. */
   @HexColumn('error_group') declare readonly group: string | null;
   @NumberedColumn('outcome', outcomeNumber) declare readonly outcome: OperationOutcome;
   @NumberedColumn('code', failureNumber) declare readonly code: OperationFailureCode | null;
@@ -313,7 +313,7 @@ export const readProcessedBelow = (
 ): Promise<CoveredTask[]> =>
   readCovered(sql, selectBelow, [operationId, outcomeNumber[outcome], below, limit]);
 
-/** The restarts of these dead tasks whose end an operation awaits, by the new id. */
+/** The given dead tasks that an operation has restarted and whose outcome it still awaits, by the id of the restart. */
 export const readRestartedFrom = async (
   sql: Sql,
   taskIds: readonly string[],

@@ -21,7 +21,7 @@ import {
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
 export interface StoredParameters extends OperationParameters {
-  /** The queues of the caller who created an erasure. It follows tasks into no others. */
+  /** The queues that the creator of an erasure may access. The erasure follows linked tasks only into these queues. */
   readonly queuePatterns?: readonly string[];
   readonly canaryPerGroup?: number | undefined;
 }
@@ -43,7 +43,7 @@ export class OperationRecord {
   @Column('varchar', { transformer: { from: actionOf, to: (action: string) => action } })
   declare readonly action: OperationAction;
   @Column('varchar') declare readonly state: OperationState;
-  /** The contract checked it when it was stored. */
+  /** The contract checked the filter when it was stored. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
   /** Null in an operation of an earlier version. */
   @JsonColumn('parameters') declare readonly parameters: StoredParameters | null;
@@ -59,16 +59,15 @@ export class OperationRecord {
   @Column('int') declare readonly done: number;
   @Column('int') declare readonly failed: number;
   @Column('int') declare readonly undone: number;
-  /** Up to when the allowance of `ratePerSecond` is used up, in microseconds. */
+  /** The time up to which the allowance of `ratePerSecond` is used up, in microseconds. */
   @SafeBigintColumn('paced_until_us') declare readonly pacedUntilUs: number;
-  /** The latest time that a restart was given; none is given an earlier one after it. */
+  /** The latest scheduled time that the operation has given to a restart. Later restarts never get an earlier time. */
   @TimeColumn('last_restart_at') declare readonly lastRestartAtMs: number | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('finished_at') declare readonly finishedAtMs: number | null;
   @TimeColumn('verified_at') declare readonly verifiedAtMs: number | null;
 }
 
-/** An operation to store. */
 export type NewOperation = Pick<
   OperationRecord,
   | 'action'
@@ -108,8 +107,9 @@ const attentionTo = (operation: OperationRecord): number => {
 const countCreation = 'UPDATE operation_creations SET count = count + 1 WHERE id = 1';
 
 /**
- * Lets one transaction at a time commit a restart or a deletion, so that each can look for the tasks that earlier ones
- * cover. Releases up to 0.5.0 hold this lock during every creation. It writes the row that it locks: in a cluster, only two writes of a row conflict.
+ * Lets only one transaction at a time commit the creation of a restart or a deletion, so that each can see the tasks
+ * that earlier ones cover. Releases up to 0.5.0 hold this lock during every creation. The statement writes the row,
+ * because in a cluster only two writes of a row conflict.
  */
 export const lockCreation = async (sql: Sql): Promise<void> => {
   await sql.change(countCreation);
@@ -136,11 +136,11 @@ export const insertOperation = async (sql: Sql, operation: NewOperation): Promis
 export const readOperation = ({ manager }: Sql, id: string): Promise<OperationRecord | null> =>
   manager.findOneBy(OperationRecord, { id });
 
-/** An operation, locked for a change, or null; before any other lock of the transaction. */
+/** Locks and reads an operation, or returns null. This must be the first lock that the transaction takes. */
 export const lockOperation = ({ manager }: Sql, id: string): Promise<OperationRecord | null> =>
   manager.findOne(OperationRecord, { where: { id }, lock: { mode: 'pessimistic_write' } });
 
-/** An operation, locked for a change; null also while another transaction holds it. */
+/** Locks and reads an operation. Returns null if it does not exist, or if another transaction has locked it. */
 export const lockOperationUnlessBusy = ({ manager }: Sql, id: string): Promise<OperationRecord | null> =>
   manager.findOne(OperationRecord, {
     where: { id },
@@ -152,7 +152,7 @@ export const findOperations = async (
   sql: Sql,
   which: { readonly attention: number; readonly afterId: string; readonly limit: number },
 ): Promise<OperationRecord[]> => {
-  // Mostly there is none, and an empty result still describes each of its columns.
+  // Usually there is no such operation. This check is cheaper, since even an empty result describes all its columns.
   if ((await sql.rows(selectAnyByAttention, [which.attention, which.afterId])).length === 0) return [];
   const parameters = [which.attention, which.afterId, which.limit];
   return (await sql.rows<Record<string, unknown>>(selectByAttention, parameters)).map(operationRows.entityOf);
@@ -181,7 +181,7 @@ export const storeOperation = (sql: Sql, operation: OperationRecord): void => {
 
 /** Which operations to list. */
 export interface OperationListSelection extends Pick<OperationQuery, 'queue' | 'action' | 'state'> {
-  /** Queue names in which `*` stands for any characters: every queue of an operation matches one. */
+  /** Queue names in which `*` stands for any characters. Every queue of a listed operation must match one of them. */
   readonly queuePatterns: readonly string[];
   readonly belowId: string | null;
   readonly rows: number;
@@ -229,7 +229,7 @@ const selectSomeQueueIds = 'SELECT queue_id FROM operation_queues WHERE operatio
 const maxMarkedQueues = 100;
 const noQueueInParticular = 0;
 
-/** Marks an operation as changed: in each of its queues, or in none in particular where they are many. */
+/** Marks an operation as changed in each of its queues. With many queues, one mark without a queue replaces those. */
 export const markOperationChanged = async (
   sql: Sql,
   operationId: string,

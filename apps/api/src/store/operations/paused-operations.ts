@@ -14,19 +14,19 @@ export interface PausedOperation {
   readonly canary: number | null;
   readonly done: number;
   readonly pending: number;
-  /** Subjects that it could not process. */
+  /** Subjects that the operation could not process. */
   readonly failed: number;
   /** Restarted tasks that died again. */
   readonly failedAgain: number;
   /** Restarted tasks that were cancelled or deleted. */
   readonly removed?: number;
-  /** Only with a canary for each error group: its groups, and those in which a canary task died. */
+  /** Set only with `canaryPerGroup`: the number of error groups, and of the groups in which a canary task died. */
   readonly groups?: { readonly total: number; readonly stopped: number } | undefined;
-  /** The time of a pause is not stored. This is its last restart, or else its creation. */
+  /** The time of the operation's last restart, or else of its creation. The time of a pause is not stored. */
   readonly lastActiveAtMs: number;
 }
 
-/** Paused operations share their index with those that have ended, of which only the newest are read. */
+/** Paused and ended operations share one range of the index, so only the newest `idle` entries are read. */
 const most = { idle: 2_000, paused: 100 } as const;
 const selectPaused = `
   SELECT /* scan: the newest operations that need no job */ id, action, canary, total, done, failed, active_at

@@ -23,14 +23,14 @@ export interface SelectedTask {
   readonly queue: string;
   readonly type: string | undefined;
   readonly holdsThread: boolean;
-  /** Null if it never ran. */
+  /** The lease token of the task's first run. Null if it never ran. */
   readonly firstToken: string | null;
   readonly restartedFrom: string | null;
   readonly scheduledAtMs: number;
   readonly diedAtMs: number;
 }
 
-/** The index for a preview: the one by thread, unless the filter is narrow enough for its own. */
+/** The index for a preview: the index by thread, unless the filter is narrow enough for its `own` index. */
 const threadIndex = ({ ids, threadKeys, group }: OperationSelection, own: string): string =>
   ids === undefined && threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
 
@@ -75,7 +75,10 @@ interface TaskRow {
   died_at: Date;
 }
 
-/** The first dead tasks of these threads, in the order in which they would run: one that holds its thread leads (R23). */
+/**
+ * The first dead tasks of these threads, in the order in which they would run. A task that holds its thread comes first
+ * (R23).
+ */
 export const selectFirstOfThreads = async (
   sql: Sql,
   selection: OperationSelection,

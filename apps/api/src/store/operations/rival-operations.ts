@@ -7,8 +7,9 @@ import { lockCreation, type OperationRecord, restartByGroup } from './operations
 type Sized = Pick<OperationRecord, 'id' | 'total'>;
 
 /**
- * Ids are given out before the commit, so a rival can have a smaller id than the newest operations. One that is overtaken
- * by more than this many is missed. Its tasks are then still processed once, because each step locks and checks them.
+ * How many of the newest operations are compared. Ids are given out before the commit, so a rival can have a smaller id
+ * than the newest operations. A rival that more than this many have overtaken is missed. Its tasks are still processed
+ * only once, because each step locks and checks them.
  */
 const comparedOperations = 1_000;
 
@@ -32,16 +33,16 @@ export class RivalOperations {
     private readonly afterId: string,
   ) {}
 
-  /** Must come before the selection. */
+  /** Call this before the operation selects its tasks. */
   static async read(sql: Sql): Promise<RivalOperations> {
     const ids = idsOf(await sql.rows<{ id: string }>(selectNewest));
     return new RivalOperations(sql, new Set(ids), ids[comparedOperations - 1] ?? '0');
   }
 
-  /** Lets no further rival commit. The transaction starts over if one has some of its tasks. */
+  /** Keeps further rivals from committing. The transaction starts over if a rival covers some of the same tasks. */
   async exclude(own: Sized): Promise<void> {
     this.knownIds.add(own.id);
-    // The first look leaves little to do under the lock, which the creations of all queues need.
+    // The first check leaves little work to do under the lock, which the creations of all queues share.
     await this.check(own);
     await lockCreation(this.sql);
     await this.check(own);

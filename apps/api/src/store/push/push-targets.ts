@@ -17,9 +17,11 @@ export interface PushAddress {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Where a queue pushes to, and its signing secrets. It changes only under the lock of the queue, whose version grows. */
+/**
+ * Where a queue pushes to, and its signing secrets. A change holds the queue's lock, and raises the queue's version.
+ */
 export interface PushTarget extends PushAddress, SigningSecrets {
-  /** Tasks that were enqueued until then have the `webhook-id` of 0.2.0. Null for a push that is younger. */
+  /** Tasks enqueued until this time get the short `webhook-id` of 0.2.0. Null for a push that was set up later. */
   readonly shortIdsUntilMs: number | null;
   /** The database's time of the read. */
   readonly nowMs: number;
@@ -61,7 +63,7 @@ export const readPushTarget = async (
   const secrets = new RowSecrets(keyring, rowName(queueId));
   return {
     url: secrets.open('url', row.url),
-    // The contract checked them when they were stored.
+    // The contract checked the headers when they were stored.
     headers: JSON.parse(secrets.open('headers', row.headers)) as Record<string, string>,
     ...secrets.openSigning(row),
     shortIdsUntilMs: msOrNull(row.short_ids_until),
@@ -102,7 +104,10 @@ export const listPushSecrets = async (sql: Sql): Promise<{ name: string; columns
     columns: columnsOf(row.id, row),
   }));
 
-/** Stores the secrets of a locked queue with the first key. They mean the same, so its version stays. */
+/**
+ * Encrypts the push secrets of a locked queue again, with the first key of the keyring. Their plain text does not
+ * change, so the queue keeps its version.
+ */
 export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: number): Promise<void> => {
   const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
   if (row === undefined) return;
@@ -112,7 +117,7 @@ export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: nu
 
 export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);
 
-/** A replica that refuses an address repeats that within this time, so a refusal ends by itself. */
+/** A replica that refuses an address repeats its refusal within this time. A refusal that is not repeated ends. */
 const refusalLasts = 'NOW(3) - INTERVAL 15 SECOND';
 const noteRefusal = `
   UPDATE push_targets SET refused_since = IF(refusal IS NOT NULL AND refused_at > ${refusalLasts}, refused_since, NOW(3)),

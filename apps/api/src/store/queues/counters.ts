@@ -16,10 +16,8 @@ export interface CounterTotals {
   readonly completed: number;
 }
 
-/** A counter of a queue. */
 export type CounterName = keyof CounterTotals;
 
-/** The counters of a queue. */
 export const counterNames = [
   'live',
   'inProgress',
@@ -55,7 +53,7 @@ export class CounterDelta {
   }
 }
 
-/** Each queue's counters are spread over this many rows, so that transactions do not wait for each other's. */
+/** Each queue's counters are spread over this many rows, so that transactions seldom wait for the same row. */
 export const counterShards = 256;
 
 const upsertCounters =
@@ -68,7 +66,7 @@ const sumCounters =
 const sumLive = 'SELECT queue_id, SUM(live) AS live FROM counters WHERE queue_id IN (?) GROUP BY queue_id';
 const deleteCounters = 'DELETE FROM counters WHERE queue_id = ?';
 
-/** Writes counter changes into a shard: one of the last statements of a transaction. */
+/** Writes counter changes into a shard. Call it near the end of the transaction. */
 export const addToCounters = (sql: Sql, shard: number, delta: CounterDelta): void => {
   const rows = delta
     .entries()
@@ -133,7 +131,7 @@ export const deletedQueuesOfCounters = async (sql: Sql): Promise<number[]> =>
 /** By how much a queue's counters differ from its tables. */
 export interface CounterDrift {
   readonly queueId: number;
-  /** Counted minus real. */
+  /** The value of each counter minus the real number of tasks. */
   readonly excess: CounterTotals;
 }
 
@@ -146,7 +144,10 @@ const lockCorrections = (queueCount: number): string => `
   INSERT INTO counters (queue_id, slot, live, in_progress, waiting, dead, completed)
   VALUES ${Array.from({ length: queueCount }, () => `(?, ${correctionShard}, 0, 0, 0, 0, 0)`).join(', ')}
   ON DUPLICATE KEY UPDATE live = live`;
-/** One statement is one snapshot, and every transaction changes rows and counters together: a difference is drift. */
+/**
+ * One statement sees one snapshot, and every transaction changes rows and counters together. Any difference that this
+ * statement finds is therefore real drift.
+ */
 const selectDrift = `
   SELECT /* scan: the rows of a queue are counted to check its counters */
     q.id AS queue_id, COALESCE(c.live, 0) AS counted_live, COALESCE(c.in_progress, 0) AS counted_in_progress,
@@ -216,7 +217,10 @@ export const lockCounterCorrections = async (sql: Sql, queueIds: readonly number
   if (sorted.length > 0) await sql.change(lockCorrections(sorted.length), sorted);
 };
 
-/** Queues after an id with at most so many live tasks together; at least one. `next` is null after the last queue. */
+/**
+ * The next queues after an id that together have at most `taskCount` live tasks, but at least one queue. `next` is null
+ * after the last queue.
+ */
 export const findQueuesToCount = async (
   sql: Sql,
   after: number,

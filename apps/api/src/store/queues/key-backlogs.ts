@@ -8,8 +8,8 @@ import { textOrNull } from '../sql/column-values.js';
 const maxSampled = limits.backlogSample + 500;
 
 /**
- * No index has the key, so only the rows of a sample are read. The first tasks of the index would hide a recent flood,
- * and every n-th id would hide producers that take turns.
+ * No index has the limit key, so only the rows of a sample are read. The sample is chosen by a hash of the id. Taking
+ * the first tasks would hide a recent flood, and taking every n-th id would hide producers that take turns.
  */
 const countSample = `
   SELECT /* scan: index entries, until the sample is full */ t.limit_key, COUNT(*) AS sampled, COUNT(l.task_id) AS running

@@ -37,7 +37,7 @@ interface OverrideRow {
   now: Date;
 }
 
-/** Stands for no end, so that one comparison with the clock finds what still applies. */
+/** The end time of an override that never ends. One comparison with the clock then finds all overrides that apply. */
 const endlessMs = Date.parse('9999-12-31T23:59:59.999Z');
 
 const valueColumns = [
@@ -123,7 +123,7 @@ const overrideOf = (row: OverrideRow): OverrideNow => {
   };
 };
 
-/** The overrides of some keys, with a list for each part. */
+/** Reads the overrides of some keys, and returns one list for each element of `parts`. */
 export const readOverrides = async (
   sql: Sql,
   parts: readonly { readonly queueId: number; readonly limitKeys: readonly string[] }[],
@@ -164,7 +164,9 @@ const termValues = (terms: StoredTerms | null): unknown[] =>
     ? [null, null, null, null]
     : [timeOf(terms.sinceMs), timeOf(terms.untilMs), Buffer.from(terms.setBy, 'utf8'), terms.reason];
 
-/** Writes the override of a key, or deletes one that has no part left. Call {@link summarizeOverrides} afterwards. */
+/**
+ * Writes a key's override, or deletes it if it has no pause and no limits. Call {@link summarizeOverrides} afterwards.
+ */
 export const storeOverride = (sql: Sql, { queueId, limitKey, pause, limits }: KeyOverrideRecord): void => {
   const key = [queueId, Buffer.from(limitKey, 'utf8')];
   if (pause === null && limits === null) {
@@ -191,7 +193,10 @@ export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<num
 /** Deletes up to `limit` overrides that have ended; returns how many. */
 export const pruneOverrides = pruningByExpiry('overrides', 'limit_key');
 
-/** Spares the claims of a queue the cost of overrides that have all ended. Returns the number of such queues. */
+/**
+ * Updates `overridden` in queues whose overrides have ended, so that their claims stop paying for them. Returns the
+ * number of such queues.
+ */
 export const summarizeEndedOverrides = async (sql: Sql): Promise<number> => {
   let count = 0;
   for (const { id } of await sql.rows<{ id: number }>(selectOutdatedQueues)) {
@@ -205,7 +210,7 @@ export const summarizeEndedOverrides = async (sql: Sql): Promise<number> => {
 /** Deletes the overrides of a deleted queue. */
 export const removeOverrides = (sql: Sql, queueId: number): void => sql.defer(deleteOfQueue, [queueId]);
 
-/** Of the keys of leases, those whose task has a paused limit key. */
+/** The given lease keys whose task has a paused limit key. */
 export const findPausedLeases = async (sql: Sql, leaseKeys: readonly string[]): Promise<Set<string>> => {
   const rows =
     leaseKeys.length === 0

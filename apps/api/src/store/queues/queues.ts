@@ -31,7 +31,7 @@ export const isLimited = ({ configuration, overridden }: QueueRecord): boolean =
 
 export const overriddenNumbers = { none: 0, pauses: 1, limits: 2 } as const;
 
-/** A number that grows with each change of a queue's settings or overrides, as a column of `q` and for a record. */
+/** A number that grows with each change of a queue's settings or overrides. `revisionOf` computes it from a record. */
 export const revisionColumn = 'q.version + q.overrides_version AS revision';
 export const revisionOf = ({ version, overridesVersion }: QueueRecord): number => version + overridesVersion;
 
@@ -40,16 +40,16 @@ export const revisionOf = ({ version, overridesVersion }: QueueRecord): number =
 export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
-  /** The contract checked it when it was stored. */
+  /** The contract checked the configuration when it was stored. */
   @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
   declare readonly configuration: QueueConfiguration;
-  /** Whether it has limits or overrides, or ever had: tasks stay parked when a limit is removed. */
+  /** Whether the queue has ever had limits or overrides. Its tasks may stay parked after a limit is removed. */
   @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
   @NumberedColumn('overridden', overriddenNumbers) declare readonly overridden: Overridden;
   @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
-  /** Null while it is not paused, and for a pause by a replica that did not keep the time. */
+  /** Null while the queue is not paused, and if an older replica paused it without storing the time. */
   @TimeColumn('paused_at') declare readonly pausedAtMs: number | null;
   @Column('int') declare readonly version: number;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
@@ -81,7 +81,7 @@ export interface QueueNow {
   readonly nowMs: number;
 }
 
-/** A queue, locked against deletion until the transaction ends; taken before any insert of its tasks. */
+/** Locks a queue against deletion until the transaction ends. Take this lock before inserting tasks into the queue. */
 export const lockQueueShared = (sql: Sql, name: string): Promise<QueueRecord | null> =>
   first(sql, lockByNameShared, name);
 
@@ -96,7 +96,7 @@ export const lockQueuesShared = async (
   return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
 };
 
-/** A queue, locked for a change of itself. */
+/** Locks a queue exclusively, in order to change the queue itself. */
 export const lockQueue = ({ manager }: Sql, name: string): Promise<QueueRecord | null> =>
   manager.findOne(QueueRecord, { where: { name }, lock: { mode: 'pessimistic_write' } });
 
@@ -108,7 +108,7 @@ export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<n
   return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
 };
 
-/** Queues by id, and the database's time: one statement for a transaction that has its locks. */
+/** Reads queues by id and the database's time in one statement, for a transaction that has taken its locks. */
 export const readQueuesNow = async (
   sql: Sql,
   ids: Iterable<number>,
@@ -195,7 +195,6 @@ export const storePaused = async (
 export const pausedSinceMs = ({ isPaused, pausedAtMs, updatedAtMs }: QueueRecord): number | null =>
   isPaused ? (pausedAtMs ?? updatedAtMs) : null;
 
-/** Whether a queue has live tasks. */
 export const hasLiveTasks = async (sql: Sql, id: number): Promise<boolean> =>
   (await sql.rows(selectAnyLiveTask, [id])).length > 0;
 
@@ -230,7 +229,7 @@ export const visibleQueueIds = async (
   return (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
 };
 
-/** The scope of thread ids that a request means: a named queue's own, where it keeps such, else the installation's. */
+/** The scope of the thread ids in a request. It is the named queue's scope, or the installation's if none is named. */
 export const threadScopeNamed = async (
   sql: Sql,
   caller: Caller,

@@ -1,4 +1,7 @@
-/** Which replica counts in which block of shards. A row only tells the others to prefer another block. */
+/**
+ * Each replica writes its counters to its own block of shards. A row of `shard_blocks` is not a lock: it only tells
+ * other replicas to prefer another block.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import { counterShards } from './counters.js';
 
@@ -12,7 +15,7 @@ const selectBlocks = `SELECT /* scan: at most 16 rows */ id, ${hasLapsed} AS has
 const insertBlock = 'INSERT IGNORE INTO shard_blocks (id, holder, renewed_at) VALUES (?, ?, NOW(3))';
 const takeOver = `UPDATE shard_blocks SET holder = ?, renewed_at = NOW(3) WHERE id = ? AND ${hasLapsed}`;
 
-/** Keeps a block for another minute. False if it is not the holder's. */
+/** Keeps a block for another minute. Returns false if `holder` does not hold the block. */
 export const renewBlock = async (sql: Sql, block: number, holder: Buffer): Promise<boolean> =>
   (await sql.change(renewOwn, [block, holder])).affectedRows > 0;
 

@@ -4,7 +4,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 
-/** The response to a push can arrive a whole timeout after the deletion. */
+/** The response to a push can arrive a whole timeout after its task was deleted, so an id is kept for twice as long. */
 const keptSeconds = (2 * limits.pushTimeoutMs) / 1_000;
 
 const insertRows = `

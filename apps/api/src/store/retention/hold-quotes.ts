@@ -1,4 +1,7 @@
-/** The reason of a hold by a death is `task 7 died: Type`, and the type is the task's text (R8). */
+/**
+ * A hold that a death caused has the reason `task 7 died: Type`. The error type is the task's own text, so it must be
+ * removed when the task is deleted (R8).
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 
 const selectQuoting = `
@@ -20,6 +23,6 @@ export interface QuotingHold {
 export const findQuotingHolds = (sql: Sql, limit: number): Promise<QuotingHold[]> =>
   sql.rows<QuotingHold>(selectQuoting, [limit]);
 
-/** It changes no decision, so it needs no lock of the thread. */
+/** Removes the error type from a hold's reason. That changes no decision, so the thread need not be locked. */
 export const dropQuoteOfHold = (sql: Sql, { threadKey, taskId }: QuotingHold): Promise<unknown> =>
   sql.change(updateReason, [threadKey, BigInt(taskId)]);

@@ -27,17 +27,19 @@ export class ScheduleRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
-  /** The contract checked it when it was stored. */
+  /** The contract checked the configuration when it was stored. */
   @JsonColumn('configuration') declare readonly configuration: StoredScheduleConfiguration;
   @Column('int', { name: 'payload_bytes' }) declare readonly payloadBytes: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar') declare readonly note: string | null;
   @Column('int') declare readonly version: number;
-  /** The first undecided time; null while the schedule is paused and after its last time. */
+  /**
+   * The first scheduled time that has not been acted on. Null while the schedule is paused, and after its last time.
+   */
   @TimeColumn('tick_at') declare readonly tickAtMs: number | null;
-  /** The number of its runs so far, which is the number of the latest. */
+  /** The number of the schedule's runs so far, which is also the number of its latest run. */
   @SafeBigintColumn('runs') declare readonly runs: number;
-  /** The tasks of the last run with one, and of the run before. */
+  /** The tasks of the last two runs that enqueued a task. */
   @Column('bigint', { name: 'last_task_id' }) declare readonly lastTaskId: string | null;
   @Column('bigint', { name: 'previous_task_id' }) declare readonly previousTaskId: string | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
@@ -78,12 +80,12 @@ export interface ScheduleSettings extends ScheduleTick, SchedulePause {
   readonly payload: string;
 }
 
-/** A schedule after a turn. */
+/** A schedule after a turn, in which the scheduler has acted on its due times. */
 export interface ScheduleTurnUpdate extends Pick<
   ScheduleRecord,
   'id' | 'runs' | 'lastTaskId' | 'previousTaskId'
 > {
-  /** Null leaves it as it is. */
+  /** Null leaves the schedule's next time as it is. */
   readonly tick: ScheduleTick | null;
 }
 
@@ -93,7 +95,7 @@ export interface DueSchedule {
   readonly queueId: number;
   readonly runAtMs: number;
   readonly payloadBytes: number;
-  /** Until its time, in milliseconds; 0 or less when it has come. */
+  /** The time until the schedule is due. It is 0 or less once it is due. */
   readonly waitMs: number;
 }
 
@@ -253,7 +255,7 @@ interface SpecsRow {
   readonly configuration: string;
 }
 
-/** The specs of the schedules after an id, by id. A damaged configuration has none, so that it hides no other. */
+/** The specs of the schedules after an id. A damaged configuration gets no specs, so that it does not fail the read. */
 export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
   (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({
     id: row.id,
@@ -403,7 +405,7 @@ export const readLatestRuns = async (
   return groupBy(runs, ({ scheduleId }) => scheduleId);
 };
 
-/** The end of all times. */
+/** The latest time that a DATETIME column can hold. */
 export const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
 
 /** The runs of a schedule before a time, newest first. */

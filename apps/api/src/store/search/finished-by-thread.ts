@@ -10,7 +10,10 @@ import type { Prepared } from '../sql/statements.js';
 const byThread = 'FORCE INDEX (finished_tasks_by_thread)';
 export const selectHours = `SELECT /* scan: one entry per hour */ DISTINCT finished_hour FROM finished_tasks ${byThread}`;
 
-/** The tables that give the finished tasks `t` of threads. With ranges in place of joins, many hours and keys make a scan. */
+/**
+ * The FROM clause for the finished tasks `t` of some threads. It joins hours and keys, because the servers turn ranges
+ * over many hours and keys into a scan.
+ */
 export const finishedOfThreads = (threadKeys: readonly string[]): Prepared => [
   `(${selectHours}) hours STRAIGHT_JOIN ${keyTable} k
    STRAIGHT_JOIN finished_tasks t ${byThread} ON t.finished_hour = hours.finished_hour AND t.thread_key = UNHEX(k.hex)`,
@@ -32,7 +35,7 @@ export const hasEndedTask = async (
   return rows.length > 0;
 };
 
-/** The hours that have finished tasks, latest first. They hold for the reads of the same snapshot. */
+/** The hours that have finished tasks, latest first. The list is valid for reads in the same snapshot. */
 export const readFinishedHours = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ finished_hour: number }>(selectHours))
     .map((row) => row.finished_hour)

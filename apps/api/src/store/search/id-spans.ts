@@ -24,7 +24,7 @@ export const isInRanges = (column: string, ranges: IdRanges | undefined): Condit
 
 const maxNarrowIds = 200_000n;
 
-/** Whether the primary key is a shorter way to the tasks of these ranges than the index of a large queue. */
+/** Whether the primary key finds the tasks of these ranges faster than the index of a large queue. */
 export const isNarrow = (ranges: IdRanges | undefined): boolean =>
   ranges !== undefined && (ranges.spanned === null || ranges.spanned[1] - ranges.spanned[0] < maxNarrowIds);
 
@@ -39,7 +39,10 @@ const selectRanges = (earliest: string): string => `
     (${selectLastId}) AS last_spanned_id
   FROM id_spans WHERE latest_at >= ? AND ${earliest} < ?`;
 
-/** Undefined where any id is possible. For an erasure, a final task also has the time of its join's creation (R32). */
+/**
+ * The ids that tasks between two times can have; undefined if any id is possible. For an erasure, a join's final task
+ * also matches by the creation time of its join (R32).
+ */
 export const readIdRanges = async (
   sql: Sql,
   { from, to }: { readonly from?: number | undefined; readonly to?: number | undefined },
@@ -63,9 +66,12 @@ export const readIdRanges = async (
 const inEveryTable = (select: (table: string) => string): string =>
   taskTables.map((table) => `(${select(`${table} FORCE INDEX (PRIMARY)`)})`).join(' UNION ALL ');
 
-/** A span has this many tasks of the table that has most. */
+/** A span ends as soon as one of the task tables has this many tasks in it. */
 export const tasksPerSpan = 5_000;
-/** A transaction that drew a lower id has ended by then. The distance counts, since the clock may have been set back. */
+/**
+ * A span is added only when its last task is this old, because transactions with lower ids have ended by then. The age
+ * is an absolute difference, since the clock may have been set back.
+ */
 const settledAfterSeconds = 60;
 
 const selectEnds = inEveryTable(
@@ -93,7 +99,7 @@ export const findNextSpan = async (sql: Sql): Promise<Span | null> => {
 
 const lockEmptySpan = 'SELECT last_id FROM id_spans WHERE last_id = 0 FOR UPDATE SKIP LOCKED';
 
-/** False while another replica changes the spans. This only saves work: spans that overlap would do no harm. */
+/** Returns false while another replica changes the spans. The lock only saves work: overlapping spans do no harm. */
 export const lockSpans = async (sql: Sql): Promise<boolean> => (await sql.rows(lockEmptySpan)).length > 0;
 
 const joinCreation = `JSON_EXTRACT(ended_join, '$.createdAtMs') + 0`;
@@ -115,8 +121,8 @@ interface TimesRow {
 }
 
 /**
- * The times include that of the task before the span. They then also cover a task whose transaction is still open,
- * because that task was enqueued between its neighbours.
+ * Stores a span. Its times include the time of the task just before the span. They then also cover a task whose
+ * transaction is still open, because that task was enqueued between its neighbours.
  */
 export const addSpan = async (sql: Sql, { firstId, lastId }: Span): Promise<void> => {
   const [times] = await sql.rows<TimesRow>(

@@ -33,7 +33,6 @@ export const insertView = (
   { name, filter, shared }: NewView,
 ): Promise<string> => insertEntity(sql, ViewRecord, { operatorId, name, filter, shared });
 
-/** Replaces the filter and the sharing of a view. */
 export const updateView = async (
   { manager }: Sql,
   id: string,

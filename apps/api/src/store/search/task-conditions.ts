@@ -21,7 +21,7 @@ export interface TaskSelection
   /** The keys of one thread id in each scope; null for any thread. */
   readonly threadKeys: readonly string[] | null;
   readonly texts?: readonly SearchedText[];
-  /** The time after which the search takes no further step. */
+  /** The time budget. Once it is used up, the search takes no further step. */
   readonly budgetMs?: number;
   readonly belowId: string | null;
   readonly rows: number;

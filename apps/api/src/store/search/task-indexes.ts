@@ -11,13 +11,17 @@ import { type Condition, type Prepared, valuesOf, whereOf } from '../sql/stateme
 import { endConditions, hasEndTimes, isFinishedState, type TaskSelection } from './task-conditions.js';
 import type { TaskTable } from '../tasks/task-views.js';
 
-/** The entries `t` of an index. Any condition other than a range could make a read pass entries without bound. */
+/**
+ * The entries `t` of an index. `ranges` must be index ranges, since another condition could skip any number of entries.
+ */
 export interface IndexPart {
   readonly from: Prepared;
   readonly ranges: readonly Condition[];
-  /** Further conditions that the entries decide alone, for a sort, which reads them all anyway. */
+  /**
+   * Further conditions that need only the index's columns. Only a sort uses them, since it reads all entries anyway.
+   */
   readonly covered?: readonly Condition[];
-  /** With more entries, a walk along the primary key is likely to fill a page sooner than a sort. Null for never. */
+  /** The most entries that are sorted. With more, a walk along the primary key is likely faster. Null always sorts. */
   readonly maxSorted: number | null;
 }
 

@@ -14,11 +14,14 @@ export interface FoundTasks {
   readonly rows: readonly TaskRecord[];
   /** The lowest id searched, when the time budget ended before the search did; else null. */
   readonly searchedDownTo: string | null;
-  /** About when the task of that id was enqueued. */
+  /** Roughly when the task with the id `searchedDownTo` was enqueued. */
   readonly lookedBackTo: string | undefined;
 }
 
-/** The queues to search. The indexes of phases, of rare states and of ends begin with the queue, so a search for one names them. */
+/**
+ * The queues to search. The indexes that find a phase, a rare state or an end time begin with the queue. A search for
+ * one of these therefore lists the queues, even if it covers all of them.
+ */
 const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelection['queueIds']> => {
   const { queueIds, phase, state, expired } = selection;
   const isRareState = expired === true || (isFinishedState(state) && state !== 'COMPLETED');
@@ -28,7 +31,7 @@ const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelecti
     .map(({ id }) => id);
 };
 
-/** A thread or a time is found in a few steps. They must fit into one page also when the rows come from the disk. */
+/** A search by thread or time needs only a few steps. This budget lets them fit into one page, even on a cold cache. */
 const lookupBudgetMs = 600;
 
 const budgetOf = (selection: TaskSelection): number => {

@@ -38,7 +38,7 @@ export interface WalkedSelection extends TaskSelection {
   readonly idRanges: IdRanges | undefined;
 }
 
-/** Fewer where a row costs more. */
+/** The rows that a step reads. A search for text reads fewer, because each row costs more. */
 const rowsPerStep = ({ texts = [] }: TaskSelection): number => {
   if (texts.some(({ field }) => field === 'payload')) return 500;
   return texts.length > 0 ? 2_000 : 5_000;
@@ -50,7 +50,7 @@ const idsPerStatement = 1_000;
 const fewEntries = 5_000;
 const idsPerSort = 20_000;
 
-/** The conditions on a column of ids that keep a walk to its time, and below the ids that it has covered. */
+/** The conditions on an id column that keep a walk within its time range, and below the ids that it has covered. */
 type Bounds = (column: string) => Condition[];
 
 const boundsOf =
@@ -98,7 +98,7 @@ interface OrderedIndex {
   readonly prefix: readonly Condition[];
 }
 
-/** A window has a number of rows, not of ids, since the ids of a table can be far apart. */
+/** Walks an index in windows. A window is a number of rows, not a range of ids, since the ids can be far apart. */
 async function* throughWindows(
   sql: Sql,
   { table, index, prefix }: OrderedIndex,
@@ -125,7 +125,10 @@ const throughSorted = (sql: Sql, part: IndexPart, selection: WalkedSelection): S
 
 const windowsBeforeSort = 2;
 
-/** A sort reads every entry of a large thread or queue. The newest rows of the table often fill the page without it. */
+/**
+ * Reads the newest rows of the table first, because they often fill the page. Only then does it consider a sort, which
+ * reads every entry of a large thread or queue.
+ */
 async function* throughTable(
   sql: Sql,
   table: TaskTable,
@@ -177,7 +180,7 @@ const narrowestWay = async (sql: Sql, table: TaskTable, selection: WalkedSelecti
     return throughFound(selection, idsPerStatement, (bounds, limit) =>
       findTagged(sql, tag, { bounds: bounds('task_id'), limit }),
     );
-  // The tasks of a join can outlive its index.
+  // The tasks of a join can outlive their entries in `join_tasks`.
   if (joinId !== undefined && (await findTasksOfJoin(sql, joinId, { limit: 1 })).length > 0)
     return throughFound(selection, idsPerStatement, (bounds, limit) =>
       findTasksOfJoin(sql, joinId, { bounds: bounds('task_id'), limit }),
@@ -185,10 +188,10 @@ const narrowestWay = async (sql: Sql, table: TaskTable, selection: WalkedSelecti
   return throughTable(sql, table, part, selection);
 };
 
-/** A caller who covers more queues sees enough of the table for a walk along its primary key. */
+/** With more queues than this, enough of the table matches for a walk along its primary key. */
 const maxWalkedQueues = 25;
 
-/** One walk per queue, where nothing but their queues narrows the finished tasks. Otherwise null. */
+/** One walk per queue, if only their queues narrow down the finished tasks. Otherwise null. */
 const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): Steps[] | null => {
   const { queueIds, threadKeys, state = 'COMPLETED', expired, tag, joinId } = selection;
   if (table !== 'finished_tasks' || queueIds === null || queueIds.length > maxWalkedQueues) return null;

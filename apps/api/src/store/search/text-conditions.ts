@@ -24,7 +24,9 @@ const anyOf = (conditions: readonly Condition[]): Condition => [
   ...valuesOf(conditions),
 ];
 
-/** The lines of frames in Java, Node and .NET; in Python, with their source; and in Go, where a frame has two lines. */
+/**
+ * Matches the lines of stack frames: of Java, Node and .NET, of Python with their source, and of Go (two lines each).
+ */
 const frameLines = [
   String.raw`[ \t]*+(?:at |\.\.\. )[^\n]*+`,
   String.raw`[ |]*+File "[^\n]*+(?:\n(?: *+\|)? {4,}+[^|+\n][^\n]*+)*+`,
@@ -116,7 +118,7 @@ const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: S
   }
 };
 
-/** The condition on a view of tasks. Among tasks in progress, a worker matches only those that it holds now. */
+/** The condition for a searched text on a view of tasks. For tasks in progress, only the current worker matches. */
 export const textCondition = (
   table: TaskTable,
   searched: SearchedText,
@@ -128,11 +130,16 @@ export const textCondition = (
 
 const queueOfDead = '(SELECT n.name FROM queues n FORCE INDEX (PRIMARY) WHERE n.id = t.queue_id)';
 
-/** The condition on `dead_tasks t`. Its matches may be deleted, so an error that a task has survived does not count. */
+/**
+ * The condition for a searched text on `dead_tasks t`. A user may delete all matches, so only the error of which the
+ * task died counts, and no earlier error.
+ */
 export const deadTextCondition = (searched: SearchedText): Condition =>
   conditionOf({ table: 'dead_tasks', queueName: queueOfDead, inError: inFatalError }, searched);
 
-/** The condition on error groups `g` with their queues `q`. The newest task stands for the error of its group. */
+/**
+ * The condition for a searched text on error groups `g` and their queues `q`. A group's newest task gives its error.
+ */
 export const groupTextCondition = ({ field, text }: SearchedText): Condition => {
   if (field === 'queue') return matches(text)('q.name');
   const [inError, ...values] = inFatalError(text);

@@ -20,7 +20,7 @@ export const deletionInQueue = (
   };
 };
 
-/** The same, unless the rows were renewed since they were seen expired. */
+/** Like {@link deletionInQueue}, but spares the rows that were renewed after they were found expired. */
 export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
   deletionInQueue(table, column, 'd.expires_at < NOW(3)');
 

@@ -32,8 +32,9 @@ export const insertGenerating = async (
 };
 
 /**
- * Inserts rows with one statement that travels with the COMMIT at the latest. Returns a function that reads their
- * AUTO_INCREMENT values, which is free after the commit. A cluster, where the increment may change, sends it at once.
+ * Inserts rows with one statement, which is sent with the COMMIT at the latest. Returns a function that reads their
+ * AUTO_INCREMENT values, and that needs no round trip after the commit. In a cluster the increment may change, so there
+ * the statement is sent at once.
  */
 export const insertGeneratingAtEnd = async (
   sql: Sql,

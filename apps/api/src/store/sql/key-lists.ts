@@ -18,7 +18,10 @@ export const idTable = derivedTable("id BIGINT PATH '$'");
 /** Thread keys or lease keys, as `j.hex` (32 hexadecimal digits); the parameter is {@link keyList}. */
 export const keyTable = derivedTable("hex CHAR(32) CHARACTER SET ascii PATH '$'");
 
-/** A column of a derived table. Text names its character set: MariaDB would take that of the database, and lose text. */
+/**
+ * The type of a column in a derived table. A text type must name its character set, because MariaDB would otherwise use
+ * the database's and could lose characters.
+ */
 type DerivedColumn = 'BIGINT' | 'INT' | 'DATETIME(3)' | `${string} CHARACTER SET ${'ascii' | 'utf8mb4'}`;
 
 /** Rows of named columns, as `j.<name>`; the parameter is a JSON array of objects with these members. */
@@ -29,7 +32,10 @@ export const rowTable = (columns: Readonly<Record<string, DerivedColumn>>): stri
       .join(', '),
   );
 
-/** Escaping may double a list, and servers accept 16 MiB by default. A list of this size blocks the event loop briefly. */
+/**
+ * The most bytes in one list. Escaping may double them, and servers accept 16 MiB by default. Building a list of this
+ * size blocks the event loop only briefly.
+ */
 const listBytes = 1024 * 1024;
 
 const jsonTextsOf = function* (rows: readonly object[]): Generator<string> {
@@ -37,8 +43,8 @@ const jsonTextsOf = function* (rows: readonly object[]): Generator<string> {
 };
 
 /**
- * Rows in order, as parameters of {@link rowTable}: as many lists as keep each statement small enough for the servers.
- * Each list is written when it is taken.
+ * Splits rows into parameters for {@link rowTable}, in order, so that each statement is small enough for the servers.
+ * Each list is built only when the caller asks for it.
  */
 export const rowLists = function* (rows: readonly object[]): Generator<string> {
   for (const texts of batchesWithin(jsonTextsOf(rows), listBytes, (text) => Buffer.byteLength(text) + 1))
@@ -46,8 +52,8 @@ export const rowLists = function* (rows: readonly object[]): Generator<string> {
 };
 
 /**
- * Defers a statement with one parameter of {@link rowTable}. Rows that need several statements send all but the last at
- * once, so that the event loop is free between them.
+ * Defers a statement whose one parameter is for {@link rowTable}. If the rows need several statements, all but the last
+ * are sent and awaited, so that the event loop is free between them.
  */
 export const deferRows = async (sql: Sql, statement: string, rows: readonly object[]): Promise<void> => {
   let last: string | null = null;
@@ -58,7 +64,9 @@ export const deferRows = async (sql: Sql, statement: string, rows: readonly obje
   if (last !== null) sql.defer(statement, [last]);
 };
 
-/** Sorted by number, each once, as the parameter of {@link idTable}. Ids are written as digits: no float holds one. */
+/**
+ * The parameter of {@link idTable}: distinct ids in numeric order. They stay digits, since a float would round them.
+ */
 export const idList = (ids: Iterable<string>): string => `[${sortedIds(ids).join(',')}]`;
 
 /** Ids sorted as numbers, each once. */
@@ -73,7 +81,7 @@ export const keyList = (keys: Iterable<string>): string => JSON.stringify([...ne
  * are joined; a single key is always looked up.
  */
 
-/** Task ids for `IN (?)`, each once. As BigInt they are written as digits: no float holds one. */
+/** Distinct task ids for `IN (?)`. The driver writes a BigInt as exact digits, whereas a float would round an id. */
 export const idValues = (ids: Iterable<string>): bigint[] => sortedIds(ids).map(BigInt);
 
 /** Thread keys or lease keys for `IN (?)`, each once. */

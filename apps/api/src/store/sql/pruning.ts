@@ -5,9 +5,12 @@ import { deletionOfExpired, keysInQueues } from './deletions.js';
 import { idValues } from './key-lists.js';
 import type { Prepared } from './statements.js';
 
-/** So many replicas can prune the same rows at once. */
+/** How many batches of candidates are read, which is how many replicas can prune one table at once. */
 const batchesFound = 4;
-/** Bounds the statements of a batch that lacks a few rows, while many that follow are locked. */
+/**
+ * Each statement tries to lock at least this share of a batch. That bounds the number of statements when a batch lacks
+ * only a few rows and many candidates are locked.
+ */
 const smallestShareOfBatch = 0.1;
 
 /**

@@ -1,11 +1,11 @@
 /**
- * Which items of a job's backlog are still due, and not locked by another replica. These statements run outside a
- * transaction, so they keep no lock and wait for none. The job's transaction checks each item again.
+ * Finds the items of a job's backlog that are still due, and that no other replica has locked. These statements run
+ * outside a transaction, so they keep no lock and wait for none. The job's transaction checks each item again.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idValues, keyValues } from './key-lists.js';
 
-/** Without another column than the key, the servers may scan and lock all of a small table. */
+/** `other` is a column outside the key. Without one, the servers may scan and lock all of a small table. */
 const selectKeys = (table: string, column: string, other: string): string =>
   `SELECT ${column} AS item, ${other} FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
 const skipLocked = 'FOR UPDATE SKIP LOCKED';
@@ -40,7 +40,7 @@ export const findUntakenHolds = searchOfUntaken(
   keyValues,
 );
 
-/** The lease of a task without a thread is its own guard. */
+/** A task without a thread has no thread row to lock, so the first statement also skips locked leases. */
 export const findUntakenLapses = searchOfUntaken(
   `${selectKeys('leases', 'slot', 'queue_id')} AND expires_at <= NOW(3) ${skipLocked}`,
   selectKeys('threads', 'thread_key', 'decisions'),

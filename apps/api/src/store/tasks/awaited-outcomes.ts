@@ -36,7 +36,7 @@ export const readAwaitedMark = async (
   return row === undefined ? null : { queueId: row.queue_id, isAwaited: row.awaited === 1 };
 };
 
-/** Marks live tasks as awaited, whatever their queue retains: the settings can change, and a task can be moved. */
+/** Marks live tasks as awaited, whatever their queue's retention is. The retention can change, and a task can move. */
 export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };

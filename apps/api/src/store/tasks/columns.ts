@@ -82,8 +82,8 @@ export const JsonColumn = <Value>(
   });
 
 /**
- * Maps the rows of named statements to an entity, as its repository does: {@link select} is the list of columns, and
- * {@link entityOf} maps a row that has them.
+ * Maps the rows of hand-written statements to an entity, as TypeORM's repository would. {@link select} gives the list
+ * of columns, and {@link entityOf} maps a row that has them.
  */
 export class EntityRows<Instance extends object> {
   private readonly columns;

@@ -27,7 +27,10 @@ interface KeyRow {
 
 const idBytes = 8;
 
-/** The task id precedes the digest: a replica of an earlier version opens a window without replacing the digest. */
+/**
+ * Stores the task id before the digest, so that a stale digest can be recognized. A replica of an earlier version opens
+ * a new window without replacing the digest.
+ */
 const storedDigest = (taskId: string, digest: string): Buffer => {
   const id = Buffer.alloc(idBytes);
   id.writeBigInt64BE(BigInt(taskId));

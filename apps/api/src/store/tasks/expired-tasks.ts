@@ -1,10 +1,12 @@
-/** No column or index marks the tasks that expired, because it would cost every task. Their rows say enough. */
+/**
+ * Recognizes expired tasks by their existing columns. A column or index for that purpose would slow down every task.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { finishedState } from './finished-tasks.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
-/** A worker may report the type EXPIRED too, so the message of the job is compared as well. */
+/** A worker may report the type EXPIRED too, so the message that the expiry job writes is compared as well. */
 const diedOfExpiry = `t.error_type = 'EXPIRED' AND t.error_message LIKE 'The task expired before its %'`;
 
 /** Whether a task `t` has ended by its expiry. */

@@ -1,4 +1,7 @@
-/** When to look at each task that has an expiry. An index of `tasks` would cost every task. */
+/**
+ * The table `expiry_checks` says when to check each task that has an expiry. An index on `tasks` would slow down every
+ * task.
+ */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
@@ -35,7 +38,7 @@ export const storeChecks = (
   if (sorted.length > 0) sql.defer(upsertChecks, [sorted.map(({ id, atMs }) => [BigInt(id), sqlTime(atMs)])]);
 };
 
-/** Has tasks looked at when they expire. Tasks without an expiry cost no statement. */
+/** Schedules a check of each task for the time of its expiry. Tasks without an expiry cost no statement. */
 export const checkAtExpiry = (sql: Sql, tasks: readonly TaskExpiry[]): void =>
   storeChecks(
     sql,
@@ -56,7 +59,7 @@ export const updateExpiries = (sql: Sql, tasks: readonly TaskExpiry[]): void => 
   deleteChecks(sql, idsOf(tasks.filter(({ expiresAtMs }) => expiresAtMs === null)));
 };
 
-/** The tasks whose check is due, from one end; without a lock. A task that is gone has the queue 0. */
+/** The earliest or the latest tasks whose check is due, without a lock. A task that is gone has the queue id 0. */
 export const findDueChecks = async (
   sql: Sql,
   end: 'earliest' | 'latest',

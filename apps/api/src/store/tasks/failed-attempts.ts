@@ -86,7 +86,6 @@ const valuesOf = (record: FailedAttemptRecord): unknown[] => [
   record.threadKey === null ? null : new HexBytes(record.threadKey),
 ];
 
-/** Inserts failed attempts. */
 export const insertFailedAttempts = (sql: Sql, records: readonly FailedAttemptRecord[]): void => {
   for (const batch of batchesWithin(records, statementBytes, bytesOf))
     sql.defer(insertAttempts, [batch.map(valuesOf)]);
@@ -120,7 +119,7 @@ export const readLatestErrors = async (
   return new Map(rows.map((row) => [row.task_id, { type: row.error_type, message: row.error_message }]));
 };
 
-/** The same with its stack trace. */
+/** Like {@link readLatestErrors}, with the stack trace of each error. */
 export const readLatestTraces = async (
   sql: Sql,
   taskIds: readonly string[],

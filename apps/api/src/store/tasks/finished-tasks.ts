@@ -48,11 +48,13 @@ const finishedColumns = {
   error_type: 'VARCHAR(200) CHARACTER SET utf8mb4',
   error_message: 'TEXT CHARACTER SET utf8mb4',
 } as const;
-/** The hours since 1970. They lead the index by thread, so that completions write to few pages (ADR 53). */
+/**
+ * The hours since 1970. This is the first column of the index by thread, so completions write to few pages (ADR 53).
+ */
 const hourOf = (time: string): string => `TIMESTAMPDIFF(HOUR, '1970-01-01', ${time})`;
 const ownColumns =
   'state, finished_at, finished_hour, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
-/** The row of a reserved member that completes has not counted its attempt (A3). */
+/** A reserved member can complete before its row has counted an attempt, so the copy counts at least one (A3). */
 const carriedWithAttempt = carriedColumns
   .map((name) => (name === 'attempt' ? 'GREATEST(t.attempt, 1)' : `t.${name}`))
   .join(', ');
@@ -61,7 +63,7 @@ const copyLiveToFinished = `
   SELECT /* any order */ t.id, ${carriedWithAttempt}, j.state, j.ended, ${hourOf('j.ended')}, j.result, j.worker,
     j.started, j.token, j.successor, j.error_type, j.error_message
   FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
-/** A task that completed without a result: its lease has all that is kept. */
+/** Copies tasks that completed without a result. All the other values come from their leases. */
 const copyCompletedToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, worker_id, started_at, settled_token)
   SELECT /* any order */ t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, ${hourOf('?')}, l.worker_id,
@@ -183,7 +185,6 @@ export const readFinished = async (sql: Sql, ids: readonly string[]): Promise<Ma
 export const lockFinished = async (sql: Sql, ids: readonly string[]): Promise<Map<string, FinishedRecord>> =>
   ids.length === 0 ? new Map() : byId(await sql.rows<FinishedRow>(lockFinishedById, [idList(ids)]));
 
-/** Deletes finished tasks. */
 export const deleteFinished = async (sql: Sql, ids: readonly string[]): Promise<number> =>
   ids.length === 0 ? 0 : (await sql.change(deleteFinishedById, [idList(ids)])).affectedRows;
 
@@ -220,7 +221,7 @@ export interface CancelledTask {
   readonly id: string;
   readonly queueId: number;
   readonly threadId: string | null;
-  /** Whether it was in front of its thread whatever its time (R23, R24). */
+  /** Whether the task was pinned, that is, in front of its thread whatever its time (R23, R24). */
   readonly wasPinned: boolean;
   readonly joinId: string | null;
 }

@@ -1,4 +1,4 @@
-/** A completed task lists its follow-ups. An index by origin would cost every task. */
+/** A completed task stores the ids of its follow-ups. An index by origin would slow down every task. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { deferRows, idValues, rowTable } from '../sql/key-lists.js';
@@ -26,7 +26,7 @@ export const readFollowUpIds = async (sql: Sql, id: string): Promise<string[] | 
 
 const fromOrigins = 'FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND follow_up_ids IS NOT NULL';
 
-/** Of some tasks, those that have follow-ups. Their lists can be long, and are not read. */
+/** The given tasks that have follow-ups. The lists of follow-ups can be long, so they are not read. */
 export const findWithFollowUps = async (sql: Sql, ids: readonly string[]): Promise<Set<string>> =>
   new Set(idsOf(await sql.rows<{ id: string }>(`SELECT id ${fromOrigins}`, [idValues(ids)])));
 

@@ -13,7 +13,7 @@ const lockKeys = (count: number): string => `
 const selectResults = `
   SELECT /* any order */ digest, result FROM idempotency_keys FORCE INDEX (PRIMARY)
   WHERE digest IN (?) AND result IS NOT NULL`;
-/** Every row exists, so its expiry stays. */
+/** Every row already exists, so only `result` is written and the expiry stays. */
 const storeResults = (count: number): string => `
   INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
   ON DUPLICATE KEY UPDATE result = VALUES(result)`;

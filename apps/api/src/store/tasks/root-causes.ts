@@ -17,7 +17,7 @@ export const readRootCauses = async (
   return new Map(
     failed.map(({ id, type }) => {
       const trace = traces.get(id);
-      // A task that expired died of another error than its last attempt.
+      // A task that expired did not die of the error of its last attempt.
       return [id, trace?.type === type ? listedCauseOf(trace) : undefined];
     }),
   );

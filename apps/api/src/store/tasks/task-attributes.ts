@@ -1,4 +1,4 @@
-/** The optional fields that a task keeps from its enqueue on. A field of the type that the table lacks is a type error. */
+/** The optional fields that a task keeps from its enqueue on. Each needs an entry in `table`, or the build fails. */
 import { defaultPriority, derivedIdempotencyKey, type NewTask } from '@spool/contracts';
 import { sqlTimeOrNull } from '../../shared/time.js';
 import { textOrNull } from '../sql/column-values.js';
@@ -8,9 +8,9 @@ export interface TaskAttributes {
   /** The task's own backoff as JSON, or null for its queue's. */
   readonly backoff: string | null;
   readonly traceparent: string | null;
-  /** The dead task that it is the restart of (R9). */
+  /** The id of the dead task that this task restarts (R9). */
   readonly restartedFrom: string | null;
-  /** Where it died before it was forwarded, as JSON. */
+  /** Where the task died before it was forwarded, as JSON. */
   readonly deadLetter: string | null;
   /** The run of a schedule that enqueued it, as JSON. */
   readonly schedule: string | null;
@@ -21,7 +21,7 @@ export interface TaskAttributes {
   /** The task whose completion enqueued it (F2). */
   readonly followsFrom: string | null;
   readonly joinId: string | null;
-  /** The join whose final task it is, as JSON. */
+  /** The join whose final task this is, as JSON. */
   readonly endedJoin: string | null;
   readonly expiresAtMs: number | null;
   /** The key that a restart or a forward has passed on (R9). Read a task's key with {@link idempotencyKeyOf}. */
@@ -32,11 +32,11 @@ type Name = keyof TaskAttributes;
 type GivenTask = Omit<NewTask, 'payload'>;
 
 interface Attribute<Value> {
-  /** The same in `tasks`, `dead_tasks` and `finished_tasks`. */
+  /** The column's name, which is the same in `tasks`, `dead_tasks` and `finished_tasks`. */
   readonly column: string;
   /** The column's default. */
   readonly unset: Value;
-  /** Undefined or null where the request has none, or only Spool sets it. */
+  /** Reads the value from a request. Undefined or null if the request has none, or if only Spool sets the attribute. */
   readonly given: (task: GivenTask) => Value | null | undefined;
   /** Set for a binary column that holds text. */
   readonly isBytes?: true;

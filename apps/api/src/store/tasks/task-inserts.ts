@@ -29,7 +29,7 @@ export interface TaskInsert {
   readonly payload: string;
   readonly payloadBytes: number;
   readonly attributes: TaskAttributes;
-  /** Whether it begins in the lane of its key. */
+  /** Whether the task begins in the lane of its limit key (see `claim/lanes.ts`). */
   readonly isParked: boolean;
 }
 
@@ -39,7 +39,7 @@ const optionalColumns = `${attributeColumns.join(', ')}, ready_priority, lane`;
 const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
 const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
 
-/** A byte may become two in a statement, and the smallest usual packet limit is 16 MiB. */
+/** Escaping may double the bytes of a statement, and the smallest usual packet limit is 16 MiB. */
 const statementBytes = 1024 * 1024;
 const statementRows = 1_000;
 
@@ -78,9 +78,9 @@ const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
 
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
-  /** Null where they come with the commit. */
+  /** Null if the ids arrive only with the response to the commit. */
   readonly known: readonly string[] | null;
-  /** Before the commit, this may cost a packet. */
+  /** Calling this before the commit may cost an extra round trip. */
   readonly all: () => Promise<readonly string[]>;
 }
 
@@ -91,8 +91,8 @@ export const knownIds = (ids: readonly string[]): InsertedIds => ({
 });
 
 /**
- * Inserts tasks with a statement that travels with the next one where one statement takes them all. Until another row
- * is inserted, {@link insertedAt} names their ids in SQL.
+ * Inserts tasks. If they fit into one statement and nothing needs their ids yet, that statement is sent together with
+ * the next one. Until another row is inserted, {@link insertedAt} gives their ids in SQL.
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;

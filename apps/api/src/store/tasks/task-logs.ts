@@ -8,7 +8,7 @@ const storeLog =
 /** The log of a task; an empty one where no line was added. */
 export const readTaskLog = async (sql: Sql, taskId: string): Promise<TaskLog> => {
   const [row] = await sql.rows<{ log: string }>(selectLog, [taskId]);
-  // This service wrote it from the contract's own type.
+  // This service wrote the log from the contract's own type.
   return row === undefined ? { lines: [], dropped: 0 } : (JSON.parse(row.log) as TaskLog);
 };
 

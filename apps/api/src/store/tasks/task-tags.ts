@@ -59,7 +59,9 @@ export const findTagged = async (
 
 const maxTasksOfRareTag = 5_000;
 
-/** The ids of all tasks with a tag. Null without a tag, and for one so common that another index may be narrower. */
+/**
+ * The ids of all tasks with a tag. Null if no tag is given, or if it is so common that another index may be narrower.
+ */
 export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promise<string[] | null> => {
   if (tag === undefined) return null;
   const ids = await findTagged(sql, tag, { limit: maxTasksOfRareTag + 1 });
@@ -71,7 +73,10 @@ const selectNextTags = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE ta
 /** No text in UTF-8 has this byte. */
 const highestByte = Buffer.from([0xff]);
 
-/** The first names of tags `name:value`, each with its colon. A step passes one name, or 100 tags without a colon. */
+/**
+ * The first names among the tags of the form `name:value`, each with its colon. Each step finds one name, or skips 100
+ * tags that have no colon.
+ */
 const readTagNames = async (sql: Sql): Promise<string[]> => {
   const names: string[] = [];
   let after: Buffer | undefined = Buffer.alloc(0);
@@ -85,7 +90,7 @@ const readTagNames = async (sql: Sql): Promise<string[]> => {
   return names;
 };
 
-/** The existing tags `name:value` with a value, among the first names. */
+/** The existing tags `name:value` that have this value. Only the names from {@link readTagNames} are tried. */
 export const findTagsWithValue = async (sql: Sql, value: string): Promise<string[]> => {
   const tags = (await readTagNames(sql)).map((name) => `${name}${value}`);
   const newest = await Promise.all(tags.map((tag) => findTagged(sql, tag, { limit: 1 })));

@@ -35,7 +35,7 @@ export interface TaskRecord extends TaskAttributes {
   readonly lease: {
     readonly workerId: string;
     readonly startedAtMs: number;
-    /** When the worker last extended it, or took it. */
+    /** When the worker last extended the lease, or else when it took the lease. */
     readonly heardAtMs: number;
     readonly expiresAtMs: number;
     readonly progress: string | null;
@@ -43,7 +43,7 @@ export interface TaskRecord extends TaskAttributes {
   /** The attempt that completed the task. */
   readonly completion: { readonly workerId: string; readonly startedAtMs: number } | null;
   readonly successorId: string | null;
-  /** The priority with which it competes while it is eligible (R21). */
+  /** The priority with which the task competes while it is eligible (R21). */
   readonly readyPriority: number;
 }
 
@@ -54,7 +54,6 @@ export interface TaskTexts {
 }
 
 export const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'] as const;
-/** A table that holds tasks. */
 export type TaskTable = (typeof taskTables)[number];
 
 /** A row of a task view; columns that its table lacks are missing. */
@@ -76,7 +75,7 @@ export interface TaskViewRow {
   ready_priority?: number;
   ready_at?: Date | null;
   possibly_run?: number;
-  /** Whether the lease of its thread has members behind its task. */
+  /** Whether the lease of the task's thread reserves any members. */
   may_be_reserved?: number | string | null;
   lease_worker?: Buffer | null;
   lease_started_at?: Date | null;
@@ -209,7 +208,7 @@ const readFrom = async (sql: Sql, table: TaskTable, id: string): Promise<TaskRec
   return (await toRecords(sql, rows))[0] ?? null;
 };
 
-/** A task from whichever table holds it, or null: live first, then dead, then finished, as tasks move. */
+/** Reads a task from whichever table holds it, or null. The tables are read in the order in which tasks move. */
 export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null> =>
   (await readFrom(sql, 'tasks', id)) ??
   (await readFrom(sql, 'dead_tasks', id)) ??

@@ -31,7 +31,10 @@ export const carriedFrom = (alias: string): string =>
 /** These columns for an INSERT. */
 export const carriedInto = carriedColumns.join(', ');
 
-/** Where a live task belongs. It is read without a lock and checked under it: only R26 and R27 change it. */
+/**
+ * The queue and thread of a live task. They are read without a lock, and checked again once the task is locked. Only
+ * the changes of R26 and R27 alter them.
+ */
 export interface TaskLocation {
   readonly id: string;
   readonly queueId: number;
@@ -46,16 +49,16 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly maxAttempts: number;
   readonly scheduledAtMs: number;
   readonly enqueuedAtMs: number;
-  /** From when it may be dequeued; null while it waits or is IN_PROGRESS. */
+  /** The time from which the task may be dequeued. Null while it waits in its thread or is IN_PROGRESS. */
   readonly eligibleAtMs: number | null;
   readonly payloadBytes: number;
   /** Whether a read waits for its outcome. */
   readonly isAwaited: boolean;
-  /** Whether a lease lapsed while it was reserved, or reserved others (A6). */
+  /** Whether the task may have run unreported: a lease lapsed while the task was reserved, or reserved others (A6). */
   readonly isPossiblyRun: boolean;
-  /** Its lapses in a row, as far as they can make it a suspect (R33). */
+  /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */
   readonly lapses: number;
-  /** The priority with which it competes: its own, or one that it has inherited (R21). */
+  /** The priority with which the task competes: its own, or one inherited from another member of its thread (R21). */
   readonly readyPriority: number;
 }
 
@@ -115,7 +118,9 @@ const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): T
   threadKey: hexOrNull(row.thread_key),
 });
 
-/** Maps a row of {@link liveColumns}. A spread of the attributes would cost more than all the rest. */
+/**
+ * Maps a row of {@link liveColumns}. The attributes are listed one by one, since a spread costs more than all the rest.
+ */
 export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
   const attributes = attributesOfRow(row);
   return {
@@ -197,7 +202,6 @@ export const updateQueuesOfTasks = (
   if (rows.length > 0) sql.defer(updateQueuesById, [JSON.stringify(rows)]);
 };
 
-/** Deletes tasks from the live table. */
 export const deleteTasks = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(...deleteTasksById(ids));
 };

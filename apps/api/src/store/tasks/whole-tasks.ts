@@ -10,7 +10,7 @@ import {
   toRecords,
 } from './task-views.js';
 
-/** In the order in which a task moves, so that one that moves between two reads is found by the later. */
+/** The tables in the order in which tasks move, so a task that moves between two reads is found by the second. */
 const tables: readonly TaskTable[] = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 const selectTexts = (table: TaskTable): string => `

@@ -58,7 +58,7 @@ export const countHeldBySelected = async (
   return first && { count: Number(first.threads), waiting: Number(first.members), sample: rows.map(holdOf) };
 };
 
-/** The ids of the tasks whose deaths are behind these holds, and that have left the DLQ since. */
+/** The ids of the tasks whose deaths caused these holds, and that have since left the DLQ. */
 export const readGoneDeadTasks = async (
   sql: Sql,
   holds: readonly (HoldRecord | null)[],

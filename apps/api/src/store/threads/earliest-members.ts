@@ -11,14 +11,17 @@ import { memberColumns, memberOf, type MemberRow, type ThreadMember, type Thread
 export interface MemberExclusion {
   readonly threadKey: string;
   readonly excludedIds: readonly string[];
-  /** A time that no member is before. Give it only where another member exists: that member ends the read. */
+  /**
+   * No member is earlier than this time. Set it only if a member that is not excluded exists, since that ends the read.
+   */
   readonly fromMs?: number;
 }
 
 /**
- * The order names the key as well: without it MySQL reads and sorts the whole thread. The outer LIMIT keeps the
- * servers from merging the derived table, which would run the inner read three times a thread. An inner read that
- * locks takes index entries as they are, and does not look up the old version of each entry just deleted.
+ * Selects the earliest member of many threads. ORDER BY includes the key, or MySQL would read and sort the whole
+ * thread. The outer LIMIT keeps the servers from merging the derived table, which would run the inner read three times
+ * per thread. With a lock, the inner read takes index entries as they are, and does not look up the old version of each
+ * entry that was just deleted.
  */
 const earliestOfMany = (selected: string, lock: string): string => `
   SELECT ${selected} FROM (
@@ -97,12 +100,12 @@ export type EarliestSearch = (
   exclusions: readonly MemberExclusion[],
 ) => Promise<Map<string, ThreadMember | null>>;
 
-/** An exclusion whose ids are all members, with the row of its locked thread. */
+/** A search in a locked thread, with that thread's row. All excluded ids must be members of the thread. */
 export interface LineSearch extends MemberExclusion {
   readonly thread: Pick<ThreadRecord, 'size' | 'lineStartMs'> | undefined;
 }
 
-/** Searches from the starts of the lines, and so passes none of the deleted entries that an old snapshot keeps. */
+/** Begins each search at the thread's `lineStartMs`, to avoid the deleted index entries that an old snapshot keeps. */
 export const searchFromLineStarts = async (
   sql: Sql,
   lines: readonly LineSearch[],
@@ -116,20 +119,20 @@ export const searchFromLineStarts = async (
       return fromMs === Infinity ? exclusion : { fromMs, ...exclusion };
     }),
   );
-  // Another program may have moved a member.
+  // Another program may have moved a member before `lineStartMs`, so a search that found nothing runs again in full.
   const missed = filled.filter(({ threadKey }) => found.get(threadKey) === null);
   for (const [key, other] of await search(sql, missed)) found.set(key, other);
   for (const { threadKey } of lines) if (!found.has(threadKey)) found.set(threadKey, null);
   return found;
 };
 
-/** Reads them without a lock. */
+/** Reads the earliest members without a lock. */
 export const readEarliestOthers: EarliestSearch = async (sql, exclusions) => {
   const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], '');
   return byThread(exclusions, rows.map(memberOf));
 };
 
-/** Reads and locks them; the caller holds the threads' locks. */
+/** Reads and locks the earliest members. The caller must hold the locks of their threads. */
 export const lockEarliestOthers: EarliestSearch = async (sql, exclusions) => {
   const rows = await findEarliest<MemberRow>(sql, exclusions, [memberColumns, []], 'FOR UPDATE');
   return byThread(exclusions, rows.map(memberOf));

@@ -13,12 +13,12 @@ export const hasFailed: Condition = [
 ];
 
 /**
- * The subjects of an operation, with their new time as `since`. `failed` selects ENQUEUED tasks that have failed. The
- * failed members of their threads get the milliseconds before the earliest time of the thread. Equal times would not
- * do, because ids do not give the order of first runs.
+ * Selects the subjects of a "retry now", with their new time as `since`. `failed` selects ENQUEUED tasks that have
+ * failed. The failed members of each thread get consecutive milliseconds just before the thread's earliest time. Equal
+ * times would not work, because ids do not give the order of first runs.
  *
- * No time is before 1970. Where that leaves no room, the members begin at the start of 1970, and share a time as long as
- * their ids give their order. So they still precede later arrivals that have that time.
+ * No time may be before 1970. If too few milliseconds remain, the members begin at the start of 1970, and share a time
+ * for as long as their ids give their order. They then still precede later arrivals with the same time.
  */
 export const selectRetried = (
   [failed, failedValues]: Prepared,

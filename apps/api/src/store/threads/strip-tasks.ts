@@ -1,4 +1,6 @@
-/** The tasks on both sides of the fronts of threads, with just the columns that a strip shows. */
+/**
+ * Reads the tasks that a thread's strip shows: the last that ended and the next to run, with only the needed columns.
+ */
 import type { TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';

@@ -1,4 +1,6 @@
-/** What decides whether threads are stuck or running, and the samples that find such threads among many idle ones. */
+/**
+ * Reads the facts that decide whether threads are stuck or running, and samples that find such threads among idle ones.
+ */
 import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy } from '../../shared/collections.js';
@@ -13,7 +15,7 @@ import type { ThreadIdentity } from './threads.js';
 
 export interface ThreadFront extends ThreadIdentity, ThreadState {
   readonly front: (FrontState & { readonly id: string; readonly queueId: number }) | null;
-  /** The queue under which its hold is listed. */
+  /** The queue under which the thread's hold is listed. */
   readonly holdQueueId: number | null;
 }
 
@@ -160,7 +162,7 @@ const sampleQueues = async (
   };
 };
 
-/** The key of a lease without a thread belongs to no thread. */
+/** Samples the keys of leases. The key of a task without a thread is included, but matches no thread. */
 export const sampleLeasedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectLeased, queueIds, mostSampled.leases);
 

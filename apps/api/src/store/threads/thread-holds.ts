@@ -8,9 +8,9 @@ import type { ThreadIdentity } from './threads.js';
 
 /** The hold of a thread (R22). The lock of the thread guards it. */
 export interface HoldRecord extends ThreadIdentity, Hold {
-  /** The queue under which it is listed, which a caller must cover to read or change it; 0 stands for all queues. */
+  /** The queue under which the hold is listed. A caller needs access to it to read or change the hold. 0 means all. */
   readonly queueId: number;
-  /** A caller's name. */
+  /** The name of the caller who held the thread. */
   readonly heldBy: string;
   /** The error group of the task whose death holds the thread (R23). */
   readonly group: string | null;
@@ -97,7 +97,10 @@ export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };
 
-/** Deletes the holds of a queue's own threads, when the queue has no live tasks and gives up its thread ids. */
+/**
+ * Deletes the holds of the threads that are scoped to a queue, when the queue has no live tasks and gives up that
+ * scope.
+ */
 export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
   const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
   deleteHolds(
@@ -162,7 +165,10 @@ export const countMatchingHolds = async (
 const pageOfHolds = (where: string): string =>
   `WHERE ${where} AND held_at >= ? AND (held_at > ? OR thread_key > ?) ORDER BY held_at, thread_key LIMIT ?`;
 
-/** The index by age lacks the dead task, so it would read the row of every other hold on its way to a late death. */
+/**
+ * The statement for each kind of hold. `deaths` avoids the index by age, which lacks `dead_task_id`: that index would
+ * read the row of every other hold on its way to a recent death.
+ */
 const selectKinds = {
   all: (where: string) => `SELECT ${columns} ${fromHolds} ${pageOfHolds(where)}`,
   deliberate: (where: string) =>
@@ -190,7 +196,7 @@ export const listHolds = async (
   return (await sql.rows<HoldRow>(selectKinds[kind](whereOf(conditions)), values)).map(recordOf);
 };
 
-/** Lists the holds of deaths and then the others. The counts spare the statement for a kind that does not occur. */
+/** Lists the holds that deaths caused, and then the others. A kind whose count is 0 needs no statement. */
 const listDeathsFirst = async (
   sql: Sql,
   selection: HoldSelection,
@@ -222,7 +228,7 @@ export const selectHolds = async (
   return { holds, total: counts.threads };
 };
 
-/** The holds that are listed under a queue: all, those of deaths, and the time of the first. */
+/** The holds that are listed under a queue: their number, how many of them deaths caused, and the time of the first. */
 export interface HoldCounts {
   readonly threads: number;
   readonly deaths: number;

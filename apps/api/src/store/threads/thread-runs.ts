@@ -134,10 +134,10 @@ const selectTasksOfRuns = taskTables
   .map((table) => `SELECT id, type, restarted_from FROM ${table} FORCE INDEX (PRIMARY) WHERE id IN (?)`)
   .join(' UNION ALL ');
 
-/** What a run does not say about its task. */
+/** The facts about a run's task that {@link ThreadRunRecord} lacks. */
 export interface TaskOfRun {
   readonly type: string | null;
-  /** The dead task that it is the restart of. */
+  /** The id of the dead task that this task restarts. */
   readonly restartedFrom: string | null;
 }
 

@@ -15,7 +15,7 @@ const selectUsed = `
   WHERE ${hasKey('dead_tasks', 'dead_tasks_by_thread')} OR ${hasKey('thread_holds', 'PRIMARY')}
     OR ${hasKey('failed_attempts', 'failed_attempts_by_thread')}`;
 
-/** The queues that share their threads now, and have records of this thread id from a time when they did not. */
+/** The queues that share thread ids with other queues, but still have records of this id under their own scope. */
 const withFormerKeys = async (
   sql: Sql,
   threadId: string,

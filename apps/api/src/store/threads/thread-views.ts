@@ -48,7 +48,7 @@ interface ThreadRow {
 const columns =
   't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at, t.pinned';
 
-/** The columns that a list sorts. MySQL sorts whole rows at half the speed. */
+/** A list sorts only these columns, because MySQL sorts whole rows at half the speed. */
 type ListedRow = Pick<ThreadRow, 'thread_key' | 'size' | 'created_at'>;
 
 const keyOf = (row: ListedRow): string => row.thread_key.toString('hex');
@@ -205,7 +205,9 @@ export interface FoundThreads {
   readonly searchedTo: ThreadPosition | null;
 }
 
-/** The servers find the threads of a queue by reading all of its tasks. With more than these, the threads are walked. */
+/**
+ * The servers find the threads of a queue by reading all of its tasks. Above this many tasks, `walkThreads` is used.
+ */
 const maxJoinedTasks = 5_000;
 const maxWalkedThreads = 2_000;
 const threadsPerChunk = 100;
@@ -218,7 +220,7 @@ const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundT
   const { sort, queueIds, rows } = selection;
   const startedAtMs = performance.now();
   const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
-  // A sort by size or a frequent prefix may have used up the budget.
+  // A sort by size or a frequent prefix may have used up the budget, so the walk gets at least a third of it.
   const deadlineMs = Math.max(startedAtMs + searchBudgetMs, performance.now() + searchBudgetMs / 3);
   const reachesEnd = unread.length < maxWalkedThreads;
   const found: ListedRow[] = [];

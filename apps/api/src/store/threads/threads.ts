@@ -27,20 +27,22 @@ export interface ThreadRecord extends ThreadIdentity {
   /** The IN_PROGRESS member, else the head; null for a thread that this transaction has just created. */
   readonly currentId: string | null;
   readonly size: number;
-  /** The largest time given to an arrival without an explicit one (R4). */
+  /** The latest time that was given to a new member without a scheduled time of its own (R4). */
   readonly lastArrivalMs: number | null;
   /** Whether the current member stays in front, whatever its time (R23, R24). */
   readonly isPinned: boolean;
   readonly isHeld: boolean;
   /** The task whose death holds the thread (R23). */
   readonly deadTaskId: string | null;
-  /** A time that no member is before: Infinity without members, null where it is not known. */
+  /**
+   * No member is scheduled before this time. Infinity if the thread has no members, and null if the time is unknown.
+   */
   readonly lineStartMs: number | null;
-  /** The count of its decisions, in digits. */
+  /** How many decisions have been stored for the thread, as decimal digits. */
   readonly decisions: string;
 }
 
-/** The start of a line after a decision about a thread that had so many `decisions`. */
+/** A thread's new `lineStartMs`, and the value of `decisions` that was read before it was computed. */
 export type LineStart = Pick<ThreadRecord, 'lineStartMs' | 'decisions'>;
 
 /** Names a thread, whether or not it has members. */
@@ -57,7 +59,7 @@ export interface ThreadUpdate {
   readonly current: { readonly id: string } | { readonly insertedAt: number };
   readonly size: number;
   readonly lastArrivalMs: number | null;
-  /** Without it, the start of the line is not known. */
+  /** If this is absent, the thread's `lineStartMs` becomes unknown. */
   readonly line?: LineStart | undefined;
 }
 
@@ -75,7 +77,10 @@ export interface ThreadRow {
   decisions: string;
 }
 
-/** A start counts only for the decision that wrote it: a replica of an older release decides without writing one. */
+/**
+ * Selects `line_start` and `decisions`. The start is valid only if the thread's latest decision wrote it, because a
+ * replica of an older release decides without writing one.
+ */
 export const lineColumns = (alias: string): string =>
   `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;
 
@@ -268,7 +273,9 @@ export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map
   return indexBy(rows.map(memberOf), ({ id }) => id);
 };
 
-/** A head inherits from so many members, so that a decision costs little in a thread of any size (R21). */
+/**
+ * A head inherits its priority from at most this many members, so a decision is cheap in a thread of any size (R21).
+ */
 const inheritedMembers = 1_000;
 const selectPriorities = `
   SELECT m.thread_key, m.queue_id, MIN(m.priority) AS priority FROM (
