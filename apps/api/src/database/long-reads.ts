@@ -3,7 +3,7 @@ import { limits } from '@spool/contracts';
 import { unavailable } from '../shared/spool-error.js';
 import { Database, UrgentDatabase } from './database.js';
 import type { Sql } from './pipelined-session.js';
-import { type PlaceRequest, ReadPlaces } from './read-places.js';
+import { type PlaceRequest, ReadLimiter } from './read-limiter.js';
 import { ReadEnded, ReadWatch } from './read-watch.js';
 
 type Work<Result> = (sql: Sql) => Promise<Result>;
@@ -32,13 +32,13 @@ const callerLeft = (): Error => unavailable('The caller has left.');
  */
 @Injectable()
 export class LongReads {
-  private readonly places: ReadPlaces;
+  private readonly limiter: ReadLimiter;
 
   constructor(
     private readonly database: Database,
     private readonly urgent: UrgentDatabase,
   ) {
-    this.places = new ReadPlaces(database.pool.size);
+    this.limiter = new ReadLimiter(database.pool.size);
   }
 
   of(call: ReadingCall): Reads {
@@ -65,7 +65,7 @@ export class LongReads {
         if (!(error instanceof ReadEnded)) throw error;
         if (call.left.aborted) throw callerLeft();
       } finally {
-        this.places.release(place);
+        this.limiter.release(place);
       }
     }
   }
@@ -73,7 +73,7 @@ export class LongReads {
   private waitForPlace({ line, queue, left }: ReadingCall, isLong: boolean): Promise<PlaceRequest> {
     return new Promise((resolve, reject) => {
       const leave = (): void => {
-        this.places.release(place);
+        this.limiter.release(place);
         reject(callerLeft());
       };
       const begin = (): void => {
@@ -82,8 +82,8 @@ export class LongReads {
       };
       const place: PlaceRequest = { line, queue, isLong, begin };
       left.addEventListener('abort', leave, { once: true });
-      this.places.request(place);
-      if (left.aborted && !this.places.isRunning(place)) leave();
+      this.limiter.request(place);
+      if (left.aborted && !this.limiter.isRunning(place)) leave();
     });
   }
 
@@ -96,7 +96,7 @@ export class LongReads {
     let timer: NodeJS.Timeout | undefined;
     const end = (): void => watch.end();
     const becomeLong = (): void => {
-      if (left?.aborted !== true && (place.isLong || this.places.prolong(place)))
+      if (left?.aborted !== true && (place.isLong || this.limiter.prolong(place)))
         left?.addEventListener('abort', end);
       else end();
     };

@@ -12,7 +12,7 @@ export interface PlaceRequest {
 const shortPlaces = 2;
 
 /** Shares half of a pool among reads. Each queue has at most one long read, and so have all reads without a queue. */
-export class ReadPlaces {
+export class ReadLimiter {
   private readonly places: number;
   private readonly running = new Set<PlaceRequest>();
   private readonly long = new Map<string | null, PlaceRequest>();
