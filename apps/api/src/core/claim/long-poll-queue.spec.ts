@@ -65,18 +65,18 @@ const setUp = () => {
             resolveWith({
               queue: record,
               shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
-              remainder: shares.flat().length > 0 ? 'more' : 'blocked',
+              remainder: shares.flat().length > 0 ? 'ready' : 'blocked',
             }),
           drain: (...shares) =>
             resolveWith({
               queue: record,
               shares: requests.map((_, index) => (shares[index] ?? []).map(aTask)),
-              remainder: 'nothing',
+              remainder: 'empty',
             }),
           findNoQueue: () =>
             resolveWith({ queue: null, shares: requests.map(() => []), remainder: 'blocked' }),
           endUnfinished: () =>
-            resolveWith({ queue: record, shares: requests.map(() => []), remainder: 'more' }),
+            resolveWith({ queue: record, shares: requests.map(() => []), remainder: 'ready' }),
           fail: (error) => {
             reject(error);
             return turn();

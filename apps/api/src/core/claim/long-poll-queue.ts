@@ -17,7 +17,7 @@ type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;
  * - `empty`: there are none until a task becomes ready.
  * - `blocked`: there are none until a slot frees, or until a time.
  */
-export type QueueState = 'unknown' | 'ready' | 'empty' | 'blocked';
+export type LongPollState = 'unknown' | 'ready' | 'empty' | 'blocked';
 
 /** The state is kept this long after the last caller, because a worker calls again as soon as it has its response. */
 const keptMs = 250;
@@ -37,7 +37,7 @@ const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as 
  * callers that arrive meanwhile share the next, so that sixty callers cost about as much as one.
  */
 export class LongPollQueue {
-  state: QueueState = 'unknown';
+  state: LongPollState = 'unknown';
   /** The queue as the last claim read it. */
   queue: QueueRecord | null = null;
   private readonly waiters = new Set<Waiter>();
@@ -186,15 +186,15 @@ export class LongPollQueue {
     }
     this.lockedSinceMs = null;
     if (shares.some((share) => share.length > 0)) this.fruitlessSlots = 0;
-    this.expectedTasks = remainder === 'nothing' ? shares.flat().length : Infinity;
+    this.expectedTasks = remainder === 'empty' ? shares.flat().length : Infinity;
     for (const [index, waiter] of batch.entries()) {
       const share = queue === null ? null : (shares[index] ?? []);
       if (share === null || share.length > 0) this.remove(waiter).respond(share);
     }
-    if (remainder === 'more' || queue === null) this.state = 'ready';
-    else if (this.state === 'unknown') this.state = remainder === 'nothing' ? 'empty' : 'blocked';
+    if (remainder === 'ready' || queue === null) this.state = 'ready';
+    else if (this.state === 'unknown') this.state = remainder === 'empty' ? 'empty' : 'blocked';
     if (remainder === 'suspects') this.sendToBack(batch);
-    else if (remainder !== 'more' && queue !== null)
+    else if (remainder !== 'ready' && queue !== null)
       for (const waiter of present) if (this.waiters.has(waiter)) this.foundNothing(waiter);
     this.retryIn(result.retryInMs);
   }

@@ -22,7 +22,7 @@ const waitForTask = async (dueInMs: number) => {
   };
   const claim = async () => {
     claims.push(Date.now());
-    return { queue, shares: [Date.now() < dueInMs ? [] : [{ id: '1' }]], remainder: 'nothing' };
+    return { queue, shares: [Date.now() < dueInMs ? [] : [{ id: '1' }]], remainder: 'empty' };
   };
   const parts = [
     { read },

@@ -44,10 +44,10 @@ export interface Selection extends QueueRoom {
 export interface LockedReady {
   readonly tasks: readonly ReadyTask[];
   /**
-   * Why there are no more. `drained`: the queue has no further ready task. `unfinished`: the transaction has read enough,
-   * and the next one goes on. `enough`: anything else, such as a full response or full keys.
+   * Why there are no more. `empty`: the queue has no further ready task. `unfinished`: the transaction has read enough,
+   * and the next one goes on. `stopped`: anything else, such as a full response or full keys.
    */
-  readonly end: 'enough' | 'drained' | 'unfinished' | 'no-room';
+  readonly end: 'stopped' | 'empty' | 'unfinished' | 'blocked';
   readonly retryInMs?: number;
 }
 
@@ -108,10 +108,10 @@ class LockedPages {
     if (page.tasks.length < page.entries.length) this.selection.passedLanes?.add('');
     this.add(page.tasks.length > this.missing ? page.tasks.sort(comparePositions) : page.tasks);
     const [first] = page.entries;
-    if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'enough';
+    if (this.missing === 0 || (first !== undefined && sizeOf(first) > maxBytes)) return 'stopped';
     const tried = countWithin(page.entries, maxBytes, sizeOf);
-    if (tried === page.entries.length && tried < entries) return 'drained';
-    return page.entries[tried - 1] ?? 'drained';
+    if (tried === page.entries.length && tried < entries) return 'empty';
+    return page.entries[tried - 1] ?? 'empty';
   }
 
   /** Locks those of some entries that are wanted and fit. Returns the last that it tried, or null if it needs no more. */
@@ -173,7 +173,7 @@ const lockFiltered = async (locks: LockedPages, filter: ScanFilter): Promise<End
   const scan = typeScans.begin(queue.id, filter, performance.now());
   let end: End = 'unfinished';
   try {
-    end = locks.missing === 0 ? 'enough' : await scanAndLock(locks, scan);
+    end = locks.missing === 0 ? 'stopped' : await scanAndLock(locks, scan);
     return end;
   } finally {
     typeScans.end(scan, end !== 'unfinished', performance.now());
@@ -200,7 +200,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     const { found, end } = await reader.searchStep({ queueId: queue.id, after, entries, filter, limit });
     if (found.length > 0) {
       const last = await locks.lockEntries(found);
-      if (last === null) return 'enough';
+      if (last === null) return 'stopped';
       if (last !== found.at(-1) || found.length === limit) {
         // Locked tasks do not count as passed, or a few of them would hide the tasks behind.
         after = last;
@@ -209,10 +209,10 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     } else if (end !== null && locks.tasks.size === 0 && scan.position === after) {
       scan.pass(end, entries, performance.now() - startedAtMs);
     }
-    if (end === null) return 'drained';
+    if (end === null) return 'empty';
     passed += entries;
     // Behind so many other tasks, the callers rather get what has been found than wait for the rest.
-    if (locks.tasks.size > 0 && passed > exactTasks) return 'enough';
+    if (locks.tasks.size > 0 && passed > exactTasks) return 'stopped';
     entries = Math.min(entries * stepEntries.growth, stepEntries.most);
     after = end;
   }

@@ -55,7 +55,7 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
       seenKeys.size <= lastStep.fewKeys ? lastStep.ofFewKeys : lastStep.ofManyKeys,
     );
   }
-  return { tasks: allowed, end: allowed.length > 0 ? 'enough' : 'unfinished' };
+  return { tasks: allowed, end: allowed.length > 0 ? 'stopped' : 'unfinished' };
 };
 
 /** Parks the refused ones of the first tasks and of the entries behind them, and returns their keys. */
@@ -110,5 +110,5 @@ const lockBehindRefused = async (
     met = [...tasks, ...(await findKeyedBehind(selection, tasks, passing.entries))];
     await admit(selection, met);
   }
-  return { tasks: taken, end: 'enough' };
+  return { tasks: taken, end: 'stopped' };
 };

@@ -24,15 +24,15 @@ export const lockProbe = async (
   { breaker, dueForMs }: { readonly breaker: OpenBreaker; readonly dueForMs: number },
 ): Promise<LockedReady> => {
   const lessUrgent = await lockLessUrgent(selection, breaker);
-  if (lessUrgent.length > 0) return { tasks: lessUrgent, end: 'enough' };
+  if (lessUrgent.length > 0) return { tasks: lessUrgent, end: 'stopped' };
   const candidates = await lockInAllLanes({ ...selection, wanted: probeCandidates(breaker) });
   const probe = chooseProbe(breaker, candidates.tasks);
   if (probe === undefined) return candidates;
   // A worker for other types may have a task that was not probed lately, and gets some time to ask for it.
   const mayYield = selection.types !== undefined && dueForMs < yieldMs && wasProbed(breaker, probe.id);
   if (mayYield && (await hasUnprobed(selection, breaker)))
-    return { tasks: [], end: 'enough', retryInMs: yieldMs - dueForMs };
-  return { tasks: [probe], end: 'enough' };
+    return { tasks: [], end: 'stopped', retryInMs: yieldMs - dueForMs };
+  return { tasks: [probe], end: 'stopped' };
 };
 
 /** The first task that is less urgent than the last probe and was not probed lately, unless it is a suspect. */
