@@ -102,7 +102,10 @@ const quoteOf = (message: string): string =>
         .slice(0, messageCharacters)
         .join('');
 
-/** A group quotes its newest dead task. An empty group quotes the task that left last, while that is stored (R8). */
+/**
+ * Adds a sample error to each group: that of its newest dead task. An empty group shows the error of the task that left
+ * last, as long as that task is stored (R8).
+ */
 const withQuotes = async (sql: Sql, updates: readonly UnquotedUpdate[]): Promise<GroupUpdate[]> => {
   const newest = await readNewestDead(
     sql,
@@ -179,8 +182,8 @@ export class ErrorGroupFolding {
   }
 
   /**
-   * Mends the next groups after one: older releases leave the text of removed tasks in them. Returns the group after
-   * which to go on, and an empty text after the last.
+   * Corrects the sample errors of the next page of groups, because older releases leave the text of deleted tasks
+   * there. Returns the group after which to continue, or an empty text after the last page.
    */
   async mendQuotes(after: string): Promise<string> {
     const groups = await this.database.read((sql) => listGroupsAfter(sql, after, groupsAtOnce));

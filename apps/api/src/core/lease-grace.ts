@@ -19,7 +19,10 @@ interface LeaseTimes {
   readonly expiresAtMs: number;
 }
 
-/** Follows the commits of this replica, and knows from them which expired leases must stay after an outage (R7). */
+/**
+ * After an outage, expired leases get a grace in which their workers can renew them (R7). This class detects outages by
+ * the gaps between this replica's commits.
+ */
 @Injectable()
 export class LeaseGrace implements OnApplicationBootstrap {
   private grace: Grace;
@@ -36,7 +39,7 @@ export class LeaseGrace implements OnApplicationBootstrap {
       for (const pool of [database, urgent]) pool.onCommit(() => this.advance(graceAfterCommit));
   }
 
-  /** The rest of the start may have taken long, and workers can call only from now on. */
+  /** Begins the grace again, because the start may have taken long, and workers can call only from this point. */
   onApplicationBootstrap(): void {
     this.grace = graceAtStart(this.grace.lengthMs, performance.now());
   }
@@ -51,7 +54,7 @@ export class LeaseGrace implements OnApplicationBootstrap {
     return isOverdueLease(this.grace, nowMs - expiresAtMs, performance.now());
   }
 
-  /** A change of server may leave no gap between commits. */
+  /** A failover counts as an outage, even if it leaves no gap between commits. */
   noteFailover(): void {
     if (this.grace.lengthMs > 0) this.advance(graceAfterFailover);
   }

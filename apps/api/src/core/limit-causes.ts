@@ -34,7 +34,7 @@ export const toTermsResponse = ({ reason, setBy, sinceMs, untilMs }: StoredTerms
   until: untilMs === Infinity ? null : isoTime(untilMs),
 });
 
-/** The field `override` of a cause, if one of a key's two limits is the key's own. */
+/** The field `override` of a cause. It is set if this limit comes from an override of the key. */
 const ownLimitOf = (room: StoredRoom, key: string, limit: keyof Limit): Pick<Cause, 'override'> => {
   const own = room.overrideOf(key).limits;
   return own?.[limit] === undefined ? {} : { override: toTermsResponse(own) };
@@ -92,7 +92,7 @@ export const explainLimits = async (
   return causes;
 };
 
-/** The next step of a thread whose head is ready, unless the key of that head is paused (L10). */
+/** Corrects the next step of a thread whose head is ready, if the limit key of that head is paused (L10). */
 export const unlessKeyPaused = async (
   sql: Sql,
   step: NextStep,

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { Page } from '@spool/contracts';
 import { CounterShards } from './transaction/counter-shards.js';
 
-/** The scans of a replica that is never without a transaction take a tenth of the time of one connection. */
+/** On a replica that is always busy, scans take a tenth of the time of one connection. */
 const restFactor = 9;
 const maxRestMs = 3_000;
 
@@ -26,7 +26,9 @@ export class ScanPacer {
     return restMs;
   }
 
-  /** Delays a page whose search ran out of time, without a connection. A first, full or last page never waits. */
+  /**
+   * Rests after a search that ran out of time, while it holds no connection. A first, full or last page never waits.
+   */
   async pace<Found extends Page<unknown>>(
     { cursor, limit }: { readonly cursor?: string | undefined; readonly limit: number },
     search: Promise<Found>,

@@ -18,7 +18,7 @@ import type { UnknownRoutes } from './unknown-routes.js';
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** The address of the client, in its one form. */
+    /** The address of the client, in canonical form. */
     address: string;
     /** The caller of the request; null in public routes. */
     caller: Caller | null;
@@ -41,7 +41,7 @@ export interface HookParts extends AccessParts {
   readonly slowRequestMs: number;
 }
 
-/** Throws `unavailable`, except for the calls by which an operator sees that a replica has retired. */
+/** Throws `unavailable`. A replica that is too old for its database still answers health checks and metrics. */
 const refuseAfterStop = ({ retiredBy }: Shutdown, route: Route | undefined): void => {
   if (retiredBy === null) throw unavailable('This replica is stopping: try again.');
   if (!healthRoutes.has(route) && route !== routes.metrics)
@@ -95,7 +95,7 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
     // Requests that arrive together take each step together, which suits the processor's caches. A small body has
     // arrived by then, too.
     await endOfTurn();
-    // A task is claimed for a caller that can receive it now, not after the long polls before it on its connection.
+    // A long poll waits until the earlier responses of its connection are sent. Only then could it receive a task.
     if (isWaitingRoute(request)) await openResponseOf(request).turn();
     if (!request.is404) {
       await checkAccess(parts, request, reply);

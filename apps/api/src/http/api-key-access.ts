@@ -19,7 +19,7 @@ const callerOfRecord = (record: ApiKeyRecord): Caller => ({
   sharesThreads: record.sharesThreads,
 });
 
-/** Compares both secrets in any case, so that the time reveals nothing. */
+/** Always compares both the current and the previous secret, so that the time reveals nothing. */
 const hasSecret = ({ secretHash, previousSecretHash }: ApiKeyRecord, secret: string): boolean => {
   const isNew = secretMatches(secret, secretHash);
   const isOld = previousSecretHash !== null && secretMatches(secret, previousSecretHash);

@@ -73,7 +73,7 @@ const believable = (texts: readonly string[]): string[] => {
 };
 
 /**
- * Rewrites the forwarded addresses of a request in their one form, before Fastify walks them back through the trusted
+ * Rewrites the forwarded addresses of a request in canonical form, before Fastify walks them back through the trusted
  * proxies. `Forwarded` counts only without `X-Forwarded-For`.
  */
 const normaliseForwarded = ({ headers }: FastifyRequest['raw']): void => {

@@ -21,7 +21,7 @@ const point = 0x2e;
 const literals: ReadonlyMap<number, string> = new Map(
   ['true', 'false', 'null'].map((word) => [word.charCodeAt(0), word]),
 );
-/** Each key is compared with all earlier keys of its object. */
+/** The compactor gives up on a larger object, because it compares each key with all earlier keys. */
 const mostKeys = 200;
 /** A double keeps any 15 decimal digits. */
 const exactDigits = 15;
@@ -189,7 +189,7 @@ class Compactor {
     return true;
   }
 
-  /** Writes something else for the text from a place up to the present one. */
+  /** Replaces the text from `start` to the current position in the output. */
   private replace(start: number, replacement: string): void {
     this.output += this.text.slice(this.copied, start) + replacement;
     this.copied = this.at;
@@ -206,7 +206,10 @@ class Compactor {
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Parses a body or an item of a batch, with a {@link PreparedJson} for each JSON member that is an object or a list. Null if it gives up. */
+/**
+ * Parses a body or an item of a batch. Each payload, result or progress that is an object or a list becomes a {@link
+ * PreparedJson}. Returns null if the compactor gives up.
+ */
 export const parseCompact = (text: string, options: Compacting): Record<string, unknown> | null => {
   const compactor = new Compactor(text, options);
   const frame = compactor.run();

@@ -65,7 +65,10 @@ const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void 
 const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
-/** The two values differ only in their marked numbers. A string stays, since a header of a push may be named `result`. */
+/**
+ * Copies the payloads, results and progress with exact numbers from `marked` into `value`. The two differ only in those
+ * numbers (see `shared/exact-json.ts`). Strings stay as they are, since a header of a push may be named `result`.
+ */
 const takeJsonMembers = (value: unknown, marked: unknown): void => {
   if (!isContainer(value) || !isContainer(marked)) return;
   for (const name of Object.keys(value)) {
@@ -74,13 +77,13 @@ const takeJsonMembers = (value: unknown, marked: unknown): void => {
   }
 };
 
-/** Gives the payloads, results and progress in a parsed text the numbers of that text. Other numbers stay parsed. */
+/** Restores the exact numbers of `text` in the payloads, results and progress of `value`. Other numbers stay parsed. */
 const keepNumbers = (value: unknown, text: string): void => {
   const marked = markNumbers(text);
   if (marked !== text) takeJsonMembers(value, JSON.parse(marked));
 };
 
-/** Replaces the JSON values of a task with their texts, so that its values are not kept. */
+/** Replaces a task's payload, result and progress with their JSON texts, so that the parsed values can be freed. */
 const prepare = (task: unknown): unknown => {
   if (!isContainer(task) || Array.isArray(task)) return task;
   for (const name of jsonMembers)
@@ -146,7 +149,7 @@ const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown>
   return prepared;
 };
 
-/** The body with the number of each item in its place. */
+/** The body of a batch, with each item replaced by its index. */
 const frameOf = (bytes: Buffer, { items, members, keptNumbers }: JsonScan): JsonPart => {
   const parts: Buffer[] = [];
   let from = 0;
@@ -196,7 +199,10 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
   return (scan.items.length > 0 ? tryCompact(text, part, true) : null) ?? parseWhole(text, part);
 };
 
-/** Whether a body that is no batch is large enough for {@link parseUnscanned} to gain, and too small to exceed a bound. */
+/**
+ * Whether a body that is no batch can skip the scan. It must be large enough for {@link parseUnscanned} to save time,
+ * and too small to exceed the bounds that the scan checks.
+ */
 export const mayStayUnscanned = (bytes: number): boolean =>
   bytes >= compactFromBytes && bytes <= onePartBytes;
 

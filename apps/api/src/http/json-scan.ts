@@ -22,7 +22,7 @@ const otherNumberBytes: ReadonlySet<number> = new Set([minus, 0x2b, 0x45, 0x65])
 const exactCharacters = 15;
 export const numberForm = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
 
-/** The issue of a number. A short text that is no number in JSON has none here, because the parser rejects it. */
+/** Why a number is refused, or null. A short text that is no JSON number passes here, because the parser rejects it. */
 const findLoss = (text: string): string | null => {
   const issue = findNumberTextIssue(text);
   return issue !== null && (text.length > maxNumberCharacters || numberForm.test(text)) ? issue : null;
@@ -31,7 +31,7 @@ const findLoss = (text: string): string | null => {
 /** The members of a request that hold any JSON value. */
 export const jsonMembers: ReadonlySet<string> = new Set(['payload', 'result', 'progress']);
 
-/** The numbers that only their length limits. `members` are those within {@link jsonMembers}. */
+/** Which numbers are kept exactly, and so are limited only in length. `members`: those within {@link jsonMembers}. */
 export type KeptNumbers = 'none' | 'members' | 'all';
 
 /** An item of a batch in the bytes of a body. */
@@ -46,7 +46,7 @@ export interface ItemSpan {
 
 /** The body, the list of a batch and its item: the levels around a payload. */
 const levelsAroundPayload = 3;
-/** A completion has two more around the payload of a follow-up. The contract checks each payload exactly. */
+/** The payload of a follow-up is two levels deeper. The contract later checks the exact depth of each payload. */
 const mostLevels = limits.payloadLevels + levelsAroundPayload + 2;
 /** A value takes two bytes at least, so a payload within its limit has no more values than this. */
 export const mostValues = limits.payloadBytes / 2 + 1_000;
@@ -97,7 +97,7 @@ export class JsonScan {
   /** The beginning of a number that continues in the next chunk. */
   private number = '';
 
-  /** A batch has its items found; `duplicates` rejects a second member of the same key. */
+  /** With `batch`, the scan finds the items. With `duplicates`, it rejects an object that has a key twice. */
   constructor(
     private readonly purpose: 'one' | 'batch' | 'duplicates',
     readonly keptNumbers: KeptNumbers = 'none',
@@ -178,7 +178,7 @@ export class JsonScan {
 
   private skipNumber(chunk: Buffer, from: number): number {
     let at = from;
-    // A sign before a digit from 1 to 9 needs no look at the text.
+    // A minus sign before a digit from 1 to 9 leaves the number plain, so it needs no closer check.
     if (chunk[at] === minus && (chunk[at + 1] ?? 0) > zero && this.number === '') at += 1;
     let isPlain = this.number === '';
     for (; at < chunk.length; at += 1) {

@@ -14,8 +14,8 @@ const mostScrapers = 1_000;
 const isRefusal = (error: unknown): boolean => error instanceof SpoolError && error.code !== 'unavailable';
 
 /**
- * Authenticates scrapes of metrics, also while the database does not respond: the caller is then the last known one of
- * the same credentials. Prometheus thus observes a replica without its database, whose metrics are all in memory.
+ * Authenticates scrapes of metrics. While the database does not respond, it uses the caller that the same credentials
+ * had last. Prometheus can thus still read the metrics, which are all in memory.
  */
 export class LastKnownCallers {
   private readonly known = new Map<string, { readonly caller: Caller; readonly atMs: number }>();

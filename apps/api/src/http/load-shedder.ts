@@ -5,7 +5,7 @@ import type { LoadClass } from './load-class.js';
 export interface LoadLimits {
   readonly requests: number;
   readonly bodyBytes: number;
-  /** Of the requests that need no credentials. */
+  /** The limit of body bytes for requests that need no credentials. */
   readonly publicBodyBytes: number;
 }
 
@@ -60,7 +60,7 @@ class SharedCapacity {
 
 /** One open request's share of the load. */
 export interface LoadShare {
-  /** Makes the share that of an authenticated caller. Throws `rate_limited` beyond that caller's share. */
+  /** Moves the request from its address to its caller. Throws `rate_limited` beyond that caller's share. */
   assign(holder: string): void;
   /** Counts bytes of the request's body. Throws `rate_limited` beyond the caller's share, `unavailable` beyond the limit. */
   addBytes(bytes: number): void;

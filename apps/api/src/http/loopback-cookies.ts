@@ -15,7 +15,7 @@ declare module 'fastify' {
  */
 const prefix = '__Host-';
 
-/** Even an untrusted proxy counts here, because its header can only withhold the copy. */
+/** Even the headers of an untrusted proxy count here, because they can only prevent the copy of a cookie. */
 const isBehindHttps = ({ headers }: FastifyRequest): boolean =>
   [headers['x-forwarded-proto'], headers.forwarded, headers.origin].some((value) =>
     /https/i.test(String(value)),

@@ -15,7 +15,10 @@ const withSentence = ({ description = '', ...schema }: JsonSchema, sentence: str
   description: [description, sentence].join(description.includes('\n') ? '\n\n' : ' ').trim(),
 });
 
-/** Generators make a class of "0, or 1000 to 9000", and check only one of its choices. */
+/**
+ * Joins a choice such as "0, or 1000 to 9000" into one range. Code generators would make a class of it, and check only
+ * one of its choices.
+ */
 const withJoinedNumbers = (given: JsonSchema): JsonSchema => {
   const { anyOf = [], ...schema } = given;
   const only = anyOf.find((choice) => typeof choice.const === 'number');
@@ -31,7 +34,7 @@ const withJoinedNumbers = (given: JsonSchema): JsonSchema => {
   return others.length === 0 ? { ...joined, ...schema } : { ...schema, anyOf: [joined, ...others] };
 };
 
-/** A later version may add members and values to a response. Generated clients throw on them, unless it is open. */
+/** Lets a response have unknown members and values. A later version may add some, and generated clients would throw. */
 const opened = (given: JsonSchema): JsonSchema => {
   if (given.properties !== undefined) return { ...given, additionalProperties: true };
   const { enum: values, ...schema } = given;
@@ -50,7 +53,7 @@ const forGenerators = (given: JsonSchema, direction: Direction): JsonSchema => {
   // Generators make a member with a default a required one, or send the default.
   if (direction === 'input' && byDefault !== undefined && typeof byDefault !== 'object')
     schema = withSentence(schema, `Default: \`${JSON.stringify(byDefault)}\`.`);
-  // Generators make an enumeration of texts of a constant.
+  // Generators would turn a boolean constant into an enumeration of strings.
   if (typeof schema.const === 'boolean') {
     schema = withSentence(schema, `Never \`${String(!schema.const)}\`.`);
     delete schema.const;
@@ -64,7 +67,7 @@ const forGenerators = (given: JsonSchema, direction: Direction): JsonSchema => {
   return schema;
 };
 
-/** The place of a schema, which names it unless the contracts export it. */
+/** Where a schema occurs. A schema that the contracts do not export is named after this place. */
 interface Place {
   readonly direction: Direction;
   readonly parent: string;

@@ -13,7 +13,7 @@ const orNull = (schema: JsonSchema): JsonSchema => {
   return { anyOf: [...(schema.anyOf ?? [schema]), { type: 'null' }] };
 };
 
-/** The schema with other members and values of a map. It has lost its name, since it is another schema. */
+/** Applies `change` to the members of an object, or the values of a map. The result is a new schema without a title. */
 const withMembers = (
   schema: JsonSchema,
   change: (member: JsonSchema, name?: string) => JsonSchema,
@@ -30,8 +30,8 @@ const withMembers = (
 };
 
 /**
- * A setting as a patch changes it: no member is required or has a default. Null is a value where the setting has it,
- * and removes any optional part of a setting that `isRemovable`.
+ * The schema of a setting in a patch, where no member is required or has a default. Null is allowed if the setting
+ * itself allows it. With `isRemovable`, null is also allowed for each optional part, and removes that part.
  */
 const patchOf = (setting: JsonSchema, isRemovable: boolean, isRequired = false): JsonSchema => {
   const { default: _default, required = [], ...value } = withoutNull(setting);
@@ -44,9 +44,9 @@ const patchOf = (setting: JsonSchema, isRemovable: boolean, isRequired = false):
 const withoutAnyNull = (schema: JsonSchema): JsonSchema => withMembers(withoutNull(schema), withoutAnyNull);
 
 /**
- * The body of a PATCH, by media type. One beside a PUT is validated after its merge, so that `whole` has the types of its
- * members. Generators take the first form, which has no null: some send null for every member that allows it and is not
- * set, and would so remove a queue's limits.
+ * The body of a PATCH, by media type. If the path also has a PUT, the patch is validated after it is merged, so the
+ * types of its members come from `whole`, the PUT's body. Generators take the first form, which allows no null. Some
+ * generated clients send null for every unset member that allows it, and would thereby remove a queue's limits.
  */
 export const describePatch = (body: z.ZodType, whole: z.ZodType | undefined): Record<string, JsonSchema> => {
   const { title, ...patch } = describeSchema(body, 'input');

@@ -105,7 +105,7 @@ const namesWhere = (conditions: Readonly<Record<string, boolean | undefined>>): 
 
 const isVersionedWrite = (route: Route): boolean => route.isVersioned === true && route.method !== 'GET';
 
-/** The body of the PUT that a PATCH changes a part of. */
+/** The body of the PUT that has the same path as this PATCH. */
 const wholeBodyOf = (route: Route): Route['body'] =>
   catalogue.find(([, { path, method }]) => path === route.path && method === 'PUT')?.[1].body;
 

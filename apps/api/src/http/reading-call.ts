@@ -10,8 +10,8 @@ interface CallParts {
 const membersOf = (part: unknown): Readonly<Record<string, unknown>> => (isObject(part) ? part : {});
 
 /**
- * Tells the reads of different queues apart. Calls that name no queue share a line if they have the same `source`, such
- * as their caller and route, and the same kinds of filter.
+ * Chooses the line in which a long read waits for its turn. Each queue has a line. Calls that name no queue share a
+ * line if they have the same `source`, such as their caller and route, and the same kinds of filter.
  */
 export const readingCallOf = (
   source: string,

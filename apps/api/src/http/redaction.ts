@@ -35,7 +35,7 @@ const valueAt = (root: unknown, pointer: Pointer): unknown => {
   return value;
 };
 
-/** Visits every mark within a value, with its pointer. */
+/** Visits every placeholder of a hidden value (`redactionMark`) within a value, with its pointer. */
 const visitMarks = (
   container: Container,
   pointer: Pointer,

@@ -92,7 +92,7 @@ export const readBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): P
 /** A body of this size is scanned in one go. */
 const smallBodyBytes = 16 * 1024;
 
-/** Does the same for a body that has arrived whole, which needs no timer and no listeners. */
+/** Like {@link readBody}, for a body that has arrived whole and so needs no timer and no listeners. */
 const takeBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): Buffer => {
   for (let part: unknown = stream.read(), bytes = 0; Buffer.isBuffer(part); part = stream.read()) {
     bytes += part.length;
@@ -108,7 +108,7 @@ const collector = (): ArrivingBody['scan'] => {
   return { write: (chunk) => void chunks.push(chunk), end: () => Buffer.concat(chunks) };
 };
 
-/** Encodings that would change the body's bytes. An encoded body is refused by the name of its encoding. */
+/** Refuses a compressed or otherwise encoded body, and names the encoding in the error. */
 const checkEncoding = ({ headers }: FastifyRequest): void => {
   const { 'content-encoding': content = 'identity', 'transfer-encoding': transfer = 'chunked' } = headers;
   if (content === 'identity' && transfer === 'chunked') return;

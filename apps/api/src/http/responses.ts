@@ -81,7 +81,7 @@ const otherContentTypes = new Map<Route, readonly string[]>([
 /** The content types of a route's successful responses. */
 export const contentTypesOf = (route: Route): readonly string[] => otherContentTypes.get(route) ?? [json];
 
-/** Probes and scrapers send headers that their operators cannot always choose. */
+/** Health checks and scrapes ignore `Accept`, because operators cannot always choose the headers of their tools. */
 const isNegotiated = (route: Route): boolean =>
   !otherContentTypes.has(route) && !route.path.startsWith('/health/');
 
@@ -108,7 +108,7 @@ const compress = promisify(gzip);
 /** A smaller body fits into one packet as it is. */
 const leastCompressedCharacters = 1_024;
 
-/** Weak, because it stands for the compressed and the plain body. */
+/** The tag is weak, because it stands for both the compressed and the plain body. */
 const entityTagOfBody = (body: string): string =>
   `W/"${createHash('sha256').update(body).digest('base64url')}"`;
 

@@ -56,7 +56,7 @@ const refuseHeader = (message: string): never => {
   throw validationFailed([{ path: '', message }]);
 };
 
-/** The parser of queries keeps a text that is no percent-encoding of UTF-8, which would then be another value. */
+/** Refuses invalid percent-encoding. The query parser would keep such a text undecoded, and so change its meaning. */
 const checkQuery = (url: string): void => {
   const start = url.indexOf('?');
   if (start === -1 || !url.includes('%', start)) return;
@@ -218,7 +218,7 @@ export class OpenResponse {
   end(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
-    // A connection that is never idle would else keep all its responses.
+    // Otherwise a connection that is never idle would keep all its responses in memory.
     this.previous = undefined;
     const { callbacks } = this;
     this.callbacks = [];
@@ -241,7 +241,7 @@ export class OpenConnections {
 
   /** Begins to watch a server, before anything else handles its requests. */
   watch(server: Server): void {
-    // Else Node ends a connection as soon as the caller stops sending. There is no option for it.
+    // Without this, Node ends a connection as soon as the caller stops sending. Node has no option for it.
     Object.assign(server, { httpAllowHalfOpen: true });
     server.prependListener('connection', (socket) => this.add(socket));
     server.prependListener('request', (request, response) => this.addResponse(request, response));

@@ -6,7 +6,7 @@ import { withDeadline } from '../shared/time.js';
 import { touchSession } from '../store/access/sessions.js';
 import { LOGGER } from '../telemetry/logger.js';
 
-/** A request waits this long for the touch, so that its response usually shows the session's new end. */
+/** A touch prolongs a session. A request waits this long for it, so that the response usually shows the new end. */
 const touchWaitMs = 250;
 
 /** Prolongs sessions that are in use. A touch that fails or hangs does not fail its request: the next request repeats it. */
@@ -14,7 +14,7 @@ const touchWaitMs = 250;
 export class SessionTouches {
   private readonly open = new Set<string>();
 
-  /** It uses the main pool, because a commit that hangs must not take a connection from the checks of credentials. */
+  /** Touches use the main pool, so that a hanging commit takes no connection from the checks of credentials. */
   constructor(
     private readonly database: Database,
     @Inject(LOGGER) private readonly logger: Logger,

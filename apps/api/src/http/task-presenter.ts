@@ -206,7 +206,7 @@ export const toHoldResponse = (
   };
 };
 
-/** A stored one may have ids of zeros. */
+/** The task's `traceparent`, if it is valid. A stored value may have ids that are all zeros. */
 const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined =>
   traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
 

@@ -6,7 +6,7 @@ import { dayMs } from './time.js';
 export interface ListedError {
   readonly type: string | null;
   readonly message: string;
-  /** It names the error where it is known. */
+  /** If the root cause is known, the error is shown under its type and message. */
   readonly rootCause?: RootCause | undefined;
 }
 
@@ -15,11 +15,11 @@ export interface AttemptMark {
   readonly atMs: number;
 }
 
-/** The failures with one error. Its task, time and text are those of the latest. */
+/** The failures with the same error. The task, time and text are those of the latest failure. */
 export interface ErrorTally extends AttemptMark, ListedError {
   /** Equal for errors that differ only in values, such as ids and names. */
   readonly key: string;
-  /** The error group of the latest. Tallies of release 0.6.0 and earlier have none. */
+  /** The error group of the latest failure. Tallies of release 0.6.0 and earlier have none. */
   readonly group?: string | undefined;
   readonly count: number;
   readonly firstAtMs: number;
@@ -31,7 +31,7 @@ export interface Streak {
   readonly sinceMs: number;
 }
 
-/** It is stored as JSON. Its lists are newest first. */
+/** The recent failures of a queue, stored as JSON. The lists are newest first. */
 export interface Failures {
   /** As of the last merge. Another replica may have completed a task since: read it with {@link streakOf}. */
   readonly streak: Streak | null;
@@ -41,12 +41,12 @@ export interface Failures {
   readonly unkeptDeath: (AttemptMark & ListedError) | null;
 }
 
-/** What came of a delivery. It is stored as JSON. */
+/** The outcome of a push delivery, stored as JSON. */
 export interface PushAnswer extends AttemptMark {
   readonly durationMs: number;
   readonly status: number | null;
   readonly error: { readonly type: string; readonly message: string } | null;
-  /** Set where the deliveries of its replica rest, because the endpoint throttles them. */
+  /** Set if the endpoint throttles: the replica pauses its deliveries until this time. */
   readonly restUntilMs?: number | undefined;
 }
 
@@ -59,7 +59,10 @@ export interface AttemptSummary {
 
 export const noAttempts: AttemptSummary = { lastCompletedAtMs: null, failures: null, responses: [] };
 
-/** Tasks are dying for so long after a death. Dead tasks stay for weeks, and an alert as long would hide the next outage. */
+/**
+ * A queue's tasks count as dying for this long after a death. An alert that lasted as long as the dead tasks stay would
+ * hide the next outage.
+ */
 export const dyingMs = 5 * 60_000;
 
 /** An error is listed as recent for so long. */
@@ -82,7 +85,10 @@ export const listedMessage = (message: string): string => {
 const newestFirst = <Mark extends AttemptMark>(marks: readonly Mark[], most: number): Mark[] =>
   marks.toSorted((left, right) => right.atMs - left.atMs).slice(0, most);
 
-/** The failures after a completion. If that interrupted the streak, only the latest ones are known. */
+/**
+ * The streak of failures since the last completion. If that completion fell within the stored streak, only the failures
+ * in `latest` can be counted.
+ */
 export const streakOf = (failures: Failures | null, lastCompletedAtMs: number | null): Streak | null => {
   if (failures === null || failures.streak === null) return null;
   const afterMs = lastCompletedAtMs ?? -Infinity;
@@ -92,7 +98,7 @@ export const streakOf = (failures: Failures | null, lastCompletedAtMs: number | 
   return first === undefined ? null : { count: after.length, sinceMs: first.atMs };
 };
 
-/** Of runs that are newest first, the newest ones as far as no gap separates them. */
+/** Adds up runs of failures, which are newest first. It leaves out those that ended over `gapMs` before the rest. */
 const joined = (runs: readonly (Streak & { readonly atMs: number })[]): Streak | null =>
   runs.reduce<Streak | null>((sum, { count, sinceMs, atMs }) => {
     if (sum === null) return { count, sinceMs };
@@ -148,7 +154,7 @@ export const summaryOfFailure = (
   },
 });
 
-/** Of marks with the same time, those of an earlier summary in the list count as newer. */
+/** Merges summaries. If two entries have the same time, the entry of the earlier summary counts as newer. */
 export const mergeSummaries = (summaries: readonly AttemptSummary[]): AttemptSummary => {
   const completions = summaries.flatMap(({ lastCompletedAtMs }) => lastCompletedAtMs ?? []);
   const lastCompletedAtMs = completions.length === 0 ? null : Math.max(...completions);
@@ -174,7 +180,7 @@ export const quotesOf = ({ failures, responses }: AttemptSummary): AttemptMark[]
   ];
 };
 
-/** The summary without these of its entries. A death keeps its time, because its alert stands for other tasks too. */
+/** Removes the given errors from a summary. A death keeps its time, because its alert stands for other tasks too. */
 export const withoutQuotes = (
   { lastCompletedAtMs, failures, responses }: AttemptSummary,
   quotes: ReadonlySet<AttemptMark>,

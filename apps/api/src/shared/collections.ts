@@ -53,7 +53,7 @@ export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) =>
   return groups;
 };
 
-/** Items by a key that each has alone. */
+/** Indexes items by a unique key. */
 export const indexBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item> => {
   const index = new Map<Key, Item>();
   for (const item of items) index.set(keyOf(item), item);

@@ -30,7 +30,7 @@ export const timeValue: CursorValue<number> = (text) =>
 /** The name of a queue. */
 export const queueNameValue: CursorValue<string> = (text) => queueName.safeParse(text).data ?? null;
 
-/** A key. */
+/** A key in hexadecimal digits. */
 export const hexValue = textValue(/^[0-9a-f]{1,64}$/);
 
 /** The filters of a list, with the size of a page and the cursor from the page before. */

@@ -21,7 +21,7 @@ export interface ErrorTraits {
 }
 
 const fingerprintBytes = 8;
-/** Enough to get past a helper for requests and a helper for retries. */
+/** How many functions of a trace count. Three get past a helper for requests and a helper for retries. */
 const callerCount = 3;
 const wrappersWithCodes = 3;
 
@@ -41,13 +41,13 @@ const functionOf = ({ name, place }: TraceFrame): string => {
   return `${file.replace(bundleHash, '')} ${name.length > 2 ? name : ''}`;
 };
 
-/** Counted for each owner, so that a library that Spool does not know cannot hide the application's functions. */
+/** The innermost functions of each owner of frames. An unknown library then cannot hide the application's functions. */
 const innermostFunctions = (frames: readonly TraceFrame[], count: number): string[] =>
   [...groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
     distinct(own.map(functionOf)).slice(0, count),
   );
 
-/** A stack overflows at any point of its cycle. */
+/** The functions of an endless recursion, sorted, because the stack can overflow at any point of the cycle. */
 const cycleOf = (frames: readonly TraceFrame[]): string[] => {
   const cycle = [...groupBy(frames, functionOf)].filter(([, calls]) => calls.length > 1);
   return cycle.length === 0 ? innermostFunctions(frames, 1) : cycle.map(([name]) => name).sort();
@@ -65,7 +65,8 @@ const signatureOf = (error: ErrorTraits, chain: CauseChain, printedCodes: readon
   const [frame] = frames;
   if (frame === undefined) return [type, codes, wordingOf(root.message), thrower?.name];
 
-  // The application's own mistake is the same for every caller. When a call to the outside fails, the caller tells which.
+  // An error that the application throws is the same for every caller. If a library throws, the callers tell which call
+  // has failed.
   const isOwn = frame === thrower;
   const functions = innermostFunctions(frames, isOwn && codes.length === 0 ? 1 : callerCount);
   const isTextInSource = isOwn && literalRaise.test(frame.source) && !passedReason.test(frame.source);

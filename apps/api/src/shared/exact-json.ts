@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { isPlainNumber, PreparedJson, replaceNumbers, withComparableNumbers } from '@spool/contracts';
 
-/** It is random and never leaves the process, so no input contains it. */
+/** The prefix of a string that stands for a number. It is random and never leaves the process, so no input has it. */
 const mark = randomBytes(12).toString('base64url');
 const markedNumbers = new RegExp(`"${mark}([^"]+)"`, 'g');
 

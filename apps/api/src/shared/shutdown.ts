@@ -15,19 +15,17 @@ export class Shutdown {
   /** The migrations that this replica lacks, once it has retired; else null. */
   retiredBy: readonly string[] | null = null;
 
-  /** Stops a replica that is too old for the schema. Its process stays, to say why: it could not start again. */
+  /** Stops a replica that is too old for the schema. The process stays to report why, as it could not start again. */
   retire(newerMigrations: readonly string[], drainDelayMs: number): void {
     this.retiredBy = newerMigrations;
     this.drain();
     setTimeout(() => this.begin(), drainDelayMs).unref();
   }
 
-  /** Begins the drain. */
   drain(): void {
     this.drainController.abort();
   }
 
-  /** Begins the stop. */
   begin(): void {
     this.drain();
     this.stopController.abort();

@@ -32,8 +32,9 @@ export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
 }
 
 /**
- * Counts attempts that are about to end in the breakers of their queues, which may open or close (B1, B3). Returns the
- * tasks whose attempts are refunded, by id, as they are after that (B5). `endsOf` is called only for a breaker.
+ * Counts ending attempts in the breakers of their queues, which may then open or close (B1, B3). Returns the tasks
+ * whose attempts are refunded, by id, with their raised `maxAttempts` (B5). `endsOf` is called only if a queue has a
+ * breaker.
  */
 export const countInBreakers = async (
   { sql, stats, claimedQueues }: TaskTransaction,
@@ -43,7 +44,7 @@ export const countInBreakers = async (
   const guarded = [...queues.values()].filter(hasBreaker);
   const ends = groupBy(guarded.length === 0 ? [] : endsOf(), ({ task }) => task.queueId);
   const counting = guarded.filter(({ id }) => ends.has(id));
-  // Breakers are locked in the order of their ids, so those that the claim will need cannot be locked later.
+  // Breakers must be locked in the order of their ids, so this also locks those that the later claim will need.
   lockBreakers(sql, [...counting, ...claimedQueues]);
   const found = await readBreakers(sql, counting);
   const counted = counting.flatMap((queue) => {

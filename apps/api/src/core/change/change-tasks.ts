@@ -39,9 +39,9 @@ import {
 import { writeThreads } from './write-threads.js';
 
 /**
- * Applies outcomes to locked live tasks and has their threads elect: the one path by which a task leaves its thread,
- * returns to it or moves in it (R1 to R8, R10). Each task has at most one outcome. The number of statements does not
- * depend on the number of outcomes.
+ * Applies outcomes to locked live tasks, and elects the next head of each thread. This is the only path by which a task
+ * leaves its thread, returns to it or moves in it (R1 to R8, R10). Each task has at most one outcome. The number of
+ * statements does not depend on the number of outcomes.
  */
 export const changeTasks = async (
   transaction: TaskTransaction,
@@ -86,13 +86,16 @@ export const changeTasks = async (
 const endedThreadsOf = ({ plans }: ThreadPlans): string[] =>
   [...plans].filter(([, { current }]) => current?.kind !== 'member').map(([key]) => key);
 
-/** Nothing quotes a task that has not run. But a push delivers reserved members before their attempt is counted. */
+/**
+ * Whether a summary may quote an error of the deleted task. That needs an attempt, except in a queue that pushes: a
+ * push delivers reserved members before their attempts are counted.
+ */
 const deletesQuotedTask = (change: Change): boolean =>
   change.kind === 'deleted' &&
   !isCancellation(change) &&
   (change.task.attempt > 0 || change.queue.configuration.push !== null);
 
-/** A thread whose lease passes on holds no election (A3). */
+/** Plans the threads. If a lease passes to a reserved member, that member runs next without an election (A3). */
 const planWithAdvances = async (
   transaction: TaskTransaction,
   locked: LockedTasks,

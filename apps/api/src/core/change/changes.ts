@@ -1,4 +1,4 @@
-/** What the steps of `changeTasks` share: outcomes with their tasks, and where each leaves its task. */
+/** The types and helpers that the steps of `changeTasks` share. */
 import { type DeadRoute, decideDeadRoute } from '@spool/thread-engine';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
@@ -15,7 +15,7 @@ export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 export interface ChangeOptions {
   /** These threads are held instead of moving on. */
   readonly newHolds?: readonly HoldRecord[];
-  /** The reserved members that take over the leases of their threads, by thread key. The others of these threads complete. */
+  /** The reserved members that take over their threads' leases, by thread key. The members before them complete. */
   readonly advances?: ReadonlyMap<string, LockedTask>;
 }
 
@@ -27,7 +27,7 @@ export interface Work {
   readonly threadPlans: ThreadPlans;
 }
 
-/** A waiting member that became its thread's current member; its queue may be one that no changed task is in. */
+/** A waiting member that became its thread's current member. It can be in another queue than the changed tasks. */
 export interface Promotion {
   readonly threadKey: string;
   readonly member: PlannedMember;

@@ -6,7 +6,7 @@ import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
 
-/** Counts each task out of the place that it leaves, and one that ends into the place where it is kept. */
+/** Updates the counters: each task leaves its old state, and a task that ends is counted where it is kept. */
 export const countChanges = ({ transaction: { counters, joins }, locked, changes }: Work): void => {
   for (const change of changes) {
     const { queueId, lease, eligibleAtMs } = change.task;
@@ -34,7 +34,7 @@ export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: W
   }
 };
 
-/** Whether a death leaves no dead task in its queue for as long as its alert lasts. */
+/** Whether the dead task will be missing from its queue's DLQ before the alert about its death ends. */
 const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
   change.kind === 'dead' &&
   (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
@@ -77,7 +77,10 @@ export const recordStats = ({
   }
 };
 
-/** The next member's `restartedFrom` is not read, so the metric leaves out overtakes of a restart. */
+/**
+ * Whether a task ran before a member of its thread that arrived earlier. The next member's `restartedFrom` is not read,
+ * so overtaking a restarted task does not count.
+ */
 const ranBeforeEarlierArrival = (
   { earliestOthers }: LockedTasks,
   { id, threadKey, attempt, restartedFrom }: LockedTask,

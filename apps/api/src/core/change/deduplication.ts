@@ -23,7 +23,7 @@ import type { TaskInsert } from '../../store/tasks/task-inserts.js';
 import { updatePayloads } from '../../store/tasks/tasks.js';
 import { lockOrCreateThreads } from '../../store/threads/threads.js';
 
-/** A task of a request with the row that it has become or replaced. */
+/** A task of a request, with the id of the row that it has created or replaced. */
 export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
   readonly id: string;
   readonly task: NewTask;
@@ -85,7 +85,7 @@ export const applyDedupKeys = async (
   return { ...sortByKeys(tasks, known), replaced };
 };
 
-/** Opens the windows of the keys of stored tasks. That of a replaceable task begins when the task is due. */
+/** Opens the dedup window of each stored task. The window of a replaceable task lasts from the time when it is due. */
 export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
   const windows = stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
@@ -119,7 +119,7 @@ const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
   return { ...task, dedupKey: undefined };
 };
 
-/** The key of a task; empty, as no key is, for a task without one. */
+/** The dedup key of a task. A task without one gets the empty text, which is never a valid key. */
 const keyOf = ({ dedupKey = '' }: NewTask): string => dedupKey;
 
 const sortByKeys = (
@@ -130,7 +130,7 @@ const sortByKeys = (
   return { sources, fresh: tasks.filter((_task, index) => sources[index]?.kind === 'new') };
 };
 
-/** Lets the last replacing task of a key stand for all tasks of that key in a batch. */
+/** Substitutes the last replacing task of each key for all tasks of that key in a batch. */
 export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   const lastOfKey = new Map(tasks.filter(isReplacing).map((task) => [keyOf(task), task]));
   return tasks.map((task) => {
@@ -140,7 +140,7 @@ export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   });
 };
 
-/** Replaces those of the tasks with these ids that have not started, and were not moved to another queue. */
+/** Replaces the candidates, which are given by task id, unless they have started or were moved to another queue. */
 const replaceWaiting = async (
   transaction: TaskTransaction,
   queue: QueueRecord,

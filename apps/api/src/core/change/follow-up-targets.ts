@@ -1,4 +1,7 @@
-/** Locks where follow-ups go, before their completions lock anything, and finds the items that are refused (F3). */
+/**
+ * Locks the queues, dedup keys and threads of follow-ups, before the completed tasks are locked. It also finds the
+ * completions whose follow-ups are refused (F3).
+ */
 import type { FollowUp, ItemRefusal } from '@spool/contracts';
 import { type DedupRequest, deduplicate, type KnownTask } from '@spool/thread-engine';
 import { TransactionConflict } from '../../database/database-error.js';
@@ -25,7 +28,7 @@ import type { SettleItem } from './settle.js';
 export interface TargetedTask {
   readonly task: FollowUp;
   readonly queue: QueueRecord;
-  /** Its key includes the queue, so that the follow-ups of all queues can be sorted together. */
+  /** The key here includes the queue, so that the follow-ups of all queues can be deduplicated together. */
   readonly dedup: DedupRequest | null;
 }
 
@@ -148,7 +151,7 @@ export const admissionOf = ({ byItem, known }: FollowUpTargets): Admission => {
     const refusals = new Map<SettleItem, ItemRefusal>();
     const refusedTokens = new Set<string>();
     for (const item of items) {
-      // An item behind a refused one of its lease stores nothing.
+      // After a refused item, the later items of the same lease store nothing.
       if (refusedTokens.has(item.leaseToken)) continue;
       const tasks = byItem.get(item) ?? [];
       const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));

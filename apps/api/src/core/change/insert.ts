@@ -50,12 +50,12 @@ import { inheritPriorities } from './priorities.js';
 export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payloadBytes' | 'attributes'> {
   readonly queue: QueueRecord;
   readonly thread: ThreadIdentity | null;
-  /** The dead task that it restarts, never before now (R9). If that death holds the thread, the hold ends (R23). */
+  /** The dead task that this arrival restarts (R9). If that task's death holds the thread, the hold ends (R23). */
   readonly dead?: Member;
-  /** Without a time and a delay it is scheduled at its arrival (R4). */
+  /** Without this time and without a delay, the task is scheduled at its arrival (R4). */
   readonly requestedAtMs: number | null;
   readonly delayMs: number | null;
-  /** It counts where the attributes have no expiry. */
+  /** Applies only if the attributes have no expiry. */
   readonly ttlMs: number | null;
 }
 
@@ -65,7 +65,7 @@ export interface PlacedTask<Given extends Arrival> {
   readonly row: Omit<TaskInsert, 'payload'>;
 }
 
-/** Arrivals whose threads are locked and have elected. Nothing is written yet. */
+/** Arrivals whose threads are locked, and whose threads' heads are decided. Nothing is written yet. */
 export interface Placement<Given extends Arrival> {
   readonly tasks: readonly PlacedTask<Given>[];
   readonly threads: ReadonlyMap<string, ThreadRecord>;
@@ -80,7 +80,10 @@ export const threadIn = (queue: QueueRecord, threadId: string | null = null): Th
   return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
 };
 
-/** Whether a task of a request has an expiry of its own. That of its queue has raised the schema floor already. */
+/**
+ * Whether a task sets its own expiry. The first such task must raise the schema floor, which keeps older replicas from
+ * serving. An expiry in a queue's configuration has raised it already.
+ */
 export const hasOwnExpiry = ({ expiresAt, ttlMs }: Pick<NewTask, 'expiresAt' | 'ttlMs'>): boolean =>
   (expiresAt ?? ttlMs) !== undefined;
 
@@ -102,8 +105,8 @@ export const arrivalOf = (
 });
 
 /**
- * The first step of an insert: locks or creates the threads, schedules each task in order (R4, R9), and elects (R2, R3).
- * The caller holds the queues against deletion.
+ * The first step of an insert. It locks or creates the threads, schedules each task in order (R4, R9), and decides the
+ * head of each thread (R2, R3). The caller has locked the queues against deletion.
  */
 export const placeTasks = async <Given extends Arrival>(
   transaction: TaskTransaction,
@@ -121,7 +124,7 @@ export const placeTasks = async <Given extends Arrival>(
   return { tasks: withExcessParked(transaction, tasks), threads, batches, threadPlans, schedule };
 };
 
-/** The second step. Unless the transaction itself needs the ids, they come with its commit, which saves a packet. */
+/** The second step of an insert writes the rows. Without `needsIds`, the ids come with the commit, to save a packet. */
 export const insertPlaced = async (
   transaction: TaskTransaction,
   placement: Placement<Arrival & { readonly payload: string }>,
@@ -268,9 +271,10 @@ const rowOf = (
 };
 
 /**
- * Parks the ready tasks that their key would refuse even if none of its tasks were running, so that no claim has to pass a
- * large batch of one key (L3). Other tasks are parked only when a claim is refused, because a lane costs more to read.
- * Nothing is parked while a frozen claim may hold the rows of the queue's lanes, because the enqueue would wait for those.
+ * Parks the ready tasks that exceed their key's limit even when none of its tasks is running (see
+ * `claim/key-lanes.ts`). No claim then has to read past a large batch of one key (L3). Other tasks stay in the main
+ * lane, which is cheaper to read. Nothing is parked while a frozen replica may have locked the queue's lanes, because
+ * the enqueue would wait.
  */
 const withExcessParked = <Given extends Arrival>(
   { limitWaits }: TaskTransaction,

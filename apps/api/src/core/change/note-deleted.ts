@@ -4,7 +4,10 @@ import { type DeletedTask, insertDeleted } from '../../store/retention/deleted-t
 import { readQueuesOfFailures } from '../../store/tasks/failed-attempts.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
-/** Has the text of locked tasks removed from the places that quote them (R8). Call it before their history is deleted. */
+/**
+ * Notes that locked tasks are deleted, so that their errors are removed from the summaries that quote them (R8). Call
+ * it before their history is deleted.
+ */
 export const noteDeleted = async (
   { sql, quotingQueueIds }: TaskTransaction,
   tasks: readonly DeletedTask[],

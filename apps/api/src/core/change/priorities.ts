@@ -27,8 +27,8 @@ export const changePriorities = async (
 };
 
 /**
- * Lets the heads of locked threads inherit again, after the changes of their members are written (R21). It sends no
- * statement for queues without `inheritPriority`.
+ * Recomputes the priority that the head of each locked thread inherits from its members (R21). Call it after the
+ * changes of the members are written. It sends no statement for queues without `inheritPriority`.
  */
 export const inheritPriorities = async (
   transaction: TaskTransaction,

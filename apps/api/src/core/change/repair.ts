@@ -68,8 +68,8 @@ const readyRowsPerPage = 500;
 const readyPages = 20;
 
 /**
- * Repairs the first ready tasks of a queue that must not be eligible: leased ones, and second ones of a thread. For a
- * dequeue whose lease the database has refused (R1).
+ * Repairs a queue after the database has refused a lease (R1). It looks among the first ready tasks for those that must
+ * not be ready: tasks that have a lease, and second tasks of a thread.
  */
 export const repairReady = async (
   transaction: TaskTransaction,
@@ -276,7 +276,7 @@ const writeTaskRows = async (
     ready.add(queueId, type, rankOf(priority, scheduledAtMs));
 };
 
-/** A queue with at most so many live tasks is recounted with each repair, a larger one when the walk reaches it. */
+/** A repair recounts a queue with at most this many live tasks. A larger queue waits for the consistency check. */
 const recountedTasks = 50_000;
 
 /** Corrects the counters of repaired threads' queues: changes of rows from outside leave them wrong. */

@@ -1,4 +1,7 @@
-/** Checks the order of the reports in a transaction, and finds where they leave each lease (A3). */
+/**
+ * A lease can reserve the next members of its thread. This file checks that workers report those members in order, and
+ * finds which member each lease passes to (A3).
+ */
 import type { ItemRefusal, RunningItem } from '@spool/contracts';
 import { decideReport, type LeaseLine, type ReportDecision } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -17,7 +20,7 @@ type Item = SettleItem | NamedMember;
 /** A lease after the accepted reports. */
 export interface ReportedLease {
   readonly lease: Lease;
-  /** The member in progress and those behind it; empty where the lease ends. */
+  /** The member in progress and the reserved members behind it; empty if the lease ends. */
   ids: readonly string[];
   readonly settledIds: string[];
   /** The accepted items that named a member. */
@@ -83,8 +86,8 @@ const settlingItemsOf = (ofCall: readonly Item[], reports: readonly Report[]): S
 };
 
 /**
- * Ends a report before an item whose follow-ups are refused, and refuses the items behind that. A refused member becomes
- * the running one: otherwise the items before it would end the lease, and it would run again (F3).
+ * Cuts a report off before an item whose follow-ups are refused, and refuses the later items too. The refused member
+ * becomes the running member. Otherwise the earlier items would end the lease, and the member would run again (F3).
  */
 const endAtRefusal = (report: Report, refusals: Map<Item, ItemRefusal>): Report => {
   const { items, line } = report;
@@ -114,7 +117,10 @@ const covers = ({ queues }: LockedTasks, caller: Caller, queueId: number): boole
   return queue !== undefined && coversQueue(caller, queue.name);
 };
 
-/** The members up to the last that is named which have left their threads. Only those that were skipped need a read. */
+/**
+ * Finds the members of leases that have left their threads, up to the last member that a report names. Named members
+ * are already locked, so only the members that a report skips need a read.
+ */
 const findGone = async (
   sql: Sql,
   { tasks }: LockedTasks,
@@ -138,7 +144,7 @@ const findGone = async (
   return new Set(idsOf(doubtful.filter(({ id, key }) => !hasKey(locations.get(id), key))));
 };
 
-/** A member that was moved to a queue which the caller does not cover is gone for it. */
+/** The members of a lease as a caller sees them. A member that was moved to a queue outside its access is gone. */
 const lineFor = (
   locked: LockedTasks,
   { lease, ids }: ReportedLease,
@@ -168,7 +174,7 @@ const accept = (
 
 type Refused = Exclude<ReportDecision, { kind: 'accepted' }>;
 
-/** An item whose member is no longer the lease's gets the usual code of its token instead. */
+/** Whether an item shares the refusal of its report. If its task has left the lease, its token is refused instead. */
 const isRefusedWith = (decision: Refused, { ids, goneIds }: LeaseLine, id: string): boolean =>
   ids.includes(id) && !goneIds.has(id) && (decision.kind === 'out_of_order' || decision.id !== id);
 

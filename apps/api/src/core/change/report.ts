@@ -39,11 +39,11 @@ const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items)
 
 const hasFollowUps = ({ items }: Reports): boolean => items.some((item) => followUpsOf(item).length > 0);
 
-/** The share of a transaction that items take. */
+/** The size of items in a batch: each item and each follow-up counts as one. */
 export const sizeOfItems = (items: readonly SettleItem[]): number =>
   items.reduce((size, item) => size + 1 + followUpsOf(item).length, 0);
 
-/** About the bytes that items store. */
+/** Roughly how many bytes the items store. */
 export const bytesOfItems = (items: readonly SettleItem[]): number =>
   items.reduce((bytes, item) => bytes + bytesOfItem(item), 0);
 
@@ -79,8 +79,8 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
 interface Settling {
   readonly admit?: Admission;
   /**
-   * Gets the items whose reports are in order, with their results. It runs after the leases have passed, because an
-   * arrival would otherwise take a running member for a head and displace it (R3).
+   * Enqueues the follow-ups of the accepted items. It runs after each lease has passed to its running member. A new
+   * task would otherwise take that member for a head without a lease, and displace it (R3).
    */
   readonly follow?: (items: readonly SettleItem[], results: SettleResult[]) => Promise<SettleResult[]>;
 }
@@ -145,7 +145,7 @@ const beginMembers = (
   leases: readonly ReportedLease[],
   items: readonly SettleItem[],
 ): void => {
-  // The record of a completion counts its attempt, which saves the update of a row that is deleted next.
+  // A completed member gets its attempt counted in its finished record. Its live row is deleted, so needs no update.
   const unfinishedIds = new Set(idsOf(items.filter(({ kind }) => kind !== 'complete')));
   const countedIds: string[] = [];
   for (const { lease, ids, settledIds } of leases) {
@@ -174,7 +174,7 @@ const advancesOf = ({ tasks }: LockedTasks, leases: readonly ReportedLease[]): M
 
 type ConfirmedLease = ReportedLease & { readonly after: Lease };
 
-/** Writes the leases that go on. */
+/** Passes each lease that continues to the member that its worker is running. */
 const passNamedLeases = async (
   { sql }: TaskTransaction,
   locked: LockedTasks,

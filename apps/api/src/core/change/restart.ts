@@ -53,7 +53,7 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
   const dead = new Map<string, RestartableTask>();
   for (const [id, task] of await lockDead(sql, [...seen.keys()]))
     dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
-  // A caller may lock the threads before it restarts the tasks.
+  // Joins come before threads in the lock order, and the caller may lock threads before it restarts the tasks.
   await keepJoinsOpen(sql, [...dead.values()]);
   return { dead, queues };
 };
@@ -86,8 +86,9 @@ export interface RestartedTask {
 }
 
 /**
- * Restarts locked dead tasks, in the order given: each becomes a new arrival with a new id, attempt 0, not before now,
- * and leaves the DLQ (R9). One whose death holds its thread returns to the front, and the hold ends (R23).
+ * Restarts locked dead tasks in the given order (R9). Each leaves the DLQ and becomes a new task, with a new id and no
+ * attempts, that is due now or later. If a task's death holds its thread, the task returns to the front of that thread,
+ * and the hold ends (R23).
  */
 export const restartDead = async (
   transaction: TaskTransaction,
@@ -155,7 +156,7 @@ const arrivalOfDead = (
 const hasNotStarted = (task: LockedTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;
 
-/** A death holds its thread again when its retry in front is undone (R23). */
+/** Undoing a restart that ended a hold puts that hold back on the thread (R23). */
 const holdAfterUndo = (
   locked: LockedTasks,
   { taskId, newId, group }: CoveredTask & { readonly newId: string },
@@ -168,9 +169,9 @@ const holdAfterUndo = (
 };
 
 /**
- * Returns restarted tasks that have not started to the DLQ (R9): each is the dead task that it was, with its id, its
- * death and its history, and its restart is deleted. A task that has started or was moved, or whose old record is past its
- * retention, stays as it is. Returns how many were returned.
+ * Undoes the restarts of tasks that have not started (R9). Each dead task returns to the DLQ with its old id and
+ * history, and the new task is deleted. A restart stays if the new task has started or was moved, or if the old record
+ * is past its retention. Returns the number of undone restarts.
  */
 export const undoRestarts = async (
   transaction: TaskTransaction,
@@ -203,7 +204,7 @@ export const undoRestarts = async (
   storeUndone(sql, returning);
   for (const task of returning.flatMap(({ newId }) => locked.tasks.get(newId) ?? [])) {
     counters.add(task.queueId, 'dead', 1);
-    // Its deletion below counts it as removed.
+    // Deleting the new task below adds 1 to the join's `removed`, which this cancels.
     transaction.joins.add(task, { removed: -1, dead: 1, inDlq: 1 });
   }
   const newHolds = returning.flatMap(

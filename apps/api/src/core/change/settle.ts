@@ -65,7 +65,7 @@ export const settleLocked = async (
 
 type PresentedItem = SettleItem & { readonly state: TokenState };
 
-/** The attempts that items complete or fail: by the first item with the current token of each task. */
+/** The attempts that these items complete or fail. For each task, the first item with its current token counts. */
 const attemptEndsOf = ({ tasks }: LockedTasks, items: readonly PresentedItem[]): AttemptEnd[] => {
   const current = items.filter(({ state, leaseToken }) => checkToken(state, leaseToken).kind === 'current');
   return [...groupBy(current, ({ id }) => tasks.get(id))].flatMap(([task, [item]]): AttemptEnd[] => {

@@ -32,14 +32,14 @@ interface TouchedJoin {
   readonly id: string;
   readonly count: number;
   readonly isOpen: boolean;
-  /** The queue of its batch, which decides who sees it. */
+  /** The queue of the batch that created the join. It decides who may see the join. */
   readonly queueId: number;
-  /** How many of the tasks that it waits for leave. */
+  /** How many tasks the join stops waiting for. */
   readonly lost: number;
   readonly closes: boolean;
 }
 
-/** The selected tasks of a join, and how many of them leave its live tasks and the DLQ. */
+/** How many tasks of a join are selected, and how many of those stop being live or leave the DLQ. */
 interface SelectedOfJoin {
   readonly joinId: string | null;
   readonly count: number;

@@ -15,7 +15,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
 import { failedOutcome } from './failure.js';
 
-/** The failure of an attempt that an operator ended. No worker reported it, so it counts as a lapse for its token. */
+/** The failure of an attempt that an operator ended. No worker reported it, so the token is treated as lapsed. */
 const takenBack: Failure = {
   type: 'TAKEN_BACK',
   message: 'An operator took the task back from its worker.',
@@ -84,8 +84,9 @@ const recordTakeBack = (
 };
 
 /**
- * Ends the leases of tasks, as lapses do (R7) or without counting the attempts (R11), and elects in their threads. The
- * next call of a worker is refused by its token (R12). Returns a result for each item, in order.
+ * Ends the leases of tasks, either as a lapse does (R7) or without counting the attempts (R11). Each thread then
+ * chooses its next head. The worker's next call is refused, because its token is stale (R12). Returns a result for each
+ * item, in order.
  */
 export const takeBack = async (
   transaction: TaskTransaction,

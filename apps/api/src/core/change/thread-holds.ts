@@ -54,8 +54,8 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
 };
 
 /**
- * A thread without members gets a row to lock, so that its first arrival waits; the election deletes the row again.
- * The lock of a head keeps dequeues from it, and its lease is read after that.
+ * Locks threads and their current members. A thread without members gets a temporary row to lock, so that an enqueue
+ * into it waits. The lease of a head is read after the head's lock, when no claim can take the head any more.
  */
 const lockWithCurrentMembers = async (
   { sql }: TaskTransaction,

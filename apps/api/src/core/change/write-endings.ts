@@ -155,7 +155,7 @@ export const insertCompletions = async ({ transaction, locked, changes }: Work):
   );
 };
 
-/** Keeps the outcomes that reads wait for, where their queues may not. Other tasks cost no statement. */
+/** Stores the outcomes of awaited tasks whose queues may keep no record. Other tasks cost no statement. */
 export const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const awaited = changes
     .filter(({ task, queue }) => task.isAwaited && mayLoseOutcomes(queue))
@@ -171,7 +171,7 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
   if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 
-/** Deletes what else belongs to ended tasks, and the history of those that leave no record. */
+/** Deletes the expiry checks of ended tasks. A task that leaves no record also loses its failed attempts and tags. */
 export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
   const ids = idsOf(ended);

@@ -40,7 +40,10 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
   return promotions;
 };
 
-/** An expired task may have been passed over while it ran, or while it was not its turn (E2, E4). */
+/**
+ * Schedules another expiry check for tasks that have expired. The first check may have skipped a task because it was
+ * running, or was not its thread's head (E2, E4).
+ */
 const checkExpired = ({ transaction, locked, changes }: Work, promotions: Promotions): void => {
   const tasks = [
     ...changes.filter(staysLive).map(({ task }) => task),

@@ -13,11 +13,14 @@ export interface ClaimRequest {
   readonly leaseMsOf?: (configuration: QueueConfiguration) => number;
   /** Set where the caller takes only tasks of some types. */
   readonly types?: TypeFilter;
-  /** Set where the caller asks for reserved members. */
+  /** How many further tasks of a thread the caller wants to reserve with each task (A2). */
   readonly lookahead?: number;
   /** Set where the caller gave its call an id. */
   readonly dequeueDigest?: string;
-  /** Set for an exchange in a queue that is known to be empty. The callers that wait there get what others enqueue. */
+  /**
+   * Set for an exchange in a queue that is known to be empty. It claims only if its own transaction has made tasks
+   * ready, and leaves new tasks to the callers that already wait.
+   */
   readonly wantsOnlySuccessors?: true;
   /** Set where the caller may be kept waiting for a moment, in favour of the workers of other types (L9). */
   readonly mayYield?: true;
@@ -32,9 +35,9 @@ export interface ClaimGroup {
 }
 
 /**
- * Whether a caller gets the successors of its tasks by exchanges, and waits in a long poll for other tasks. Push slots do,
- * and the libraries, whose calls have ids. Another caller may complete a task at one replica and dequeue at the next, and
- * has to get the successor at once.
+ * Whether a caller gets the next task of a thread by an exchange, and uses long polls only for other tasks. Push slots
+ * do so, and so do the libraries, whose calls have ids. Any other caller may complete a task at one replica and dequeue
+ * at another, and must then get the thread's next task at once.
  */
 export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
   dequeueDigest !== undefined || leaseMsOf !== undefined;

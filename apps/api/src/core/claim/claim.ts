@@ -160,8 +160,8 @@ const lockRooms = async (
 const maxRounds = 3;
 
 /**
- * Groups of one queue claim in different rounds if they share its room or its parked tasks, or could take the same task. SKIP LOCKED would
- * not keep them apart, because it does not skip the locks of its own transaction.
+ * Groups of one queue claim in different rounds if they share its room or its parked tasks, or could take the same
+ * task. SKIP LOCKED would not keep them apart, because it does not skip the locks of its own transaction.
  */
 const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
   const rounds: GroupClaim[][] = [];
@@ -181,7 +181,7 @@ const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
 const overlap = (left: Selection['types'], right: Selection['types']): boolean =>
   left === undefined || right === undefined || left.list.some((type) => right.has(type));
 
-/** Only callers that pass the tasks of other types can keep the room of a limit from those tasks (L9). */
+/** A group yields only if it asks for some types. Other groups pass no task, so they starve no type (L9). */
 const lockFirst = (claim: GroupClaim): Promise<LockedReady> => {
   const { queue, room, types, group } = claim;
   const yields =
@@ -251,7 +251,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   };
 };
 
-/** An override has changed since this replica read the queue, and perhaps since the room read that override (L10). */
+/** Checks the locked tasks against their keys again, because a key's override has changed during the claim (L10). */
 const admitAgain = (claim: GroupClaim, tasks: readonly ReadyTask[]): Promise<readonly ReadyTask[]> => {
   claim.room.forgetOverrides();
   return admit(claim, tasks);

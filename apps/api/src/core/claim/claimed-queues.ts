@@ -1,4 +1,4 @@
-/** A claim works with its queues as this replica read them last, which saves a round trip, and checks them afterwards. */
+/** A claim starts from the cached rows of its queues, which saves a round trip. It checks those rows afterwards. */
 import { isDeepStrictEqual } from 'node:util';
 import { TransactionConflict } from '../../database/database-error.js';
 import { findQueue, type QueueRecord, readQueues, revisionOf } from '../../store/queues/queues.js';

@@ -15,11 +15,11 @@ import type { QueueWait } from '../../store/claim/ready-index.js';
 
 /** The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
 const trustedForMs = 1_000;
-/** After so many polls in a row that saw commits, those of the next second scan without asking. */
+/** After this many polls in a row have seen commits, the polls of the next second skip that check and scan. */
 const busyFrom = 4;
-/** Reaches beyond the first poll after {@link trustedForMs}. */
+/** How far ahead a scan looks for due tasks. It covers the time until the first poll after {@link trustedForMs}. */
 const aheadMs = trustedForMs + 200;
-/** From this number of tasks on, a read of its first entry costs less than a scan of its entries. */
+/** A queue with this many tasks is read separately, because reading its first entry costs less than a scan. */
 const largeFrom = 100;
 const spareEntries = 2_000;
 const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
@@ -27,7 +27,7 @@ const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 export interface DueQueues {
   /** The revisions of idle queues, by id. */
   readonly idle: ReadonlyMap<number, number>;
-  /** When the other queues have a task, as far as the scan has just seen that. */
+  /** For queues that are not idle: the time until their next task is due, if the scan has just seen that. */
   readonly waits: ReadonlyMap<number, QueueWait>;
 }
 
@@ -48,7 +48,7 @@ export class IdleQueues {
   private changesInRow = 0;
   private busyUntilMs = 0;
   private states: QueueStates = { digest: '', byId: new Map() };
-  /** The sizes only choose between two reads, so wrong ones hide no task. */
+  /** The sizes of queues only decide how a queue is read, so an outdated size hides no task. */
   private sizes = { largeIds: new Set<number>(), maxEntries: spareEntries, countedAtMs: -Infinity };
 
   constructor(
@@ -60,7 +60,7 @@ export class IdleQueues {
   async find(watchedIds: () => readonly number[]): Promise<DueQueues> {
     const nowMs = performance.now();
     if (nowMs < this.busyUntilMs) return await this.findIdle(watchedIds());
-    // A bookmark that goes back uncovers tasks without a commit.
+    // A bookmark says where the reads of a queue begin (ADR 49). Moving it back uncovers tasks without a commit.
     const places = [...this.bookmarks.byQueue.values()].map((bookmark) => bookmark.at(nowMs));
     const signature = `${await this.database.read(readCommitsDigest)} ${places.join()}`;
     const hasChanged = signature !== this.last.signature;

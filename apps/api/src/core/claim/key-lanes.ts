@@ -1,11 +1,17 @@
 /**
- * Locks the first ready tasks whose keys have room (L3, ADR 37). Such tasks are in the queue's main lane, or parked in the
- * lane of a key that had no room earlier. A claim takes three steps:
+ * Locks the first ready tasks whose limit keys have room, that is, a free slot and a token (L3, ADR 37).
+ *
+ * A full key can have thousands of ready tasks at the front of its queue, and every claim would have to read past them.
+ * So a claim parks those tasks: it moves them from the queue's main lane into a lane of their key. Later claims skip
+ * that whole lane while the key is full. Parked tasks keep their places in the queue's order. The table `lanes` has a
+ * row for each lane, with the position of its first task.
+ *
+ * A claim takes three steps:
  *
  * 1. It locks the first tasks of the main lane, and parks those that their keys refuse (`parking.ts`).
- * 2. It reads the lanes whose keys have room, in the order of their first tasks (`open-lanes.ts`). It merges their tasks
- *    with the locked ones, until no further lane can have one of the first tasks.
- * 3. It locks the parked tasks that it has chosen. If another transaction has locked some, it chooses again without those.
+ * 2. It reads the lanes whose keys have room, in the order of their first tasks (`open-lanes.ts`). It merges their
+ *    tasks with the locked tasks, until no further lane can have one of the first tasks.
+ * 3. It locks the parked tasks that it has chosen. If another transaction holds some, it chooses again without them.
  */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
@@ -23,7 +29,7 @@ import { findFirstLanes, findParkedOfTypes, lanesPerPage, openLanes, type Ranked
 import { lockUnrefused, requireOwnTransaction } from './parking.js';
 import { admit } from './rooms.js';
 
-/** A queue that needs more pages of lanes or tries of a lock leaves a shared transaction. */
+/** A queue that needs more pages of lanes, or more rounds of locking, gets a transaction of its own. */
 const maxSharedSteps = 2;
 const depthGrowth = 4;
 
@@ -64,7 +70,7 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   }
 };
 
-/** Gives the lanes of a page their waits, so that later claims leave out those that wait for long. */
+/** Stores until when each lane's key must wait, if that wait is long. Later claims then skip the lane. */
 const notePage = (selection: Selection, lanes: readonly Lane[], page: number): void => {
   const { transaction, queue, room } = selection;
   requireOwnTransaction(selection, page === maxSharedSteps && lanes.length === lanesPerPage.later);
@@ -74,7 +80,10 @@ const notePage = (selection: Selection, lanes: readonly Lane[], page: number): v
   }
 };
 
-/** Each read of lanes sorts all lanes whose waits have ended. There are many of those after a changed rate or a long stop. */
+/**
+ * Clears waits that have ended, because each read of lanes must sort all lanes with such a wait. A changed rate or a
+ * long stop leaves many of them.
+ */
 const clearManyEndedWaits = async (
   { transaction, queue }: Selection,
   firstLanes: readonly Lane[],
@@ -107,7 +116,7 @@ class LaneMerge {
     private readonly skippedIds: ReadonlySet<string>,
   ) {}
 
-  /** Reads an even share from each lane, then more from those whose next tasks may be among the first. */
+  /** Reads equally many tasks from each lane, then more from the lanes whose next tasks could still be chosen. */
   async read(lanes: readonly Omit<RankedRead, 'depth'>[]): Promise<void> {
     const { transaction, queue, room, wanted } = this.selection;
     let left = lanes;

@@ -30,24 +30,24 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly attributes: TaskAttributes;
   readonly leaseToken: string;
   readonly leaseExpiresAtMs: number;
-  /** Undefined where it has no reserved members. */
+  /** The next tasks of the thread that the lease reserves (A2); undefined if there are none. */
   readonly reservation: readonly ClaimedTask[] | undefined;
-  /** When its reservation was confirmed, by `performance.now()`. */
+  /** When the reservation was confirmed, by `performance.now()`. */
   readonly confirmedAtMs: number;
-  /** The lease lasts at least until then, by the same clock. */
+  /** The lease lasts at least until this time, by `performance.now()`. */
   readonly leaseEndsAtMs: number;
   readonly queueVersion: number;
   readonly queueId: number;
   /** The keepalive timeout of its lease. */
   readonly timeoutMs: number;
-  /** Of its queue at the claim; 0 for no limit. */
+  /** The queue's `maxRunMs` at the time of the claim; 0 for no limit. */
   readonly maxRunMs: number;
 }
 
 /** The tasks of each request of a claim, by position. */
 export type ClaimShares = readonly (readonly ClaimedTask[])[];
 
-/** Locked tasks of a queue: those of each request by position, and the members behind them. */
+/** The locked tasks that each request of a group gets, by position, and the tasks that their leases reserve. */
 export interface Chosen {
   readonly queueNow: QueueNow;
   readonly requests: readonly ClaimRequest[];
@@ -66,7 +66,7 @@ export const insertLeasesOf = async (
   );
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
-  // No worker gets these tasks, so they must not lose an attempt (R11).
+  // After a late commit, the callers already have an error. Their tasks must not lose an attempt (R11).
   if (leases.length > 0)
     transaction.afterLateCommit.push(async (transactions) => {
       const given = [...(await inserted.byTask())].map(([id, { token }]) => ({ id, leaseToken: token }));

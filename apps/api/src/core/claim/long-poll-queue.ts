@@ -21,15 +21,21 @@ export type LongPollState = 'unknown' | 'ready' | 'empty' | 'blocked';
 
 /** The state is kept this long after the last caller, because a worker calls again as soon as it has its response. */
 const keptMs = 250;
-/** A shorter wait could end before the poller has read its queue. */
+/** A caller with a shorter wait always gets a claim, because its wait could end before the poller reads the queue. */
 const shortestUnclaimedWaitMs = 1_000;
-/** A claim in an empty queue asks for twice as many tasks as the last one got, and at least for these. */
+/** After a claim has emptied the queue, the next asks for twice as many tasks as it got, and at least this many. */
 const fewTasks = 8;
 /** The poller leaves a blocked queue alone for a multiple of the time that the last read of the queue took. */
 const rest = { factor: 5, longestMs: 5_000, besideSuspectsMs: 250 } as const;
-/** After so many freed slots without a task for these callers, only the poller wakes them. The slots go to other callers. */
+/**
+ * A freed slot stops waking these callers after this many slots in a row have gone to other callers. The poller still
+ * wakes them.
+ */
 const maxFruitlessSlots = 3;
-/** While the limits of the queue are locked, its claim is repeated at growing intervals. Callers are kept for `keptMs`. */
+/**
+ * While another transaction has locked the queue's limits, the claim is repeated at growing intervals. For `keptMs`,
+ * even callers that do not want to wait get no empty response.
+ */
 const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as const;
 
 /**
@@ -41,13 +47,16 @@ export class LongPollQueue {
   /** The queue as the last claim read it. */
   queue: QueueRecord | null = null;
   private readonly waiters = new Set<Waiter>();
-  /** Those of the waiters that no claim has covered yet. */
+  /** The waiters for which no claim has looked yet. */
   private readonly unserved = new Set<Waiter>();
   /** The callers of the running claim; null while none runs. */
   private batch: ReadonlySet<Waiter> | null = null;
-  /** Hundreds of push slots may wait, and a claim for all of them would be too large to share a transaction. */
+  /**
+   * The number of tasks that the last claim got, if it emptied the queue. This bounds the next claim: hundreds of push
+   * slots may wait, and a claim for all of them would be too large to share a transaction.
+   */
   private expectedTasks = Infinity;
-  /** The worker whose wait has last ended without a task. */
+  /** The last worker that got an empty response. Its next call only renews its wait, and may need no claim. */
   private renewingWorkerId: string | null = null;
   private keptUntilMs = 0;
   private restsUntilMs = 0;
@@ -120,7 +129,7 @@ export class LongPollQueue {
     if (state === 'blocked') this.rest(rest.factor * tookMs);
   }
 
-  /** Hands the callers to another claim than the usual one, unless they are being served. */
+  /** Serves the callers with the given claim, such as that of an enqueue, unless a claim is already running. */
   serveBy(claim: ClaimForAll): void {
     if (this.batch !== null || this.waiters.size === 0) return;
     this.state = 'ready';
@@ -136,7 +145,10 @@ export class LongPollQueue {
     }
   }
 
-  /** In an empty queue a claim would find only what another replica has just committed, and the poller finds that too. */
+  /**
+   * A new caller of an empty queue can skip its claim. The claim would find only what another replica has just
+   * committed, and the poller finds that too.
+   */
   private mayWaitWithoutClaim({ request, waitMs, isWaiting }: Waiter): boolean {
     const isRenewal = this.renewingWorkerId === request.workerId;
     if (isRenewal) this.renewingWorkerId = null;
@@ -144,7 +156,10 @@ export class LongPollQueue {
     return !this.isAbandoned && !this.isClosing && (isRenewal || isExchanging(request));
   }
 
-  /** Responds to a caller that has left, or whose wait has ended after it was served, unless it is being served. */
+  /**
+   * Sends an empty response to a caller that has left, or for which a claim has found nothing. A caller in the running
+   * claim waits for that claim's result.
+   */
   private respondWithNothing(waiter: Waiter): void {
     const isDone = waiter.hasFoundNothing || waiter.hasLeft;
     if (!this.waiters.has(waiter) || !isDone || this.batch?.has(waiter) === true) return;
@@ -154,9 +169,10 @@ export class LongPollQueue {
 
   private async serve(firstClaim: ClaimForAll): Promise<void> {
     for (let claim = firstClaim; this.state === 'ready' && this.waiters.size > 0; claim = this.claim) {
-      // A notice during the claim sets `ready` again, and so causes another claim.
+      // If tasks become ready during the claim, `noteReady` sets `ready` again, and another claim follows.
       this.state = 'unknown';
-      // New callers do not raise the claim, since hundreds renew their waits at once. A claim that is too small is repeated.
+      // Hundreds of callers renew their waits at once, so their number does not size the claim. A claim that was too
+      // small is followed by another.
       const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * this.expectedTasks));
       const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
       const present = new Set([...batch, ...this.unserved]);
@@ -176,7 +192,7 @@ export class LongPollQueue {
     }
   }
 
-  /** `present` are the callers that were there when the claim began, also those for which it asked no task. */
+  /** `present` has all callers that this claim answers, including those that did not fit into its `batch`. */
   private distribute(present: ReadonlySet<Waiter>, batch: readonly Waiter[], result: ClaimResult): void {
     const { queue, shares, remainder } = result;
     this.queue = queue;
@@ -222,7 +238,7 @@ export class LongPollQueue {
       this.retryTimer = setTimeout(() => this.noteReady(), retryInMs).unref();
   }
 
-  /** These callers hold suspects. The callers behind them may be free, and get their turn. */
+  /** Moves callers that may get no further suspect to the end of the line, so that other callers can take it (R33). */
   private sendToBack(batch: readonly Waiter[]): void {
     for (const waiter of batch) {
       this.waiters.add(this.remove(waiter));

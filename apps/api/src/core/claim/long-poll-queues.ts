@@ -46,12 +46,12 @@ export class LongPollQueues implements OnApplicationShutdown {
     });
   }
 
-  /** The number of queues with callers, apart by the types that they take. */
+  /** The number of long polls. A queue has one for each set of types that its callers take. */
   get size(): number {
     return this.byKey.size;
   }
 
-  /** The callers of a queue that take these types, or every task; if it has any. */
+  /** The callers that wait in a queue for exactly these types. Without `types`, those that take every task. */
   find(queueName: string, types?: TypeFilter): LongPollQueue | undefined {
     return this.byKey.get(keyOf(queueName, types));
   }
@@ -61,7 +61,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     return new DirectClaims(this.byKey, this.calls, this.transactions.limitWaits);
   }
 
-  /** Waits in a queue for the caller's response. One claim serves it and those that wait with it. */
+  /** Adds a caller to the long poll of its queue and types, and returns the caller's response. */
   async waitIn(queueName: string, waiter: Waiter): Promise<Share> {
     const { request } = waiter;
     const key = keyOf(queueName, request.types);

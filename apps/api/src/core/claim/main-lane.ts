@@ -1,4 +1,7 @@
-/** Locks the first ready tasks of a queue's main lane, which has all ready tasks that are not parked. */
+/**
+ * Locks the first ready tasks of a queue's main lane. That lane has all ready tasks, except those that a claim has
+ * parked because their limit key was full (see `key-lanes.ts`).
+ */
 import { limits } from '@spool/contracts';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { countWithin, idsOf } from '../../shared/collections.js';
@@ -20,7 +23,7 @@ import {
 } from '../transaction/type-scans.js';
 import type { QueueRoom } from './rooms.js';
 
-/** A claim beside others takes no larger task, so that their transaction reads no more than a few responses hold. */
+/** A claim in a shared transaction takes no larger payload. This bounds what that transaction reads. */
 export const maxSharedPayloadBytes = 32 * 1_024;
 
 /** The ready tasks that a claim is to lock in one queue. */
@@ -28,7 +31,7 @@ export interface Selection extends QueueRoom {
   readonly transaction: TaskTransaction;
   readonly wanted: number;
   readonly types: TypeFilter | undefined;
-  /** Whether its transaction also serves other queues or types. */
+  /** Whether the transaction also serves other queues or types. */
   readonly isShared: boolean;
   /** Set once the claim has as many suspects as its workers may get (R33). */
   readonly skipsSuspects?: true;
@@ -44,8 +47,12 @@ export interface Selection extends QueueRoom {
 export interface LockedReady {
   readonly tasks: readonly ReadyTask[];
   /**
-   * Why there are no more. `empty`: the queue has no further ready task. `unfinished`: the transaction has read enough,
-   * and the next one goes on. `stopped`: anything else, such as a full response or full keys.
+   * Why the search has ended:
+   * - `empty`: the queue has no further ready task.
+   * - `blocked`: the queue's limits or its breaker let no task start, so nothing was searched.
+   * - `unfinished`: the transaction has read as much as it may, and the next claim continues the search.
+   * - `stopped`: any other reason, such as a full response, full keys or a probe that is left to other workers. The
+   *   search may have locked no task, and the queue may have more.
    */
   readonly end: 'stopped' | 'empty' | 'unfinished' | 'blocked';
   readonly retryInMs?: number;
@@ -114,7 +121,10 @@ class LockedPages {
     return page.entries[tried - 1] ?? 'empty';
   }
 
-  /** Locks those of some entries that are wanted and fit. Returns the last that it tried, or null if it needs no more. */
+  /**
+   * Locks the first entries, as many as are still wanted and fit into the response. Returns the last entry that it
+   * tried, or null if the claim can take no more.
+   */
   async lockEntries(entries: readonly ReadyEntry[]): Promise<ReadyEntry | null> {
     const [first] = entries;
     if (first === undefined || sizeOf(first) > this.bytesLeft) return null;
@@ -145,7 +155,10 @@ class LockedPages {
   }
 }
 
-/** Pages grow behind many locked or expired tasks. A grown page can lock more tasks than it takes, so the first ones do not. */
+/**
+ * Pages grow after this many have given no task, to get past many locked or expired tasks quickly. They do not grow
+ * sooner, because a grown page can lock more tasks than the claim takes.
+ */
 const emptyPagesBeforeGrowth = 6;
 const largestPage = 1_000;
 
@@ -192,7 +205,8 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
   }
   locks.selection.passedLanes?.add('');
   let entries = Math.max(locks.missing, stepEntries.first);
-  // The remembered position stays before a task that was locked. The next scan would get no further, so this one goes on.
+  // The remembered position never moves past a task that another transaction has locked. The next scan would get no
+  // further than this one, so this scan then ignores `mostPassed`.
   for (let passed = 0; passed < mostPassed || scan.position !== after;) {
     const startedAtMs = performance.now();
     const limit = locks.missing;
@@ -211,7 +225,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     }
     if (end === null) return 'empty';
     passed += entries;
-    // Behind so many other tasks, the callers rather get what has been found than wait for the rest.
+    // After passing this many tasks, return what was found rather than keep the callers waiting for more.
     if (locks.tasks.size > 0 && passed > exactTasks) return 'stopped';
     entries = Math.min(entries * stepEntries.growth, stepEntries.most);
     after = end;

@@ -1,4 +1,4 @@
-/** Reads the lanes of parked tasks without a lock, for claims, the poller and forecasts. */
+/** Reads the lanes of parked tasks (see `key-lanes.ts`) without a lock, for claims, the poller and forecasts. */
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
@@ -16,10 +16,10 @@ import { exactTasks, type ScanFilter } from '../transaction/type-scans.js';
 import { admit, type QueueRoom } from './rooms.js';
 
 export const lanesPerPage = { first: 50, later: 1_000 } as const;
-/** A quicker read is repeated rather than remembered. */
+/** `LaneScans` remembers a read only if it took at least this long. */
 const slowReadMs = 5;
 
-/** The first page of the lanes that do not wait, for a reader that wants so many tasks. */
+/** The first page of a queue's lanes, without those whose keys have a stored wait that has not ended. */
 export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Promise<Lane[]> =>
   reader.findLanes({
     queueId: queue.id,
@@ -29,8 +29,8 @@ export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Pr
   });
 
 /**
- * The lanes whose keys have room, in order, in portions that start at `wanted` and grow. `onPage` gets all lanes of each
- * page, once the room knows their keys.
+ * Yields the lanes whose keys have room, in order. The first portion has `wanted` lanes, and each further portion
+ * doubles. `onPage` gets all lanes of each page, after the limits of their keys were read.
  */
 export const openLanes = async function* (
   queueRoom: QueueRoom,

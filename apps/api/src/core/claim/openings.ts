@@ -10,7 +10,8 @@ import { findFirstLanes, findParkedOfTypes, openLanes } from './open-lanes.js';
 import { admit, type Asking, type QueueRoom, readRooms, unlimitedRoom } from './rooms.js';
 
 /**
- * - `none`: the queue has no room.
+ * What a claim could do in a queue. Lanes and parked tasks are explained in `key-lanes.ts`.
+ * - `none`: the queue's limits or its breaker let no task start.
  * - `claim`: a claim has something to do, even if no task of the main lane is due.
  * - `main-lane`: a claim can take only tasks of the main lane.
  * - `main-lane-beside-lanes`: the same, but the queue has parked tasks that a free slot may release.
@@ -38,7 +39,7 @@ export const readOpenings = async <Callers extends Asking>(
   return new Map((await Promise.all(byQueue.map(ofQueue))).flat());
 };
 
-/** Reads what is the same for all callers of a queue, and returns the function for the rest. */
+/** Reads the queue's lanes once for all callers. Returns a function that finds the opening for a set of types. */
 const readOpening = async (
   { sql, laneScans }: { readonly sql: Sql; readonly laneScans: LaneScans },
   queueRoom: QueueRoom,
@@ -47,7 +48,7 @@ const readOpening = async (
   if (room.ofQueue === 0) return () => Promise.resolve('none');
   const lanes = await findFirstLanes(queueRoom, 1);
   await admit(queueRoom, lanes);
-  // Only a claim stores the wait of a lane, and each poll would read such a lane again until then.
+  // Polls skip a lane whose key must wait long, but only a claim can store that wait. So ask for a claim.
   const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
   // The poll for types rests between its scans, and would miss the short time of a yield.
   const yielded = room.yields.current.find(({ limitKey }) => limitKey === wholeQueue);

@@ -1,4 +1,7 @@
-/** Finds the first tasks of the main lane that their keys allow, and parks the refused tasks in front of them (L3). */
+/**
+ * Finds the first tasks of the main lane that their limit keys let start (L3). Refused tasks in front of them are
+ * parked, which moves them into the lanes of their keys (see `key-lanes.ts`).
+ */
 import type { Keyed } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
 import { type KeyedEntry, parkTasks } from '../../store/claim/lanes.js';
@@ -7,13 +10,16 @@ import { QueueSeparated } from '../transaction/batch-errors.js';
 import { type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** The entries behind a refusal that each of the first steps of parking checks. */
+/** Parking proceeds in steps. These are the numbers of entries that the first steps check behind the locked tasks. */
 const firstSteps = [100, 400];
-/** The last step is bounded too, because other claims of the queue wait. The lane of each key costs more than its tasks. */
+/**
+ * The entries that the last step checks. It is bounded because other claims of the queue wait. With many keys it checks
+ * fewer, because writing a lane costs more than parking a task.
+ */
 const lastStep = { fewKeys: 10, ofFewKeys: 4_000, ofManyKeys: 1_000 } as const;
-/** After a read that did not reach the end of a backlog, claims only park for this many times as long as that read took. */
+/** If a claim could not read past a backlog, later claims only park, for this many times as long as that read took. */
 const restFactor = 10;
-/** How often a claim looks for further refused keys as it passes tasks, and among how many entries. */
+/** While reading past refused tasks, a claim looks for further full keys in this many rounds and entries. */
 const passing = { rounds: 5, entries: 1_000 } as const;
 
 export const requireOwnTransaction = ({ queue, isShared }: Selection, isNeeded: boolean): void => {
@@ -58,7 +64,7 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
   return { tasks: allowed, end: allowed.length > 0 ? 'stopped' : 'unfinished' };
 };
 
-/** Parks the refused ones of the first tasks and of the entries behind them, and returns their keys. */
+/** Parks the refused tasks among `first` and the `entries` behind them. Returns the keys of the parked tasks. */
 const park = async (
   selection: Selection,
   first: readonly ReadyTask[],

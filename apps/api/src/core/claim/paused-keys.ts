@@ -1,11 +1,14 @@
-/** A queue that only has a few paused keys takes no lock of limits, and its claims need no round trip for overrides either. */
+/**
+ * Caches the paused limit keys of a queue that has no limits. A claim in such a queue then needs no lock of the limits,
+ * and usually no round trip to read the pauses.
+ */
 import { listOverrides } from '../../store/queues/overrides.js';
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { PausedKeys } from '../transaction/row-cache.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type StoredRoom, unlimitedRoom } from './rooms.js';
 
-/** With more pauses, a claim reads the overrides of the keys that it meets. */
+/** If a queue has more paused keys than this, a claim reads the override of each key that it meets. */
 const maxCachedPauses = 100;
 
 const readPausedKeys = async ({ sql, cache }: TaskTransaction, queue: QueueRecord): Promise<PausedKeys> => {

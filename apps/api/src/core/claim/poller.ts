@@ -12,9 +12,9 @@ import type { Asking } from './rooms.js';
 import { TypePoll } from './type-poll.js';
 
 export const pollEveryMs = 50;
-/** With fewer long polls, a read of each queue costs no more than finding the idle ones. */
+/** With fewer long polls than this, reading every queue costs no more than finding the idle queues first. */
 const findsIdleFrom = 3;
-/** The poll for types begins no further step after this time; the next poll goes on with the next queue. */
+/** The time that a poll may spend on finding task types. The next poll continues with the next queue. */
 const typePollMs = 25;
 
 /** The callers of a queue that is not paused, and the time until a task of its main lane is due. */
@@ -86,14 +86,14 @@ export class Poller {
     return new Map([...known, ...(await pollQueues(this.database, this.bookmarks, unknownIds, pollEveryMs))]);
   }
 
-  /** The openings of those queues that have limits, or may still have parked tasks (L6). */
+  /** Reads what the limits would let a claim take, in each queue that has limits or may have parked tasks (L6). */
   private async readOpenings(running: readonly Running[]): Promise<Map<Running, Opening>> {
     const limited = running.filter(({ queue }) => queue.hasHadLimits);
     if (limited.length === 0) return new Map();
     return await this.database.read((sql) => readOpenings(sql, this.cache.laneScans, limited));
   }
 
-  /** Notifies of the types that are ready in these queues, in turn as far as the time allows. */
+  /** Tells the notifier which task types are ready. The queues take turns until `typePollMs` has passed. */
   private async pollTypes(queueIds: readonly number[]): Promise<void> {
     const now = (): number => performance.now();
     const untilMs = now() + typePollMs;

@@ -1,4 +1,7 @@
-/** Finds the task that an open breaker hands out (B2). No task, priority or type that always fails gets every probe. */
+/**
+ * Finds the probe, which is the test task that an open breaker hands out (B2). The choice rotates, so that a task,
+ * priority or type that always fails cannot get every probe.
+ */
 import { limits } from '@spool/contracts';
 import {
   chooseProbe,
@@ -15,7 +18,7 @@ import { lockInAllLanes } from './key-lanes.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** Several times the interval at which waiting callers of other replicas look for tasks. */
+/** How long a probe is left to workers of other types. It spans several polls of the other replicas. */
 const yieldMs = 250;
 const entriesSearchedForTypes = 1_000;
 

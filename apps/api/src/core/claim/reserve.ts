@@ -24,7 +24,7 @@ interface Shares {
 export interface Reservations {
   /** The reserved members by the key of their thread. */
   readonly members: ReadonlyMap<string | null, readonly ReservedMember[]>;
-  /** By `performance.now()`: they respect every command that had its response by then (A4). */
+  /** By `performance.now()`. The reservations reflect every command that had its response by this time (A4). */
   readonly confirmedAtMs: number;
 }
 
@@ -37,8 +37,8 @@ interface Wish {
 }
 
 /**
- * Reserves members behind claimed tasks (A2, A7). Like the claim it locks no thread and waits for no row. It locks the
- * members, so that a replacement of one sees the lease.
+ * Reserves the next members of each claimed task's thread for the same worker (A2, A7). Like the claim, this locks no
+ * thread and waits for no row. It locks the members, so that an enqueue which replaces a member sees the lease.
  */
 export const reserveMembers = async (
   { sql, cache }: TaskTransaction,
@@ -84,7 +84,10 @@ const wishesOf = (
   return max === 0 ? [] : members.map((member) => ({ terms: { max, nowMs, types }, ...member }));
 };
 
-/** Only a pinned task has members with earlier times, so only its thread is read from the start. */
+/**
+ * A pinned task keeps the front of its thread, although other members may have earlier times. Only such a thread is
+ * read from its start. Other threads are read from the time of the claimed task.
+ */
 const findReservable = async (
   sql: Sql,
   wishes: readonly Wish[],
@@ -116,7 +119,7 @@ const fittingBeside = (claimed: readonly ReadyTask[], members: readonly OtherMem
   });
 };
 
-/** The members as they are under their locks, up to the first that was not locked or has changed its place or size. */
+/** The locked rows of the found members. The list ends before a member that was not locked, or has changed. */
 const unchangedOf = (
   found: readonly OtherMember[],
   locked: ReadonlyMap<string, ReservedMember>,

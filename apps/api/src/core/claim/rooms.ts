@@ -20,8 +20,8 @@ export interface Asking {
 export const unlimitedRoom = ({ overridden }: QueueRecord): StoredRoom => new Room({}, undefined, overridden);
 
 /**
- * Reads the rooms of queues and the queues themselves, by id. A room stays valid only under the locks of a claim. It has
- * the queue's yields only if some of the callers ask for types.
+ * Reads queues and their rooms, by id. A room says how many tasks the limits and the breaker let start. It stays valid
+ * only while a claim holds the lock of the limits. The queue's yields (L9) are read only if a caller asks for types.
  */
 export const readRooms = async (
   sql: Sql,
@@ -62,11 +62,11 @@ export const readRooms = async (
   return { rooms: new Map(rooms), queues: current };
 };
 
-/** The same for one queue. */
+/** Reads the room of one queue. */
 export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<StoredRoom> =>
   (await readRooms(sql, [queue])).rooms.get(queue.id) ?? unlimitedRoom(queue);
 
-/** Writes the tokens and the probes that a claim has taken, and its yields. Its slots are the leases themselves. */
+/** Writes the tokens, probes and yields of a claim. Slots need no write, because each lease is a slot. */
 export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => {
   const all = [...rooms];
   storeBreakers(
@@ -84,14 +84,14 @@ export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => 
   for (const [queueId, { yields }] of all) if (yields.hasChanged) storeYields(sql, queueId, yields.all);
 };
 
-/** A queue with its room, and the reader for what the room still lacks. */
+/** A queue with its room. The reader loads the token buckets and overrides of keys as the room needs them. */
 export interface QueueRoom {
   readonly reader: ReadyReader;
   readonly queue: QueueRecord;
   readonly room: StoredRoom;
 }
 
-/** Of tasks or lanes in order, those that their keys allow. It reads the buckets and overrides that the room lacks. */
+/** Returns the tasks or lanes that their keys let start, in order. It first reads missing buckets and overrides. */
 export const admit = async <Task extends Keyed>(
   { reader, queue: { id: queueId }, room }: QueueRoom,
   tasks: readonly Task[],

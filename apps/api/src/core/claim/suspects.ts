@@ -4,14 +4,20 @@ import type { ReadyTask } from '../../store/claim/ready-index.js';
 import { lockHolders, pushHolderOf, storeHolders } from '../../store/claim/suspects.js';
 import type { ClaimRequest } from './claim-request.js';
 
-/** Keeps the isolated suspects of one claim apart (R33). It sends no statement until the claim has locked a suspect. */
+/**
+ * A suspect is a task that may have crashed its workers. This class limits the suspects that each worker of a claim
+ * gets, so that one crash does not fail them all (R33). It sends no statement until the claim has locked a suspect.
+ */
 export class Suspects {
   /** Whether a ready suspect stays in the queue, because no worker of the claim may get it. */
   areLeft = false;
   private readonly requests: readonly { readonly max: number; readonly holder: string }[];
   private readonly rooms = new Map<string, SuspectRoom>();
 
-  /** `given` has the rooms of the holders to whom the transaction has given suspects. Their leases are not inserted yet. */
+  /**
+   * A holder is a worker, or the push endpoint of a queue. `given` says which further suspects a holder may get after
+   * this transaction has given it some. The database cannot tell yet, because those leases are not inserted.
+   */
   constructor(
     queueId: number,
     requests: readonly ClaimRequest[],
@@ -39,8 +45,8 @@ export class Suspects {
   }
 
   /**
-   * The tasks of each request, whose suspects it notes with their holders. It leaves out a task that has become a suspect
-   * between a read that skipped suspects and its lock, unless there is room for it.
+   * Divides the tasks among the requests, and stores which holder gets a suspect. A task can become a suspect between
+   * its read and its lock. Such a task is left out unless a holder may take it.
    */
   share(sql: Sql, tasks: readonly ReadyTask[]): ReadyTask[][] {
     const shares = shareOut(tasks, this.requests, this.rooms);

@@ -14,14 +14,14 @@ interface QueueScan {
   spentMs: number;
   /** No scan begins before this time. */
   nextAtMs: number;
-  /** The last rank of a task that was seen. */
+  /** The highest rank, that is the latest place in the queue's order, of any task that was seen. */
   lastRank: number;
 }
 
 /**
- * Finds the types of ready tasks, for callers who wait for some types. It scans the ready index of a queue, one step a
- * call, and rests after each scan, so that a scan of any length is a twentieth of the load. Meanwhile it reads behind the
- * last task that it saw, which is where most tasks arrive.
+ * Finds the types of ready tasks, for callers that wait for some types only. Each call scans one step of a queue's
+ * ready index. A finished scan is followed by a pause, so scanning takes about a twentieth of the time. Between and
+ * during scans, a call also reads behind the last task seen, because most new tasks arrive there.
  */
 export class TypePoll {
   private readonly scans = new Map<number, QueueScan>();
@@ -44,7 +44,7 @@ export class TypePoll {
     const isScanning = startedAtMs >= scan.nextAtMs;
     if (!isScanning || scan.position !== firstPosition) await readAfter({ rank: scan.lastRank, id: '0' });
     if (!isScanning) return seen;
-    // The last task of the scan before may have been less urgent than all that are left.
+    // A new scan resets the rank, because the last task seen may have been less urgent than all that are left.
     if (scan.position === firstPosition) scan.lastRank = 0;
     const end = await readAfter(scan.position);
     scan.position = end ?? firstPosition;

@@ -7,8 +7,8 @@ import { loadLockedTasks, type Outcome } from '../transaction/locked-tasks.js';
 import type { TaskTransactions } from '../transaction/task-transactions.js';
 
 /**
- * Hands back the tasks of a caller without a response: their leases end, and their attempts do not count (R11). Returns
- * the ids of those whose tokens were still current.
+ * Hands back claimed tasks that never reached their worker. Their leases end, and their attempts do not count (R11).
+ * Returns the ids of the tasks whose tokens were still current.
  */
 export const undoClaim = (
   transactions: TaskTransactions,

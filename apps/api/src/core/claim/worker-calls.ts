@@ -104,7 +104,8 @@ export class WorkerCalls {
     const shares = await readShares();
     if (found.queue !== null) {
       this.workers.note(found.queue.id, requests);
-      // The weight of a call cannot count the payloads that it will get, so the last claim of its queue stands for them.
+      // The batcher cannot know how large the payloads of a claim will be. So a queue that has just returned large
+      // payloads gets its own transactions.
       if (areLarge(shares.flat().map(({ payload }) => payload.length)))
         this.transactions.separated.add(found.queue.name);
     }
@@ -112,8 +113,9 @@ export class WorkerCalls {
   }
 
   /**
-   * A call that settles names no queue, and this replica knows only those of the tasks that it handed out. Otherwise the
-   * first task stands for the queue of a small call, so that it can be separated too. Large calls count as one queue.
+   * The queue name under which the batcher files a call that settles. Such a call names no queue, and the cache knows
+   * the queue only if this replica handed out the first task. Otherwise a small call is filed under its first task, so
+   * that it can still get a separate transaction. All large calls share one name.
    */
   private queueOf(items: readonly SettleItem[]): string {
     const { cache } = this.transactions;

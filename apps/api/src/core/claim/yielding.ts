@@ -1,4 +1,8 @@
-/** Keeps the workers of some task types from taking every slot or token of a limit (L9). The engine's `yields.ts` has the rule. */
+/**
+ * Keeps the workers of some task types from taking every slot or token of a limit (L9). A claim that has passed an
+ * earlier task of another type yields: it leaves the last slot or token free for a moment. The engine's `yields.ts` has
+ * the rule.
+ */
 import { comparePositions, wholeQueue } from '@spool/thread-engine';
 import type { ReadyTask } from '../../store/claim/ready-index.js';
 import { findPassed } from '../../store/claim/yields.js';
@@ -6,7 +10,7 @@ import type { TypeFilter } from '../transaction/type-scans.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** Bounds the search for a passed task: its lanes, and the entries of each beside those that the claim takes. */
+/** The search for a passed task reads this many lanes, and this many entries more than the claim takes. */
 const searched = { lanes: 20, entries: 100 } as const;
 
 /** Locks tasks with `lock`, but leaves the last slot or token of a limit free while that limit is yielded. */
@@ -30,7 +34,10 @@ export const lockYielding = async (
   return room.leftFree.size === leftBefore ? locked : await lock(selection);
 };
 
-/** Yields each limit whose last slot or token would go to a later task than one of another type that could start. */
+/**
+ * Starts a yield for each limit whose last slot or token would go to a task that is behind a passed task. The passed
+ * task counts only if its own key would let it start.
+ */
 const startYields = async (
   selection: Selection & { readonly types: TypeFilter; readonly passedLanes: ReadonlySet<string> },
   lastTasks: ReadonlyMap<string, ReadyTask>,
@@ -38,7 +45,7 @@ const startYields = async (
 ): Promise<void> => {
   const { transaction, queue, room, types, passedLanes } = selection;
   const mayYield = (key: string): boolean => lastTasks.has(key) && room.yields.mayStart(key);
-  // A worker that is refused by a key parks its task, so only the lane of that key matters for the limit of a key.
+  // A claim parks a task whose key is full. So a yield of a key's limit needs only the lane of that key.
   const lanes = [...passedLanes]
     .filter((lane) => mayYield(wholeQueue) || mayYield(lane))
     .slice(0, searched.lanes);
@@ -46,7 +53,7 @@ const startYields = async (
   if (lanes.length === 0 || last === undefined) return;
   const search = { queueId: queue.id, lanes, last, entries: tasks.length + searched.entries };
   const found = await findPassed(transaction.sql, search, types);
-  // Behind many tasks that their keys refuse, there may be one that could start.
+  // The search has stopped at its bound, so assume that a task which could start comes next.
   const unseen = found
     .slice(searched.entries - 1, searched.entries)
     .map((task) => ({ ...task, limitKey: null }));

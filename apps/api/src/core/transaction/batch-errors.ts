@@ -1,4 +1,4 @@
-/** Errors that roll back a shared transaction, and name those in it whom they concern. The others run again together. */
+/** Errors that roll back a shared transaction, and name the calls at fault. The other calls run again together. */
 import type { SpoolError } from '../../shared/spool-error.js';
 
 /** Each of these calls fails with an error of its own. */

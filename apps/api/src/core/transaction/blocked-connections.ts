@@ -1,6 +1,6 @@
 import { DatabaseUnavailable } from '../../database/database-error.js';
 
-/** As long as a call waits for a connection of the pool. */
+/** The longest wait for a turn. It equals the longest wait for a connection of the pool. */
 export const maxWaitMs = 10_000;
 
 interface Waiting {
@@ -9,8 +9,8 @@ interface Waiting {
 }
 
 /**
- * Limits the transactions that may wait for a lock to half of the pool. One queue cannot take all of those, so that a
- * short wait of another queue does not end behind its long one.
+ * Limits the transactions that may wait for a lock to half of the pool. One queue cannot take all of those connections.
+ * Otherwise a short wait of another queue would have to wait for that queue's long waits.
  */
 export class BlockedConnections {
   private readonly waiting = new Set<Waiting>();

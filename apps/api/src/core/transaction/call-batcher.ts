@@ -9,7 +9,7 @@ interface CallBatcherOptions<Call> {
   readonly sizeOf: (call: Call) => number;
   readonly batchSize: number;
   readonly batchesAtOnce: number;
-  /** The number of concurrent batches while a quarter of a batch waits: merging gains nothing for calls that large. */
+  /** Replaces `batchesAtOnce` while the pending calls fill a quarter of a batch. Further merging then gains nothing. */
   readonly largeBatchesAtOnce: number;
   /** Whether a batch that failed with this error did nothing, so that its calls may run again one by one. */
   readonly mayRepeat: (error: unknown) => boolean;
@@ -165,7 +165,7 @@ export class KeyedCallBatchers<Call, Result> {
   }
 }
 
-/** Divides the results of merged calls, one an item, into those of each call. */
+/** Divides the results of merged calls, one for each item, into a list for each call. */
 export const divideByCall = <Result>(
   calls: readonly { readonly length: number }[],
   results: readonly Result[],

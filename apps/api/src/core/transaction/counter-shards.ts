@@ -5,7 +5,9 @@ import { blockCount, shardsPerBlock } from '../../store/queues/shard-blocks.js';
  * other's counter rows only when two replicas use the same block of shards.
  */
 export class CounterShards {
-  /** It may change at any time: a running transaction keeps its shard. */
+  /**
+   * The block of shards that this replica uses. It may change at any time, and a running transaction keeps its shard.
+   */
   block: number;
   /** How many transactions have asked for a shard. */
   uses = 0;
@@ -24,7 +26,7 @@ export class CounterShards {
     return this.freeOffsets.length < shardsPerBlock;
   }
 
-  /** Runs work with a shard. Beyond sixteen transactions at once some share the first. */
+  /** Runs work with a free shard. If all sixteen are in use, the work shares the first shard. */
   async withShard<Result>(work: (shard: number) => Promise<Result>): Promise<Result> {
     this.uses += 1;
     const firstShard = this.block * shardsPerBlock;

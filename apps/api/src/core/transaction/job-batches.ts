@@ -6,7 +6,7 @@ export interface JobWork<Item> {
   readonly keyOf: (item: Item) => string;
   /** Runs one transaction, and returns how much it has done. */
   readonly run: (items: readonly Item[], watch: LockWatch) => Promise<number>;
-  /** Of these keys, those that no other replica has done or is doing. Needless if `run` skips locked rows. */
+  /** Returns the keys whose items no other replica has done or is doing. Not needed if `run` skips locked rows. */
   readonly findUntaken?: (keys: readonly string[]) => Promise<ReadonlySet<string>>;
   /** Gets an item that has failed alone. The item stays due. */
   readonly onFailure: (item: Item, error: unknown) => unknown;
@@ -14,7 +14,7 @@ export interface JobWork<Item> {
 
 /** The jobs together count as one blocked queue. No queue's name has a space. */
 const allJobs = 'the jobs';
-/** Fewer items are usually done before another replica finds them, so a second look would only cost time. */
+/** A smaller backlog is usually done before another replica finds it, so `findUntaken` would only cost time. */
 const smallestBacklog = 50;
 
 /**
@@ -23,7 +23,9 @@ const smallestBacklog = 50;
  */
 export class JobBatches<Item> {
   private readonly waitingKeys = new Set<string>();
-  /** Concurrent batches look one after another, so that they begin in the order of the queues' turns. */
+  /**
+   * Concurrent batches call `findUntaken` one after another, so that they start in the order of their queues' turns.
+   */
   private lastLook: Promise<unknown> = Promise.resolve();
 
   constructor(

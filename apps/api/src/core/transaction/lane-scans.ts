@@ -1,4 +1,7 @@
-/** How far this replica has passed the parked tasks of other types. `type-scans.ts` does the same for the main lane. */
+/**
+ * Remembers how far this replica has read past tasks of other types in the lanes of limit keys (see
+ * `claim/key-lanes.ts`). `type-scans.ts` does the same for the main lane.
+ */
 import type { ReadyPosition } from '@spool/thread-engine';
 import { pauseFactor, type ScanFilter } from './type-scans.js';
 

@@ -2,14 +2,15 @@
 const suspectedForMs = 30_000;
 
 /**
- * Decides whether a claim may wait for the lock of its queue's limits. Such a wait usually takes a few milliseconds. But a
- * frozen replica keeps the locks of many queues, and the waits for those would use up the connections of this replica.
- * So after any wait for a lock was given up, a claim only tries the lock, until its queue has shown that it moves.
+ * Decides whether a claim may wait for the lock of its queue's limits. Such a wait usually takes a few milliseconds.
+ * But a frozen replica keeps the locks of many queues, and waiting for those would use up this replica's connections.
+ * So after any wait for a lock was given up, claims try the lock without waiting. They wait again in a queue once its
+ * lock has been seen free, or has changed hands.
  */
 export class LimitWaits {
   private suspectedUntilMs = 0;
   private readonly movingIds = new Set<number>();
-  /** For each suspected queue, the number of turns that its lock had when a claim last found it taken. */
+  /** How often each queue's lock had been taken when a claim last found it busy. A new number means a new holder. */
   private readonly turnsById = new Map<number, number>();
   private waiting = 0;
 
@@ -43,7 +44,9 @@ export class LimitWaits {
     this.turnsById.clear();
   }
 
-  /** Notes the result of a try: undefined if the claim got the lock, else the turns that the lock has had. */
+  /**
+   * Notes a try of the lock. `turns` is undefined if the claim got the lock, else how often the lock has been taken.
+   */
   noteTried(queueId: number, turns: number | undefined): void {
     if (!this.isSuspected(queueId)) return;
     if (turns !== undefined && turns === (this.turnsById.get(queueId) ?? turns)) {

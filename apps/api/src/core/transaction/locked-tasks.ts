@@ -84,7 +84,7 @@ export type Outcome =
       readonly id: string;
       readonly scheduledAtMs: number;
       readonly failure: Failure;
-      /** Its lapses in a row after this attempt (R33). */
+      /** How many attempts in a row have lapsed, after this attempt (R33). */
       readonly lapses: number;
     }
   | { readonly kind: 'dead'; readonly id: string; readonly failure: FatalFailure }
@@ -99,14 +99,14 @@ export type Outcome =
   | {
       readonly kind: 'deleted';
       readonly id: string;
-      /** It is kept as CANCELLED, with its history (R26). */
+      /** The task is kept as CANCELLED, with its history (R26). */
       readonly isCancelled?: true;
     };
 
 /** A live task with the lease that holds it, if one does. */
 export interface LockedTask extends LiveTask {
   readonly lease: Lease | null;
-  /** Its even share of the time of the members that were reported together (A3). */
+  /** The run time of a member that was reported together with others. Their total time is divided evenly (A3). */
   readonly sharedRunMs?: number;
 }
 
@@ -141,7 +141,7 @@ export const loadLockedTasks = async (
 /** Live tasks that one packet can lock. */
 export interface LocatedTasks {
   readonly locations: readonly TaskLocation[];
-  /** Null where no task is expected to end, so that neither these nor the members behind the tasks are needed. */
+  /** Null if no task is expected to end. Then neither forward targets nor the threads' next members are read. */
   readonly forwardTargets: ForwardTargets | null;
 }
 
@@ -155,7 +155,7 @@ export const locateLeased = async (
   return { locations, forwardTargets: await lockForwardTargets(transaction, queueIds) };
 };
 
-/** The second step. */
+/** The second step of {@link loadLockedTasks}: locks and reads the rows. */
 export const lockLocated = async (
   transaction: TaskTransaction,
   { locations, forwardTargets }: LocatedTasks,
@@ -204,7 +204,10 @@ const lockRows = async (
   return { threads, tasks, earliestOthers, leases };
 };
 
-/** The rows of the threads say where their lines start, so the members behind take a packet of their own. */
+/**
+ * Reads the next members in a second packet, because each thread's row says where the search for them begins. That
+ * skips the deleted index entries that the database has not purged yet.
+ */
 const lockRowsThenOthers = async (
   sql: Sql,
   locations: readonly TaskLocation[],
@@ -226,7 +229,7 @@ const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => 
   return exclusions;
 };
 
-/** Adds to each task its lease, if one of these leases is its own. A copy of each task would cost more than its read. */
+/** Adds its lease, or null, to each task. The tasks are changed in place, because a copy costs more than their read. */
 export const withLeases = (
   tasks: ReadonlyMap<string, LiveTask>,
   leases: ReadonlyMap<string, Lease>,
@@ -254,7 +257,10 @@ const locateCached = async (
   return known.concat(await locateTasks(sql, unknownIds));
 };
 
-/** A task that was moved, or an id that names another task since a backup was restored, leads to rows that were not locked. */
+/**
+ * Starts the transaction over if a cached location was wrong, because the wrong rows were then locked. That happens
+ * when a task was moved, or when its id names another task since a backup was restored.
+ */
 const checkLocations = (
   { cache }: TaskTransaction,
   locations: readonly TaskLocation[],

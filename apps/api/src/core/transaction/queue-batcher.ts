@@ -16,26 +16,32 @@ export type Sharing = 'all-queues' | 'unknown-queues' | 'own-queue';
 
 export interface QueueBatcherOptions<Call> {
   readonly queueOf: (call: Call) => string;
-  /** The calls of a queue that share its own transactions have the same key. The default is the queue. */
+  /** When a queue has its own transactions, only calls with the same key share one. The default key is the queue. */
   readonly keyOf?: (call: Call) => string;
   readonly sizeOf: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly sharingOf: (call: Call) => Sharing;
-  /** Such a call waits for no locked thread, so it goes on while its queue is blocked. Its key must differ from those of the other calls. */
+  /**
+   * Whether a call never waits for a locked thread, and so can run while its queue is blocked. Such a call needs
+   * another key than the calls that do wait.
+   */
   readonly skipsLocks?: (call: Call) => boolean;
 }
 
 /** Whether the transaction of a batch is interrupted when it waits for a lock. */
 export type LockWatch = Required<Pick<TransactionPurpose, 'isWatched'>>;
 
-/** While the open calls of a queue weigh more, further calls get transactions of their own. A task weighs 1. */
+/** A queue gets its own transactions while its open calls weigh more than this. A task weighs 1. */
 export const maxSharedWeight = 100;
 export const bytesPerWeight = 2_048;
-/** The queues of a failed transaction are separated for this time, in which the queue that caused the failure fails alone. */
+/** After a shared transaction fails, each of its queues runs alone for this time, so only the faulty queue fails. */
 const afterFailureMs = 1_000;
-/** A queue with many small calls is separated for this time, or its calls would be divided among twice the transactions. */
+/**
+ * A queue with many small calls runs alone for this time. Otherwise its calls would be split between shared
+ * transactions and its own, which doubles the transactions.
+ */
 const whenBusyMs = 500;
-/** The tasks in the transactions of one queue on a replica (L8). */
+/** The most tasks that the transactions of one queue handle at once on a replica (L8). */
 const maxSizeAtOnce = taskBatches.batchSize * taskBatches.largeBatchesAtOnce;
 
 interface Entry<Call> {
@@ -54,15 +60,18 @@ interface OpenCalls {
 }
 
 /**
- * Merges the calls of all queues into shared transactions, and separates each queue that would hold up the others: by
- * large calls, by refused calls, or by a wait for a lock (ADR 52). A call first tries a shared transaction, and then a
- * transaction of its own queue. It never goes back, so it ends.
+ * Merges the calls of all queues into shared transactions (ADR 52). A queue that would hold up the others is separated,
+ * which means that it gets transactions of its own. The reasons are large calls, refused calls and waits for a lock. A
+ * call can move from a shared transaction to a separate one, but never back, so it cannot loop.
  */
 export class QueueBatcher<Call extends object, Result> {
   private readonly shared: KeyedCallBatchers<Entry<Call>, Outcome<Result>>;
   private readonly own: KeyedCallBatchers<Entry<Call>, Outcome<Result>>;
   private readonly openByQueue = new Map<string, OpenCalls>();
-  /** The queues whose calls have just waited for a lock. Each batcher has its own, as enqueues and workers lock other rows. */
+  /**
+   * The queues whose calls have just waited for a lock. Each batcher keeps its own set, because enqueues and the calls
+   * of workers lock different rows.
+   */
   private readonly blocked = new Marks();
 
   /** `work` runs one transaction, and returns the result of each call by position. */
@@ -153,14 +162,17 @@ export class QueueBatcher<Call extends object, Result> {
     }
   }
 
-  /** Runs calls of one queue. If the watch cuts their wait for a lock short, they wait where that holds up no other queue. */
+  /**
+   * Runs calls of one queue. If the stall watch interrupts their wait for a lock, they run again on one of the
+   * connections that may block (`BlockedConnections`).
+   */
   private async runOwn(entries: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
     const first = required(entries[0]);
     const open = required(this.openByQueue.get(first.queueName));
     // The queue's calls in shared transactions count too, or a full queue could exceed its limit by more (L8).
     if (open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
     if (!this.blocked.has(first.queueName) || this.options.skipsLocks?.(first.call) === true) {
-      // A statement of a large batch may well run for long.
+      // Only small batches are watched, because a statement of a large batch can take long without any lock.
       const isSmall = entries.reduce((sum, { weight }) => sum + weight, 0) <= maxSharedWeight;
       const isWatched = isSmall && this.transactions.spansQueues;
       try {
@@ -170,7 +182,7 @@ export class QueueBatcher<Call extends object, Result> {
       }
     }
     return await this.separated.connections.use(first.queueName, async () => {
-      // The mark would otherwise expire during a long wait, and the next call would stall a shared transaction again.
+      // Keep the queue in `blocked` during a long wait, or its next call would stall a shared transaction again.
       const stillBlocked = setInterval(() => this.blocked.add(first.queueName, separatedMs), 2 * stallMs);
       return await this.resultsOf(entries, false).finally(() => clearInterval(stillBlocked));
     });

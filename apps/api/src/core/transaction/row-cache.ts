@@ -38,13 +38,13 @@ export class RowCache {
   /** The queues that begin with more refused tasks than a claim can read past. */
   readonly longBacklogs = new Marks();
   readonly bookmarks = new Bookmarks();
-  /** The features for which a committed transaction has raised the schema floor. */
+  /** The features that this replica has recorded in `schema_floor`, which keeps older replicas from serving. */
   readonly features = new Set<Feature>();
   private readonly queuesById = new Map<number, NotedQueue>();
   private readonly queuesByName = new Map<string, NotedQueue>();
   private readonly locations = new Map<string, TaskLocation & Noted>();
   private readonly pausedKeys = new Map<number, PausedKeys & Noted>();
-  /** Stands in for the time, so that a task needs no read of the clock. */
+  /** New entries get this time instead of the current time, which saves a read of the clock for each task. */
   private prunedAtMs = performance.now();
 
   /** Forgets old entries. A replica is not told when another replica ends a task or deletes a queue. */
@@ -55,7 +55,6 @@ export class RowCache {
       for (const [key, { notedAtMs }] of map) if (nowMs - notedAtMs > keptMs) map.delete(key);
   }
 
-  /** Caches a queue as it was just read. */
   noteQueue(queue: QueueRecord): void {
     makeRoom(this.queuesById, maxQueues);
     makeRoom(this.queuesByName, maxQueues);
@@ -64,7 +63,6 @@ export class RowCache {
     this.queuesByName.set(queue.name, noted);
   }
 
-  /** Caches queues as they were just read. */
   noteQueues(queues: Iterable<QueueRecord>): void {
     for (const queue of queues) this.noteQueue(queue);
   }
@@ -78,12 +76,10 @@ export class RowCache {
     return Array.from(this.queuesByName.values(), ({ queue }) => queue);
   }
 
-  /** The queue of a name, or undefined. */
   queueNamed(name: string): QueueRecord | undefined {
     return this.queuesByName.get(name)?.queue;
   }
 
-  /** The queue of an id, or undefined. */
   queueOf(id: number): QueueRecord | undefined {
     return this.queuesById.get(id)?.queue;
   }
@@ -96,7 +92,7 @@ export class RowCache {
     return this.pausedKeys.get(queueId);
   }
 
-  /** Caches where tasks belong. */
+  /** Caches the queue and the thread of each task. */
   noteLocations(tasks: readonly TaskLocation[]): void {
     for (const { id, queueId, threadKey } of tasks) {
       makeRoom(this.locations, maxLocations);
@@ -109,13 +105,12 @@ export class RowCache {
     for (const id of ids) this.locations.delete(id);
   }
 
-  /** Where a task belongs, or undefined. */
   locationOf(id: string): TaskLocation | undefined {
     return this.locations.get(id);
   }
 }
 
-/** Empties a full map. To drop only its first entry, V8 would walk over all that were deleted before it. */
+/** Empties a full map. Dropping only the first entry would be slow, because V8 walks over all deleted entries. */
 const makeRoom = <Key>(map: Map<Key, unknown>, size: number): void => {
   if (map.size > size) map.clear();
 };

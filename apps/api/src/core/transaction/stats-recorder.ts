@@ -15,7 +15,7 @@ import { addWorkerAttempts, type WorkerCounts } from '../../store/leases/worker-
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 import { WorkerTally } from './worker-tally.js';
 
-/** Steps begin with a whole second, and a step without a row would show no depth. */
+/** The steps of a chart begin at whole seconds, and each needs a row to show a depth. */
 const secondOfNow = (): number => Math.floor(Date.now() / 1_000);
 const empty: Depths = { depth: 0, inProgress: 0, dead: 0 };
 
@@ -51,7 +51,7 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
     this.attempts.addResponse(queueId, answer);
   }
 
-  /** Makes the statistics as new as this replica knows them. An idle replica writes its depths once a second. */
+  /** Writes what this replica has not stored yet, before a read. An idle replica writes at most once a second. */
   flushIfStale(): Promise<void> {
     return this.database.beforeRead(this.flushUnlessWritten());
   }
@@ -91,7 +91,7 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
       });
       this.flushedInSecond = second;
     } catch (error) {
-      // Otherwise these numbers would be counted twice.
+      // The commit may have succeeded, and keeping these numbers would then count them twice.
       if (error instanceof CommitOpen) throw error;
       this.unwritten.addAll(taken);
       this.attempts.addAll(attempts);

@@ -27,7 +27,7 @@ import { UnwrittenAttempts } from './unwritten-attempts.js';
  * them: lanes and counts are written as the last statements, the rest takes effect after the commit.
  */
 export class TaskTransaction {
-  /** By `performance.now()`: no time that it reads from the database is earlier. */
+  /** By `performance.now()`. The transaction reads the database's clock only after this moment. */
   readonly startedAtMs = performance.now();
   readonly counters = new CounterDelta();
   readonly operationCounts = new OperationCounts();
@@ -37,9 +37,9 @@ export class TaskTransaction {
   /** Steps of tasks that belong to a trace. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
-  /** The limited queues in which it has ended a lease. */
+  /** The limited queues in which the transaction has ended a lease. */
   readonly freedQueueIds = new Set<number>();
-  /** The queues in which it will claim after it has settled tasks. */
+  /** The queues in which the transaction will claim after it has settled tasks. */
   readonly claimedQueues: QueueRecord[] = [];
   readonly lanes = new ChangedLanes();
   readonly joins = new JoinDelta();
@@ -63,7 +63,10 @@ export class TaskTransaction {
     this.cache.laneScans.noteParked(queueId, limitKey, type);
   }
 
-  /** Keeps replicas without a feature from serving. Only a replica's first use of the feature costs a statement. */
+  /**
+   * Records that a feature is in use, so that older replicas without it stop serving. Only the first use on each
+   * replica costs a statement.
+   */
   use(feature: Feature): void {
     if (this.cache.features.has(feature)) return;
     requireReplicasWith(this.sql, feature);
@@ -78,8 +81,9 @@ export class TaskTransaction {
 }
 
 /**
- * An empty claim can write without changing a task, and the jobs that prune and repair do their work again if it is
- * lost. A replaced payload and a new time move no counter.
+ * Whether a user would miss the transaction's changes if a failover lost its commit. The counters usually tell, with
+ * two exceptions. An enqueue or a reschedule can change a task without moving a counter. Pruning and repairs do not
+ * count, because their jobs repeat any work that is lost.
  */
 const changesTasks = ({ kind }: TransactionPurpose, { counters }: TaskTransaction): boolean =>
   kind === 'enqueue' || kind === 'reschedule' || (counters.hasMoves && kind !== 'prune' && kind !== 'repair');

@@ -57,9 +57,9 @@ export interface ThreadPlans {
 }
 
 /**
- * Has the engine decide what the changes make of each locked thread. A current member that is not locked may just be
- * dequeued, which takes no thread lock. Where a plan would displace one, its row is locked first and its lease read
- * after that, and the thread is decided again: a task that has just been dequeued is never displaced.
+ * Asks the engine what the changes do to each locked thread. A claim takes no thread lock, so it may be leasing a
+ * current member that this transaction has not locked. If a plan would displace such a member, this locks the member,
+ * reads its lease, and decides the thread again. A task that has just been claimed is therefore never displaced.
  */
 export const planThreads = async (
   transaction: TaskTransaction,
@@ -125,7 +125,10 @@ export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
     .filter((id) => id !== null)
     .map((id) => memberOf(threadPlans, id));
 
-/** The start of a thread's line after its changes. `earliest` is its earliest member, where the decision has found that. */
+/**
+ * The time from which to search for a thread's members, after its changes. `earliest` is the thread's earliest member,
+ * if the decision has found it.
+ */
 export const lineAfter = (
   { thread, changes }: Pick<ThreadBatch, 'thread' | 'changes'>,
   earliest?: Member,
@@ -194,7 +197,10 @@ const loadEarliestOthers = async (
   return new Map([...others, ...found]);
 };
 
-/** A member that was read ahead is the earliest besides all locked tasks. It is valid if exactly those are excluded. */
+/**
+ * The members that were read together with the locks, and can be reused. Each is the earliest of its thread apart from
+ * the locked tasks, so it answers only a search that excludes exactly those tasks.
+ */
 const readAheadOf = (needed: readonly MemberExclusion[], locked: LockedMembers): EarliestOthers => {
   const lockedByThread = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
   const others = new Map<string, ThreadMember | null>();

@@ -23,7 +23,7 @@ export class TypeFilter implements ScanFilter {
     this.key = texts.sort((left, right) => (left < right ? -1 : 1)).join();
   }
 
-  /** Stands for these types where a yield is stored. */
+  /** A short id of these types, which is stored with a yield (L9). */
   get digest(): number {
     return crc32(this.key);
   }
@@ -55,7 +55,7 @@ export const withoutKeys = (filter: ScanFilter | undefined, refusedKeys: readonl
   has: (type) => filter?.has(type) ?? true,
 });
 
-/** Whether a task of a type that the filter takes is among them. A caller without a filter takes every task. */
+/** Whether `ready` may have a task that the filter takes. A caller without a filter takes every task. */
 export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
@@ -106,14 +106,14 @@ export class TypeScan {
 }
 
 /**
- * How far this replica has scanned the ready index of queues for callers that dequeue by type, so that a claim does not
- * read again the many tasks of other types in front of its own. A task that becomes eligible among those is noticed when
- * this replica commits it. One of another replica is found when the scan begins again, after twenty times the time that
- * the scan took.
+ * Remembers how far this replica has scanned each queue's ready index for callers that dequeue by type. A claim then
+ * need not read past the same tasks of other types again. If this replica makes a task ready among the passed tasks,
+ * the scan goes back at once. Such a task from another replica is found when the scan starts over, after twenty times
+ * the time that the scan took.
  */
 export class TypeScans {
   private readonly kept = new Map<string, TypeScan>();
-  /** The scans under way, with the earliest task that each has not seen: it became eligible since the scan began. */
+  /** The running scans. Each has the rank of the earliest task that became eligible since that scan began. */
   private readonly running = new Map<TypeScan, number>();
 
   /** Begins a scan: at the first task, or where the last one ended. */

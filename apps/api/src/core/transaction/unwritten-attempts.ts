@@ -14,7 +14,7 @@ import { listedCauseOf } from '../../shared/listed-cause.js';
 /** So many summaries of a queue are collected before they are merged. */
 const mergedAt = 100;
 
-/** The names in a trace can have any length, and the errors of a queue share one column of 64 KiB. */
+/** A root cause with shortened names. Names in a trace can have any length, and a queue's errors share 64 KiB. */
 const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
   const cause = listedCauseOf(error);
   if (cause === undefined) return undefined;
@@ -24,7 +24,7 @@ const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
 
 /** How attempts ended, in memory: those of one transaction, or of a replica since they were last stored. */
 export class UnwrittenAttempts {
-  /** Apart from the summaries, so that a completion costs one assignment. */
+  /** Kept apart from the summaries, so that noting a completion costs only one assignment. */
   private readonly completedAtMs = new Map<number, number>();
   private readonly summaries = new Map<number, AttemptSummary[]>();
 
@@ -36,7 +36,7 @@ export class UnwrittenAttempts {
     if (atMs > (this.completedAtMs.get(queueId) ?? 0)) this.completedAtMs.set(queueId, atMs);
   }
 
-  /** A death brings its group along, which saves reading its trace once more. */
+  /** The error of a dead task already has its `group`, which saves parsing its stack trace again. */
   addFailure(
     queueId: number,
     mark: AttemptMark,

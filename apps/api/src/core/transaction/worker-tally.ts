@@ -1,7 +1,7 @@
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerCounts } from '../../store/leases/worker-attempts.js';
 
-/** Of each queue and minute. It bounds the memory and the table where every call has a new worker id. */
+/** The most workers that are counted by name, per queue and minute. Some callers send a new id with every call. */
 const mostWorkers = 1_000;
 
 type Counts = Record<keyof AttemptCounts, number>;

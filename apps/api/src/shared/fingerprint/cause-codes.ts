@@ -9,7 +9,7 @@ const reasons = Object.values(STATUS_CODES).join('|');
 const labels = [
   String.raw`HTTP(?:/[\d.]{1,3})?(?: error)?|SMTP|status|errno|WinError|signal|SQL ?(?:state|code|error)`,
   '(?:error|err|status|exit|response|reply|result|return|reason|decline|vendor|http|with)[ _]?(?:code|number)',
-  // After any other word it can be a postal code.
+  // The word "code" counts only if no word precedes it, because it could be a postal code.
   '(?<![a-z] )code',
 ].join('|');
 const statusVerbs =

@@ -51,7 +51,7 @@ const technologies = `
 
 const commonWords = wordSet([grammar, conditions, actions, things, technologies].join(' '));
 
-/** Also in the plural, and as a participle. */
+/** Whether a word is common in error messages. Its plural and its participles count too. */
 export const isCommonWord = (word: string): boolean => {
   const lower = word.toLowerCase();
   if (commonWords.has(lower)) return true;

@@ -1,6 +1,6 @@
 /**
- * Guesses which unknown words of a message are names. To take a word for a name does harm only where that word alone
- * tells two causes apart. With a frame the guess is bolder, because a wrong one mixes only the errors of one function.
+ * Guesses which unknown words of a message are names. A wrong guess does harm only if that word alone tells two causes
+ * apart. If the error has a stack frame, the guess is bolder, because it can then mix only the errors of one function.
  */
 import { wordSet } from './common-words.js';
 import type { Token } from './message-tokens.js';

@@ -1,6 +1,6 @@
 /** Removes the values that a message marks by their form: quotes, URLs, dates, and `key=value`. */
 
-/** Stands for a value. It has a digit, like the values that remain in the text. */
+/** Replaces a value. It has a digit, so later steps treat it like the values that remain in the text. */
 const mark = ' 0 ';
 
 /** Keys whose value says what went wrong. */
@@ -31,7 +31,10 @@ const sqliteColumn = /(?<=constraint failed: )[\w.]+/g;
 /** PostgreSQL prints `Key (name)=(value)`. */
 const keyValue = /=\([^()]*\)/g;
 
-/** As one word with an underscore, which no later step takes for a name. A schema in front can be a tenant's. */
+/**
+ * Turns a quoted identifier into one word with an underscore, which no later step takes for a name. A leading schema is
+ * dropped, because it can differ by tenant.
+ */
 const symbolOf = (quote: string): string =>
   ` _${quote
     .replace(/^[\w-]+\./, '')
