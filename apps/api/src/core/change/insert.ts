@@ -284,7 +284,7 @@ const withExcessParked = <Given extends Arrival>(
     ({ row }) =>
       row.attributes.limitKey !== null &&
       (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
-      !limitWaits.isSuspected(row.queueId),
+      !limitWaits.mayBeFrozen(row.queueId),
   );
   if (keyed.length === 0) return tasks;
   const startable = new Set<PlacedTask<Given>>();

@@ -38,7 +38,7 @@ export class DirectClaims {
         (row.eligibleAtMs ?? Infinity) <= row.enqueuedAtMs &&
         row.payloadBytes <= maxSharedPayloadBytes &&
         !queue.isPaused &&
-        !(queue.hasHadLimits && this.limitWaits.isSuspected(queue.id)),
+        !(queue.hasHadLimits && this.limitWaits.mayBeFrozen(queue.id)),
     );
     const byQueue = groupBy(due, ({ row }) => row.queueId);
     for (const longPoll of byQueue.size === 0 ? [] : this.longPolls.values()) {

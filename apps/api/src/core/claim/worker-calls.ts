@@ -198,7 +198,7 @@ const settleAndClaim = async (
   const hasReports = reports.items.length + reports.running.length > 0;
   const claiming = hasReports ? groups.filter(({ requests }) => requests.length > 0) : [];
   for (const queue of (await findClaimedQueues(transaction, claiming)).values())
-    if (!transaction.limitWaits.isSuspected(queue.id)) transaction.claimedQueues.push(queue);
+    if (!transaction.limitWaits.mayBeFrozen(queue.id)) transaction.claimedQueues.push(queue);
   const results = hasReports ? await applyReports(transaction, reports) : { settled: [], running: [] };
   const isShared = groups.length > 1 || calls.some(({ queueName }) => queueName !== groups[0]?.queueName);
   const claims = await claimTasks(transaction, groups, { isShared });

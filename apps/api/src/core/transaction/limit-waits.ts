@@ -1,5 +1,5 @@
 /** A frozen replica keeps its locks for 20 seconds. */
-const suspectedForMs = 30_000;
+const cautiousForMs = 30_000;
 
 /**
  * Decides whether a claim may wait for the lock of its queue's limits. Such a wait usually takes a few milliseconds.
@@ -8,7 +8,7 @@ const suspectedForMs = 30_000;
  * lock has been seen free, or has changed hands.
  */
 export class LimitWaits {
-  private suspectedUntilMs = 0;
+  private cautiousUntilMs = 0;
   private readonly movingIds = new Set<number>();
   /** How often each queue's lock had been taken when a claim last found it busy. A new number means a new holder. */
   private readonly turnsById = new Map<number, number>();
@@ -18,14 +18,14 @@ export class LimitWaits {
   constructor(private readonly maxWaiting = Infinity) {}
 
   /** Whether a frozen transaction may hold the limits or the lanes of a queue. */
-  isSuspected(queueId: number): boolean {
+  mayBeFrozen(queueId: number): boolean {
     return (
-      this.suspectedUntilMs > 0 && !this.movingIds.has(queueId) && performance.now() < this.suspectedUntilMs
+      this.cautiousUntilMs > 0 && !this.movingIds.has(queueId) && performance.now() < this.cautiousUntilMs
     );
   }
 
   mayWait(queueId: number): boolean {
-    return this.waiting < this.maxWaiting && !this.isSuspected(queueId);
+    return this.waiting < this.maxWaiting && !this.mayBeFrozen(queueId);
   }
 
   /** Counts a transaction as waiting until its statements have their response. */
@@ -39,7 +39,7 @@ export class LimitWaits {
   }
 
   noteGivenUp(): void {
-    this.suspectedUntilMs = performance.now() + suspectedForMs;
+    this.cautiousUntilMs = performance.now() + cautiousForMs;
     this.movingIds.clear();
     this.turnsById.clear();
   }
@@ -48,10 +48,10 @@ export class LimitWaits {
    * Notes a try of the lock. `turns` is undefined if the claim got the lock, else how often the lock has been taken.
    */
   noteTried(queueId: number, turns: number | undefined): void {
-    if (!this.isSuspected(queueId)) return;
+    if (!this.mayBeFrozen(queueId)) return;
     if (turns !== undefined && turns === (this.turnsById.get(queueId) ?? turns)) {
       this.turnsById.set(queueId, turns);
-      this.suspectedUntilMs = performance.now() + suspectedForMs;
+      this.cautiousUntilMs = performance.now() + cautiousForMs;
       return;
     }
     this.turnsById.delete(queueId);
