@@ -171,7 +171,9 @@ const foldsACall = 10;
 export class ErrorGroupFolding {
   constructor(private readonly database: Database) {}
 
-  /** Folds up to 10,000 changes and returns their number. An empty journal costs one read. */
+  /**
+   * Applies up to 10,000 journaled changes to the groups, and returns their number. An empty journal costs one read.
+   */
   async catchUp(): Promise<number> {
     let counted = 0;
     for (let fold = 0; fold < foldsACall; fold += 1) {

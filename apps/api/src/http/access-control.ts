@@ -37,8 +37,8 @@ export class AccessControl {
   }
 
   /**
-   * The current caller of a request that waits; null once its key was revoked or its session has ended. Waiting does not
-   * prolong a session.
+   * The current caller of a request that waits; null once its key was revoked or its session has ended. Waiting does
+   * not prolong a session.
    */
   async authenticateAgain({ headers: { authorization, cookie } }: FastifyRequest): Promise<Caller | null> {
     if (authorization !== undefined) return await this.apiKeys.callerOf(bearerToken(authorization) ?? '');

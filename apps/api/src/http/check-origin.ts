@@ -15,8 +15,8 @@ const headerText = (value: string | string[] | undefined): string | undefined =>
 
 /**
  * Refuses a state-changing request that another site's page made with an operator's session. Every browser that
- * supports SameSite cookies sends Origin with such requests. Without it, Sec-Fetch-Site must be `same-origin`. A request
- * with neither header comes from a program that holds the cookie itself.
+ * supports SameSite cookies sends Origin with such requests. Without it, Sec-Fetch-Site must be `same-origin`. A
+ * request with neither header comes from a program that holds the cookie itself.
  */
 export const checkOrigin = (request: FastifyRequest, publicUrl: string | null): void => {
   if (safeMethods.has(request.method)) return;

@@ -1,6 +1,6 @@
 /**
- * A payload is stored as the text that `JSON.stringify(JSON.parse(sent))` returns. For an ordinary payload, one pass over
- * the text can check it and write the same text, without building its thousands of values. This module gives up on
+ * A payload is stored as the text that `JSON.stringify(JSON.parse(sent))` returns. For an ordinary payload, one pass
+ * over the text can check it and write the same text, without building its thousands of values. This module gives up on
  * anything unusual or invalid, so the ordinary parser still decides every refusal and its message.
  */
 import { findNumberTextIssue, isPlainNumber, limits, PreparedJson } from '@spool/contracts';
@@ -73,7 +73,9 @@ class Compactor {
     return true;
   }
 
-  /** `isTask`: the object is the body or an item of a batch, so its `payload`, `result` and `progress` are taken out. */
+  /**
+   * `isTask`: the object is the body or an item of a batch, so its `payload`, `result` and `progress` are taken out.
+   */
   private object(depth: number, isTask: boolean): boolean {
     this.at += 1;
     if (depth > limits.payloadLevels) return false;

@@ -76,8 +76,8 @@ export const firstOfEachKey = <Request extends Repeatable>(
 };
 
 /**
- * The keys of the requests that share a transaction. Keys and effects are committed together, and a repetition in another
- * transaction waits for the lock of its key.
+ * The keys of the requests that share a transaction. Keys and effects are committed together, and a repetition in
+ * another transaction waits for the lock of its key.
  */
 export class LockedKeys {
   private constructor(

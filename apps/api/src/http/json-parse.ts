@@ -185,8 +185,8 @@ const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
 
 /**
  * Parses a scanned JSON body; an empty one is undefined. Keys such as `__proto__` become own properties, as with
- * JSON.parse. Throws `validation_failed` unless the body is JSON in UTF-8 without a byte order mark, and without a member
- * that is there twice.
+ * JSON.parse. Throws `validation_failed` unless the body is JSON in UTF-8 without a byte order mark, and without a
+ * member that is there twice.
  */
 export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
   if (bytes.length === 0) return undefined;
@@ -206,7 +206,9 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
 export const mayStayUnscanned = (bytes: number): boolean =>
   bytes >= compactFromBytes && bytes <= onePartBytes;
 
-/** The same as {@link parseBody} for a body that `scan` has not seen. Only an unusual or invalid body needs the scan. */
+/**
+ * The same as {@link parseBody} for a body that `scan` has not seen. Only an unusual or invalid body needs the scan.
+ */
 export const parseUnscanned = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
   const compact = isUtf8(bytes) ? tryCompact(bytes.toString('utf8'), scan, false) : null;
   if (compact !== null) return compact;
@@ -214,7 +216,10 @@ export const parseUnscanned = async (bytes: Buffer, scan: JsonScan): Promise<unk
   return await parseBody(scan.end(), scan);
 };
 
-/** Parses scanned JSON that is no request, so that a member named `payload` is nothing special. Throws `validation_failed`. */
+/**
+ * Parses scanned JSON that is no request, so that a member named `payload` is nothing special. Throws
+ * `validation_failed`.
+ */
 export const parseValue = (bytes: Buffer, { members, keptNumbers }: JsonScan): unknown =>
   parseWhole(decode(bytes, ''), { bytes, members, path: '', keptNumbers });
 

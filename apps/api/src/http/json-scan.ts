@@ -38,9 +38,9 @@ export type KeptNumbers = 'none' | 'members' | 'all';
 export interface ItemSpan {
   readonly start: number;
   end: number;
-  /** Its JSON Pointer. */
+  /** The item's JSON Pointer. */
   readonly path: string;
-  /** The number of members of its objects. */
+  /** The number of members in all objects of the item. */
   members: number;
 }
 

@@ -39,7 +39,10 @@ class SharedCapacity {
   /** `unit` names what is held in the message of a refusal. */
   constructor(private readonly unit: string) {}
 
-  /** Takes an amount for a holder, within a limit. Throws `rate_limited` beyond its share, `unavailable` beyond the limit. */
+  /**
+   * Takes an amount for a holder, within a limit. Throws `rate_limited` beyond its share, `unavailable` beyond the
+   * limit.
+   */
   take(holder: string, amount: number, limit: number): void {
     const free = limit - this.total - amount;
     const own = this.held.get(holder) ?? 0;
@@ -49,7 +52,6 @@ class SharedCapacity {
     this.total += amount;
   }
 
-  /** Gives an amount back. */
   give(holder: string, amount: number): void {
     const left = (this.held.get(holder) ?? 0) - amount;
     if (left > 0) this.held.set(holder, left);
@@ -62,7 +64,10 @@ class SharedCapacity {
 export interface LoadShare {
   /** Moves the request from its address to its caller. Throws `rate_limited` beyond that caller's share. */
   assign(holder: string): void;
-  /** Counts bytes of the request's body. Throws `rate_limited` beyond the caller's share, `unavailable` beyond the limit. */
+  /**
+   * Counts bytes of the request's body. Throws `rate_limited` beyond the caller's share, `unavailable` beyond the
+   * limit.
+   */
   addBytes(bytes: number): void;
   /** Returns the share; further calls have no effect. */
   end(): void;
@@ -92,7 +97,9 @@ export class LoadShedder {
     return this.bytes.total + this.publicBytes.total;
   }
 
-  /** Admits a request of an address or a caller. Throws `rate_limited` beyond its share, `unavailable` beyond the limit. */
+  /**
+   * Admits a request of an address or a caller. Throws `rate_limited` beyond its share, `unavailable` beyond the limit.
+   */
   admit(loadClass: LoadClass, firstHolder: string): LoadShare {
     const factor = loadClass === 'settling' ? settlingFactor : 1;
     const requests = this.open[loadClass];

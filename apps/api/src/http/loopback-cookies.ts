@@ -10,8 +10,8 @@ declare module 'fastify' {
 }
 
 /**
- * Safari discards a `Secure` cookie from `http://127.0.0.1`, and a name with this prefix requires `Secure`. Over plain HTTP
- * on the same machine each cookie therefore has a copy without both. No other request gets a copy or may use one.
+ * Safari discards a `Secure` cookie from `http://127.0.0.1`, and a name with this prefix requires `Secure`. Over plain
+ * HTTP on the same machine each cookie therefore has a copy without both. No other request gets a copy or may use one.
  */
 const prefix = '__Host-';
 

@@ -268,7 +268,10 @@ const pathsOf = (schemas: SchemaComponents): Record<string, Section> => {
   return paths;
 };
 
-/** oapi-codegen declares a type `DequeueResponse` for the operation `dequeue`, so such a schema needs another name in Go. */
+/**
+ * oapi-codegen declares a type `DequeueResponse` for the operation `dequeue`, so such a schema needs another name in
+ * Go.
+ */
 const withGoNames = (schemas: Record<string, JsonSchema>): Record<string, JsonSchema> => {
   const taken = new Set(
     catalogue.flatMap(([name]) => ['Response', 'Params'].map((end) => capitalized(name) + end)),

@@ -28,7 +28,9 @@ export class RateLimit {
     private readonly readClockMs: () => number = () => performance.now(),
   ) {}
 
-  /** Counts a request, and reports the allowance in its reply. Throws `rate_limited` when the subject exceeds the limit. */
+  /**
+   * Counts a request, and reports the allowance in its reply. Throws `rate_limited` when the subject exceeds the limit.
+   */
   take(subject: string, loadClass: LoadClass, reply?: FastifyReply): void {
     if (this.perSecond === 0) return;
     const bucket = this.bucketOf(subject);
@@ -50,7 +52,9 @@ export class RateLimit {
     });
   }
 
-  /** The subject's bucket, filled up to now. The least recently seen subject is dropped beyond the limit of subjects. */
+  /**
+   * The subject's bucket, filled up to now. The least recently seen subject is dropped beyond the limit of subjects.
+   */
   private bucketOf(subject: string): Bucket {
     const now = this.readClockMs();
     const bucket = this.buckets.get(subject) ?? { tokens: this.perSecond, filledAtMs: now };

@@ -36,9 +36,9 @@ export interface ArrivingBody {
 }
 
 /**
- * Reads a body to its end, and scans it while it arrives. Rejects with `payload_too_large` at its limit, without keeping
- * the rest, with `request_timeout` when it arrives too slowly, with `validation_failed` when it ends early, and with
- * errors of the scan and of `addBytes`.
+ * Reads a body to its end, and scans it while it arrives. Rejects with `payload_too_large` at its limit, without
+ * keeping the rest, with `request_timeout` when it arrives too slowly, with `validation_failed` when it ends early, and
+ * with errors of the scan and of `addBytes`.
  */
 export const readBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): Promise<Buffer> =>
   new Promise((resolve, reject) => {

@@ -20,7 +20,10 @@ const lineOf = (isSlow: boolean, status: number): readonly ['debug' | 'info' | '
   return ['debug', 'A request ended'];
 };
 
-/** Logs a response: slow ones as a warning, those to callers without the permission as information, others for debugging. */
+/**
+ * Logs a response: slow ones as a warning, those to callers without the permission as information, others for
+ * debugging.
+ */
 export const logResponse = (
   request: LoggedRequest,
   reply: Pick<FastifyReply, 'statusCode' | 'elapsedTime'>,

@@ -142,8 +142,8 @@ const locatorOf = ({ method, path, location }: Route): ((params: unknown, body: 
 };
 
 /**
- * Adds `Location` to creations, and `ETag`, 304 and compression to reads. The hooks belong to these routes alone, so the
- * calls of workers pass none of them (ADR 41).
+ * Adds `Location` to creations, and `ETag`, 304 and compression to reads. The hooks belong to these routes alone, so
+ * the calls of workers pass none of them (ADR 41).
  */
 export const useResponseHeaders = (server: FastifyInstance): void => {
   server.addHook('onRoute', (options) => {

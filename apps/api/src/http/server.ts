@@ -207,7 +207,9 @@ export class OpenResponse {
     else this.callbacks.push(callback);
   }
 
-  /** Waits until the connection has sent the responses before this one. Throws `unavailable` when it is gone by then. */
+  /**
+   * Waits until the connection has sent the responses before this one. Throws `unavailable` when it is gone by then.
+   */
   async turn(): Promise<void> {
     const { previous } = this;
     if (previous !== undefined) await new Promise<void>((resolve) => previous.onEnd(resolve));

@@ -57,9 +57,9 @@ const issuesOf = (issue: z.core.$ZodIssue, input: unknown): RequestIssue[] => {
 };
 
 /**
- * Parses a part of a request with its schema. Throws `validation_failed`, or `payload_too_large` when every issue is one
- * of size. The error has a hundred issues at most, each with a JSON Pointer into that part. Each unknown key is an issue
- * of its own.
+ * Parses a part of a request with its schema. Throws `validation_failed`, or `payload_too_large` when every issue is
+ * one of size. The error has a hundred issues at most, each with a JSON Pointer into that part. Each unknown key is an
+ * issue of its own.
  */
 export const validate = <Schema extends z.ZodType>(schema: Schema, input: unknown): z.output<Schema> => {
   const result = schema.safeParse(input, { error: issueMessage });
@@ -193,8 +193,8 @@ const statusOf = (route: Route): number => {
 };
 
 /**
- * Serves a route of the catalogue with a controller's method. The HTTP method, path, permission, schemas and status come
- * from the catalogue. The handler takes one {@link Call} and returns the response body of the contract.
+ * Serves a route of the catalogue with a controller's method. The HTTP method, path, permission, schemas and status
+ * come from the catalogue. The handler takes one {@link Call} and returns the response body of the contract.
  */
 export const Serves =
   <const Called extends Route>(route: Called) =>

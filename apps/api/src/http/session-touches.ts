@@ -9,7 +9,10 @@ import { LOGGER } from '../telemetry/logger.js';
 /** A touch prolongs a session. A request waits this long for it, so that the response usually shows the new end. */
 const touchWaitMs = 250;
 
-/** Prolongs sessions that are in use. A touch that fails or hangs does not fail its request: the next request repeats it. */
+/**
+ * Prolongs sessions that are in use. A touch that fails or hangs does not fail its request: the next request repeats
+ * it.
+ */
 @Injectable()
 export class SessionTouches {
   private readonly open = new Set<string>();

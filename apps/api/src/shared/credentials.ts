@@ -93,8 +93,8 @@ export const generatePassword = (): string => randomBytes(passwordBytes).toStrin
 let unknownUserHash: Promise<string> | undefined;
 
 /**
- * Whether a password belongs to a stored hash. Without a hash (an unknown user) the result is false after the same time,
- * so that the time does not reveal which users exist.
+ * Whether a password belongs to a stored hash. Without a hash (an unknown user) the result is false after the same
+ * time, so that the time does not reveal which users exist.
  */
 export const passwordMatches = async (password: string, storedHash: string | null): Promise<boolean> => {
   unknownUserHash ??= hashPassword(generatePassword());

@@ -53,15 +53,17 @@ const parseJson = (text: string): unknown => {
 };
 
 /**
- * Encrypts positions in lists with a key that all replicas have, so that a cursor reveals nothing to its holder, not even
- * about an item that the list hides. A cursor is valid only for its list and its filters.
+ * Encrypts positions in lists with a key that all replicas have, so that a cursor reveals nothing to its holder, not
+ * even about an item that the list hides. A cursor is valid only for its list and its filters.
  */
 @Injectable()
 export class Cursors {
   /** `key` has 32 bytes. */
   constructor(private readonly key: Buffer) {}
 
-  /** The page of a list that a query asks for. Throws `validation_failed` for a cursor of another list or other filters. */
+  /**
+   * The page of a list that a query asks for. Throws `validation_failed` for a cursor of another list or other filters.
+   */
   page<const Position extends readonly (string | number)[]>(
     list: string,
     query: ListQuery,

@@ -9,7 +9,9 @@ const seal = (key: Buffer, scope: string, plain: string, nonce: Buffer): Buffer 
   return Buffer.concat([nonce, sealed, cipher.getAuthTag()]);
 };
 
-/** Encrypts a text for a scope with a key of 32 bytes. Equal texts have equal bytes, as the nonce is made from the text. */
+/**
+ * Encrypts a text for a scope with a key of 32 bytes. Equal texts have equal bytes, as the nonce is made from the text.
+ */
 export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
   const nonce = createHmac('sha256', key)
     .update(JSON.stringify([scope, plain]))

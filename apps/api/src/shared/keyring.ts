@@ -44,7 +44,9 @@ export const nullIfUnreadable = (error: unknown): null => {
   throw error;
 };
 
-/** Encrypts and decrypts stored secrets. The first entry encrypts, all entries decrypt, and plain text is always read. */
+/**
+ * Encrypts and decrypts stored secrets. The first entry encrypts, all entries decrypt, and plain text is always read.
+ */
 export class Keyring {
   /** The ids of the entries, in their order. An id reveals nothing of its key. */
   readonly ids: readonly string[];

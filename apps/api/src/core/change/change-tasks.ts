@@ -112,7 +112,9 @@ const planWithAdvances = async (
   return { plans, members: elected.members };
 };
 
-/** Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too. */
+/**
+ * Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too.
+ */
 export const electHeads = async (
   transaction: TaskTransaction,
   locked: LockedTasks,

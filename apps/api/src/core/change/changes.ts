@@ -11,7 +11,6 @@ export type Change = Outcome & { readonly task: LockedTask; readonly queue: Queu
 export type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kind }>;
 export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
-/** The options of {@link changeTasks}. */
 export interface ChangeOptions {
   /** These threads are held instead of moving on. */
   readonly newHolds?: readonly HoldRecord[];

@@ -59,7 +59,9 @@ export const keysOf = (queue: QueueRecord, tasks: readonly NewTask[]): QueueKey[
       : { queueId: queue.id, key: task.dedupKey },
   );
 
-/** Replaces waiting tasks where that is asked for, and finds the new ones. The keys are locked. Throws `dedup_conflict`. */
+/**
+ * Replaces waiting tasks where that is asked for, and finds the new ones. The keys are locked. Throws `dedup_conflict`.
+ */
 export const applyDedupKeys = async (
   transaction: TaskTransaction,
   queue: QueueRecord,

@@ -31,7 +31,9 @@ const arrivalAfter = (
   };
 };
 
-/** Enqueues the follow-ups of the accepted items. Returns the results of all items, with the ids of their follow-ups. */
+/**
+ * Enqueues the follow-ups of the accepted items. Returns the results of all items, with the ids of their follow-ups.
+ */
 export const enqueueFollowUps = async (
   transaction: TaskTransaction,
   locked: LockedTasks,

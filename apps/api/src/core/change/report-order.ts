@@ -44,7 +44,10 @@ interface Report {
   readonly decision: ReportDecision;
 }
 
-/** Decides the reports call by call, so each sees what the calls before it have left. Each call has its own audit context. */
+/**
+ * Decides the reports call by call, so each sees what the calls before it have left. Each call has its own audit
+ * context.
+ */
 export const orderReports = async (
   sql: Sql,
   locked: LockedTasks,

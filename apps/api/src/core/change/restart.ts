@@ -58,7 +58,10 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
   return { dead, queues };
 };
 
-/** Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned one. */
+/**
+ * Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned
+ * one.
+ */
 export const readDeparted = async (
   sql: Sql,
   ids: readonly string[],

@@ -17,8 +17,8 @@ import { changeTasks } from './change-tasks.js';
 import { threadIn } from './insert.js';
 
 /**
- * Makes tasks that are cancelled in these queues ENQUEUED again, each with its id, time and attempts (R26). Returns their ids.
- * Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
+ * Makes tasks that are cancelled in these queues ENQUEUED again, each with its id, time and attempts (R26). Returns
+ * their ids. Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
  */
 export const restoreCancelled = async (
   transaction: TaskTransaction,

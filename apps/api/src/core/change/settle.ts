@@ -38,8 +38,9 @@ export type SettleResult =
   | { readonly refusal: ItemRefusal };
 
 /**
- * Settles locked tasks: checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). The first item on a
- * task counts; a later one gets the result that then applies to its token. Returns the result of each item, by position.
+ * Settles locked tasks: checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). The first item on
+ * a task counts; a later one gets the result that then applies to its token. Returns the result of each item, by
+ * position.
  */
 export const settleLocked = async (
   transaction: TaskTransaction,

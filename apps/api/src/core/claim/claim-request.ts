@@ -28,7 +28,9 @@ export interface ClaimRequest {
   readonly audit?: AuditContext;
 }
 
-/** The requests of a transaction for the same types of one queue. Without requests it only shows that the queue exists. */
+/**
+ * The requests of a transaction for the same types of one queue. Without requests it only shows that the queue exists.
+ */
 export interface ClaimGroup {
   readonly queueName: string;
   readonly requests: readonly ClaimRequest[];
@@ -42,6 +44,8 @@ export interface ClaimGroup {
 export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
   dequeueDigest !== undefined || leaseMsOf !== undefined;
 
-/** A reservation is valid only briefly (A4), so a request that may get one does not wait for the work of other queues. */
+/**
+ * A reservation is valid only briefly (A4), so a request that may get one does not wait for the work of other queues.
+ */
 export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: ClaimRequest): boolean =>
   configuration.lookahead > 0 && lookahead > 0;

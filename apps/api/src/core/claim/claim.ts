@@ -1,13 +1,13 @@
 /**
  * The claim: how a ready task gets its lease. Dequeues, exchanges, pushes and the enqueues for which a caller waits all
- * call `claimTasks`, once per transaction and for all of its queues. A group is the callers that want the same task types
- * from one queue. Numbers such as R1 name the rules in docs/reference/guarantees.md.
+ * call `claimTasks`, once per transaction and for all of its queues. A group is the callers that want the same task
+ * types from one queue. Numbers such as R1 name the rules in docs/reference/guarantees.md.
  *
  * A call of the store without `await` queues its statement, which runs before the next one.
  *
- * A claim locks no thread. Only a thread's head is in the ready index, and a head leaves the index when it is claimed, so
- * two tasks of a thread cannot be found there. If they were, the lease's primary key, which is the thread, would refuse
- * the second lease (R1).
+ * A claim locks no thread. Only a thread's head is in the ready index, and a head leaves the index when it is claimed,
+ * so two tasks of a thread cannot be found there. If they were, the lease's primary key, which is the thread, would
+ * refuse the second lease (R1).
  */
 import { isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
@@ -126,10 +126,11 @@ export const claimTasks = async (
 
 /**
  * This is why a limit holds on any number of replicas. Every claim of a limited queue locks the same row, and keeps it
- * until its leases are committed. Only then can the next claim count the queue's leases and read its token bucket. At READ
- * COMMITTED, that claim sees all that earlier claims have taken (L1, L2). A lease is its own slot, so no counter exists
- * that could drift (L5). The breaker's row does the same for probes, the test tasks of an open breaker (B2). Queues
- * without limits add no statement. A queue has no room in the result if its row is taken and the claim may not wait.
+ * until its leases are committed. Only then can the next claim count the queue's leases and read its token bucket. At
+ * READ COMMITTED, that claim sees all that earlier claims have taken (L1, L2). A lease is its own slot, so no counter
+ * exists that could drift (L5). The breaker's row does the same for probes, the test tasks of an open breaker (B2).
+ * Queues without limits add no statement. A queue has no room in the result if its row is taken and the claim may not
+ * wait.
  */
 const lockRooms = async (
   transaction: TaskTransaction,
@@ -194,8 +195,8 @@ const lockFirst = (claim: GroupClaim): Promise<LockedReady> => {
 
 /**
  * Locks as many of the first ready tasks as the group wants and the room allows, with `FOR UPDATE SKIP LOCKED`. A task
- * that another transaction is claiming or changing is skipped, so no two claims get the same task, and none waits. Tasks
- * whose limit key is full are parked in a lane of that key, where later claims pass them all at once (L3).
+ * that another transaction is claiming or changing is skipped, so no two claims get the same task, and none waits.
+ * Tasks whose limit key is full are parked in a lane of that key, where later claims pass them all at once (L3).
  */
 const lockTasks = (selection: Selection): Promise<LockedReady> => {
   const { room } = selection;
@@ -229,7 +230,8 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   );
   const tasks = shares.flat();
 
-  // The leases of these tasks do not exist yet, so the next group of this queue would otherwise get the same room again.
+  // The leases of these tasks do not exist yet, so the next group of this queue would otherwise get the same room
+  // again.
   room.take(tasks, nowMs);
   if (room.yields.all.length > 0) room.yields.noteTaken(claim.types?.digest ?? 0, tasks);
   // The commit wakes waiting callers for the tasks that it has made ready, but need not do so for these.

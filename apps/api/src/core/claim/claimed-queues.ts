@@ -47,8 +47,8 @@ export const hasSameLimits = (
     isDeepStrictEqual(limitsOf(assumed), limitsOf(current)));
 
 /**
- * Returns the error with which a transaction starts over, because a queue is gone or has other limits. Users change many
- * queues at a time, so the cached queues are all read again, and one rollback is enough.
+ * Returns the error with which a transaction starts over, because a queue is gone or has other limits. Users change
+ * many queues at a time, so the cached queues are all read again, and one rollback is enough.
  */
 export const conflictOverLimits = async (
   { sql, cache }: TaskTransaction,

@@ -15,8 +15,8 @@ interface WaitingGroup extends ClaimGroup {
 }
 
 /**
- * Claims for waiting callers in the transaction that enqueues their tasks, which saves a commit. It is an ordinary claim
- * behind the insert, so it takes the first ready tasks, whether they are new or not (R2, R20).
+ * Claims for waiting callers in the transaction that enqueues their tasks, which saves a commit. It is an ordinary
+ * claim behind the insert, so it takes the first ready tasks, whether they are new or not (R2, R20).
  */
 export class DirectClaims {
   private groups: WaitingGroup[] = [];

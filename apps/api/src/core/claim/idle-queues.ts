@@ -13,7 +13,9 @@ import {
 } from '../../store/claim/idle-queues.js';
 import type { QueueWait } from '../../store/claim/ready-index.js';
 
-/** The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker. */
+/**
+ * The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker.
+ */
 const trustedForMs = 1_000;
 /** After this many polls in a row have seen commits, the polls of the next second skip that check and scan. */
 const busyFrom = 4;

@@ -55,7 +55,9 @@ export interface Chosen {
   readonly reservations: Reservations;
 }
 
-/** Inserts the leases of all queues with one statement. Returns a function that reads a group's tasks with their tokens. */
+/**
+ * Inserts the leases of all queues with one statement. Returns a function that reads a group's tasks with their tokens.
+ */
 export const insertLeasesOf = async (
   transaction: TaskTransaction,
   all: readonly Chosen[],

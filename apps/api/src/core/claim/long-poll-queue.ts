@@ -39,8 +39,8 @@ const maxFruitlessSlots = 3;
 const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as const;
 
 /**
- * The callers that wait in one queue for the same types, in the order of their arrival. One claim runs at a time, and the
- * callers that arrive meanwhile share the next, so that sixty callers cost about as much as one.
+ * The callers that wait in one queue for the same types, in the order of their arrival. One claim runs at a time, and
+ * the callers that arrive meanwhile share the next, so that sixty callers cost about as much as one.
  */
 export class LongPollQueue {
   state: LongPollState = 'unknown';

@@ -13,8 +13,8 @@ import { WorkerCalls } from './worker-calls.js';
 const afterFailureMs = 500;
 
 /**
- * The callers of dequeue by queue and types. A commit of this replica wakes them at once. Replicas do not call each other,
- * so the poller finds the tasks of other replicas, and the tasks that fall due.
+ * The callers of dequeue by queue and types. A commit of this replica wakes them at once. Replicas do not call each
+ * other, so the poller finds the tasks of other replicas, and the tasks that fall due.
  */
 @Injectable()
 export class LongPollQueues implements OnApplicationShutdown {

@@ -20,8 +20,8 @@ export class RefusedLeases {
   }
 
   /**
-   * Handles the error of a claim. After a refused lease it repairs the queue's ready tasks, and the caller may claim once
-   * more. Throws every other error.
+   * Handles the error of a claim. After a refused lease it repairs the queue's ready tasks, and the caller may claim
+   * once more. Throws every other error.
    */
   async repairOrThrow(queueName: string, error: unknown): Promise<void> {
     if (errorKindOf(error) !== 'duplicate-key') throw error;

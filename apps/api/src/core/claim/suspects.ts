@@ -5,8 +5,9 @@ import { lockHolders, pushHolderOf, storeHolders } from '../../store/claim/suspe
 import type { ClaimRequest } from './claim-request.js';
 
 /**
- * A suspect is a task that may have crashed its workers. This class limits the suspects that each worker of a claim
- * gets, so that one crash does not fail them all (R33). It sends no statement until the claim has locked a suspect.
+ * A suspect is a task whose lease has lapsed twice in a row, so it may be crashing its workers. On its last attempt, or
+ * after further lapses, it is isolated: its worker gets no other suspect (R33). This class applies that rule to one
+ * claim. It sends no statement until the claim has locked a suspect.
  */
 export class Suspects {
   /** Whether a ready suspect stays in the queue, because no worker of the claim may get it. */
@@ -30,8 +31,8 @@ export class Suspects {
   }
 
   /**
-   * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects, and
-   * this returns the suspects that it keeps.
+   * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects,
+   * and this returns the suspects that it keeps.
    */
   async keptOf(sql: Sql, tasks: readonly ReadyTask[]): Promise<ReadyTask[] | null> {
     if (!tasks.some(isSuspect)) return null;

@@ -50,7 +50,9 @@ interface CallGroup extends ClaimGroup {
 const keyOf = ({ queueName, requests: [first] }: WorkerCall): string =>
   first?.types === undefined ? queueName : `${queueName} ${first.types.key}`;
 
-/** Merges the calls of workers into transactions. A transaction settles for all of its calls, and then claims for them. */
+/**
+ * Merges the calls of workers into transactions. A transaction settles for all of its calls, and then claims for them.
+ */
 @Injectable()
 export class WorkerCalls {
   private readonly batcher: QueueBatcher<WorkerCall, WorkerCallResult>;

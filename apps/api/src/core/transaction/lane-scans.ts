@@ -25,9 +25,9 @@ interface KeptScans {
 }
 
 /**
- * No index has the types of tasks, so a worker for one type would read all parked tasks of the other types in each claim.
- * A slow read is therefore remembered for twenty times as long as it took. A task that another replica parks meanwhile is
- * found that much later, unless it becomes the first task of its lane.
+ * No index has the types of tasks, so a worker for one type would read all parked tasks of the other types in each
+ * claim. A slow read is therefore remembered for twenty times as long as it took. A task that another replica parks
+ * meanwhile is found that much later, unless it becomes the first task of its lane.
  */
 export class LaneScans {
   private readonly kept = new Map<string, KeptScans>();

@@ -9,8 +9,8 @@ import { Marks } from './marks.js';
 import { separatedMs, type SeparatedQueues } from './separated-queues.js';
 
 /**
- * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their own:
- * in a flood of calls, most such queues do not exist, and each refusal would roll back the calls of known queues.
+ * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their
+ * own: in a flood of calls, most such queues do not exist, and each refusal would roll back the calls of known queues.
  */
 export type Sharing = 'all-queues' | 'unknown-queues' | 'own-queue';
 
@@ -121,7 +121,10 @@ export class QueueBatcher<Call extends object, Result> {
     return this.separated.has(queueName) || this.blocked.has(queueName);
   }
 
-  /** Repeats a transaction without the calls that it refuses. Any other error of one call makes the calls run one by one. */
+  /**
+   * Repeats a transaction without the calls that it refuses. Any other error of one call makes the calls run one by
+   * one.
+   */
   private async run(
     batch: readonly Entry<Call>[],
     runTogether: (entries: readonly Entry<Call>[]) => Promise<ReadonlyMap<Entry<Call>, Result>>,

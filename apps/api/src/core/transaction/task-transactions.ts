@@ -108,8 +108,8 @@ export class TaskTransactions {
   }
 
   /**
-   * Whether the calls of different queues share transactions. On OceanBase such a transaction would span partitions, and
-   * in a Galera cluster it would collide with those of other nodes more often.
+   * Whether the calls of different queues share transactions. On OceanBase such a transaction would span partitions,
+   * and in a Galera cluster it would collide with those of other nodes more often.
    */
   get spansQueues(): boolean {
     return this.database.isPipelined;

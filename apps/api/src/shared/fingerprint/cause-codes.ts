@@ -31,7 +31,9 @@ const patterns = [
   /^(\d\d[\dP]\d\d): [a-z]/g,
 ];
 
-/** HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. A code in letters counts as a word of the message. */
+/**
+ * HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. A code in letters counts as a word of the message.
+ */
 export const causeCodesOf = (message: string): string[] =>
   /\d/.test(message)
     ? patterns.flatMap((pattern) => Array.from(message.matchAll(pattern), ([, code = '']) => code))

@@ -3,7 +3,7 @@ import { isCommonWord } from './common-words.js';
 
 export interface Token {
   readonly text: string;
-  /** What is between it and the token before. */
+  /** The characters between this token and the previous token, without spaces. */
   readonly gap: string;
   /** Whether an `unknown` word is a name depends on its place. */
   kind: 'common' | 'symbol' | 'unknown' | 'value';
