@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { type HealthProblem, limits } from '@spool/contracts';
 import { alertsOf } from './alerts.js';
-import { newsFor, nothingTold, type Situation, usualPace } from './news.js';
+import { newsFor, emptyChannelState, type Situation, usualPace } from './news.js';
 import { nextMessage } from './next-message.js';
 
 const problem = (kind: HealthProblem['kind'], given: Partial<HealthProblem> = {}): HealthProblem => ({
@@ -25,11 +25,11 @@ interface Moment extends Partial<Pick<Situation, 'silences' | 'settings' | 'isSe
 /** Checks every five seconds. Returns each message as its second and its alerts, `+` begun and `-` ended. */
 const play = (seconds: number, at: (second: number) => Moment): string[] => {
   const messages: string[] = [];
-  let told = nothingTold;
+  let state = emptyChannelState;
   for (let second = 0; second <= seconds; second += 5) {
     const { problems, lastDeathS = second, lastCompletionS = second, ...given } = at(second);
     const nowMs = second * 1_000;
-    const next = newsFor(told, {
+    const next = newsFor(state, {
       nowMs,
       alerts: alertsOf({
         nowMs,
@@ -43,7 +43,7 @@ const play = (seconds: number, at: (second: number) => Moment): string[] => {
       pace: usualPace,
       ...given,
     });
-    told = JSON.parse(JSON.stringify(next.told));
+    state = JSON.parse(JSON.stringify(next.state));
     if (next.news === null) continue;
     const { began, ended } = next.news;
     const changes = [...began.map(({ kind }) => `+${kind}`), ...ended.map(({ kind }) => `-${kind}`)];
@@ -188,12 +188,16 @@ describe('The size of a message', () => {
     const queues = Array.from({ length: 190 }, (_, number) => `queue-${number}`);
     const problems = queues.map((queue) => problem('no-workers', { queue, message: '🧵'.repeat(200) }));
     const [sizes, named]: [number[], string[]] = [[], []];
-    for (let [told, nowMs] = [nothingTold, 0]; nowMs < 300_000; nowMs += usualPace.gapMs) {
+    for (let [state, nowMs] = [emptyChannelState, 0]; nowMs < 300_000; nowMs += usualPace.gapMs) {
       const alerts = alertsOf({ problems, nowMs, lastDeathsMs: new Map(), lastCompletionsMs: new Map() });
       const settings = { minSeverity: 'warning' as const, queues: ['*'] };
       const situation = { nowMs, alerts, silences: [], settings, isSending: false, pace: usualPace };
-      const next = nextMessage(told, situation, { channel: 'pager', origin: 'https://spool.example', nowMs });
-      ({ told } = next);
+      const next = nextMessage(state, situation, {
+        channel: 'pager',
+        origin: 'https://spool.example',
+        nowMs,
+      });
+      ({ state } = next);
       if (next.message === null) break;
       sizes.push(Buffer.byteLength(next.message));
       named.push(...JSON.parse(next.message).data.began.map(({ queue }) => queue));
@@ -206,7 +210,7 @@ describe('The size of a message', () => {
 describe('An alert of a later release', () => {
   it.each([null, 0])('is neither ended nor changed, with goneSinceMs %p', (goneSinceMs) => {
     const alert = { kind: 'added-later', queue: 'orders', severity: 'grave', beganAtMs: 0, returns: 0 };
-    const told = { lastMessageAtMs: 0, alerts: [{ ...alert, goneSinceMs, endedAtMs: null, addedLater: 1 }] };
+    const state = { lastMessageAtMs: 0, alerts: [{ ...alert, goneSinceMs, endedAtMs: null, addedLater: 1 }] };
     const settings = { minSeverity: 'warning', queues: ['*'] };
     const situation = {
       nowMs: 600_000,
@@ -216,6 +220,6 @@ describe('An alert of a later release', () => {
       isSending: false,
       pace: usualPace,
     };
-    expect(newsFor(told, situation)).toEqual({ told, news: null });
+    expect(newsFor(state, situation)).toEqual({ state, news: null });
   });
 });

@@ -25,7 +25,7 @@ const quietFactor = 4;
 const mostReturns = 3;
 const rememberedMs = 3_600_000;
 
-interface ToldAlert extends AlertIdentity {
+interface AnnouncedAlert extends AlertIdentity {
   readonly severity: HealthProblemSeverity;
   readonly beganAtMs: number;
   readonly returns: number;
@@ -34,12 +34,12 @@ interface ToldAlert extends AlertIdentity {
 }
 
 /** What a channel knows. It is stored, and changes only with the alerts. */
-export interface Told {
+export interface ChannelState {
   readonly lastMessageAtMs: number | null;
-  readonly alerts: readonly ToldAlert[];
+  readonly alerts: readonly AnnouncedAlert[];
 }
 
-export const nothingTold: Told = { lastMessageAtMs: null, alerts: [] };
+export const emptyChannelState: ChannelState = { lastMessageAtMs: null, alerts: [] };
 
 export interface NewsItem extends Omit<Alert, 'isActive' | 'isLingering'> {
   readonly beganAtMs: number;
@@ -83,15 +83,22 @@ const isWanted = (alert: Alert, situation: Situation): boolean =>
 /** Only the replicas of a later release can see whether an alert of its kinds goes on. */
 const isKnownKind = (kind: string): boolean => healthProblemKind.safeParse(kind).success;
 
-const isOver = ({ kind, endedAtMs, goneSinceMs, returns }: ToldAlert, { nowMs, pace }: Situation): boolean =>
+const isOver = (
+  { kind, endedAtMs, goneSinceMs, returns }: AnnouncedAlert,
+  { nowMs, pace }: Situation,
+): boolean =>
   isKnownKind(kind) &&
   endedAtMs === null &&
   goneSinceMs !== null &&
   nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
 
 /** Notes which alerts are gone. Those of a queue that the channel has left are forgotten: they are not over. */
-const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Situation): ToldAlert[] =>
-  told.alerts.flatMap((alert) => {
+const observe = (
+  state: ChannelState,
+  current: ReadonlyMap<string, Alert>,
+  situation: Situation,
+): AnnouncedAlert[] =>
+  state.alerts.flatMap((alert) => {
     const { nowMs } = situation;
     if (!isCovered(alert, situation)) return [];
     if (alert.endedAtMs !== null) return nowMs - alert.endedAtMs < rememberedMs ? alert : [];
@@ -102,22 +109,22 @@ const observe = (told: Told, current: ReadonlyMap<string, Alert>, situation: Sit
 
 /** The next message of a channel, if it is time for one, and what the channel knows then. */
 export const newsFor = (
-  told: Told,
+  state: ChannelState,
   situation: Situation,
   maxAlerts: number = limits.alertsPerMessage,
-): { readonly told: Told; readonly news: News | null } => {
+): { readonly state: ChannelState; readonly news: News | null } => {
   const { nowMs, alerts, isSending, pace } = situation;
   const current = indexBy(alerts, keyOf);
-  const known = indexBy(observe(told, current, situation), keyOf);
+  const known = indexBy(observe(state, current, situation), keyOf);
   const beginning = alerts
     .filter((alert) => known.get(keyOf(alert))?.endedAtMs !== null && isWanted(alert, situation))
     .slice(0, maxAlerts);
   const ending = [...known.values()]
     .filter((alert) => isOver(alert, situation))
     .slice(0, maxAlerts - beginning.length);
-  const mustWait = isSending || nowMs - (told.lastMessageAtMs ?? -Infinity) < pace.gapMs;
+  const mustWait = isSending || nowMs - (state.lastMessageAtMs ?? -Infinity) < pace.gapMs;
   if (mustWait || beginning.length + ending.length === 0)
-    return { told: { ...told, alerts: [...known.values()] }, news: null };
+    return { state: { ...state, alerts: [...known.values()] }, news: null };
 
   const began = beginning.map(({ kind, queue, severity, problems }) => {
     const item = { kind, queue, severity, beganAtMs: nowMs };
@@ -130,5 +137,5 @@ export const newsFor = (
     known.set(keyOf(alert), { ...alert, endedAtMs: nowMs });
     return { kind, queue, severity, beganAtMs, problems: current.get(keyOf(alert))?.problems ?? [] };
   });
-  return { told: { lastMessageAtMs: nowMs, alerts: [...known.values()] }, news: { began, ended } };
+  return { state: { lastMessageAtMs: nowMs, alerts: [...known.values()] }, news: { began, ended } };
 };

@@ -1,23 +1,23 @@
 import { limits } from '@spool/contracts';
 import { type Envelope, alertMessageOf } from './message.js';
-import { newsFor, type Situation, type Told } from './news.js';
+import { newsFor, type Situation, type ChannelState } from './news.js';
 
 /**
  * The next message of a channel as JSON, if it is time for one, and what the channel knows then. The alerts that do not
  * fit into the message stay untold, so the next message has them.
  */
 export const nextMessage = (
-  before: Told,
+  before: ChannelState,
   situation: Situation,
   envelope: Envelope,
   maxAlerts: number = limits.alertsPerMessage,
-): { readonly told: Told; readonly message: string | null } => {
-  const { told, news } = newsFor(before, situation, maxAlerts);
-  if (news === null) return { told, message: null };
+): { readonly state: ChannelState; readonly message: string | null } => {
+  const { state, news } = newsFor(before, situation, maxAlerts);
+  if (news === null) return { state, message: null };
   const message = JSON.stringify(alertMessageOf(news, envelope));
   const fitting = limits.alertMessageBytes / Buffer.byteLength(message);
   const count = news.began.length + news.ended.length;
   return fitting >= 1 || count === 1
-    ? { told, message }
+    ? { state, message }
     : nextMessage(before, situation, envelope, Math.max(1, Math.floor(count * fitting)));
 };

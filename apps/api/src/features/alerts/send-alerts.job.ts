@@ -12,12 +12,12 @@ import {
   leaseMessage,
   listChannels,
   lockChannel,
-  readTold,
+  readChannelState,
   renewLease,
   settleMessage,
   storeCheck,
   storeMessage,
-  storeTold,
+  storeChannelState,
 } from '../../store/alerts/alert-channels.js';
 import { listSilences } from '../../store/alerts/alert-silences.js';
 import { alertsOf, type Findings } from './alerts.js';
@@ -28,7 +28,7 @@ import { nextMessage } from './next-message.js';
 import type { AlertSender } from './sender.js';
 import { sendOrShorten } from './shorter-forms.js';
 import { dropUnsentErrors } from './unsent-errors.js';
-import { formatTold, parseTold } from './stored-told.js';
+import { formatChannelState, parseChannelState } from './stored-channel-state.js';
 
 export interface AlertDependencies {
   readonly database: Database;
@@ -99,16 +99,16 @@ export class SendAlerts implements Job {
     const channel = await lockChannel(sql, name);
     // Older facts than another replica had would bring back a problem that is gone.
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
-    const stored = await readTold(sql, name);
+    const stored = await readChannelState(sql, name);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
-    const { told, message } = nextMessage(parseTold(stored), situation, {
+    const { state, message } = nextMessage(parseChannelState(stored), situation, {
       channel: name,
       origin,
       nowMs,
     });
-    const changed = formatTold(told);
+    const changed = formatChannelState(state);
     storeCheck(sql, name, nowMs);
-    if (!isDeepStrictEqual(changed, stored)) storeTold(sql, name, changed);
+    if (!isDeepStrictEqual(changed, stored)) storeChannelState(sql, name, changed);
     if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 

@@ -59,7 +59,7 @@ const selectOne = `SELECT ${columns} FROM alert_channels WHERE name = ?`;
 const selectFailing = `
   SELECT /* scan: the few channels */ name, error, failing_since FROM alert_channels
   WHERE error IS NOT NULL ORDER BY name`;
-const selectTold = 'SELECT told, told_newer_kinds FROM alert_channels WHERE name = ?';
+const selectChannelState = 'SELECT told, told_newer_kinds FROM alert_channels WHERE name = ?';
 const selectMessage = 'SELECT message FROM alert_channels WHERE name = ?';
 const lockSingleRow = 'SELECT floor FROM schema_floor WHERE id = 1 FOR UPDATE';
 const upsert = `
@@ -71,7 +71,7 @@ const updateSigning =
 const updateSecrets = 'UPDATE alert_channels SET url = ?, secret = ?, previous_secret = ? WHERE name = ?';
 const deleteOne = 'DELETE FROM alert_channels WHERE name = ?';
 const updateChecked = 'UPDATE alert_channels SET checked_at = ? WHERE name = ?';
-const updateTold = 'UPDATE alert_channels SET told = ?, told_newer_kinds = ? WHERE name = ?';
+const updateChannelState = 'UPDATE alert_channels SET told = ?, told_newer_kinds = ? WHERE name = ?';
 const updateMessage = `
   UPDATE alert_channels SET message_id = ?, message = ?, attempts = 0, retry_at = NULL, leased_until = NULL
   WHERE name = ?`;
@@ -186,18 +186,20 @@ export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: st
 export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteOne, [name]);
 
 /** What a channel was told, as JSON; null before its first check. */
-export interface StoredTold {
+export interface StoredChannelState {
   readonly told: string | null;
   readonly newerKinds: string | null;
 }
 
-export const readTold = async (sql: Sql, name: string): Promise<StoredTold> => {
-  const [row] = await sql.rows<{ told: string | null; told_newer_kinds: string | null }>(selectTold, [name]);
+export const readChannelState = async (sql: Sql, name: string): Promise<StoredChannelState> => {
+  const [row] = await sql.rows<{ told: string | null; told_newer_kinds: string | null }>(selectChannelState, [
+    name,
+  ]);
   return { told: row?.told ?? null, newerKinds: row?.told_newer_kinds ?? null };
 };
 
-export const storeTold = (sql: Sql, name: string, { told, newerKinds }: StoredTold): void =>
-  sql.defer(updateTold, [told, newerKinds, name]);
+export const storeChannelState = (sql: Sql, name: string, { told, newerKinds }: StoredChannelState): void =>
+  sql.defer(updateChannelState, [told, newerKinds, name]);
 
 export const storeCheck = (sql: Sql, name: string, atMs: number): void =>
   sql.defer(updateChecked, [new Date(atMs), name]);

@@ -1,0 +1,20 @@
+/** The stored form of what a channel was told. */
+import type { HealthProblemKind } from '@spool/contracts';
+import type { StoredChannelState } from '../../store/alerts/alert-channels.js';
+import { emptyChannelState, type ChannelState } from './news.js';
+
+/** A replica of 0.3.0 never finds these problems. If it read their alerts, it would announce that they are over. */
+const newer = new Set<HealthProblemKind>(['full-queue', 'failing-worker', 'expired-tasks']);
+
+export const parseChannelState = (stored: StoredChannelState): ChannelState => {
+  const state = stored.told === null ? emptyChannelState : (JSON.parse(stored.told) as ChannelState);
+  return {
+    ...state,
+    alerts: [...state.alerts, ...(JSON.parse(stored.newerKinds ?? '[]') as ChannelState['alerts'])],
+  };
+};
+
+export const formatChannelState = (state: ChannelState): StoredChannelState => ({
+  told: JSON.stringify({ ...state, alerts: state.alerts.filter(({ kind }) => !newer.has(kind)) }),
+  newerKinds: JSON.stringify(state.alerts.filter(({ kind }) => newer.has(kind))),
+});
