@@ -21,7 +21,10 @@ import {
 import { readCoveredQueues } from '../../store/operations/operations.js';
 import { findVisibleQueue } from '../../store/queues/queues.js';
 
-/** An action that is not listed here stays with the administrators, so a new one reveals nothing by default. */
+/**
+ * The actions that the activity list shows. Only administrators see the others, so a new action reveals nothing by
+ * default.
+ */
 const shownActions: ReadonlySet<AuditAction> = new Set([
   'queue.put',
   'queue.patch',
@@ -64,7 +67,10 @@ const shownActions: ReadonlySet<AuditAction> = new Set([
   'deploy.create',
 ]);
 
-/** The log has no index by queue, so a page reads so many entries in turn. Most pages fill from the first. */
+/**
+ * The audit log has no index by queue, so a page filters batches of these sizes in turn. The first batch fills most
+ * pages.
+ */
 const windowEntries = [300, 2_000, 4_000, 4_000];
 
 /** Reads the part of the audit log that tells a reader what was done to its queues. */
@@ -98,7 +104,10 @@ export class ActivityService {
 const operationOf = ({ target }: AuditHead): string | null =>
   target.type === 'operation' ? target.id : null;
 
-/** An entry whose queues are unknown may be about any, so only a caller that covers every queue sees it. */
+/**
+ * The entries that the caller may see. An entry with unknown queues may be about any queue, so only a caller with
+ * access to every queue sees it.
+ */
 const visibleOf = async (
   sql: Sql,
   heads: readonly AuditHead[],
@@ -121,8 +130,8 @@ const visibleOf = async (
 };
 
 /**
- * A schedule may have come from a queue that the caller does not cover, and so may the side effects of an
- * operation. A hold and a pending operation name their authors.
+ * Removes from an entry's state what the caller may not see. A schedule's former queue and an operation's side effects
+ * may be outside the caller's queues. Holds and pending operations contain the names of their authors.
  */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
   if (state === null) return null;

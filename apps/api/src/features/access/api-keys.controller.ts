@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { ApiKeysService } from './api-keys.service.js';
 
-/** The routes of API keys. */
 @Controller()
 export class ApiKeysController {
   constructor(private readonly apiKeys: ApiKeysService) {}

@@ -1,4 +1,7 @@
-/** What a filter of the audit log can mean. It takes actors and targets as the console and the command line show them. */
+/**
+ * Turns the filters of the audit log into stored values. A filter may spell actors and targets as the console and the
+ * command line show them.
+ */
 import { auditTargetLabels, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { findKeysNamed } from '../../store/access/audit-log.js';
@@ -6,7 +9,7 @@ import { selectOperationsOfTask } from '../../store/operations/operation-tasks.j
 
 /** The most operations whose entries are listed with a task. Each costs a statement. */
 const mostOperations = 20;
-/** The most keys of one name that are searched, for the same reason. */
+/** The most API keys of one name that are searched. Each key costs a statement. */
 const mostKeys = 20;
 
 /** The text after one of these words and a colon or a space. */

@@ -4,7 +4,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { ActivityService } from './activity.service.js';
 import { AuditService } from './audit.service.js';
 
-/** The routes of the audit log. */
 @Controller()
 export class AuditController {
   constructor(

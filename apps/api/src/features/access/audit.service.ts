@@ -9,7 +9,6 @@ import { isoTime } from '../../shared/time.js';
 import { type AuditRecord, selectAudit, selectAuditMentions } from '../../store/access/audit-log.js';
 import { actorsOf, targetsOf } from './audit-filters.js';
 
-/** Reads the audit log. */
 @Injectable()
 export class AuditService {
   constructor(private readonly cursors: Cursors) {}

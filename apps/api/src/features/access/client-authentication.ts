@@ -1,7 +1,10 @@
 import { type ClientAuth, ClientSecretPost, type ServerMetadata } from 'openid-client';
 import { isClientRejection, reasonOf, RejectedClientError } from './provider-errors.js';
 
-/** The library also encodes `-`, `_` and `.` in this header, which fails at providers that do not decode it. */
+/**
+ * Replaces the method of `openid-client`, which also encodes `-`, `_` and `.`. That fails at providers that do not
+ * decode the header.
+ */
 const clientSecretBasic =
   (secret: string): ClientAuth =>
   (_server, { client_id: id }, _body, headers) =>
@@ -11,13 +14,13 @@ const methods = { client_secret_basic: clientSecretBasic, client_secret_post: Cl
 
 type Method = keyof typeof methods;
 
-/** The form comes first where the provider lists it, because providers decode a Basic header differently. */
+/** Prefers to send the secret in the form body, because providers differ in how they decode a Basic header. */
 const listedMethod = ({ token_endpoint_auth_methods_supported: listed = [] }: ServerMetadata): Method =>
   listed.includes('client_secret_post') ? 'client_secret_post' : 'client_secret_basic';
 
 /**
- * Finds the way in which the provider takes the client secret. Its metadata lists the methods of the server, but Hydra,
- * Authelia and others allow a client only the method of its registration.
+ * Finds out how the provider accepts the client secret. The provider's metadata lists all methods of the server, but
+ * Hydra, Authelia and others allow a client only the method that it was registered with.
  */
 export class ClientAuthentication {
   private accepted: Method | null = null;
@@ -33,7 +36,8 @@ export class ClientAuthentication {
       const other = sent[0] === 'client_secret_post' ? 'client_secret_basic' : 'client_secret_post';
       const method = sent.length === 0 ? (this.accepted ?? listedMethod(server)) : other;
       sent.push(method);
-      // Kept before the outcome, so that the next sign-in works even at a provider that did use up the code.
+      // The method is remembered before the outcome is known. The next sign-in then works even if this provider did use
+      // up the code.
       this.accepted = method;
       methods[method](secret)(server, ...rest);
     };

@@ -44,7 +44,7 @@ const ownerOnly = 0o600;
 const storedCredentials = z.object({
   url: z.string(),
   username: z.string(),
-  /** Absent once it was changed. */
+  /** Absent once the password has been changed. */
   password: z.string().optional(),
   apiKey: z.string(),
 });
@@ -73,9 +73,9 @@ const writeFirst = async (directory: string, credentials: FirstCredentials): Pro
 
 /**
  * At the first start of an installation, creates the operator `admin` and an API key with every scope, and stores both
- * in the data directory. The file is written before the commit, so that all credentials are known to somebody. Runs under
- * the lock of the migrations. Returns null when there are operators. Throws a {@link ConfigError} when the data directory
- * cannot be written.
+ * in the data directory. The file is written before the commit, so that no credentials exist that nobody knows. Runs
+ * under the lock of the migrations. Returns null when there are operators. Throws a {@link ConfigError} when the data
+ * directory cannot be written.
  */
 export const makeFirstCredentials = async (
   database: Database,
@@ -144,7 +144,7 @@ export class FirstCredentialsFile {
     return (await this.read())?.password !== undefined;
   }
 
-  /** Removes the password once any replica changed it or removed its operator. */
+  /** Removes the password from the file once the password has been changed, or its operator deleted, on any replica. */
   async removeChangedPassword(): Promise<void> {
     const credentials = await this.read();
     if (credentials?.password === undefined) return;
@@ -155,8 +155,9 @@ export class FirstCredentialsFile {
   }
 
   /**
-   * Updates the address when a later start has another, for the command line and the demo. It stays as it is when a
-   * service responds there, which may be another replica, and in the file of another installation.
+   * Updates the file's address when the service starts at a new address, so that the command line and the demo find it.
+   * The file stays unchanged if it belongs to another installation, or if a service still responds at the old address,
+   * which may be another replica.
    */
   async updateAddress(): Promise<void> {
     const url = serviceUrl(this.config);

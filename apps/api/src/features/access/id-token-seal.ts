@@ -9,7 +9,7 @@ const tagBytes = 16;
 const keyOf = (sessionToken: string): Buffer =>
   createHmac('sha256', sessionToken).update('id token').digest();
 
-/** Encrypts an ID token for the row of its session; null for a token that fits into no sign-out address. */
+/** Encrypts an ID token for the row of its session. Returns null if the token is too long for a sign-out URL. */
 export const sealIdToken = (idToken: string, sessionToken: string): Buffer | null => {
   if (idToken.length > maxAddressCharacters) return null;
   const nonce = randomBytes(nonceBytes);

@@ -36,7 +36,7 @@ export const groupsClaimIn = (claims: object, path: string): GroupsClaim => {
   return isElsewhere || isLeftOut ? 'overage' : 'absent';
 };
 
-/** The first characters of a name, none of them split. */
+/** Shortens a name without splitting a surrogate pair. */
 export const truncateName = (name: string, characters: number): string =>
   [...name].slice(0, characters).join('');
 
@@ -60,7 +60,7 @@ export interface SignInSecrets {
 /** The identity that the provider confirmed. */
 export interface ProviderIdentity {
   readonly issuer: string;
-  /** Unique at the issuer; names are not. */
+  /** Identifies the person at the issuer. Names are not unique there. */
   readonly subject: string;
   readonly name: string;
   readonly groups: readonly string[];
@@ -106,8 +106,8 @@ const providerSettings = ({
       };
 
 /**
- * The identity provider: OpenID Connect, authorization code with PKCE. Its metadata and keys are read for every sign-in,
- * so that changes apply at once, and only sign-ins depend on it.
+ * The identity provider: OpenID Connect, authorization code with PKCE. The provider's metadata and keys are read for
+ * every sign-in. Changes therefore apply at once, and only sign-ins depend on the provider.
  */
 @Injectable()
 export class IdentityProvider {
@@ -121,7 +121,7 @@ export class IdentityProvider {
     this.settings = providerSettings(config);
   }
 
-  /** Its name for operators; null without a provider. */
+  /** The provider's name as operators see it; null without a provider. */
   get name(): string | null {
     return this.settings === null ? null : this.config.oidcName;
   }
@@ -152,7 +152,10 @@ export class IdentityProvider {
     });
   }
 
-  /** The identity in the provider's response. Throws `unauthenticated` for a response that does not match or refuses, `unavailable`. */
+  /**
+   * The identity in the provider's response. Throws `unauthenticated` if the response is a refusal or does not match
+   * the secrets, and `unavailable` if the provider does not respond.
+   */
   async identify(query: string, secrets: SignInSecrets): Promise<ProviderIdentity> {
     return await this.call(async (settings) => {
       const address = new URL(settings.redirectUri);
@@ -184,7 +187,10 @@ export class IdentityProvider {
     });
   }
 
-  /** Lists the groups, because the usual cause is that the provider spells one differently, such as `/on-call`. */
+  /**
+   * Logs the person's groups too. The usual cause of a refusal is that the provider spells a group differently, such as
+   * `/on-call`.
+   */
   logRefusal({ name, groups }: ProviderIdentity, reason: string): void {
     this.logger.warn(
       { operator: name, reason, groups: groups.slice(0, maxLoggedGroups), groupCount: groups.length },
@@ -200,7 +206,7 @@ export class IdentityProvider {
     if (this.settings === null || this.config.oidcSignOut === 'off') return null;
     try {
       const client = await this.discover(this.settings);
-      // By origin: the metadata of a provider with tenants has a placeholder in its issuer.
+      // Only the origins are compared, because a provider with tenants has a placeholder in the issuer of its metadata.
       if (new URL(client.serverMetadata().issuer).origin !== new URL(issuer).origin) return null;
       return endSessionAddress(client, new URL(afterSignOutPath, this.settings.redirectUri).href, idToken);
     } catch (error) {
@@ -212,7 +218,7 @@ export class IdentityProvider {
     }
   }
 
-  /** The claims of the ID token; without groups in it, completed by the provider's user info. */
+  /** The claims of the ID token. If the token has no groups, the provider's user info is added. */
   private async completeClaims(
     client: openid.Configuration,
     accessToken: string,

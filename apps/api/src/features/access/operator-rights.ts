@@ -24,7 +24,7 @@ export const rightsOf = (grants: readonly GroupGrant[], before = everyQueue): Ri
   return { role: highest, queuePatterns, ownQueuePatterns: own };
 };
 
-/** A removed pattern counts, unless all queues are covered. */
+/** Whether a queue pattern was removed. That is no loss if the new patterns cover all queues. */
 export const losesQueues = (before: Queues, after: Queues): boolean =>
   !after.queuePatterns.includes('*') &&
   before.queuePatterns.some((pattern) => !after.queuePatterns.includes(pattern));

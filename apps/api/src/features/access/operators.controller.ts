@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { OperatorsService } from './operators.service.js';
 
-/** The routes of operators. */
 @Controller()
 export class OperatorsController {
   constructor(private readonly operators: OperatorsService) {}

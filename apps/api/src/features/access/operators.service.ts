@@ -27,7 +27,10 @@ import { losesRights } from './operator-rights.js';
 
 const nameValue = textValue(/^[^]+$/);
 
-/** Creates, lists, changes and deletes operators. Rights that an operator loses end on every replica with the response. */
+/**
+ * Creates, lists, changes and deletes operators. When a call that removes rights responds, the rights have ended on
+ * every replica.
+ */
 @Injectable()
 export class OperatorsService {
   constructor(

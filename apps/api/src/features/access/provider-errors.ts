@@ -7,16 +7,16 @@ import {
 } from 'openid-client';
 import { SpoolError, unavailable } from '../../shared/spool-error.js';
 
-/** A member of a provider's data, never an inherited one. */
+/** Reads an own property of data from the provider, never an inherited property. */
 export const memberOf = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? new Map(Object.entries(value)).get(name) : undefined;
 
-/** The provider accepts the client with no method of authentication. */
+/** The provider has rejected the client with every method of authentication. */
 export class RejectedClientError extends Error {
   override readonly name = 'RejectedClientError';
 }
 
-/** Providers differ in the code for a client that fails to authenticate; Auth0 has only the status. */
+/** Providers use different error codes for a client that fails to authenticate. Auth0 says so only with the status. */
 export const isClientRejection = (error: unknown): boolean => {
   if (error instanceof ResponseBodyError)
     return error.status === 401 || ['invalid_client', 'unauthorized_client'].includes(error.error);
@@ -24,7 +24,7 @@ export const isClientRejection = (error: unknown): boolean => {
   return error instanceof ClientError && error.cause instanceof Response && error.cause.status === 401;
 };
 
-/** An error and its causes. The library ends the chain with the data that it refused. */
+/** An error and its causes. `openid-client` ends the chain with the data that it refused. */
 const chainOf = (error: unknown): unknown[] =>
   isNativeError(error) && error.cause !== undefined ? [error, ...chainOf(error.cause)] : [error];
 
@@ -43,7 +43,7 @@ const oauthErrorIn = (data: unknown): unknown[] => [
 
 const jsonIn = (response: Response): Promise<unknown> => response.json().catch(() => null);
 
-/** Only chosen members: the rest may be a token, or the claims of a person. */
+/** The details of an error that are safe to log. Its other properties may contain a token or a person's claims. */
 const detailsOf = async (error: unknown): Promise<unknown[]> => {
   if (error instanceof ResponseBodyError || error instanceof AuthorizationResponseError)
     return [error.error, error.error_description];
@@ -53,7 +53,7 @@ const detailsOf = async (error: unknown): Promise<unknown[]> => {
   }
   return chainOf(error).map((link) => {
     if (link instanceof Response) return `status ${link.status} from ${link.url}`;
-    // The message of a SyntaxError quotes the text.
+    // The message of a SyntaxError is left out, because it quotes the text that could not be parsed.
     if (isNativeError(link)) return link.name === 'SyntaxError' ? undefined : link.message;
     const issuer = memberOf(memberOf(link, 'body'), 'issuer');
     return typeof issuer === 'string' ? `the provider's issuer is ${issuer}` : undefined;

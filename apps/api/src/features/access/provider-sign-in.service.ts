@@ -61,9 +61,9 @@ export class ProviderSignInService {
   }
 
   /**
-   * Starts a session from the provider's response; `from` is the console page of {@link begin}. Throws `unauthenticated` for
-   * a response to no sign-in of this browser or a refusal, `forbidden` for an operator without a role or disabled,
-   * `unavailable`, `not_found`.
+   * Starts a session from the provider's response. `from` is the console page that was given to {@link begin}. Throws
+   * `unauthenticated` if the provider refuses or this browser began no sign-in, and `forbidden` if the operator is
+   * disabled or has no role. Also throws `unavailable` and `not_found`.
    */
   async finish(
     token: string | null,
@@ -77,7 +77,10 @@ export class ProviderSignInService {
     return { ...(await this.sessions.start(operator, client, identity.idToken)), from };
   }
 
-  /** Ends the session of a token, and returns the provider's sign-out address; null for a local account or without one. */
+  /**
+   * Ends the session of a token, and returns the provider's sign-out address. Returns null for a local account, or if
+   * the provider has no such address.
+   */
   async signOut(token: string, audit: AuditContext): Promise<string | null> {
     const issuer = (await this.sessions.find(token))?.operator.issuer ?? null;
     const idToken = issuer === null ? null : await this.sessions.findIdToken(token);
@@ -85,7 +88,7 @@ export class ProviderSignInService {
     return issuer === null ? null : await this.provider.signOutAddress(issuer, idToken);
   }
 
-  /** Takes a pending sign-in, once over all replicas. */
+  /** Takes a pending sign-in out of the database, so that only one request on any replica can use it. */
   private async takePending(token: string | null): Promise<ProviderSignIn> {
     const signIn =
       token === null ? null : await this.database.write((sql) => takeProviderSignIn(sql, hashSecret(token)));
@@ -188,7 +191,9 @@ const insertNew = async (
 
 const maxNameCharacters = 90;
 
-/** The identity's name, with a hash where another operator has it: names are not unique at a provider. */
+/**
+ * A username for the identity. Names are not unique at a provider, so a hash is added if another operator has the name.
+ */
 const freeName = ({ name, issuer, subject }: ProviderIdentity, all: readonly OperatorRecord[]): string => {
   const taken = new Set(all.map(({ username }) => username));
   const hash = createHash('sha256')
@@ -199,7 +204,10 @@ const freeName = ({ name, issuer, subject }: ProviderIdentity, all: readonly Ope
   return [name, hashed(8)].find((candidate) => !taken.has(candidate)) ?? hashed(hash.length);
 };
 
-/** Records the refusal of an identity, and ends the sessions that its operator has. An overage proves no loss of a role. */
+/**
+ * Records the refusal of an identity, and ends the sessions of its operator. The sessions stay if the provider left out
+ * the groups because there are too many (`overage`), since the operator may still have a role.
+ */
 const refuse = async (sql: Sql, identity: ProviderIdentity, client: SignInClient): Promise<void> => {
   const known = await findOperatorByIdentity(sql, identity);
   if (known !== null && identity.groupsClaim !== 'overage') await deleteSessionsOf(sql, known.username);

@@ -2,7 +2,7 @@ import { buildEndSessionUrl, type Configuration } from 'openid-client';
 
 /** Web servers commonly refuse a request line of 8 KiB. */
 export const maxAddressCharacters = 8_000;
-/** Entra ID shows the error AADSTS90015 for a longer one. */
+/** Entra ID shows the error AADSTS90015 for a longer address. */
 const maxEntraCharacters = 2_000;
 
 const entraPath = /\/oauth2\/(v2\.0\/)?logout$/;

@@ -36,8 +36,8 @@ const clientOf = ({ address, headers, id }: FastifyRequest): SignInClient => ({
 });
 
 /**
- * Refuses a password that arrived over plain HTTP from another machine. A browser that names the service `localhost`
- * reached it on its own machine; HTTPS ends at a proxy, which must be trusted to report it.
+ * Refuses a password that arrived over plain HTTP from another machine. A browser that calls the service `localhost` is
+ * on the same machine. HTTPS ends at a proxy, so it counts only if a trusted proxy reports it.
  */
 const requireSecureTransport = (request: FastifyRequest): void => {
   if (isSecureOrigin(`${request.protocol}://${request.host}`)) return;
@@ -48,7 +48,6 @@ const requireSecureTransport = (request: FastifyRequest): void => {
   );
 };
 
-/** The routes of the caller's own session, with a password. */
 @Controller()
 export class SessionsController {
   constructor(
@@ -98,7 +97,6 @@ export class SessionsController {
   }
 }
 
-/** The routes of signing in at the identity provider. */
 @Controller()
 export class ProviderSignInController {
   constructor(

@@ -44,7 +44,7 @@ export interface SignInClient {
   readonly address: string;
   readonly userAgent: string | null;
   readonly requestId: string;
-  /** The session that the request carries: it ends when another one starts over it. */
+  /** The token of the session that the request already has. The new session replaces that session. */
   readonly token: string | null;
 }
 
@@ -55,7 +55,9 @@ export const signInAuditContext = (
   { address, requestId }: SignInClient,
 ): AuditContext => ({ action, caller, address, requestId, isAudited: true });
 
-/** A session that has just started. Only its hash is stored, so this is the only copy of the token. */
+/**
+ * A session that has just started. The database stores only the token's hash, so this is the only copy of the token.
+ */
 export interface StartedSession {
   readonly token: string;
   readonly session: SessionRecord;
@@ -63,7 +65,6 @@ export interface StartedSession {
 
 const tokenBytes = 32;
 
-/** A random token of 256 bits. */
 export const newToken = (): string => randomBytes(tokenBytes).toString('base64url');
 
 /** Starts, lists and ends operators' own sessions, and changes their passwords. */
@@ -124,7 +125,7 @@ export class SessionsService {
     return sealed === null ? null : openIdToken(sealed, token);
   }
 
-  /** A page of an operator's sessions, newest first; `token` is the one of the call. */
+  /** A page of an operator's sessions, newest first. `token` identifies the session that makes this call. */
   async list(
     username: string,
     token: string,
@@ -159,9 +160,9 @@ export class SessionsService {
   }
 
   /**
-   * Replaces the caller's own password and ends its sessions; returns the token of the session that continues the call's
-   * own. Attempts are throttled like sign-ins. Throws `rate_limited`, `validation_failed` for a wrong current or a weak new
-   * password, `conflict` without a local password.
+   * Replaces the caller's password and ends the caller's other sessions. The current session gets a new token, which is
+   * returned. Attempts are throttled like sign-ins. Throws `rate_limited`, `validation_failed` for a wrong current or a
+   * weak new password, and `conflict` without a local password.
    */
   async changePassword(request: PasswordChange, token: string, audit: AuditContext): Promise<string> {
     const newOwnToken = newToken();

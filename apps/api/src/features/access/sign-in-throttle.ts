@@ -58,7 +58,7 @@ export class FairSemaphore {
     await new Promise<void>((resolve) => queue.push(resolve));
   }
 
-  /** Hands the place to the first call of the address whose turn it is. */
+  /** Hands the free slot to the first waiting call of the address whose turn it is. */
   private release(): void {
     const [next] = this.queues;
     if (next === undefined) {
@@ -74,7 +74,6 @@ export class FairSemaphore {
   }
 }
 
-/** An attempt to sign in. */
 interface SignInAttempt {
   readonly username: string;
   readonly address: string;
@@ -85,13 +84,19 @@ const attemptsPerPair = 5;
 /** Attempts of one address on all users. */
 const attemptsPerAddress = 30;
 /**
- * Attempts of all unknown addresses on one user. An address from which the operator has signed in is not among them:
- * otherwise strangers could lock an operator out of its own desk.
+ * Attempts of all unknown addresses on one user. Addresses from which the operator has signed in do not count, because
+ * strangers could otherwise lock the operator out.
  */
 const attemptsPerUsername = 100;
-/** Sign-ins of one address at the identity provider: high, because they guess no password and an office may share it. */
+/**
+ * Sign-ins of one address at the identity provider. The limit is high, because these guess no password and an office
+ * may share the address.
+ */
 const providerSignInsPerAddress = 100;
-/** A check of a password takes a processor and 19 MiB; a count takes a connection and the lock of one row. */
+/**
+ * Limits concurrent sign-ins. Checking a password takes a processor and 19 MiB, and counting an attempt takes a
+ * connection and a row lock.
+ */
 export const concurrency = { running: 2, waiting: 100, waitingOfAddress: 10 };
 
 const subjectOf = (...parts: readonly string[]): string =>
@@ -136,8 +141,9 @@ export class SignInThrottle {
   }
 
   /**
-   * Clears the attempts of a user at an address after a right password, and makes the address known. The wider counts
-   * only lose this one attempt: otherwise the owner of an account could reset them and go on guessing others.
+   * Clears the attempts of a user at an address after a right password, and makes the address known. The counts by
+   * address and by username lose only this attempt. Otherwise the owner of an account could reset them, and go on
+   * guessing the passwords of other accounts.
    */
   async succeeded(sql: Sql, attempt: SignInAttempt): Promise<void> {
     const { pair, address, username } = subjectsOf(attempt);

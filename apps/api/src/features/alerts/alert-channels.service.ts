@@ -101,7 +101,10 @@ export class AlertChannelsService {
     return toChannelResponse(existing(name, await this.database.read((sql) => findChannel(sql, name))));
   }
 
-  /** Throws `validation_failed` for an address that the guard refuses, and `conflict` at the limit. */
+  /**
+   * Throws `validation_failed` for an address that the address guard refuses, and `conflict` if there are too many
+   * channels.
+   */
   async put(
     name: string,
     given: AlertChannelConfiguration,
@@ -111,7 +114,7 @@ export class AlertChannelsService {
     const { type, minSeverity, queues, from = null, to } = given;
     const settings = { type, minSeverity, queues, from, to: [...new Set(to)] };
     const newUrl = given.url === hiddenValue ? undefined : given.url;
-    // It resolves a name, so no transaction waits for it.
+    // This check looks up the host in DNS, so it runs before the transaction.
     const refusal = newUrl === undefined ? null : await this.sender.refusalOf(newUrl);
     if (refusal !== null) throw validationFailed([{ path: '/url', message: refusal }]);
     return await this.database.write(async (sql) => {
@@ -139,7 +142,8 @@ export class AlertChannelsService {
     const secret = newSigningSecret();
     if (stored === null) await requireRoom(sql);
     storeChannel(sql, keyring, { ...channel, secret });
-    // A receiver knows the secret of a webhook, so only a rotation replaces that one.
+    // An unreadable signing secret is replaced, unless a webhook uses it. The receiver knows that secret, so only a
+    // rotation may replace it.
     const isUsed = stored?.settings.type === 'webhook' && channel.settings.type === 'webhook';
     if (stored !== null && !isUsed && ifReadable(() => signingSecretsOf(keyring, stored)) === null)
       storeSigningSecrets(sql, keyring, channel.name, { secret, previous: null });
@@ -166,8 +170,8 @@ export class AlertChannelsService {
   }
 
   /**
-   * Throws as {@link readSecret} does. A secret that cannot be decrypted is replaced only once the address can be: else
-   * the replica may just have the wrong key.
+   * Throws as {@link readSecret} does. A secret that cannot be decrypted is replaced only if the channel's address can
+   * be decrypted. Otherwise the replica may just have the wrong key.
    */
   async rotateSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);
@@ -185,7 +189,10 @@ export class AlertChannelsService {
     });
   }
 
-  /** A channel that passes the test gets its waiting message without a backoff. Throws `not_found`. */
+  /**
+   * Sends a test message. After a successful test, the channel's waiting message is sent without a backoff. Throws
+   * `not_found`.
+   */
   async test(name: string, audit: AuditContext): Promise<AlertDelivery> {
     requireEveryQueue(audit.caller);
     const channel = await this.database.write(async (sql) => {

@@ -35,7 +35,7 @@ export class AlertSilencesService {
     return (await this.database.read(listSilences)).map(toSilenceResponse);
   }
 
-  /** Throws `conflict` at the limit. */
+  /** Throws `conflict` if there are too many silences. */
   async create(given: NewAlertSilence, audit: AuditContext): Promise<AlertSilence> {
     requireEveryQueue(audit.caller);
     const { queue, kind = null, durationMs } = given;

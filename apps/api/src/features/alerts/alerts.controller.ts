@@ -5,7 +5,6 @@ import { auditedRead } from '../../shared/caller.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertSilencesService } from './alert-silences.service.js';
 
-/** The routes of channels and silences. */
 @Controller()
 export class AlertsController {
   constructor(

@@ -19,14 +19,14 @@ export interface AlertIdentity {
 
 export interface Alert extends AlertIdentity {
   readonly severity: HealthProblemSeverity;
-  /** False for what is left of an alert that is over. */
+  /** False if the trouble has stopped and only its traces remain, such as dead tasks. */
   readonly isActive: boolean;
-  /** It begins no alert, but one that has begun is not over. */
+  /** A lingering alert is never announced, but it keeps an announced alert from ending. */
   readonly isLingering?: true;
   readonly problems: readonly HealthProblem[];
 }
 
-/** These come and go with each other, so they are one alert. */
+/** Kinds of problems that begin and end together share one alert. */
 const sharedKinds: Partial<Record<HealthProblemKind, HealthProblemKind>> = {
   'rising-error': 'dead-tasks',
   'regressed-error': 'dead-tasks',
@@ -48,7 +48,7 @@ const identityOf = (problem: HealthProblem): AlertIdentity => ({
 const isOutageOfDeaths = ({ kind, severity }: HealthProblem): boolean =>
   kind === 'dead-tasks' && severity === 'critical';
 
-/** A message has room for few problems, and rising errors must not push out the one that makes it an outage. */
+/** A message lists only a few problems. The outage comes first, so that rising errors do not push it out. */
 const outageFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   problems.toSorted((left, right) => Number(isOutageOfDeaths(right)) - Number(isOutageOfDeaths(left)));
 

@@ -1,4 +1,4 @@
-/** What a replica does with the secrets of a channel, which it may be unable to decrypt. */
+/** Reads the secrets of a channel, and handles those that this replica cannot decrypt. */
 import type { Logger } from 'pino';
 import type { Database } from '../../database/database.js';
 import { type Keyring, nullIfUnreadable, UnreadableSecret, unreadableWords } from '../../shared/keyring.js';
@@ -41,7 +41,10 @@ const failureOf = (keyring: Keyring, channel: ChannelRecord): string | null => {
   }
 };
 
-/** Shows a channel as failing while its secrets cannot be decrypted, so that nobody learns it from a missed alert. */
+/**
+ * Marks a channel as failing while its secrets cannot be decrypted, so that operators find out before they miss an
+ * alert.
+ */
 export const noteUnreadable = async (
   { database, keyring, logger }: { database: Database; keyring: Keyring; logger: Logger },
   channels: readonly ChannelRecord[],

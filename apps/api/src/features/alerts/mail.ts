@@ -27,7 +27,10 @@ const textOf = ({ data, timestamp }: AlertMessage): string => {
   return `${[...(paragraphs.length === 0 ? [data.summary] : paragraphs), footer].join('\n\n')}\n`;
 };
 
-/** Nodemailer gets an open connection, so it resolves no name behind the guard's back. The signal ends it. */
+/**
+ * Opens the connection for Nodemailer, which would otherwise resolve the host itself and bypass the address guard. The
+ * signal closes the connection.
+ */
 const open = async (url: URL, guard: AddressGuard, signal: AbortSignal): Promise<Socket> => {
   const { host, port } = smtpServerOf(url);
   const socket = await dial(
@@ -52,7 +55,7 @@ const securityOf = (url: URL) => {
   };
 };
 
-/** The name in EHLO. Relays refuse one that is no full domain name, and a container's own name is none. */
+/** The client's name in EHLO. Relays require a full domain name, which a container's host name is not. */
 export const clientNameOf = (names: {
   readonly machine: string;
   readonly origin: string;
@@ -71,7 +74,7 @@ const blameOf = (error: unknown): SendResult['blame'] => {
   return Number(memberOf(error, 'responseCode')) >= 500 ? 'likely' : 'possible';
 };
 
-/** The rest of the server's response can repeat the encoded credentials. */
+/** Shows only the status codes, because the rest of the server's response can repeat the encoded credentials. */
 const explainRefusedLogin = (response: unknown): string => {
   const [codes] = /^\d{3}(?:[ -]\d\.\d{1,3}\.\d{1,3})?/.exec(String(response)) ?? [];
   return codes === undefined
@@ -104,7 +107,7 @@ export interface Mail {
   readonly signal: AbortSignal;
 }
 
-/** Never throws. Its error can contain the address. */
+/** Never throws. The error in the result can contain the channel's secret address. */
 export const sendMail = async (
   guard: AddressGuard,
   { url: text, settings: { from, to } }: ChannelTarget,
@@ -131,7 +134,8 @@ export const sendMail = async (
       text: textOf(message),
       headers: { 'Auto-Submitted': 'auto-generated' },
     });
-    // Another attempt would repeat the mail for the other recipients.
+    // The mail counts as delivered even if some recipients were refused, because a retry would repeat it for the
+    // others.
     const error = rejected.length === 0 ? null : `The mail server refused ${rejected.join(', ')}.`;
     return { delivered: true, error };
   } catch (error) {

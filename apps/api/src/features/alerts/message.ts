@@ -19,7 +19,7 @@ export interface MessageItem {
   readonly title: string;
   readonly beganAt: string;
   readonly url: string;
-  /** The most urgent ones. An alert that has ended has those that are left. */
+  /** The alert's most urgent problems. For an alert that has ended, these are the problems that remain. */
   readonly problems: readonly HealthProblem[];
   readonly moreProblems: number;
 }
@@ -29,7 +29,7 @@ export interface AlertMessage {
   readonly timestamp: string;
   readonly data: {
     readonly channel: string;
-    /** Spool's own words and a queue's name: no text from a worker or a producer. */
+    /** Contains only Spool's own words and a queue's name, never text from a worker or a producer. */
     readonly summary: string;
     readonly url: string;
     readonly began: readonly MessageItem[];
@@ -39,7 +39,7 @@ export interface AlertMessage {
   };
 }
 
-/** For whom and when a message is written. `origin` is that of the console. */
+/** For whom and when a message is written. `origin` is the address of the console. */
 export interface Envelope {
   readonly channel: string;
   readonly origin: string;
@@ -72,7 +72,9 @@ const titles: Readonly<Record<HealthProblemKind, string>> = {
   'paused-queue': 'Work is paused',
 };
 
-/** A text from outside as one short line, which cannot pose as further lines or turn the direction of writing. */
+/**
+ * Turns untrusted text into one short line, so that it cannot fake further lines or change the direction of writing.
+ */
 export const oneLine = (text: string): string => {
   const characters = Array.from(
     text.toWellFormed().replaceAll(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]+/gu, ' '),
@@ -114,7 +116,10 @@ const itemOf = (item: NewsItem, origin: string): MessageItem => ({
   moreProblems: Math.max(0, item.problems.length - limits.problemsPerAlert),
 });
 
-/** An item without the errors of tasks. The problem of an error group begins with its error. */
+/**
+ * Removes the error texts of tasks from an item. The problem of an error group begins with the error, so its whole
+ * message is replaced.
+ */
 export const withoutErrors = (item: MessageItem): MessageItem => ({
   ...item,
   problems: item.problems.map((problem) => ({
@@ -128,7 +133,7 @@ export const withoutErrors = (item: MessageItem): MessageItem => ({
 
 const harmsOfSeverities = { critical: 'degraded', warning: 'review', info: 'note' } as const;
 
-/** The word that the Overview has for the same problems. */
+/** The word with which the console's Overview rates the same problems. */
 const harmWordOf = ({ severity, problems: [problem, ...related] }: MessageItem): string =>
   harmWords[problem === undefined ? harmsOfSeverities[severity] : harmOf({ problem, related, severity })];
 

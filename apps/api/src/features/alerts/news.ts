@@ -1,4 +1,4 @@
-/** Decides what a channel is told, from what it knows and the alerts of the moment. */
+/** Decides what to announce to a channel, by comparing the current alerts with those already announced. */
 import {
   healthProblemKind,
   healthProblemSeverity,
@@ -33,7 +33,9 @@ interface AnnouncedAlert extends AlertIdentity {
   readonly endedAtMs: number | null;
 }
 
-/** What a channel knows. It is stored, and changes only with the alerts. */
+/**
+ * The alerts that have been announced to a channel. This is stored as JSON, and changes only when the alerts change.
+ */
 export interface ChannelState {
   readonly lastMessageAtMs: number | null;
   readonly alerts: readonly AnnouncedAlert[];
@@ -80,7 +82,7 @@ const isWanted = (alert: Alert, situation: Situation): boolean =>
   isCovered(alert, situation) &&
   !isSilenced(alert, situation);
 
-/** Only the replicas of a later release can see whether an alert of its kinds goes on. */
+/** A later release may have stored alerts of new kinds. Only its replicas can tell whether such an alert has ended. */
 const isKnownKind = (kind: string): boolean => healthProblemKind.safeParse(kind).success;
 
 const isOver = (
@@ -92,7 +94,10 @@ const isOver = (
   goneSinceMs !== null &&
   nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
 
-/** Notes which alerts are gone. Those of a queue that the channel has left are forgotten: they are not over. */
+/**
+ * Notes which announced alerts are gone. If the channel no longer covers a queue, that queue's alerts are forgotten and
+ * not announced as over.
+ */
 const observe = (
   state: ChannelState,
   current: ReadonlyMap<string, Alert>,
@@ -107,7 +112,7 @@ const observe = (
     return { ...alert, goneSinceMs: isActive || isLingering ? null : (alert.goneSinceMs ?? nowMs) };
   });
 
-/** The next message of a channel, if it is time for one, and what the channel knows then. */
+/** The news for a channel, if a message is due, and the channel's state afterwards. */
 export const newsFor = (
   state: ChannelState,
   situation: Situation,

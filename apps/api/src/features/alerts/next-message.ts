@@ -3,8 +3,8 @@ import { type Envelope, alertMessageOf } from './message.js';
 import { newsFor, type Situation, type ChannelState } from './news.js';
 
 /**
- * The next message of a channel as JSON, if it is time for one, and what the channel knows then. The alerts that do not
- * fit into the message stay untold, so the next message has them.
+ * The next message of a channel as JSON, if a message is due, and the channel's state afterwards. Alerts that do not
+ * fit are left for the following message.
  */
 export const nextMessage = (
   before: ChannelState,

@@ -41,18 +41,22 @@ export interface AlertDependencies {
   readonly pace: Pace;
 }
 
-/** A lease is renewed while its message is being sent, so a crash delays even a slow mail by no more than this. */
+/**
+ * The lease on a message is renewed during the sending, so it can be shorter than a slow mail. A crash delays a message
+ * by at most this time.
+ */
 const leaseMs = 30_000;
 const firstBackoffMs = 5_000;
 const longestBackoffMs = 300_000;
 
-/** The facts are costly, so a replica leaves them alone while another has just read them. */
+/** Finding the problems is costly, so a replica skips a channel that any replica has just checked. */
 const needsCheck = ({ checkedAtMs, nowMs }: ChannelRecord, { gapMs }: Pace): boolean =>
   checkedAtMs === null || nowMs - checkedAtMs >= gapMs / 10;
 
 /**
- * Writes and delivers the messages of channels. What a channel was told is committed with its message, under the lock
- * of its row, so all replicas together write a message once. Without channels a run is one read of an empty table.
+ * Writes and delivers the messages of channels. A channel's state is committed together with its message, under the
+ * lock of the channel's row, so only one replica writes each message. Without channels, a run only reads an empty
+ * table.
  */
 export class SendAlerts implements Job {
   readonly name = 'send-alerts';
@@ -65,14 +69,15 @@ export class SendAlerts implements Job {
     const channels = await database.read(listChannels);
     if (channels.length === 0) return;
     await noteUnreadable(this.service, channels);
-    // A message that this replica cannot send would be outdated when the key is back.
+    // No message is written for a channel that this replica cannot decrypt, because it would be outdated when the key
+    // is back.
     const readable = channels.filter((channel) => ifReadable(() => openChannel(keyring, channel)) !== null);
     try {
       for (const channel of channels)
         if (channel.messageId !== null) await database.write((sql) => dropUnsentErrors(sql, channel));
       await this.check(readable.filter((channel) => needsCheck(channel, pace)));
     } finally {
-      // A message that is written goes out even while the facts cannot be read.
+      // Messages that are already written go out even if the problems cannot be read.
       await this.deliverDue();
     }
   }
@@ -97,7 +102,7 @@ export class SendAlerts implements Job {
     const { origin, pace } = this.service;
     const { nowMs } = moment;
     const channel = await lockChannel(sql, name);
-    // Older facts than another replica had would bring back a problem that is gone.
+    // Another replica may have checked with newer findings. Older findings would bring back a problem that is gone.
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
     const stored = await readChannelState(sql, name);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
@@ -112,7 +117,10 @@ export class SendAlerts implements Job {
     if (message !== null) storeMessage(sql, name, `alert_${randomUUID()}`, message);
   }
 
-  /** A slow delivery goes on after the run, so that it delays no other channel. Its lease keeps later runs away. */
+  /**
+   * A slow delivery continues after the run, so that it delays no other channel. The message's lease keeps later runs
+   * from sending it again.
+   */
   private async deliverDue(): Promise<void> {
     const { database, logger } = this.service;
     const due = (await database.read(listChannels)).filter(({ isDue }) => isDue);

@@ -14,7 +14,10 @@ import { slackBodyOf } from './slack.js';
 
 const ipAddress = /\b\d{1,3}(?:\.\d{1,3}){3}\b|(?<![\w:])[\da-f]{0,4}(?::[\da-f]{0,4}){2,8}(?![\w:])/gi;
 
-/** An error without the host and the credentials of an address, since everybody who reads problems sees it. */
+/**
+ * Removes the host and the credentials of a channel's address from an error, because every reader of problems sees that
+ * error.
+ */
 export const withoutAddress = (error: string, address: string): string => {
   const url = new URL(address);
   const secrets = [hostOf(url), url.username, url.password]
@@ -28,7 +31,7 @@ export const withoutAddress = (error: string, address: string): string => {
     .replaceAll(ipAddress, hiddenValue);
 };
 
-/** These say that the receiver is busy or down, whatever the message is. */
+/** These statuses mean that the receiver is busy or down, so the message is not to blame. */
 const outageStatuses: ReadonlySet<number> = new Set([429, 503]);
 
 const blameOf = (status: number): SendResult['blame'] => {
@@ -36,7 +39,9 @@ const blameOf = (status: number): SendResult['blame'] => {
   return status < 500 ? 'likely' : 'possible';
 };
 
-/** A body can repeat the address. Only a code such as Slack's `channel_is_archived` is shown. */
+/**
+ * A response body can repeat the secret address, so the error shows only a code such as Slack's `channel_is_archived`.
+ */
 const deliveryOf = (result: PostResult, url: string): SendResult => {
   if (result.kind !== 'answered') {
     const wasSent = result.kind === 'timeout' || result.kind === 'broken';
@@ -52,12 +57,12 @@ const deliveryOf = (result: PostResult, url: string): SendResult => {
   };
 };
 
-/** Sends messages to channels, through the guard. */
+/** Sends messages to channels, at addresses that the address guard allows. */
 @Injectable()
 export class AlertSender {
   constructor(private readonly guard: AddressGuard) {}
 
-  /** Why an address is refused; null if it is not. */
+  /** Why the address guard refuses an address; null if the address is allowed. */
   refusalOf(address: string): Promise<string | null> {
     const url = new URL(address);
     if (url.protocol.startsWith('http')) return this.guard.refusalOfUrl(url);
@@ -75,7 +80,7 @@ export class AlertSender {
 
   private async mail(channel: ChannelTarget, id: string, message: AlertMessage): Promise<SendResult> {
     const attempt = new AbortController();
-    // A test ends before the call that asked for it times out.
+    // A test mail has a shorter timeout, so that it ends before the API call times out.
     const timeoutMs =
       message.type === 'spool.test' ? limits.alertMailTestTimeoutMs : limits.alertMailTimeoutMs;
     try {

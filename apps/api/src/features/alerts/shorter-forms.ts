@@ -1,17 +1,23 @@
-/** Keeps a message that its receiver does not take from holding up all later ones. */
+/** Shortens a message that its receiver refuses, so that it does not hold up all later messages. */
 import type { AlertDelivery } from '@spool/contracts';
 import type { AlertMessage } from './message.js';
 
 /** What came of one attempt to send a message. */
 export interface SendResult extends AlertDelivery {
-  /** Whether the message itself may be why it failed. A 413 is `likely`, a 500 `possible`, and no connection neither. */
+  /**
+   * Whether the message itself may have caused the failure: `likely` for a 413, `possible` for a 500, and undefined if
+   * there was no connection.
+   */
   readonly blame?: 'likely' | 'possible' | undefined;
 }
 
-/** An outage of the receiver is the better guess for a message's first failures. */
+/**
+ * A message that is only possibly to blame is shortened after this many attempts. Until then, an outage of the receiver
+ * is more likely.
+ */
 const attemptsBeforeDoubt = 2;
 
-/** The last form has no name of a queue, so nothing in it differs from other messages. */
+/** The shortest form names no queue, so it contains nothing that is particular to this message. */
 const shorterFormsOf = (message: AlertMessage): AlertMessage[] =>
   [message.data.summary, 'There are alerts that this channel refused'].map((summary) => ({
     ...message,

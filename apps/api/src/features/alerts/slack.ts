@@ -8,7 +8,7 @@ const textCharacters = 3_000;
 const escaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-/** The cut leaves no part of an entity or of a surrogate pair. */
+/** Truncates a text without splitting an HTML entity or a surrogate pair. */
 const fitted = (text: string): string =>
   text.length <= textCharacters
     ? text
@@ -24,7 +24,7 @@ const linkBlock = (url: string, label: string) => ({
   elements: [{ type: 'mrkdwn', text: `<${escaped(url)}|${label}>`, verbatim: true }],
 });
 
-/** Texts from outside are only in blocks of plain text, where Slack finds no mention, link or markup. */
+/** Untrusted text goes only into blocks of plain text, where Slack interprets no mention, link or markup. */
 export const slackBodyOf = ({ data }: AlertMessage) => {
   const paragraphs = paragraphsOf(data);
   const blocks = paragraphs

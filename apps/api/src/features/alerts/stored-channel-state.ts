@@ -1,9 +1,12 @@
-/** The stored form of what a channel was told. */
+/** Converts a channel's state to and from the JSON in its row. */
 import type { HealthProblemKind } from '@spool/contracts';
 import type { StoredChannelState } from '../../store/alerts/alert-channels.js';
 import { emptyChannelState, type ChannelState } from './news.js';
 
-/** A replica of 0.3.0 never finds these problems. If it read their alerts, it would announce that they are over. */
+/**
+ * Alerts of these kinds are stored in a separate column. A replica of 0.3.0 never finds such problems, so it would
+ * announce that their alerts are over.
+ */
 const newer = new Set<HealthProblemKind>(['full-queue', 'failing-worker', 'expired-tasks']);
 
 export const parseChannelState = (stored: StoredChannelState): ChannelState => {

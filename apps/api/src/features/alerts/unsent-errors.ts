@@ -5,7 +5,7 @@ import { findQueue } from '../../store/queues/queues.js';
 import { hasErasedSince } from '../../store/monitoring/recent-attempts.js';
 import { type AlertMessage, type MessageItem, withoutErrors } from './message.js';
 
-/** The facts of a message may still quote a task that was deleted so much earlier. */
+/** A message is written from cached facts, so it may quote a task that was deleted up to this long before. */
 const lagMs = 15_000;
 
 const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Promise<boolean> => {
@@ -16,8 +16,8 @@ const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Pro
 };
 
 /**
- * Removes the errors of deleted tasks from a message that still waits (R8). A message does not say whose error it
- * quotes, so it loses all errors of a queue in which a task was deleted.
+ * Removes the errors of deleted tasks from a message that still waits (R8). A message does not say which task an error
+ * came from. If any task of a queue was deleted, all errors of that queue are removed.
  */
 export const dropUnsentErrors = async (sql: Sql, channel: ChannelRecord): Promise<void> => {
   const stored = await readMessage(sql, channel.name);

@@ -9,7 +9,6 @@ import { DeathHistogramService } from './death-histogram.service.js';
 import { ErrorGroupsService } from './error-groups.service.js';
 import { DeadTaskExportService } from './export.service.js';
 
-/** The routes of the DLQ. */
 @Controller()
 export class DeadTasksController {
   constructor(

@@ -77,7 +77,7 @@ export class DeadTasksService {
 
   /**
    * Restarts dead tasks, each at most once however many requests race (R9), in the order of their first runs (R29).
-   * Returns one result an id: that of a second restart names the new id of the first.
+   * Returns a result for each id. For a task that is already restarted, the result names the new id that it got then.
    */
   restart(request: RestartRequest, audit: AuditContext): Promise<(RestartResult | ItemRefusal)[]> {
     return this.transactions.run({ kind: 'restart' }, (transaction) =>
@@ -85,7 +85,7 @@ export class DeadTasksService {
     );
   }
 
-  /** Deletes the tasks of these ids that are dead, for good. Returns one result an id. */
+  /** Permanently deletes those of these tasks that are dead. Returns a result for each id. */
   delete(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
     return this.transactions.run({ kind: 'delete_dead' }, (transaction) => deleteIn(transaction, ids, audit));
   }
@@ -128,7 +128,7 @@ export class DeadTasksService {
     return request.ids.map((id): RestartResult | ItemRefusal => {
       const newId = newIds.get(id) ?? earlier.get(id);
       if (newId === undefined) return notInDlq(id);
-      // The first mention of an id counts: a second one finds the task restarted.
+      // If the request repeats an id, the repetition is reported as already restarted.
       if (unreported.delete(id)) return { id, status: 'ok', newId };
       const detail = `It was restarted as ${newId}.`;
       return { id, status: 'error', code: 'already_restarted', detail, newId };
@@ -146,7 +146,10 @@ export class DeadTasksService {
   }
 }
 
-/** A retry in front that is postponed holds up the members of every queue (R23). Throws `forbidden`. */
+/**
+ * A dead task that holds its thread restarts at the thread's front (R23). Postponing it would hold up the thread's
+ * tasks in every queue, so the caller must be allowed to share threads. Throws `forbidden`.
+ */
 const checkPostponement = async (
   sql: Sql,
   dead: readonly DeadTaskRecord[],
@@ -199,7 +202,7 @@ const deleteIn = async (
     ids: [...remaining],
     queues: visible.map(({ queueId }) => queues.get(queueId)?.name ?? ''),
   });
-  // The first mention of an id counts: a second one finds no task.
+  // If the request repeats an id, the repetition is reported as not found.
   return ids.map((id): DeleteResult | ItemRefusal =>
     remaining.delete(id) ? { id, status: 'ok' } : notInDlq(id),
   );

@@ -12,7 +12,10 @@ const roundStepsMs = [
   1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200,
 ].map((seconds) => seconds * secondMs);
 
-/** The shortest round step whose buckets cover both times, and those buckets. */
+/**
+ * Chooses the shortest round bucket width with which a histogram spans both times, and returns the range of the
+ * buckets.
+ */
 const bucketsBetween = (firstMs: number, lastMs: number) => {
   const countOf = (step: number): number => Math.floor(lastMs / step) - Math.floor(firstMs / step) + 1;
   const stepMs =
@@ -26,7 +29,7 @@ const bucketsBetween = (firstMs: number, lastMs: number) => {
 export class DeathHistogramService {
   constructor(private readonly redaction: Redaction) {}
 
-  /** A bound that the filter leaves open is that of the matching deaths. Throws `queue_not_found`. */
+  /** If the filter has no start or no end, the matching deaths determine it. Throws `queue_not_found`. */
   get(filter: DeadTaskFilter, caller: Caller, reads: Reads): Promise<DeadTaskHistogram> {
     this.redaction.checkSearch(filter.q);
     return reads.readSnapshot(async (sql) => {
@@ -34,7 +37,7 @@ export class DeathHistogramService {
       const entries = selection.texts === undefined ? limits.histogramTasks : limits.histogramTextTasks;
       const window = await readDeathWindow(sql, selection, entries);
       const nowMs = await readClock(sql);
-      // Buckets before the end of the window would show zeros that nobody has counted.
+      // If the count stopped at its limit, the histogram begins there. Earlier buckets would show false zeros.
       const firstMs = window.stoppedAtMs ?? filter.from ?? window.oldestMs;
       const openEndMs = Math.max(window.newestMs ?? nowMs, filter.from === undefined ? 0 : nowMs);
       const lastMs = filter.to === undefined ? openEndMs : filter.to - 1;

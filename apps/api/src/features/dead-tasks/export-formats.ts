@@ -74,8 +74,9 @@ export const exportWriters: Readonly<Record<ExportFormat, ExportWriter>> = {
 const closingCharacters = 3;
 
 /**
- * Sends the end of each part with the next one. A file that breaks off then ends within a line and parses in neither
- * format, even behind a proxy that passes a broken connection on as a regular end.
+ * Holds back the last characters of each part until the next part is sent. An interrupted file then ends within a line
+ * and cannot be parsed in either format. A reader thus notices the interruption even if a proxy turns it into a regular
+ * end.
  */
 export async function* withOpenEnds(parts: AsyncIterable<string>): AsyncGenerator<string> {
   let closing = '';

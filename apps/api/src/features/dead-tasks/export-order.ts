@@ -13,7 +13,7 @@ const tasksPerRead = 20_000;
 
 type Line = Pick<SizedTask, 'id' | 'bytes'>;
 
-/** A thread with several dead tasks, of which the export has not passed the last death. */
+/** A thread with several dead tasks, whose last death the export has not reached yet. */
 interface OpenThread {
   /** The lines that are still to write, the next one last. */
   readonly lines: Line[];
@@ -31,13 +31,17 @@ const openThreadOf = (tasks: readonly (SizedTask & FirstRun)[]): OpenThread => (
 });
 
 /**
- * Orders an export, which walks the deaths from the oldest on. The tasks of one thread share the places of its deaths in
- * the order of their first runs, so that a file which is enqueued again keeps the order of each thread (R29).
+ * Orders the lines of an export, which reads the deaths from the oldest on. The tasks of one thread swap lines with
+ * each other, so that they appear in the order of their first runs. A file that is enqueued again then keeps the order
+ * of each thread (R29).
  */
 export class ExportOrder {
   private readonly open = new Map<string, OpenThread>();
 
-  /** Reads the threads that begin in a window. It changes nothing, so the read can be repeated. */
+  /**
+   * Reads the threads that first appear in this window of deaths. The method changes no state, so the read can be
+   * repeated.
+   */
   async readNewThreads(
     sql: Sql,
     range: ExportedRange,

@@ -24,7 +24,7 @@ import { readClock } from '../../store/sql/clock.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
 import { ExportOrder } from './export-order.js';
 
-/** The payloads and errors that are read at once. */
+/** The bytes of payloads and errors that are read at once. */
 const partBytes = 1024 * 1024;
 const callerCheckMs = 1_000;
 
@@ -36,7 +36,10 @@ interface Export {
   readonly check: () => Promise<void>;
 }
 
-/** Streams dead tasks as a file. It reads the next part when the last one is sent, and holds no transaction between. */
+/**
+ * Streams dead tasks as a file. Each part is read when the previous part has been sent, and no transaction stays open
+ * in between.
+ */
 @Injectable()
 export class DeadTaskExportService {
   /** The open exports, with the names of their callers. */
@@ -54,7 +57,10 @@ export class DeadTaskExportService {
     });
   }
 
-  /** Records an export of the tasks that are dead now, and opens its text. Throws `queue_not_found`, `rate_limited`. */
+  /**
+   * Opens a stream of the tasks that are dead now, and records the export in the audit log. Throws `queue_not_found`,
+   * `rate_limited`.
+   */
   async open(
     query: DeadTaskExportQuery,
     audit: AuditContext,
@@ -118,7 +124,10 @@ export class DeadTaskExportService {
     );
   }
 
-  /** A slow reader can keep an export open for hours, and must not outlast its key or its session. */
+  /**
+   * Checks the caller's access again during the export. A slow download can take hours, and must end when its key or
+   * session ends.
+   */
   private checkOf(request: FastifyRequest, caller: Caller, disconnected: AbortSignal): Export['check'] {
     let checkedAtMs = performance.now();
     return async () => {

@@ -6,7 +6,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { fingerprintOf } from '../../shared/error-fingerprint.js';
 import { findUngrouped, groupDead, lockUngrouped } from '../../store/dead-tasks/error-groups.js';
 
-/** Few, since each task may have 40 KiB of text. */
+/** Transactions are small, because each task may have 40 KiB of text. */
 const tasksPerTransaction = 100;
 
 /** Counts deaths and removals in the error groups, and assigns a group to tasks that died before groups existed. */

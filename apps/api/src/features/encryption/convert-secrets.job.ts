@@ -11,8 +11,8 @@ import { LOGGER } from '../../telemetry/logger.js';
 import { describeSurvey, type SecretOwner, surveySecrets } from './secret-survey.js';
 
 /**
- * Stores every secret with the first key. It runs at the start, and again for what a replica with another first key has
- * written since. Without `SPOOL_ENCRYPTION_KEY` it does nothing.
+ * Encrypts every stored secret with the first key of `SPOOL_ENCRYPTION_KEY`, and does nothing without that setting. The
+ * job runs at the start and then periodically, because a replica with another first key may still write secrets.
  */
 @Injectable()
 export class ConvertSecrets implements Job {

@@ -14,7 +14,7 @@ export interface SecretOwner {
 export interface SecretSurvey {
   /** The number of stored values by the id of their key. */
   readonly valuesByKey: Readonly<Record<string, number>>;
-  /** Those with a value that can be read, and that the first key does not store yet. */
+  /** The owners of a secret that is readable, but not yet stored with the first key. */
   readonly unconverted: readonly SecretOwner[];
   readonly unreadable: readonly (SecretOwner & { readonly reason: string })[];
 }
@@ -46,7 +46,6 @@ export const surveySecrets = async (sql: Sql, keyring: Keyring): Promise<SecretS
 export const describeUnreadable = (unreadable: SecretSurvey['unreadable']): string[] =>
   unreadable.map(({ kind, name, reason }) => `The ${kind} ${name}: ${reason}`);
 
-/** The survey as sentences. */
 export const describeSurvey = (
   { valuesByKey, unconverted, unreadable }: SecretSurvey,
   { ids, firstId }: Keyring,

@@ -14,7 +14,6 @@ export type Changes = ReadonlyMap<ChangeKind, ReadonlySet<string>>;
 
 export const noChanges: Changes = new Map();
 
-/** The changes of both. */
 export const mergeChanges = (one: Changes, other: Changes): Changes => {
   const merged = new Map<ChangeKind, ReadonlySet<string>>(one);
   for (const [kind, queues] of other) merged.set(kind, new Set([...(one.get(kind) ?? []), ...queues]));
@@ -32,7 +31,10 @@ export const changesFor = (caller: Caller, changes: Changes): Changes => {
   return visible;
 };
 
-/** The event for changes. Beyond a limit it names no queues: any may have changed. */
+/**
+ * Turns changes into an event. If too many queues have changed, the event names none, which means that any queue may
+ * have changed.
+ */
 export const toChangeEvent = (changes: Changes): ChangeEvent => ({
   changes: [...changes].map(([kind, queues]) => {
     const names = [...queues].filter((name) => name !== noQueue).sort();
@@ -54,7 +56,7 @@ interface Snapshot {
  */
 @Injectable()
 export class ChangeFeed {
-  /** Ids of other replicas, and of earlier runs of this one, have other epochs. */
+  /** The prefix of this process's event ids. It tells them from the ids of other replicas and of earlier runs. */
   private readonly epoch = randomBytes(8).toString('hex');
   private readonly events: Changes[] = [];
   private eventCount = 0;
@@ -68,7 +70,6 @@ export class ChangeFeed {
     @Inject(ErrorGroupFolding) private readonly folding: Pick<ErrorGroupFolding, 'catchUp'>,
   ) {}
 
-  /** The id of the latest event. */
   get lastId(): string {
     return `${this.epoch}-${this.eventCount}`;
   }
@@ -93,7 +94,7 @@ export class ChangeFeed {
     return changes;
   }
 
-  /** The changes after an event; null for an id that is not of this replica, too old, or malformed. */
+  /** The changes after an event. Returns null if the id is from another replica, too old or malformed. */
   since(id: string): Changes | null {
     const [, epoch, digits] = /^([0-9a-f]{1,32})-([0-9]{1,15})$/.exec(id) ?? [];
     const missed = this.eventCount - Number(digits);

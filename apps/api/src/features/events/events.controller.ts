@@ -12,7 +12,6 @@ const streamHeaders = {
   'x-accel-buffering': 'no',
 };
 
-/** The route of server-sent events. */
 @Controller()
 export class EventsController {
   constructor(
@@ -32,7 +31,7 @@ export class EventsController {
     reply.headers(streamHeaders);
     if (request.method === 'HEAD') return '';
     const stream = await this.events.open(request, caller);
-    // A closed connection would else keep its slot until the second heartbeat fails.
+    // Without this, a closed connection would keep its slot until the second heartbeat fails.
     if (disconnected.aborted) reply.raw.destroy();
     else disconnected.addEventListener('abort', () => reply.raw.destroy());
     return stream;

@@ -76,7 +76,10 @@ export class EventStream extends Readable {
     return this.blockedSinceMs !== null && nowMs - this.blockedSinceMs > stallTimeoutMs;
   }
 
-  /** Ends the stream, once, with the reason. A reader that accepts nothing, or not the end, is disconnected. */
+  /**
+   * Ends the stream with an event that gives the reason. A reader that is not reading, or never reads that event, is
+   * disconnected.
+   */
   close(reason: EndEvent['reason']): void {
     if (this.isEnding && reason !== 'too-slow') return;
     if (this.blockedSinceMs !== null) {
@@ -136,7 +139,10 @@ const pollIntervalMs = 1_000;
 const accessCheckIntervalMs = 500;
 const heartbeatIntervalMs = 2_000;
 
-/** The open event streams of this replica: one poll serves all of them, one check reads the rights of all callers. */
+/**
+ * The open event streams of this replica. All streams share one poll for changes, and one check of their callers'
+ * rights.
+ */
 @Injectable()
 export class EventsService {
   private readonly slots = new StreamSlots();
@@ -155,7 +161,6 @@ export class EventsService {
     shutdown.signal.addEventListener('abort', () => this.closeAll());
   }
 
-  /** The number of open streams. */
   get openStreams(): number {
     return this.streams.size;
   }
@@ -168,7 +173,8 @@ export class EventsService {
   async open(request: FastifyRequest, caller: Caller): Promise<EventStream> {
     const release = this.slots.take(caller.name);
     try {
-      // Changes after this are published: a listener that reads once its stream is ready misses none.
+      // Every change after this point is published, so a listener that reads its data after the `ready` event misses
+      // nothing.
       await this.feed.prepare();
       const [present = null] = await this.callersOf([request]);
       if (present === null)
@@ -203,7 +209,7 @@ export class EventsService {
     if (this.timers.length > 0) return;
     this.timers = [
       this.repeat(pollIntervalMs, () => this.publishChanges()),
-      // Apart from the polls: rights end in time however long a poll takes.
+      // Access has its own timer, so that a slow poll does not delay the end of a caller's rights.
       this.repeat(accessCheckIntervalMs, () => this.checkAccess()),
       setInterval(() => this.sendHeartbeats(), heartbeatIntervalMs),
     ];
@@ -259,7 +265,10 @@ export class EventsService {
     });
   }
 
-  /** The present callers of open requests, in order; null for one that may not listen any more. */
+  /**
+   * Authenticates the open requests again, and returns their callers in order. A caller that may no longer listen is
+   * null.
+   */
   private async callersOf(requests: readonly FastifyRequest[]): Promise<(Caller | null)[]> {
     const callers = await this.callers.of(requests);
     return callers.map((caller) => (caller !== null && mayListen(caller) ? caller : null));

@@ -8,10 +8,13 @@ import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { PrimaryServer } from './primary-server.js';
 
-/** The time between two looks while a decision is open, whatever the setting says. */
+/** The time between two checks of the database's address while a decision is pending, whatever the setting says. */
 const undecidedIntervalMs = 500;
 
-/** Open connections stay with their server, so only a fresh connection shows that the address has moved. */
+/**
+ * Checks regularly which server the database's address leads to. Open connections stay with their server, so only a
+ * fresh connection shows that the address has moved.
+ */
 @Injectable()
 export class FollowPrimary implements Job, OnModuleInit {
   readonly name = 'follow-primary';
@@ -33,12 +36,15 @@ export class FollowPrimary implements Job, OnModuleInit {
     this.intervalMs = primaryCheckMs === 0 ? null : primaryCheckMs;
   }
 
-  /** The first look may write. In a factory it would outlive a start that fails, since Nest then waits for no factory. */
+  /**
+   * The first check may write, so it runs here and not in a provider's factory. When a start fails, Nest does not wait
+   * for factories, and the write would outlive the start.
+   */
   async onModuleInit(): Promise<void> {
     for (const database of this.databases) database.guardWith(this.primary);
     await this.primary.follow();
     while (this.primary.isPaused) await pause(undecidedIntervalMs).then(() => this.primary.follow());
-    // The new server may lack the last keepalives, or a raise of the schema's floor.
+    // The new server may lack the last keepalives, or the record that older releases must not run (the schema's floor).
     this.primary.on('change', () => {
       this.grace.noteFailover();
       this.transactions.cache.features.clear();
@@ -62,7 +68,10 @@ export class FollowPrimary implements Job, OnModuleInit {
     }
   }
 
-  /** Nothing waits for the answer, because the replica's own server may be frozen or gone. */
+  /**
+   * Asks whether the replica's own server has been made read-only. Nothing waits for the answer, because that server
+   * may be frozen or gone.
+   */
   private checkForFence(database: Database): void {
     if (this.checkingForFence.has(database)) return;
     this.checkingForFence.add(database);

@@ -18,7 +18,7 @@ export interface MissingCommit {
   readonly changedAtMs: number;
 }
 
-/** A promoted standby may still be applying what it has received. */
+/** How long a missing commit may take to arrive. A promoted standby may still be applying what it has received. */
 const arrivalMs = 10_000;
 
 /** Returns the start of the lost period, or null if the commit has arrived. */
@@ -37,7 +37,10 @@ const recordLoss = async (
   return since;
 };
 
-/** Reports a missing commit as lost if it does not arrive. The replicas share one report, so none can withdraw it. */
+/**
+ * Reports a missing commit as lost if it does not arrive in time. All replicas share one report, so no replica can
+ * withdraw it later.
+ */
 export class MissingCommits {
   private readonly dueAtMs = new Map<MissingCommit, number>();
 

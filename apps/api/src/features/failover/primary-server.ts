@@ -34,20 +34,26 @@ export interface PrimarySettings {
   readonly logger: Logger;
 }
 
-/** A look at an address that does not respond must end in time for the next one to find the standby. */
+/** A look at an unresponsive address must time out soon, so that the next look can find the standby. */
 const lookTimeoutMs = 3_000;
-/** If the address stays with a stale primary, whatever the replica writes to its successor will be lost. */
+/**
+ * Writes pause when the address has led to a former primary for this long. If the address stays there, all further
+ * writes to the newer primary will be lost.
+ */
 const pauseForStaleAfterMs = 3_000;
 
 /**
- * The database server that this replica writes to (ADR 54). A pooled connection only compares its server with this one.
- * Every change is decided in {@link follow}, over a fresh connection, since only that shows where the address leads now.
+ * The database server that this replica writes to, called its own server (ADR 54). A pooled connection only compares
+ * its server with that server. Every change is decided in {@link follow} by a look, which opens a fresh connection to
+ * see where the database's address leads.
  *
- * One look at another writable server pauses the writes, and one look at the replica's own server resumes them. The
- * change to another server cannot be undone, so it waits until the move of the address has lasted.
+ * One look that finds another writable server pauses the writes, and one look that finds the own server resumes them. A
+ * change of server cannot be undone, so it waits until the address has stayed with the other server for a while.
  */
 export class PrimaryServer implements ServerGate {
-  /** A pool without a gate is in epoch 0. */
+  /**
+   * Increases each time that the replica leaves a server. It starts at 1, because a pool without a gate is in epoch 0.
+   */
   epoch = 1;
   confirmations = 0;
   private own: OwnPrimary | null = null;
@@ -80,7 +86,7 @@ export class PrimaryServer implements ServerGate {
     return this.refusals.current;
   }
 
-  /** Whether a decision is open, which only further looks can bring about. */
+  /** Whether further looks are needed to decide about a pause, a former primary or a missing commit. */
   get isUndecided(): boolean {
     return this.isPaused || this.stale !== null || !this.missing.isEmpty;
   }
@@ -124,14 +130,14 @@ export class PrimaryServer implements ServerGate {
     if (!this.isFollowed) return 'current';
     if (access === 'read' && (await this.isOwn(sql))) return 'current';
     const standing = standingOf(this.own, await onPathOfWrites(sql, () => this.readFacts(sql)));
-    // A pause has its own looks. A failed look is repeated by the job, which logs the error.
+    // During a pause, the job already looks often. If this look fails, the job repeats it and logs the error.
     if ((standing === 'new' || standing === 'stale') && !this.isPaused) this.follow().catch(() => undefined);
     return standing;
   }
 
   /**
-   * Asks the replica's own server whether it has been fenced, over a connection that may still lead there. An idle
-   * replica can otherwise miss that, and would delay a switchover.
+   * Asks the replica's own server whether it has been fenced (made read-only), over a pooled connection that may still
+   * lead there. An idle replica could otherwise miss the fence, and would delay a switchover.
    */
   async checkForFence(sql: Sql): Promise<void> {
     const wasReadOnly = this.isOwnReadOnly;
@@ -166,14 +172,15 @@ export class PrimaryServer implements ServerGate {
     commit = this.lastCommit,
   ): Promise<ServerFacts> {
     const seen = await readServerFacts(sql, commit);
-    // The private database has no standby, but MariaDB's identity changes with the port, which is random.
+    // A private database keeps its stored identity. It has no standby, and MariaDB's identity would change with the
+    // random port.
     return this.settings.isPrivate ? { ...seen, server: seen.stored?.server ?? seen.server } : seen;
   }
 
   private async readAddress(): Promise<ServerFacts> {
     const { server, type } = this.settings;
     const startedAtMs = performance.now();
-    // The look's snapshot may lack a later commit.
+    // The last commit is taken before the read, because the read's snapshot may lack a later commit.
     const { lastCommit } = this;
     try {
       return await withPlainConnection(server, lookTimeoutMs, (rows) =>
@@ -207,7 +214,10 @@ export class PrimaryServer implements ServerGate {
     if (isWritable) this.refusals.endReadOnly();
   }
 
-  /** Decides about a look that has not found the replica's own server, and pauses the writes during a wait. */
+  /**
+   * Decides what to do after a look that has not found the replica's own server. While it waits, it may pause the
+   * writes.
+   */
   private decide(seen: ServerFacts, standing: ServerStanding, nowMs: number): 'wait' | 'change' {
     const missedMs = nowMs - (this.missedSinceMs ??= nowMs);
     if (standing === 'read-only') {
@@ -226,7 +236,7 @@ export class PrimaryServer implements ServerGate {
     return 'wait';
   }
 
-  /** Writes over a connection of its own, since the pools lend none during a pause. */
+  /** Writes over a separate connection, because the pools lend no connection for writes during a pause. */
   private write<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
     const { server, commits } = this.settings;
     // A promoted standby often waits for a semi-synchronous standby of its own, so this commit can hang.

@@ -16,7 +16,10 @@ import type { MissingCommit } from './missing-commits.js';
 /** The server that this replica writes to. */
 export interface OwnPrimary extends Primary {
   readonly name: string;
-  /** The first id of the last raise. A server may have lost that raise, and its clock may be behind. */
+  /**
+   * The id to which the id counters were last raised. The replica remembers it, because a new server may have lost that
+   * raise and may have a clock that is behind.
+   */
   readonly firstId: bigint;
 }
 
@@ -24,7 +27,7 @@ export interface Departure {
   readonly from: OwnPrimary | null;
   /** The server that the replica has decided to change to. */
   readonly to: string;
-  /** The replica's last commit that changed something of a user. */
+  /** The replica's last commit that changed a user's data. */
   readonly lastUserCommit: ConfirmedCommit | null;
   readonly readFacts: (sql: Sql) => Promise<ServerFacts>;
   readonly raisesIds: boolean;
@@ -34,11 +37,14 @@ export interface RecordedChange {
   readonly primary: OwnPrimary;
   /** The name of the server that Spool wrote to before; null at a start that finds nothing changed. */
   readonly previousName: string | null;
-  /** Null unless the server lacks the replica's last commit that changed something of a user. */
+  /** Null unless the server lacks the replica's last commit that changed a user's data. */
   readonly missing: MissingCommit | null;
 }
 
-/** The transaction that precedes the first write to a server. Replicas take turns, so only the first raises the ids. */
+/**
+ * Records a change of server, before the first write to that server. Replicas take turns under a lock, so only the
+ * first replica raises the id counters.
+ */
 export const recordChange = async (sql: Sql, departure: Departure): Promise<RecordedChange> => {
   const { from, lastUserCommit: commit, raisesIds } = departure;
   lockPrimary(sql);

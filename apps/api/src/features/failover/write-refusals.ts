@@ -15,7 +15,10 @@ const reasons = {
 
 type Cause = keyof typeof reasons;
 
-/** A write waits out a blip of five seconds, and the look that follows it. Later writes are refused at once. */
+/**
+ * Writes wait for this long after a pause begins, which covers a five-second glitch of the address and the next check.
+ * Later writes are refused at once.
+ */
 const longestWaitMs = 6_500;
 /** An address that keeps alternating between two servers must not flood the log. */
 const logAgainMs = 60_000;
@@ -44,7 +47,10 @@ export class WriteRefusals {
     this.set(cause, { server });
   }
 
-  /** The change of server usually ends a pause within moments, so writes may wait again. */
+  /**
+   * Pauses the writes for a change of server. The change usually takes only moments, so the time for which writes wait
+   * starts again.
+   */
   pauseForChange(server: string): void {
     this.pauseFor('changing', server);
     if (this.pause !== null) this.pause.waitsUntilMs = performance.now() + longestWaitMs;
@@ -92,7 +98,10 @@ export class WriteRefusals {
     this.isLogged = false;
   }
 
-  /** A look that finds the server writable refutes only this reason. */
+  /**
+   * Ends a refusal only if its reason is a read-only server. Finding the server writable says nothing about the other
+   * reasons.
+   */
   endReadOnly(): void {
     if (this.current?.reason === reasons['read-only']) this.end();
   }

@@ -30,7 +30,7 @@ import { Metrics } from '../../telemetry/metrics.js';
 const joinsPerRead = 500;
 const walkEveryMs = 500;
 const transactionsAtOnce = 4;
-/** After so many, a run looks for joins that have ended meanwhile. */
+/** After this many joins, a run checks for further joins that have ended meanwhile. */
 const joinsPerRound = 100;
 
 type DueJoin = Pick<JoinRecord, 'id' | 'queueId' | 'finalQueueId'>;
@@ -39,8 +39,8 @@ const isOver = ({ state, waitsForDead }: JoinRecord, totals: JoinTotals): boolea
   isJoinOver({ ...totals, waitsForDead: waitsForDead && state === 'open' });
 
 /**
- * Enqueues the final tasks of joins (J2). A replica looks at the joins whose counts it has changed. It also walks over all
- * joins, for those whose last replica has stopped.
+ * Enqueues the final tasks of joins (J2). A replica looks at the joins whose counts it has changed. It also scans all
+ * joins, because a replica may stop between a change and its look.
  */
 @Injectable()
 export class CloseJoins implements Job {
@@ -121,7 +121,10 @@ export class CloseJoins implements Job {
   }
 }
 
-/** The counts are read after the lock, so they include each restart that has seen the join open. */
+/**
+ * Closes a join whose tasks have all ended. The counts are read after the join is locked, so they include every restart
+ * that saw the join open.
+ */
 const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: number): Promise<boolean> => {
   const { sql } = transaction;
   const [queues, join, totals] = await Promise.all([
@@ -130,7 +133,7 @@ const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: n
     readJoinTotals(sql, [id]).then((found) => found.get(id)),
   ]);
   if (totals === undefined) return false;
-  // The deletion of a dead task counts for its join, also after the end.
+  // The join is already closed or gone. Deleting one of its dead tasks still writes counts, which are removed here.
   if (join?.closedAtMs !== null) {
     deleteJoinCounts(sql, id);
     return false;
@@ -154,7 +157,8 @@ const enqueueFinalTask = async (
   if (queue === undefined)
     throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
   const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
-  // An erasure selects by this time, also when the join is gone (R32).
+  // The final task carries the join's creation time, because an erasure selects by that time even after the join is
+  // gone (R32).
   const attributes = { ...arrival.attributes, endedJoin: JSON.stringify({ ...ended, createdAtMs }) };
   const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
   const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();

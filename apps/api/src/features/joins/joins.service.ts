@@ -63,7 +63,7 @@ export class JoinsService {
     );
   }
 
-  /** What a join waits for, beginning with what needs an operator. Throws `join_not_found`. */
+  /** What a join waits for. Causes that need an operator come first. Throws `join_not_found`. */
   explain(id: string, caller: Caller, reads: Reads): Promise<JoinExplanation> {
     return reads.readSnapshot(async (sql) => {
       const { state, waitForDead } = await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller);

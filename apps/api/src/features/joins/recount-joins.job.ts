@@ -11,8 +11,8 @@ import { LOGGER } from '../../telemetry/logger.js';
 const joinsPerRun = 100;
 
 /**
- * Repairs the counts of joins that stand still. Only another program, or a replica of a release without joins, ends a
- * task without counting it. The join would then stay open for ever.
+ * Repairs the counts of joins that make no progress. Another program, or a replica of a release without joins, can end
+ * a task without counting it. The join would then stay open for ever.
  */
 @Injectable()
 export class RecountJoins implements Job {

@@ -52,7 +52,8 @@ export class DequeueService {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
     const wanted = claimRequestOf(request, claimant);
-    // A caller whose wait could end during a yield would get nothing, although the queue has room and tasks.
+    // To yield is to leave a slot to other task types for a moment (L9). A caller with a short wait does not yield,
+    // because it could get nothing although tasks could start.
     const mayYield = wanted.types !== undefined && request.waitMs > yieldMs.longest;
     const waiter = new Waiter(mayYield ? { mayYield, ...wanted } : wanted, request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter);
@@ -69,7 +70,10 @@ export class DequeueService {
     return [];
   }
 
-  /** The request of an exchange beside the callers that wait. */
+  /**
+   * Adapts the claim of an exchange to the callers that wait in a long poll. If they wait on an empty queue, a worker
+   * that exchanges gets only the successors of its own tasks.
+   */
   besideWaiting(queueName: string, wanted: ClaimRequest): ClaimRequest {
     const request: ClaimRequest = wanted.types === undefined ? wanted : { mayYield: true, ...wanted };
     const callers = this.longPolls.find(queueName, request.types);

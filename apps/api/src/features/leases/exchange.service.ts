@@ -15,12 +15,12 @@ import { completeItems, completeResultOf, failItems, failResultOf } from './sett
 export interface Exchanged {
   readonly complete: readonly (CompleteResult | ItemRefusal)[];
   readonly fail: readonly (FailResult | ItemRefusal)[];
-  /** Undefined where the call named no member. */
+  /** Undefined if the call named no reserved task as running. */
   readonly running: ReportResults['running'] | undefined;
   readonly tasks: readonly ClaimedTask[];
 }
 
-/** Settles and claims in one transaction, so that a hot thread costs one round trip and one commit a task. */
+/** Settles and claims in one transaction, so that each task of a busy thread costs one round trip and one commit. */
 @Injectable()
 export class ExchangeService {
   constructor(
@@ -29,7 +29,10 @@ export class ExchangeService {
     private readonly calls: WorkerCalls,
   ) {}
 
-  /** Settles items and claims ready tasks. Waits only if there were neither. Throws `queue_not_found`. */
+  /**
+   * Settles items and claims ready tasks. The call waits for tasks only if it has neither settled nor claimed any.
+   * Throws `queue_not_found`.
+   */
   async exchange(queueName: string, request: ExchangeRequest, claimant: Claimant): Promise<Exchanged> {
     const { audit, disconnected } = claimant;
     const items = [...completeItems(request.complete, audit), ...failItems(request.fail, audit)];
@@ -55,7 +58,8 @@ export class ExchangeService {
     if (request.dequeue === undefined || wanted === null || tasks.length > 0) return { ...exchanged, tasks };
     if (!hasSettled)
       return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
-    // The libraries go on with a long poll. Another program may take an empty response for an empty queue.
+    // A yield (L9) or a locked limit can postpone a claim. Spool's libraries then go on with a long poll. Other
+    // programs may take an empty response for an empty queue, so the claim is repeated for them.
     const isPutOff = claim?.remainder === 'yielded' || claim?.remainder === 'locked';
     if (!isPutOff || isExchanging(wanted) || named.length > 0) return { ...exchanged, tasks };
     await pause(Math.min(claim.retryInMs ?? 0, yieldMs.longest));

@@ -26,7 +26,10 @@ import { LOGGER } from '../../telemetry/logger.js';
 import { LapseSearch } from './lapse-search.js';
 
 const leasesPerTransaction = 500;
-/** The concurrent transactions after many lapses. Each lease has its own thread, so none waits for another. */
+/**
+ * How many transactions expire leases concurrently. No two leases share a thread, so the transactions do not wait for
+ * each other.
+ */
 const transactionsAtOnce = 4;
 const holdersPerPruning = 1_000;
 
@@ -34,7 +37,7 @@ const lapseType = 'KEEPALIVE_LAPSED';
 
 const possiblyRunOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
-/** `maxRunMs` does not cut the lease of a push. */
+/** The error message of a lapsed lease. `maxRunMs` does not limit the lease of a push, so it is ignored there. */
 const messageOf = (locked: LockedTasks, task: LockedTask): string => {
   if (task.lease === null) throw new Error(`Task ${task.id} has lapsed without a lease.`);
   const { maxRunMs, push } = queueOf(locked, task).configuration;
@@ -78,14 +81,15 @@ export class ExpireLeases implements Job {
       for await (const page of pages) {
         const due = page.filter((lease) => !this.grace.covers(lease, lease.foundAtMs));
         if (due.length === 0) continue;
-        // If commits have just begun to hang, a lapse would be decided now and take effect after the outage.
+        // A commit must succeed first. If commits had just begun to hang, a lapse would be decided now and take effect
+        // after the outage.
         await this.grace.requireCommitWithin(0);
         const count = await this.batches.run(due);
         expired += count;
       }
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
-    // Only lapses lead to more holders than there are queues, so an installation without lapses needs no pruning.
+    // Only lapses make `suspect_holders` grow beyond one row for each queue, so it is pruned only after lapses.
     if (expired > 0) await this.database.write((sql) => pruneHolders(sql, holdersPerPruning));
     return expired;
   }
@@ -93,7 +97,7 @@ export class ExpireLeases implements Job {
   private async expireTogether(taskIds: readonly string[], watch: LockWatch): Promise<number> {
     const expired = await this.transactions.run({ kind: 'expire', ...watch }, async (transaction) => {
       const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
-      // An outage may have come between the search and the locks.
+      // The grace for outages is checked again, because an outage may have come between the search and the locks.
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) =>
           lease !== null && lease.expiresAtMs <= locked.nowMs && !this.grace.covers(lease, locked.nowMs),

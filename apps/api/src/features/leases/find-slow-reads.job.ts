@@ -10,22 +10,28 @@ import { reportSlowQueues } from '../../store/claim/slow-queues.js';
 import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
-/** A queue gets a bookmark when reads from its start take this long, and loses it below the half. */
+/**
+ * A queue gets a bookmark when reads from its start take this long, and loses it when they take less than half as long.
+ */
 const slowReadMs = 2;
 /**
- * So many timings in a row must agree. Without a snapshot the server purges about once a second, and a read just before
- * that is slow too. With a snapshot a read may be quick by chance, when it ends at a task that has just arrived.
+ * How many timings in a row must agree. The server normally purges deleted rows about once a second, so a read just
+ * before a purge is slow too. Under an old snapshot, a read may be quick by chance if it ends at a task that has just
+ * arrived.
  */
 const timingsInRow = { slow: 6, quick: 4 } as const;
-/** Of reads this slow, two are enough. */
+/** If reads take this long, two timings are enough. */
 const certainMs = 100;
 /** The reads of a queue are timed once work on it has taken this long. */
 const usedForMs = 100;
 const queuesPerRun = 2;
-/** No multiple of the server's pace of purges, so that the timings meet each part of it. */
+/** This is no multiple of the server's purge interval, so the timings fall on different points of that interval. */
 const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
-/** An old snapshot slows all queues, so until one has a bookmark, it is enough to begin with one queue per this time. */
+/**
+ * The pause between timings while no queue has a bookmark. An old snapshot slows all queues, so timing one queue is
+ * enough to notice it.
+ */
 const calmPauseMs = 1_000;
 
 /** The last slow timing of a queue that has a bookmark. */
@@ -35,13 +41,17 @@ interface Timing {
   readonly quickOnes: number;
 }
 
-/** Gives a bookmark to each queue whose reads from the start are slow, and reports those queues for `old-snapshot`. */
+/**
+ * Gives a bookmark to each queue whose reads are slow, and reports those queues for the problem `old-snapshot`. A
+ * bookmark is a position in the ready index at which reads begin. It skips the deleted rows that the database cannot
+ * purge while an old snapshot is open.
+ */
 @Injectable()
 export class FindSlowReads implements Job {
   readonly name = 'find-slow-reads';
   readonly intervalMs = 300;
   private readonly timings = new Map<number, Timing>();
-  /** The queues without a bookmark whose last timings were slow, with the number of those. */
+  /** For each queue without a bookmark, how many timings in a row were slow. */
   private readonly candidates = new Map<number, number>();
   private reportAtMs = 0;
   private calmUntilMs = 0;

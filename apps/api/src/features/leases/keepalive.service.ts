@@ -30,7 +30,10 @@ type Result = KeepaliveResult | ItemRefusal;
 /** Null for an item whose lease another transaction has locked. */
 type Attempted = Result | null;
 
-/** How long a call tries locked leases again. A worker learns of its other leases only from the response. */
+/**
+ * How long a call retries locked leases. The wait is shorter if other leases were extended, because the worker learns
+ * that only from the response.
+ */
 export const lockedLeaseWaitMs = { besideExtended: 1_000, otherwise: 6_000 } as const;
 const retryDelayMs = { first: 5, longest: 200 } as const;
 const lockedDetail = 'Another transaction holds a lock that this request needs: try again shortly.';
@@ -41,8 +44,8 @@ interface KeepaliveCall {
 }
 
 /**
- * Extends leases. It locks lease rows only, no thread, task or counter, and uses connections of its own, which bulk
- * work cannot take. Calls that arrive together share a transaction, which skips locked leases and so waits for none.
+ * Extends leases. A keepalive locks only lease rows, and uses reserved connections that bulk work cannot take. Calls
+ * that arrive together share a transaction, which skips locked leases and therefore never waits.
  */
 @Injectable()
 export class KeepaliveService {
@@ -59,7 +62,7 @@ export class KeepaliveService {
     });
   }
 
-  /** Extends leases; one result an item. Throws `unavailable` if all of the leases stay locked. */
+  /** Extends leases, and returns a result for each item. Throws `unavailable` if all of the leases stay locked. */
   async keepalive(items: readonly KeepaliveItem[], audit: AuditContext): Promise<Result[]> {
     let results = await this.batcher.submit({ items, audit });
     const startedAtMs = performance.now();
@@ -107,7 +110,8 @@ const keepaliveIn = async (
   const extensions = new Map<string, LeaseExtension>();
   const results = presented.map((item): Attempted => {
     const check = checkToken(item.state, item.leaseToken);
-    // The other transaction may be settling the task, or passing its lease on. A token that is wrong already stays wrong.
+    // The item is retried, because the transaction with the lock may be settling the task or passing its lease on. A
+    // wrong token stays wrong, so it needs no retry.
     if (locked.busyTokens.get(item.id) === item.leaseToken && check.kind !== 'task_not_found') return null;
     if (check.kind === 'lease_lost' && locked.reservedTokens.get(item.id) === item.leaseToken)
       return notRunning(item.id);
@@ -164,7 +168,7 @@ const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHold
     readQueues(sql, queueIds),
     readClock(sql),
   ]);
-  // A lease that was skipped looks like a missing one, until it is read without a lock.
+  // A lease that `SKIP LOCKED` has skipped looks like a missing lease. A read without a lock tells them apart.
   const busy = await readLeases(
     sql,
     keys.filter((key) => !leases.has(key)),

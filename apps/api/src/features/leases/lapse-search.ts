@@ -6,16 +6,20 @@ import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/le
 import { withLapseStopper } from '../../store/leases/stoppers.js';
 import { type Timed, timed } from '../../store/claim/timed-reads.js';
 
-/** A busy server makes any one search slow, so it takes this many in a row. */
+/** A busy server can make any single search slow, so searches count as slow only after several slow ones in a row. */
 const slow = { searches: 3, ms: 5 } as const;
-/** A timing takes two more statements, so after a quick search the next ones are not timed for this long. */
+/** How long searches go untimed after a quick search, because timing a search costs two more statements. */
 const untimedMs = 2_000;
-/** A lease may have lapsed by the time that its transaction commits. */
+/**
+ * A search that continues the previous search goes back this far, because a lease may have lapsed before its
+ * transaction committed.
+ */
 const openCommitMs = 1_000;
 
 /**
- * Finds lapsed leases. Under an old snapshot the index keeps an entry of every lease that has ended. Most searches then
- * begin where the last one ended, and a search from the start follows within five seconds.
+ * Finds lapsed leases. While an old snapshot is open, the index keeps an entry for every lease that has ended, which
+ * makes searches slow. Most searches then begin where the previous search ended, and a search from the start follows
+ * within five seconds.
  */
 export class LapseSearch {
   private slowSearches = 0;
@@ -30,7 +34,7 @@ export class LapseSearch {
     private readonly pageSize: number,
   ) {}
 
-  /** The leases that have lapsed. Queues take turns, each with its longest lapsed first. */
+  /** Pages of the lapsed leases. Queues take turns, and within a queue the lease that lapsed first comes first. */
   async *pages(): AsyncGenerator<LapsedLease[]> {
     const first = await this.firstPage();
     let lapsed = first.result;

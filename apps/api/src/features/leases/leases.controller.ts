@@ -163,7 +163,7 @@ export class ClaimController implements OnApplicationShutdown {
     );
   }
 
-  /** A failed query does not revoke the caller's authentication. */
+  /** If the query that authenticates the caller again fails, the caller still counts as authenticated. */
   private claimantOf({ audit, disconnected, request, headers }: ClaimingCall): Claimant {
     const isStillKnown = async (): Promise<boolean> =>
       (await this.access.authenticateAgain(request).catch(() => audit.caller)) !== null;

@@ -12,7 +12,7 @@ const intervalMs = 100;
 const slowLookMs = 0.7;
 const longestLookPauseMs = 1_600;
 const shortestSweepPauseMs = 1_000;
-/** The next sweep has to end before the last one is too old, also if it starts late. */
+/** A safety margin. The next sweep must end before the previous sweep is too old, even if it starts late. */
 const reserveMs = 1_000;
 
 /** When the next reads of a queue are due, by `performance.now()`. */
@@ -23,8 +23,9 @@ interface Pace {
 }
 
 /**
- * Keeps the bookmarks of this replica useful and safe. A look moves a bookmark up. A sweep reads from the start of the
- * index, and moves the bookmark back for the tasks that other replicas have put before it.
+ * Maintains this replica's bookmarks, the positions in the ready index at which claims begin to read. A look reads from
+ * a bookmark, and moves it up past deleted rows. A sweep reads from the start of the index, and moves the bookmark back
+ * if other replicas have put tasks before it.
  */
 @Injectable()
 export class MoveBookmarks implements Job {

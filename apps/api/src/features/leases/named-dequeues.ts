@@ -9,11 +9,14 @@ import { queueNotFound } from '../../shared/spool-error.js';
 import { findLeasesOfDequeues } from '../../store/leases/leases.js';
 import { findQueue } from '../../store/queues/queues.js';
 
-/** A dequeue's id as its leases keep it: 8 bytes in hex. A queue's name has no space. */
+/**
+ * The digest of a dequeue's id that its leases store: 8 bytes in hex. A space is a safe separator, because no queue's
+ * name contains one.
+ */
 export const dequeueDigestOf = (queueName: string, dequeueId: string): string =>
   hash('sha256', `${queueName} ${dequeueId}`, 'hex').slice(0, 16);
 
-/** The longest wait of a call, and as long again for its way and its claim. */
+/** How long a cancelled id is watched: the longest wait of a call, and as long again for the network and the claim. */
 const watchMs = 2 * limits.waitMs;
 /** Half of the shortest lease. */
 const sweepEveryMs = limits.minKeepaliveTimeoutMs / 2;
@@ -34,9 +37,10 @@ interface Watched {
 }
 
 /**
- * The dequeues and exchanges that have an id, and their cancels (R11). A cancel waits for the end of a call on this
- * replica, so it sees that call's leases. Any other call may still claim: on another replica, or after a delay on its
- * way. A claim that checked for cancels would cost every dequeue a statement, so this replica watches for its leases.
+ * Cancels dequeues and exchanges by their id (R11). If the call runs on this replica, the cancel waits for its end and
+ * then releases its leases. Any other call may still claim tasks, because it runs on another replica or is delayed in
+ * the network. This replica therefore watches for the leases of such a call for a while. Checking for cancels in the
+ * claim would cost every dequeue a statement.
  */
 export class NamedDequeues {
   private readonly running = new Map<string, RunningCall>();
@@ -76,7 +80,7 @@ export class NamedDequeues {
     try {
       return await this.release(queue.id, digests, audit);
     } catch (error) {
-      // The caller repeats a cancel that failed.
+      // The ids need no watching, because the caller repeats a cancel that failed.
       for (const digest of digests)
         if (this.watched.get(digest)?.audit === audit) this.watched.delete(digest);
       throw error;
@@ -95,7 +99,7 @@ export class NamedDequeues {
       released.push(
         ...(await undoClaim(this.transactions, leases.slice(from, from + limits.batchItems), audit)),
       );
-    // A call claims once, so nothing more comes of these.
+    // A call claims only once, so these calls can get no further leases.
     for (const { digest } of leases) this.watched.delete(digest);
     return released;
   }
@@ -119,7 +123,8 @@ export class NamedDequeues {
   private async sweep(): Promise<void> {
     const startedAtMs = performance.now();
     let restMs = 0;
-    // An operator's cancel has its own entry in the audit log. All others of a queue share a read.
+    // An operator's cancel runs separately, because it has its own audit entry. The other cancels of a queue share one
+    // read.
     const groups = groupBy([...this.watched.values()], ({ audit, queueId }) =>
       audit.isAudited ? audit : queueId,
     );

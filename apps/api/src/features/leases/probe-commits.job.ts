@@ -3,7 +3,7 @@ import { LeaseGrace } from '../../core/lease-grace.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { SpoolError } from '../../shared/spool-error.js';
 
-/** Commits on a replica that has nothing to write, so that a gap between its commits always means an outage (R7). */
+/** Makes an idle replica commit regularly, so that a gap between its commits always means an outage (R7). */
 @Injectable()
 export class ProbeCommits implements Job {
   readonly name = 'probe-commits';

@@ -13,18 +13,15 @@ import { WorkerCalls } from '../../core/claim/worker-calls.js';
 import type { AuditContext } from '../../shared/caller.js';
 import { isoTime } from '../../shared/time.js';
 
-/** The items of a complete call. */
 export const completeItems = (items: readonly CompleteItem[], audit: AuditContext): SettleItem[] =>
   items.map((item) => ({ kind: 'complete', audit, ...item }));
 
-/** The items of a fail call. */
 export const failItems = (items: readonly FailItem[], audit: AuditContext): SettleItem[] =>
   items.map((item) => ({ kind: 'fail', audit, ...item }));
 
 const releaseItems = (items: readonly ReleaseItem[], audit: AuditContext): SettleItem[] =>
   items.map((item) => ({ kind: 'release', audit, ...item }));
 
-/** The response to an item of a complete call. */
 export const completeResultOf = (settled: SettleResult): CompleteResult | ItemRefusal =>
   settled.refusal ?? {
     id: settled.outcome.id,
@@ -33,7 +30,6 @@ export const completeResultOf = (settled: SettleResult): CompleteResult | ItemRe
     ...(settled.followUpIds && { followUpIds: settled.followUpIds }),
   };
 
-/** The response to an item of a fail call. */
 export const failResultOf = (settled: SettleResult): FailResult | ItemRefusal => {
   if (settled.refusal !== null) return settled.refusal;
   const { outcome, promoted } = settled;
@@ -54,17 +50,17 @@ const releaseResultOf = (settled: SettleResult): ReleaseResult | ItemRefusal => 
 export class SettleService {
   constructor(private readonly calls: WorkerCalls) {}
 
-  /** Completes tasks; one result an item. */
+  /** Completes tasks, and returns a result for each item. */
   async complete(items: readonly CompleteItem[], audit: AuditContext) {
     return (await this.calls.settle(completeItems(items, audit))).map(completeResultOf);
   }
 
-  /** Fails attempts: each task is retried (R5) or dies (R6); one result an item. */
+  /** Fails attempts, so that each task is retried (R5) or dies (R6). Returns a result for each item. */
   async fail(items: readonly FailItem[], audit: AuditContext) {
     return (await this.calls.settle(failItems(items, audit))).map(failResultOf);
   }
 
-  /** Hands tasks back without counting the attempt (R11); one result an item. */
+  /** Hands tasks back without counting the attempt (R11). Returns a result for each item. */
   async release(items: readonly ReleaseItem[], audit: AuditContext) {
     return (await this.calls.settle(releaseItems(items, audit))).map(releaseResultOf);
   }

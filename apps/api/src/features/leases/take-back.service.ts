@@ -18,7 +18,7 @@ class Previewed extends Error {
 export class TakeBackService {
   constructor(private readonly transactions: TaskTransactions) {}
 
-  /** Ends the leases of tasks; one result an item. With `dryRun` it returns the results and changes nothing. */
+  /** Ends the leases of tasks, and returns a result for each item. With `dryRun`, nothing changes. */
   async takeBack({ dryRun, ...request }: TakeBackBatch, audit: AuditContext): Promise<Results> {
     try {
       return await this.transactions.run({ kind: 'settle' }, async (transaction) => {

@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { WorkersService } from './workers.service.js';
 
-/** The route of workers. */
 @Controller()
 export class WorkersController {
   constructor(private readonly workers: WorkersService) {}

@@ -1,4 +1,4 @@
-/** What the checks of several kinds share. */
+/** The helpers that the checks for problems share. */
 import type { HealthProblem } from '@spool/contracts';
 import { hourMs, isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -18,7 +18,7 @@ export const ofQueue = (
   taskId: null,
 });
 
-/** A pause and an open breaker explain a backlog by themselves. */
+/** Whether a queue is neither paused nor stopped by its breaker. Either state explains a backlog by itself. */
 export const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
   pausedSinceMs === null && openBreaker === null;
 

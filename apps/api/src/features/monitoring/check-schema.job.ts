@@ -7,7 +7,10 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { Shutdown } from '../../shared/shutdown.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
-/** Retires a replica that is below the schema's floor. A failing readiness check stops neither jobs nor direct callers. */
+/**
+ * Retires this replica when the database requires a newer release (the schema's floor). A failing readiness check is
+ * not enough, because it stops neither jobs nor direct callers.
+ */
 @Injectable()
 export class CheckSchema implements Job {
   readonly name = 'check-schema';

@@ -53,7 +53,10 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
     });
   });
 
-/** Where a queue has unresolved dead tasks too, their problem stands for these deaths. */
+/**
+ * Finds recent deaths in queues that forward their dead tasks or do not keep them. If the queue also has unresolved
+ * dead tasks, `findDeadTasks` reports the problem instead.
+ */
 export const findUnkeptDeaths: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const death = queue.attempts.failures?.unkeptDeath ?? null;
@@ -86,7 +89,7 @@ const errorOf = ({ group: { errorType: type, message }, rootCause }: ErrorFacts)
 
 const nameOf = (facts: ErrorFacts): string => errorOf(facts).type ?? errorText(errorOf(facts));
 
-/** An error without a type is named by its text already. */
+/** Empty for an error without a type, because `nameOf` already shows its text. */
 const textOf = (facts: ErrorFacts): string =>
   errorOf(facts).type === null ? '' : lastErrorText(errorOf(facts));
 

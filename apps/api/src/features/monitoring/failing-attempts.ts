@@ -8,11 +8,17 @@ import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
 const leastFailures = 5;
-/** Retries get over a shorter outage by themselves. */
+/** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
 const leastOutageMs = 30 * secondMs;
-/** One task may just be a bad one, so it is given longer, unless tasks may wait behind it. */
+/**
+ * A single failing task may just be a bad task, so it is reported only after this time, unless other tasks may wait
+ * behind it.
+ */
 const loneTaskMs = 5 * minuteMs;
-/** A queue whose tasks all succeed at the second attempt fails half of its attempts, and is healthy. */
+/**
+ * The share of attempts that must fail. It is above half, because a queue whose tasks all succeed at the second attempt
+ * is healthy.
+ */
 const mostPart = 0.6;
 const leastAttempts = 10;
 
@@ -29,7 +35,10 @@ type Rule = (queue: QueueFacts, work: FailingWork, nowMs: number) => Verdict | n
 const hasFailedSince = ({ lastAtMs }: FailingTask, { lastCompletedAtMs }: FailingWork): boolean =>
   lastAtMs > (lastCompletedAtMs ?? -Infinity);
 
-/** The tasks also know of failures that were not recorded: those of an older release, or of a replica that was killed. */
+/**
+ * The failures since the last completion. The tasks' rows are counted too, because an older release or a killed replica
+ * may not have recorded its failures.
+ */
 const longestStreakOf = (queue: QueueFacts, work: FailingWork, tasks: readonly FailingTask[]): Streak => {
   const recorded = streakOf(queue.attempts.failures, work.lastCompletedAtMs);
   const ofTasks = tasks.map(({ failures, firstAtMs, lastAtMs }) =>
@@ -77,7 +86,10 @@ const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
   return { severity: 'warning', count: failed, sinceMs, text, task };
 };
 
-/** One failure and a long backoff are an ordinary retry, where other tasks have completed since. */
+/**
+ * Finds a task that has been failing for long. A single failure with a long backoff is an ordinary retry if other tasks
+ * have completed since.
+ */
 const taskKeepsFailing: Rule = (queue, work, nowMs) => {
   const [task, ...others] = work.tasks
     .filter((one) => nowMs - one.firstAtMs >= loneTaskMs && (one.failures > 1 || hasFailedSince(one, work)))
@@ -99,7 +111,10 @@ export const hasOutage = (queue: QueueFacts, { failing, nowMs }: ProblemFacts): 
   );
 };
 
-/** It follows from tasks that are still in the queue, so it outlasts any backoff, and ends when they are gone. */
+/**
+ * The problem is derived from tasks that are still in the queue. It therefore outlasts any backoff, and ends when those
+ * tasks are gone.
+ */
 export const findFailingAttempts: Check = ({ queues, failing, nowMs }) =>
   queues.flatMap((queue) => {
     const work = failing.get(queue.id);

@@ -11,7 +11,9 @@ const factor = 3;
 /** Every worker is judged every few seconds, so the usual two standard errors would often accuse an unlucky one. */
 const leastStandardErrors = 4;
 const stoppedMs = 5 * minuteMs;
-/** Of each queue. Each is compared with all other workers. */
+/**
+ * The most failing workers that are examined in each queue, because each of them is compared with all other workers.
+ */
 const mostSuspects = 20;
 
 type Period = 'whole' | 'recent';
@@ -33,8 +35,9 @@ const isBeyondChance = (own: AttemptCounts, others: AttemptCounts): boolean => {
 };
 
 /**
- * The attempts of the workers that fail far less, if those do most of the others' work. A plain sum would let two broken
- * workers hide each other. Workers with too few attempts for a share of their own count as one.
+ * Sums the attempts of the workers that fail far less often than this worker. Returns null unless they do most of the
+ * other workers' work. A sum of all others would let two broken workers hide each other. Workers with few attempts
+ * count together as one worker.
  */
 const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): AttemptCounts | null => {
   const peers = [
@@ -49,7 +52,7 @@ const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): Attem
 const compare = (worker: WorkerFacts, all: readonly WorkerFacts[], period: Period) => {
   const own = worker[period];
   if (!failsOften(own)) return null;
-  // A worker that stopped before the failures began might have failed too.
+  // Workers that stopped before the failures began are left out, because they might have failed too.
   const others = all.filter((one) => one !== worker && one.lastAtMs >= (worker.firstFailureAtMs ?? 0));
   const lately = totalOf(others.map(({ recent }) => recent));
   if (lately.failed > 0 && lately.completed === 0) return null;

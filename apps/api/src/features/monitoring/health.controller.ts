@@ -34,7 +34,7 @@ const reportOf = ({ missing, newer, isTooNew }: Schema): ReadinessReport => {
   };
 };
 
-/** Why the database cannot be used, from the error of {@link Database}; without names and values, since it is public. */
+/** Why the database cannot be used. The readiness check is public, so the text contains no names or values. */
 const reasonOf = (error: unknown): string => {
   const cause = error instanceof SpoolError ? error.cause : error;
   const kind = errorKindOf(cause);
@@ -67,7 +67,8 @@ export class Readiness {
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
       const { status, checks } = reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
-      // These causes hit every replica. If they made it unready, a load balancer would cut off reads and the console too.
+      // An obstacle to writes does not make the replica unready. It hits all replicas, so a load balancer would cut off
+      // reads and the console too.
       return { status, checks: { ...checks, ...this.obstacleToWrites() } };
     } catch (error) {
       return { status: 'unavailable', checks: { database: reasonOf(error) } };
@@ -80,7 +81,10 @@ export class Readiness {
     return writeRefusal === null ? {} : { database: `takes no writes. ${writeRefusal.reason}` };
   }
 
-  /** Concurrent checks share one read: they are public, and use the connections of credentials and keepalives. */
+  /**
+   * Concurrent checks share one read, because anybody can call them and they use the connections reserved for
+   * credentials and keepalives.
+   */
   private inspect(): Promise<Schema> {
     this.reading ??= this.read().finally(() => {
       this.reading = null;

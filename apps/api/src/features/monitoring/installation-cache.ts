@@ -13,7 +13,7 @@ import { ProblemsService } from './problems.service.js';
 
 /** The database is read at most this often, for any number of scrapes. */
 const freshMs = 5_000;
-/** While a scrape waits for its numbers, it asks this often whether the database still responds, and waits so long for that. */
+/** While a scrape waits for its numbers, it probes the database at this interval and with this timeout. */
 const probe = { everyMs: 50, timeoutMs: 400 } as const;
 /** Older numbers are left out of a scrape. */
 const longestAgeMs = 60_000;
@@ -48,8 +48,9 @@ export class InstallationCache {
   }
 
   /**
-   * The numbers, and the problems that the caller may see. It waits for a slow read, but not for a silent database. After
-   * `waitMs` it returns those of the last read. Reading ahead instead would load an installation that nobody scrapes.
+   * The numbers, and the problems that the caller may see. A scrape waits up to `waitMs` for a slow read, but not for a
+   * database that does not respond. It then gets the results of the previous read. Reading in the background instead
+   * would load installations that nobody scrapes.
    */
   async read(caller: Caller, waitMs: number): Promise<Scraped> {
     const reads = [this.problems.refresh(), ...(this.ageMs() > freshMs ? [this.refresh()] : [])];

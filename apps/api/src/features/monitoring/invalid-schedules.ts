@@ -8,7 +8,7 @@ const pageSize = 200;
 const freshFactor = 100;
 const maxFreshMs = 60_000;
 
-/** Finds the stored schedules whose specs a new schedule could not have. */
+/** Finds the stored schedules whose specs would be refused for a new schedule. */
 export class InvalidSchedules {
   private found: readonly InvalidSchedule[] = [];
   private freshUntilMs = 0;

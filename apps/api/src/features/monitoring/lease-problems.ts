@@ -13,7 +13,10 @@ const longLeaseFactor = 3;
 const shortestLongLeaseMs = minuteMs;
 /** A lease is long after this time in a queue whose usual run is not known. */
 const unknownLongLeaseMs = 10 * minuteMs;
-/** Workers extend a lease at a third of its timeout: after a half, one keepalive is missing. */
+/**
+ * A worker is silent after this part of the lease's timeout. Workers send a keepalive after a third, so after half of
+ * it a keepalive is missing.
+ */
 const silentPartOfTimeout = 0.5;
 const shortestSilenceMs = minuteMs;
 const boundStepMs = 5 * secondMs;
@@ -40,7 +43,7 @@ export const leaseBoundsOf = (
 
 const waitingBehind = ({ thread }: LeaseFacts): number => thread?.waiting ?? 0;
 
-/** Those with the most tasks behind them first, then the oldest. */
+/** Leases with the most tasks waiting behind them come first, then the oldest leases. */
 const mostUrgentFirst = (left: LeaseFacts, right: LeaseFacts): number =>
   waitingBehind(right) - waitingBehind(left) || left.startedAtMs - right.startedAtMs;
 
@@ -53,7 +56,10 @@ const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
   });
 };
 
-/** An overdue lease has a problem of its own, because its worker is not what keeps the thread waiting. */
+/**
+ * Leaves out overdue leases, which have expired but which Spool has not ended. They are a separate problem, because the
+ * worker is not what blocks the thread.
+ */
 const heldLeases = (facts: ProblemFacts) => leasesWithQueues(facts).filter(({ lease }) => !lease.isOverdue);
 
 export const findSilentWorkers: Check = (facts) =>
@@ -102,7 +108,7 @@ export const findBlockedThreads: Check = (facts) =>
         severity: 'critical',
         since: isoTime(lease.startedAtMs),
         queue: queue.name,
-        // A thread of one queue has all its members there.
+        // If a thread belongs to one queue, all its tasks are in that queue, so the lease's queue is the scope.
         subject: { type: 'thread', id: thread.id, scope: thread.scopeQueueId === 0 ? null : queue.name },
         taskId: lease.taskId,
         message:
@@ -166,7 +172,8 @@ export const findOverdueLeases: Check = (facts) =>
       {
         ...ofQueue(queue, {
           kind: 'long-lease',
-          // A replica that starts after a long stop finds such leases too, and their results are on the way.
+          // This is only a warning. A replica that starts after a long stop also finds such leases, while their results
+          // are still on the way.
           severity: 'warning',
           since: isoTime(lease.expiresAtMs),
           message:

@@ -20,7 +20,10 @@ const standsStill = ({ pausedSinceMs, tasks, oldestReadyAgeMs, workers }: QueueF
 export class LockedLimits {
   private sightings = new Map<number, Sighting>();
 
-  /** By queue id, for how long the lock has been seen. A row that is only busy is free or has moved at the next look. */
+  /**
+   * For how long each queue's limits have been locked, by queue id. The method looks repeatedly, because a lock in
+   * normal use is free or has a new holder at the next look.
+   */
   async read(
     database: Database,
     records: readonly QueueRecord[],
@@ -52,7 +55,8 @@ export class LockedLimits {
     queues: readonly QueueRecord[],
     purpose: 'adds' | 'confirms',
   ): Promise<void> {
-    // A server that takes no writes refuses locking reads too, and the list of problems reports that by itself.
+    // Errors are ignored. A server that takes no writes also refuses locking reads, and the list of problems reports
+    // that separately.
     const busy =
       queues.length === 0 ? [] : await database.read((sql) => findBusyLimits(sql, queues)).catch(() => []);
     this.sightings = new Map(

@@ -4,7 +4,10 @@ import { type Check, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount } from './problem-words.js';
 
 const leastExpiries = 10;
-/** While workers take tasks out, a queue that refuses most enqueues is often just below its limit. */
+/**
+ * A queue counts as refusing for this long after a refusal. While workers take tasks out, a full queue is often just
+ * below its limit.
+ */
 const refusingMs = 30 * secondMs;
 
 export const findExpiredTasks: Check = ({ queues, nowMs }) =>

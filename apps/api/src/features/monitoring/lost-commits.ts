@@ -1,7 +1,7 @@
 import { dayMs, isoTime } from '../../shared/time.js';
 import { type Check, ofQueue } from './check-parts.js';
 
-/** Long enough for the morning after a failover at night. */
+/** How long a loss is shown. After a failover at night, operators must still see it in the morning. */
 const shownMs = dayMs;
 
 /** Nothing says whose changes were lost, so each queue that existed then has the problem. */

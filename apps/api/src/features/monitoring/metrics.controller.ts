@@ -10,7 +10,9 @@ import { metricText } from './metric-text.js';
 import { groupQueues, installationMetrics, problemMetrics, replicaMetrics } from './queue-metrics.js';
 import { scrapeWaitMsOf } from './scrape-wait.js';
 
-/** Serves scrapes of Prometheus, within a second while the database does not respond. */
+/**
+ * Serves the scrapes of Prometheus. If the database does not respond, a scrape still gets its response within a second.
+ */
 @Controller()
 export class MetricsController {
   constructor(
@@ -20,7 +22,7 @@ export class MetricsController {
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
-  /** Every metric; those of queues for the queues that the caller covers. */
+  /** All metrics. The metrics of queues are limited to the queues that the caller covers. */
   @Serves(routes.metrics)
   async read({ caller, reply }: Call<typeof routes.metrics>): Promise<string> {
     reply.header('content-type', this.metrics.registry.contentType);

@@ -14,7 +14,7 @@ const causeOf = (operation: PausedOperation): string => {
   return failed > 0 ? `is paused, and could not process ${counted(failed, unitOf(action))}` : 'is paused';
 };
 
-/** An operation is a problem of each of its queues, so that their pages and their alert channels have it. */
+/** A stopped operation is reported for each of its queues, so that it reaches their pages and alert channels. */
 export const findStoppedOperations = ({ operations, queues, nowMs }: ProblemFacts): HealthProblem[] => {
   const visible = new Set(queues.map(({ name }) => name));
   return operations.flatMap((operation) => {

@@ -1,4 +1,7 @@
-/** The notes about limit keys that an operator has paused or limited. They stand in for the long waits of those keys. */
+/**
+ * Reports the limit keys that an operator has paused or limited. These reports replace the long waits that such keys
+ * would cause.
+ */
 import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { isoTime } from '../../shared/time.js';
@@ -49,6 +52,9 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
   ];
 };
 
-/** One problem for all keys of a queue. It is a kind of pause, because programs of earlier releases know every kind. */
+/**
+ * One problem covers all keys of a queue. It reuses the kind `paused-queue`, because programs written for earlier
+ * releases would not know a new kind.
+ */
 export const findRestrictedKeys: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => noteOf(queue, nowMs));

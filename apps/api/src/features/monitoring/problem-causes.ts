@@ -6,7 +6,10 @@ import { hasOutage } from './failing-attempts.js';
 
 type Cause = HealthProblem | undefined;
 
-/** The problems of one queue that can explain others. A note explains nothing, because it is not counted as a problem. */
+/**
+ * The problems of one queue that can be the cause of others. A problem of severity `info` is only a note, and is never
+ * a cause.
+ */
 const suspectsOf = (problems: readonly HealthProblem[], isOutage: boolean) => {
   const first = (kind: HealthProblemKind, number?: string): Cause =>
     problems.find(
@@ -32,7 +35,7 @@ type Suspects = ReturnType<typeof suspectsOf>;
 interface Scene {
   readonly facts: ProblemFacts;
   readonly byQueue: ReadonlyMap<string, Suspects>;
-  /** One loss of commits is a problem of every queue. */
+  /** A loss of commits is reported for every queue. The first of those problems counts as the cause of the others. */
   readonly firstLoss: Cause;
 }
 
@@ -61,7 +64,10 @@ const ofError: Rule = (problem, own, scene) =>
     ? own.expiries
     : ofDeaths(problem, own, scene);
 
-/** No chain of these rules may lead back to an earlier problem. A problem that is its own cause ends the chain. */
+/**
+ * How each kind of problem finds its cause. The rules must not form a cycle, except that a problem may be its own
+ * cause, which ends the chain.
+ */
 const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'lost-commits': (_problem, _own, { firstLoss }) => firstLoss,
   'failing-attempts': (_, own) => own.failures,
@@ -122,7 +128,10 @@ const inTurns = (problems: readonly HealthProblem[]): HealthProblem[] =>
     .sort((left, right) => left.turn - right.turn)
     .map(({ problem }) => problem);
 
-/** At most so many problems, in their order. Folded ones are left out first, and queues take turns, so that no queue hides another. */
+/**
+ * Chooses up to `limit` problems, and keeps their order. Problems that follow from another problem are dropped first.
+ * Queues take turns, so that no queue crowds out another.
+ */
 export const mostTelling = (problems: readonly HealthProblem[], limit: number): HealthProblem[] => {
   const causesFirst = [problems.filter((one) => !isFolded(one)), problems.filter(isFolded)].flatMap(inTurns);
   const kept = new Set(causesFirst.slice(0, limit));

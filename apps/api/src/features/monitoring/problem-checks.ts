@@ -44,7 +44,7 @@ export const findFailingChannels = ({ channelFailures }: ProblemFacts): FailingC
     message: `The alert channel ${name} fails: ${error}`,
   }));
 
-/** One check a kind. A new kind is added here, and to the contract. */
+/** The check for each kind of problem. A new kind is added here and to the contract. */
 const checks: Readonly<Record<HealthProblemKind, Check>> = {
   'no-workers': (facts) => [...findNoWorkers(facts), ...findUnhandledTypes(facts)],
   'refused-push': findRefusedPushes,

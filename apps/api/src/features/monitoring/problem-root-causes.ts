@@ -32,7 +32,10 @@ const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts
   return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));
 };
 
-/** Adds root causes to the errors that problems name. Traces are large, so no others are read. */
+/**
+ * Adds root causes to the errors that problems name. Stack traces are large, so the traces of other errors are not
+ * read.
+ */
 export const withRootCauses = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts> => ({
   ...facts,
   errors: await nameGroups(sql, facts),

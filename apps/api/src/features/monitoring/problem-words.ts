@@ -20,6 +20,6 @@ export const errorText = (error: ListedError): string => {
   return [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
 };
 
-/** It ends a message, because an error has no full stop of its own, and alerts truncate the end. */
+/** This text must come last in a message, because an error has no full stop of its own, and alerts truncate the end. */
 export const lastErrorText = (error: ListedError | null | undefined): string =>
   error === null || error === undefined ? '' : `${lastErrorWords}${errorText(error)}`;

@@ -4,7 +4,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { ProblemsService } from './problems.service.js';
 import { RecentAttemptsService } from './recent-attempts.service.js';
 
-/** The routes of problems and recent errors. */
 @Controller()
 export class ProblemsController {
   constructor(

@@ -29,7 +29,7 @@ import { withRootCauses } from './problem-root-causes.js';
 
 /** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
 const usualRunsFreshMs = 300_000;
-/** How long a prompt read waits, and how old the facts may be that it takes instead. */
+/** How long `readPromptly` waits for fresh facts, and how old the cached facts may be that it returns instead. */
 const prompt = { waitMs: 300, maxAgeMs: 60_000 } as const;
 const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], isComplete: false };
 
@@ -62,7 +62,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     return fresh ?? this.lastWithin(prompt.maxAgeMs) ?? noFacts;
   }
 
-  /** The facts of the last read; null when that is longer ago. */
+  /** The facts of the last read; null if they are older than `ageMs`. */
   lastWithin(ageMs: number): ProblemFacts | null {
     return this.latest !== null && performance.now() - this.latest.atMs <= ageMs ? this.latest.facts : null;
   }
@@ -96,7 +96,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     const nowMs = performance.now();
     const ids = new Set(records.map(({ id }) => id));
     for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
-    // A queue that begins to work can have enough runs at any moment.
+    // An unknown duration is not cached for a working queue, which can have enough runs at any moment.
     for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
       if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
     const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
@@ -106,7 +106,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
   }
 }
 
-/** The facts about the queues that a caller covers, or one of them. */
+/** The facts about the queues that a caller covers, or only about `queueName` if that is given. */
 const visibleFacts = (facts: ProblemFacts, caller: Caller, queueName: string | undefined): ProblemFacts => {
   const isVisible = (name: string): boolean =>
     (queueName === undefined || queueName === name) && coversQueue(caller, name);
@@ -222,7 +222,10 @@ export class ProblemsService {
     await this.cache.read();
   }
 
-  /** All problems of the last read in the queues that the caller covers, for metrics; null when that is longer ago. */
+  /**
+   * The problems of the last read in the queues that the caller covers, for metrics. Null if that read is older than
+   * `ageMs`.
+   */
   lastWithin(ageMs: number, caller: Caller): HealthProblem[] | null {
     const facts = this.cache.lastWithin(ageMs);
     return facts && findProblems(visibleFacts(facts, caller, undefined));

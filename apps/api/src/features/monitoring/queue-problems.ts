@@ -16,11 +16,14 @@ const leastBacklogWaitMs = minuteMs;
 const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
 
-/** Members that wait in their threads may be scheduled for much later. They count where dequeued tasks had to wait. */
+/**
+ * Tasks that wait in their threads may be scheduled for much later. They count as backlog only if recently dequeued
+ * tasks had long waits.
+ */
 const backlogOf = ({ tasks, flow }: QueueFacts): number =>
   tasks.ready + ((flow.waitP95Ms ?? 0) >= leastBacklogWaitMs ? tasks.waiting : 0);
 
-/** Workers that are busy with long tasks do not dequeue. */
+/** Tasks in progress count as a sign of workers, because workers that are busy with long tasks do not dequeue. */
 const hasNoWorkers = (queue: QueueFacts): boolean =>
   isWaited(queue) && queue.workers === 0 && queue.tasks.in_progress === 0;
 
@@ -67,7 +70,7 @@ export const findUnhandledTypes: Check = ({ queues, nowMs }) =>
 
 const surplusOf = ({ flow }: QueueFacts): number => flow.enqueued - flow.finished;
 
-/** The longest wait that is seen: of the oldest ready task, or of those that were dequeued lately. */
+/** The age of the oldest ready task, or the 95th percentile of recent waits if that is longer. */
 const waitOf = (queue: QueueFacts): number => Math.max(queue.oldestReadyAgeMs, queue.flow.waitP95Ms ?? 0);
 
 const waitSeverity = (queue: QueueFacts): HealthProblemSeverity =>
@@ -86,7 +89,7 @@ const fallsBehind = (queue: QueueFacts): boolean =>
   backlogOf(queue) >= leastSurplus &&
   waitOf(queue) >= leastBacklogWaitMs;
 
-/** The minutes that the flow of a queue covers. */
+/** The minutes over which a queue's arrivals and ends were counted. A new queue has fewer. */
 const minutesOf = ({ ageMs }: QueueFacts): number => Math.min(flowMinutes, Math.max(1, ageMs / minuteMs));
 
 const waitNumbers = (queue: QueueFacts): Record<string, number> => ({
@@ -157,7 +160,10 @@ export const findLockedLimits: Check = ({ queues, nowMs }) =>
         }),
   );
 
-/** It is a kind of long wait, because programs of earlier releases know every kind. */
+/**
+ * Finds tasks that wait because they are suspected of crashing workers (R33). The problem reuses the kind `long-wait`,
+ * because programs written for earlier releases would not know a new kind.
+ */
 export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =>
   queues.filter(isFlowing).flatMap((queue) => {
     const waiting = waitingSuspects.get(queue.id) ?? [];
@@ -175,7 +181,7 @@ export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =
     return { ...problem, taskId: waiting[0].id };
   });
 
-/** A member that waits in its thread may be scheduled for much later, so it is named apart. */
+/** Tasks that wait in their threads are counted separately, because they may be scheduled for much later. */
 const stoppedText = (count: number, { tasks }: QueueFacts): string =>
   count === 0
     ? 'no task is ready'

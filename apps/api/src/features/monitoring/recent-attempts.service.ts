@@ -56,7 +56,8 @@ export class RecentAttemptsService {
       if (queue === null) throw queueNotFound(name);
       const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, [queue.id]), readClock(sql)]);
       const responses = summaries.get(queue.id)?.responses ?? [];
-      // A change of the queue ends a rest.
+      // Deliveries rest while the endpoint throttles them. A change of the queue ends the rest, so earlier responses do
+      // not count.
       const rests = responses.flatMap(({ atMs, restUntilMs = 0 }) =>
         atMs > queue.updatedAtMs && restUntilMs > nowMs ? restUntilMs : [],
       );

@@ -1,7 +1,7 @@
 import { secondMs } from '../../shared/time.js';
 
 const timeoutSeconds = { assumed: 5, most: 60 } as const;
-/** The rest of the scraper's time is for the response. */
+/** The part of the scraper's timeout that is spent waiting. The rest is left for the response. */
 const waitedPart = 0.8;
 
 /** How long a scrape waits for its numbers, given the header in which Prometheus states its timeout. */

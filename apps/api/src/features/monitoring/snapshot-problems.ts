@@ -4,9 +4,9 @@ import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
 import { inWords } from './problem-words.js';
 
-/** The database needs a moment to purge what a burst has left. */
+/** Slow reads are reported only after this time, because the database needs a moment to purge the rows of a burst. */
 const shortestMs = 15 * secondMs;
-/** A usual backup has ended by then, and wakes nobody. */
+/** The problem becomes a warning after this time. A usual backup ends sooner, so it alerts nobody. */
 const warningMs = 15 * minuteMs;
 
 const causeOf = ({ oldestTransaction: oldest, nowMs }: ProblemFacts): string =>

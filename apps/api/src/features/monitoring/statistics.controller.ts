@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { StatisticsService } from './statistics.service.js';
 
-/** The routes of statistics. */
 @Controller()
 export class StatisticsController {
   constructor(private readonly statistics: StatisticsService) {}

@@ -61,7 +61,7 @@ export const findBlockingRetries: Check = ({ retries, queues, nowMs }) =>
 
 const threadKeyOf = ({ id, scopeQueueId }: StalledThread['thread']): string => `${scopeQueueId} ${id}`;
 
-/** Whether a wait is a problem that the task's own queue would not have otherwise. */
+/** Whether a thread's long wait needs its own problem, because no other problem of the task's queue reports it. */
 const isUntold = (
   { queueId, thread, blocker, dueAtMs }: StalledThread,
   queue: QueueFacts,
@@ -73,7 +73,8 @@ const isUntold = (
       blocker.state === 'not-due' &&
       !(isFlowing(queue) && retries.some((retry) => threadKeyOf(retry.thread) === threadKeyOf(thread)))
     );
-  // A run of the usual length is work that gets done, unless the task had waited long before it began.
+  // A blocking task that runs for its usual time is normal progress, unless the blocked task had waited long before
+  // that run began.
   return blocker.state !== 'running' || blocker.atMs - dueAtMs > longWaitMs;
 };
 
@@ -102,13 +103,16 @@ const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
   return `${state === 'held' ? 'a hold' : task} in ${named?.queue ?? 'another queue'}, ${stateText(blocker, nowMs)}`;
 };
 
-/** The task that the message names. Where it names none, the task that waits. */
+/** The id of the blocking task if the message names it, and otherwise the id of the waiting task. */
 const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): string =>
   state === 'held' || named === null ? taskId : named.taskId;
 
 const isDeliberate = ({ blocker }: StalledThread): boolean => blocker.state === 'overridden';
 
-/** One problem for all threads of a queue that another queue blocks. The one that has waited longest stands for them. */
+/**
+ * The threads of a queue that are blocked by the same queue share one problem, which names the thread that has waited
+ * longest.
+ */
 export const findStalledThreads: Check = (facts) => {
   const { nowMs } = facts;
   const queues = indexBy(facts.queues, ({ id }) => id);

@@ -34,7 +34,10 @@ interface Chains {
   readonly ids: ReadonlySet<string>;
 }
 
-/** A chain ends at a queue that no pattern matches, and at a task that still has its own turn in the operation. */
+/**
+ * Follows the restarts and forwards of tasks. A chain ends at a queue that no pattern matches, and at a task that the
+ * operation will process later anyway.
+ */
 const readChains = async (
   sql: Sql,
   firstIds: readonly string[],
@@ -61,8 +64,8 @@ const readChains = async (
 };
 
 /**
- * The chains that a preview counts and an operation lists. They are held in memory, so only those of as many tasks as a
- * filter can name by id. The steps follow all chains.
+ * The ids of the linked tasks that a preview counts and an operation lists. Chains are held in memory, so only the
+ * first `limits.batchItems` chains are read here. The operation's steps follow all chains.
  */
 export const findLinkedIds = async (
   sql: Sql,
@@ -111,14 +114,15 @@ const hasChanged = async (sql: Sql, { tasks }: Chains): Promise<boolean> => {
   return (await readLinkedTasks(sql, idsOf(tasks))).some((task) => !before.has(queueAndLinksOf(task)));
 };
 
-/** Deletes tasks in whatever state they have reached. One that is gone already counts as erased. */
+/** Deletes tasks in whatever state they have reached. A task that is already gone counts as erased. */
 export const erase: Action = {
   async apply({ transaction, operation }, pending) {
     const { sql } = transaction;
     const firstIds = pending.map(({ taskId }) => taskId);
     const chains = await readChains(sql, firstIds, operation.parameters?.queuePatterns ?? [], operation.id);
     const { tasks, ids } = chains;
-    // A task that died and was discarded holds its thread too, which only the operation still knows.
+    // A task that died and was discarded can still hold its thread. Only the operation's own row still names that
+    // thread.
     const threadKeys = threadKeysOf([...tasks, ...pending]);
     const readCausedHolds = async () =>
       [...(await readHolds(sql, threadKeys)).values()].filter(({ deadTaskId }) => ids.has(deadTaskId ?? ''));

@@ -1,4 +1,7 @@
-/** The parts of a restart that only one with `canaryPerGroup` has (R29). */
+/**
+ * The extra steps of a restart with `canaryPerGroup` (R29). Such a restart first tries a few tasks of each error group,
+ * called its canary tasks.
+ */
 import { limits, type OperationGroup, type OperationGroupRequest, operationOutcome } from '@spool/contracts';
 import {
   awaitsCanary,
@@ -92,7 +95,7 @@ export const resumeGroupIn = async (
   return [];
 };
 
-/** The pending tasks among which the blocked ones are counted, so that a page that polls stays cheap. */
+/** Blocked tasks are counted among at most this many pending tasks, so that polling the operation stays cheap. */
 const maxCheckedTasks = 50_000;
 
 type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>;
@@ -108,7 +111,10 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
   return errors;
 };
 
-/** Returns a count of the pending tasks that would pass the dead canary tasks of a group. None passes a task that holds its thread. */
+/**
+ * Returns a function that counts the pending tasks that would overtake a group's dead canary tasks. A dead task that
+ * holds its thread cannot be overtaken.
+ */
 const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: readonly PendingPlace[]) => {
   const byThread = groupBy(
     pending.filter(({ hold }) => hold !== 'own'),

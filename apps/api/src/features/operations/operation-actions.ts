@@ -39,10 +39,13 @@ export interface Step {
   readonly nowMs: number;
 }
 
-/** The result of a step. A subject without an outcome stays pending. */
+/**
+ * The result of a step. A subject is a task or thread that the operation covers, and it stays pending if it has no
+ * outcome.
+ */
 export interface WorkDone {
   readonly outcomes: readonly SubjectOutcome[];
-  /** The latest time that a restart was given. */
+  /** The latest scheduled time that any restarted task was given. */
   readonly lastRestartAtMs?: number;
 }
 
@@ -53,7 +56,6 @@ export interface Action {
   undo?(step: Step, processed: readonly CoveredTask[]): Promise<number>;
 }
 
-/** The outcome of a subject. */
 export const outcomeOf = (
   { operationId, place }: CoveredTask,
   outcome: OperationOutcome,
@@ -72,13 +74,14 @@ export const failureOf = (covered: CoveredTask, code: OperationFailureCode): Sub
   code,
 });
 
-/** The ids of covered tasks, in order. */
 const taskIdsOf = (covered: readonly CoveredTask[]): string[] => covered.map(({ taskId }) => taskId);
 
-/** The payloads of one transaction. */
+/** The most bytes of payloads that one transaction restarts. */
 const payloadBytesAtOnce = 8 * 1024 * 1024;
 
-/** Restarts dead tasks in their order (R9). None gets a time before that of an earlier one, even when the clock steps back. */
+/**
+ * Restarts dead tasks in their order (R9). No task is scheduled before an earlier task, even if the clock steps back.
+ */
 const restart: Action = {
   async apply({ transaction, operation }, pending) {
     const { dead, queues } = await lockForRestart(transaction.sql, taskIdsOf(pending));
@@ -229,7 +232,7 @@ const parameterOf =
     return value;
   };
 
-/** Sets a field of tasks. The undo passes tasks whose field has changed since. */
+/** An action that sets a field of tasks. Its undo skips the tasks whose field has changed since. */
 const fieldAction = (field: 'scheduledAtMs' | 'priority', valueOf: NewValue, write: FieldWrite): Action => ({
   async apply({ transaction, operation }, pending) {
     const { locked, enqueued, failures } = await lockEnqueued(transaction, pending);
@@ -285,7 +288,10 @@ const prioritize = fieldAction('priority', parameterOf('priority'), (transaction
 const keepsThread = ({ task, queue }: Enqueued, target: QueueRecord): boolean =>
   task.threadKey === null || threadScopeOf(queue) === threadScopeOf(target);
 
-/** Moves tasks into queues that are locked against deletion. Their threads do not change, so none elects (R27). */
+/**
+ * Moves tasks into queues that are locked against deletion. The tasks stay in their threads, so no thread needs to
+ * elect a new head (R27).
+ */
 const moveTasks = async (
   { transaction, nowMs }: Step,
   moves: readonly (Enqueued & { readonly target: QueueRecord })[],
@@ -378,7 +384,7 @@ const decideHolds = async (
   all: readonly CoveredTask[],
   decide: HoldDecision<CoveredTask>,
 ): Promise<Decided[]> => {
-  // An erasure of the dead task has ended the hold, and has removed the thread from the operation (R32).
+  // A row has no thread if its dead task was erased. The erasure has already ended that hold (R32).
   const remaining = all.filter(({ threadId }) => threadId !== null);
   const threads = remaining.map((covered) => ({ ...threadOf(covered), covered }));
   const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
@@ -437,7 +443,8 @@ const release: Action = {
   }),
   async undo(step, seen) {
     const { sql } = step.transaction;
-    // An erasure clears the hold that would come back, so the rows are read again under the locks of their dead tasks.
+    // An erasure clears the hold that the undo would restore, so the operation's rows are read again after their dead
+    // tasks are locked.
     await lockDead(
       sql,
       taskIdsOf(seen).filter((id) => id !== noTaskId),
@@ -470,7 +477,7 @@ const retry: Action = {
     const failures = decided
       .filter((one) => !held.includes(one))
       .map(({ covered }) => failureOf(covered, 'hold_changed'));
-    // The time of the last restart is not kept, so each task returns to its own time.
+    // `lastRestartAtMs` is dropped from the result, so each task returns to its own scheduled time.
     const { outcomes } = await deadTaskActions.restart.apply(
       step,
       held.map(({ covered }) => covered),
@@ -491,5 +498,5 @@ const drop: Action = {
   },
 };
 
-/** The actions on threads (R28). A skip is the release of the hold of a death. */
+/** The actions on threads (R28). A skip releases a hold that a dead task has caused. */
 export const threadActions = { hold: holding, release, retry, skip: release, drop };

@@ -134,7 +134,10 @@ const withFinalTasks = async (
   return sortedByName(byName.values());
 };
 
-/** Neither count contains the other: a retry also selects the other failed members of its threads (R30). */
+/**
+ * Merges the counts of the selected tasks and of the tasks that may return to the queue. Neither count contains the
+ * other, because a retry also selects the other failed members of its threads (R30).
+ */
 const withReturning = (
   counted: readonly SelectedOfQueue[],
   possible: readonly SelectedOfQueue[],
@@ -190,7 +193,7 @@ interface PreviewScope {
   readonly nowMs: number;
 }
 
-/** The places in their threads to which the tasks of a page would return. */
+/** Shows, for a page of threads, where the restarted tasks would stand in each thread. */
 const previewThreads = async (
   sql: Sql,
   { selection, queueIds, nowMs }: PreviewScope,

@@ -30,8 +30,8 @@ export interface SearchedRequest extends OperationRequest {
 }
 
 /**
- * Finds the matches of a search by text, which reads every trace. That happens once and before the transaction, so
- * that no snapshot grows old. Throws `validation_failed` for too many matches, and `forbidden`.
+ * Finds the matches of a search by text, which reads every trace. The search runs once, before the transaction, so that
+ * no snapshot stays open for long. Throws `validation_failed` for too many matches, and `forbidden`.
  */
 export const withSearchedIds = async (
   reads: Reads,
@@ -54,7 +54,7 @@ export const withSearchedIds = async (
   throw validationFailed([{ path: '/filter/q', message }]);
 };
 
-/** The filter of a request with the queues and the threads that its names stand for. Throws `queue_not_found`. */
+/** Resolves the names in a request's filter to queue ids and thread keys. Throws `queue_not_found`. */
 export const resolveFilter = async (
   sql: Sql,
   request: SearchedRequest,
@@ -93,7 +93,8 @@ export const selectionOf = async (
   const linkedIds =
     action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
   const selection = { ...matching, linkedIds };
-  // Some of the linked tasks match, and are counted already.
+  // Linked tasks may also match the filter, so the sum can count a task twice. If the sum is too high, an exact count
+  // decides.
   if (
     count > max ||
     (count + linkedIds.length > max && (await countSelected(sql, selection, max + 1)) > max)
@@ -110,7 +111,7 @@ export const selectionOf = async (
   return selection;
 };
 
-/** Whether an action decides about the tasks of other queues, in threads that span queues. */
+/** Whether an action can affect the tasks of other queues, through threads that span queues. */
 export const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
   unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move', 'erase'].includes(action);
 

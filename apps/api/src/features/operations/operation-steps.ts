@@ -73,7 +73,10 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
   rateLimit: rateLimitOf(operation),
 });
 
-/** The counts of an operation miss the restarts of its dead canary tasks, so those are read while it waits for them. */
+/**
+ * An operation's counts do not include further restarts of its dead canary tasks, so these restarts are read while the
+ * operation waits for its canary.
+ */
 const readSnapshot = async (
   sql: Sql,
   operation: OperationRecord,
@@ -92,7 +95,7 @@ const rateLimitOf = ({ ratePerSecond, pacedUntilUs }: OperationRecord): RateLimi
 export const usedUntilUsFrom = (ratePerSecond: number | null, nowMs: number): number =>
   ratePerSecond === null ? 0 : newRateLimit(ratePerSecond, nowMs * 1_000).usedUntilUs;
 
-/** Those of these operations, read without a lock, that have a step to take now. */
+/** Keeps the operations that have a step to take now. Nothing is locked. */
 export const withStepsToTake = async (
   sql: Sql,
   operations: readonly OperationRecord[],
@@ -103,7 +106,7 @@ export const withStepsToTake = async (
   const due: OperationRecord[] = [];
   for (const operation of operations) {
     const counted = counts.get(operation.id);
-    // The replicas of a later release carry out its actions.
+    // An unknown action comes from a later release, whose replicas carry it out.
     if (counted === undefined || !isKnownAction(operation.action)) continue;
     const snapshot = await readSnapshot(sql, operation, counted);
     if (decideOperation(snapshot, { nowUs, limit: 1 }).kind !== 'wait') due.push(operation);
@@ -118,10 +121,13 @@ export interface StepCounts {
   readonly undone?: number;
 }
 
-/** The counts of a step that was taken, so that there may be another; `idle` where none could be. */
+/** The counts of the step that was taken, or `idle` if no step was possible. */
 export type StepResult = StepCounts | 'idle';
 
-/** Takes the next step of an operation, for up to `limit` tasks. Does nothing while another transaction holds it. */
+/**
+ * Takes the next step of an operation, for up to `limit` tasks. Does nothing if another transaction has locked the
+ * operation.
+ */
 export const stepOperation = async (
   transaction: TaskTransaction,
   operationId: string,
@@ -134,7 +140,7 @@ export const stepOperation = async (
   if (counts === undefined) return 'idle';
   const nowMs = await readClock(sql);
   const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
-  // A new time, priority or hold may change no counter, so listeners need a mark for tasks too.
+  // Event streams are told that tasks have changed too, because a new time, priority or hold may change no counter.
   if (result !== 'idle') await markOperationChanged(sql, operationId, ['operations', 'tasks']);
   return result;
 };
@@ -207,7 +213,7 @@ const work = async (step: Step, limit: number): Promise<StepResult> => {
   return saveWork(step, await actions[operation.action].apply(step, pending));
 };
 
-/** `ends` was counted before the canary tasks are read, so an end in between leads to a further step. */
+/** `ends` is counted before the canary tasks are read, so a task that ends in between causes a further step. */
 const workByGroup = async (
   step: Step,
   options: { readonly size: number; readonly limit: number },

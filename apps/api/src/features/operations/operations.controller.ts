@@ -4,7 +4,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { OperationPreviewService } from './operation-preview.service.js';
 import { OperationsService } from './operations.service.js';
 
-/** The routes of operations on many tasks or threads at once. */
 @Controller()
 export class OperationsController {
   constructor(

@@ -170,8 +170,8 @@ export class OperationsService {
   }
 
   /**
-   * Pauses, resumes, cancels or undoes an operation. The command holds on every replica from its response on, because it
-   * takes the lock under which each step runs. Throws `operation_not_found`, `conflict`.
+   * Pauses, resumes, cancels or undoes an operation. The command takes the lock under which each step runs, so it is in
+   * effect on every replica when it responds. Throws `operation_not_found`, `conflict`.
    */
   async command(id: string, command: OperationCommand, audit: AuditContext): Promise<Operation> {
     const operation = await this.database.write((sql) => commandIn(sql, { id, command, audit }));
@@ -228,7 +228,7 @@ const toOperationResponses = async (
   return await Promise.all(operations.map((operation) => withoutHidden(sql, operation, caller)));
 };
 
-/** The creator may cover more queues than the caller, so the lists that were stored for the creator are left out. */
+/** Hides the lists that were stored for the operation's creator, who may have access to more queues than the caller. */
 const withoutHidden = async (sql: Sql, operation: Operation, caller: Caller): Promise<Operation> => {
   if (coversEveryQueue(caller)) return operation;
   const { sideEffects, pendingIn, createdBy } = operation;
@@ -288,7 +288,10 @@ const toParametersResponse = ({
   ...(until === undefined ? {} : { until: isoTime(until) }),
 });
 
-/** Only the stored selection is final, so its size is checked last, and a refusal rolls the transaction back (R25). */
+/**
+ * Checks `maxCount` against the stored selection, because only that selection is final. A refusal rolls the transaction
+ * back (R25).
+ */
 const checkCount = ({ action, maxCount }: OperationRequest, total: number): void => {
   if (maxCount === undefined || total <= maxCount) return;
   const message = `${describeExcess(action, maxCount)} Preview the operation again.`;
@@ -300,15 +303,18 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const rivals =
     actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
   const waiting = await findFinalTasks(sql, request, caller);
-  // The first erasure locks a row that all queues need. It does so after its selection, unless it must lock joins first.
+  // The first erasure records that older releases must not run, which locks a row that all queues need. It takes that
+  // lock after its selection, unless it has joins to lock.
   if (waiting.length > 0) requireReplicasWith(sql, 'erasure');
-  // Final tasks go before the selection, which then finds those of the joins that have closed meanwhile.
+  // Final tasks are erased before the selection. If a join has closed meanwhile, the selection then finds its final
+  // task.
   const finalTasks = await eraseFinalTasks(sql, waiting);
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
   const { action, filter, reason = null, ratePerSecond = null, canary = null, ...rest } = request;
   const { dryRun: _dryRun, searchedIds: _searchedIds, maxCount = Infinity, ...given } = rest;
-  // Stored with the parameters, so that the responses and the audit entry of the operation show them.
+  // Side effects and pending operations are stored with the parameters, so that the responses and the audit entry show
+  // them.
   const parameters = {
     ...given,
     sideEffects: await sideEffectsOf(sql, request, selection, finalTasks),
@@ -332,7 +338,8 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
     Math.min(limits.operationTasks, maxCount + 1),
   );
   if (action === 'erase' && waiting.length === 0) requireReplicasWith(sql, 'erasure');
-  // The members of a join that was created meanwhile may be covered, and their erasure would close it.
+  // Final tasks are searched again. The selection may include the tasks of a join that was created meanwhile, and
+  // erasing them would close that join.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
   checkCount(request, covered + erased.length);
   listAsErased(sql, { id, createdAtMs }, covered, erased);
@@ -371,7 +378,10 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
   });
 };
 
-/** An operation restarts the dead canary tasks, so that their ends are on record whatever their queue retains. */
+/**
+ * Dead canary tasks are restarted by a new operation, which records how they end even if their queue does not keep
+ * them.
+ */
 const restartCanaries = async (
   sql: Sql,
   { id, ratePerSecond }: OperationRecord,
@@ -422,7 +432,7 @@ const commandIn = async (
       'conflict',
       `This replica is too old for the action "${before.action}". Try again when it has been upgraded.`,
     );
-  // The threads of an operation were checked for its creator only.
+  // Access to the operation's threads was checked only for its creator, so any other caller is checked here.
   const restores = command === 'undo' && before.action === 'cancel';
   if ((restores || canHoldUpOthers(before.action)) && before.createdBy !== audit.caller.name)
     requireSharedThreads(audit.caller);

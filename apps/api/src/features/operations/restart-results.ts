@@ -1,4 +1,6 @@
-/** Finds what has become of the tasks of a restart. Its own counts stop at the first end of each task. */
+/**
+ * Finds what has become of the tasks of a restart. The operation's own counts record only the first end of each task.
+ */
 import {
   type CurrentCounts,
   limits,
@@ -27,14 +29,14 @@ type FollowedTask = BriefTask & { readonly latest: LatestRestart };
 
 /** On average, a followed task may have been restarted this many times. */
 const lookupsPerTask = 10;
-/** A list follows only the restarts that left at most this many tasks behind, because it has many operations. */
+/** A list has many operations, so it follows a restart's tasks only if at most this many need following. */
 const maxFollowedInList = 100;
-/** The restarted tasks among which the failing ones are searched. */
+/** Failing tasks are searched among at most this many restarted tasks. */
 const maxWatchedTasks = 100;
 
 const pendingOf = ({ total, done, failed, undone }: Operation): number => total - done - failed - undone;
 
-/** The outcomes that leave a task to others, each with its number of tasks. */
+/** The outcomes after which the operation no longer tracks a task, each with its number of tasks. */
 const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])[] => [
   ['failed_again', operation.verified.failedAgain],
   ['undone', operation.undone],
@@ -43,7 +45,7 @@ const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])
   ['removed', operation.verified.deleted],
 ];
 
-/** An undo deletes the restart, so its task goes on under the old id. */
+/** An undo deletes the restarted task, so the dead task continues under its old id. */
 const lastIdOf = ({ id, newId, outcome }: BriefTask): string => (outcome === 'undone' ? id : (newId ?? id));
 
 const followTasks = async (sql: Sql, operation: Operation): Promise<FollowedTask[]> => {
@@ -81,7 +83,7 @@ const countCurrent = (
 const currentOf = (operation: Operation, followed: readonly FollowedTask[]): CurrentCounts =>
   countCurrent(operation, hasEnded(operation) ? 0 : pendingOf(operation), followed);
 
-/** An operation of a list, with its present counts if it is a restart that has left a few tasks behind. */
+/** Adds the current counts to a listed operation, if it is a restart with only a few tasks to follow. */
 export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise<Operation> => {
   const count = leftBehind(operation).reduce((sum, [, tasks]) => sum + tasks, 0);
   if (!awaitsEnds(operation) || count > maxFollowedInList) return operation;
@@ -160,7 +162,9 @@ const withCurrentGroups = (
   }));
 };
 
-/** Adds to a restart what is true now. It needs a snapshot, so that its counts add up. */
+/**
+ * Adds the current state of its tasks to a restart. The caller must read in one snapshot, so that the counts add up.
+ */
 export const withResult = async (
   sql: Sql,
   operation: OperationDetail,

@@ -70,7 +70,10 @@ export class OperationStepper {
     await this.transactions.run({ kind: 'operation' }, (transaction) => stepOperation(transaction, id, 1));
   }
 
-  /** Takes a step; when that fails, a smaller one, so that one corrupt task does not delay the others. */
+  /**
+   * Takes a step. A step that fails is repeated with half as many tasks, so that one corrupt task does not delay the
+   * others.
+   */
   private async step(id: string, most: number): Promise<StepResult> {
     try {
       return await this.transactions.run({ kind: 'operation' }, (transaction) =>
@@ -78,7 +81,7 @@ export class OperationStepper {
       );
     } catch (error) {
       if (isDatabaseDown(error)) throw error;
-      // Other transactions hold the locks of this step for too long: a later run takes it.
+      // Other transactions have held the locks of this step for too long. A later run repeats the step.
       if (error instanceof SpoolError) return 'idle';
       if (most > 1) return await this.step(id, Math.ceil(most / 2));
       this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
@@ -97,7 +100,10 @@ export class StepOperations implements Job {
   readonly intervalMs = 200;
   /** The position and the time of the next page of ended operations. */
   private verification = { afterId: '0', atMs: 0 };
-  /** Where a run ran out of time. The next one continues there, or else later operations would never have a turn. */
+  /**
+   * The last operation that had its turn. A run that ran out of time is continued there, so that later operations get a
+   * turn too.
+   */
   private steppedToId = '0';
 
   constructor(
@@ -124,7 +130,7 @@ export class StepOperations implements Job {
     return steps;
   }
 
-  /** Verifies those of the next ended operations whose restarted tasks have all ended. */
+  /** Verifies the next page of ended operations. An operation is verified once all its restarted tasks have ended. */
   private async verifyPage(): Promise<void> {
     const { afterId } = this.verification;
     const { due, lastId } = await this.database.read((sql) => findDue(sql, attention.verify, afterId));

@@ -27,12 +27,18 @@ export type DeliveryOutcome =
   | { readonly kind: 'refused'; readonly reason: string };
 
 const shownBodyBytes = 1_024;
-/** A gateway gave up on the handler behind it. Cloudflare sends 520 to 524, and some proxies 598 and 599. */
+/**
+ * These statuses mean that a gateway gave up on the handler behind it. Cloudflare sends 520 to 524, and some proxies
+ * 598 and 599.
+ */
 const gatewayStatuses: ReadonlySet<number> = new Set([502, 504, 520, 522, 524, 598, 599]);
-/** Handlers send these at once, and gateways such as Heroku's, Fastly and Envoy after their timeout. */
+/**
+ * Handlers send these statuses at once. Gateways such as Heroku's, Fastly and Envoy send them after a timeout, so a
+ * late response counts as a gateway's.
+ */
 const lateGatewayStatuses: ReadonlySet<number> = new Set([408, 503]);
 const lateMs = 1_000;
-/** Gateways send `Retry-After: 0`, which would use up all attempts at once. */
+/** A shorter `Retry-After` is ignored. Gateways send `Retry-After: 0`, which would use up all attempts at once. */
 const minRetryAfterMs = 1_000;
 const errorTypes = {
   unreachable: 'CONNECTION_FAILED',
@@ -43,13 +49,16 @@ const errorTypes = {
 const textOf = ({ body }: Answer, bytes: number): string =>
   new TextDecoder().decode(body.subarray(0, bytes), { stream: true });
 
-/** An HTML page is listed by its title, so more of it is kept where the title comes late. */
+/** The part of a body that is kept. Lists show an HTML page by its title, so more is kept if the title comes late. */
 export const startOfBody = (answer: Answer): string => {
   const start = textOf(answer, shownBodyBytes);
   return isHtmlPage(start) && !/<\/title/i.test(start) ? textOf(answer, limits.errorMessageBytes) : start;
 };
 
-/** `Retry-After` is a number of seconds, or a date by the receiver's clock. Anything else leaves the backoff. */
+/**
+ * `Retry-After` is a number of seconds, or a date by the receiver's clock. For any other value, the task's usual
+ * backoff applies.
+ */
 export const retryAfterMsOf = (header: string | undefined, nowMs: number): number | undefined => {
   const delayMs = Math.round(parseRetryAfter(header?.trim() ?? null, nowMs) ?? 0);
   return delayMs >= minRetryAfterMs ? Math.min(limits.pushRetryAfterMs, delayMs) : undefined;
@@ -68,7 +77,10 @@ const parseResult = (body: Buffer, numbers: KeptNumbers): CompleteItem['result']
   }
 };
 
-/** A body is a result if a call of complete would accept it as one: without `Spool-Numbers`, or else with it (N3). */
+/**
+ * The body becomes the task's result if a call of `complete` would accept it. The ordinary rules for numbers are
+ * tried first, and then the rules that the header `Spool-Numbers` selects (N3).
+ */
 const resultOf = ({ body, isWhole }: Answer): CompleteItem['result'] => {
   if (!isWhole || body.length === 0) return undefined;
   return parseResult(body, 'none') ?? parseResult(body, 'all');

@@ -15,7 +15,10 @@ import type { Receiver } from './receiver.js';
 export interface SlotReport {
   readonly complete: readonly CompleteItem[];
   readonly fail: readonly FailItem[];
-  /** Set where a handler may run until then, by `performance.now()`. The lease keeps the thread waiting. */
+  /**
+   * The report waits until this time of `performance.now()`, because the handler may still be running. Meanwhile the
+   * lease keeps the thread waiting.
+   */
   readonly notBeforeMs?: number | undefined;
 }
 
@@ -23,10 +26,16 @@ export const emptyReport: SlotReport = { complete: [], fail: [] };
 
 /** What a slot needs from the pusher of its queue. */
 export interface SlotHost {
-  /** The receiver at this version of the queue or a later one; null where no delivery may start. */
+  /**
+   * The receiver at the queue's version that the task was claimed with, or a later version. Null if no delivery may
+   * start.
+   */
   receiverFor(task: ClaimedTask): Promise<Receiver | null>;
   deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome>;
-  /** Completes members, and names the next as running, with nothing behind it. Returns whether Spool accepted that. */
+  /**
+   * Completes earlier tasks, reports this task as running, and hands back the tasks reserved behind it. Returns whether
+   * Spool accepted that.
+   */
   nameRunning(complete: readonly CompleteItem[], task: ClaimedTask): Promise<boolean>;
   handBack(task: ClaimedTask): Promise<void>;
   mayContinue(): boolean;
@@ -34,16 +43,19 @@ export interface SlotHost {
   readonly abandoned: AbortSignal;
 }
 
-/** A handler that ends within this time of its request is never overlapped. */
+/** If a handler ends within this time of its request, the next delivery of its thread never overlaps it. */
 const handlerMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs;
 
-/** The lease that covers a delivery without a keepalive. A task of a queue that no longer pushes is handed back. */
+/**
+ * The length of a lease that covers a whole delivery without a keepalive. If the queue no longer pushes, the length
+ * hardly matters, because the task is handed back.
+ */
 export const leaseMsIn = ({ push, keepaliveTimeoutMs }: QueueConfiguration): number =>
   push === null ? keepaliveTimeoutMs : leaseMsOf(push);
 
 /**
- * The number of members that will all start in time. None while the duration of deliveries is unknown, and none where
- * `maxRunMs` would cut the lease that a report passes on.
+ * How many further tasks of a thread to reserve, so that all of them start in time. It is 0 while the duration of
+ * deliveries is unknown, and if `maxRunMs` would shorten the lease that passes to the next task.
  */
 export const lookaheadFor = (averageMs: number | null, configuration: QueueConfiguration): number => {
   const { maxRunMs } = configuration;
@@ -69,7 +81,9 @@ const failItemOf = (
   };
 };
 
-/** Delivers the task of a lease and the members behind it, one at a time. Returns what is left to report. */
+/**
+ * Delivers the task of a lease and then the tasks reserved behind it, one at a time. Returns what is left to report.
+ */
 export const deliverLease = async (host: SlotHost, first: ClaimedTask): Promise<SlotReport> => {
   const receiver = await host.receiverFor(first);
   const complete: CompleteItem[] = [];

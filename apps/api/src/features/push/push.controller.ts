@@ -4,7 +4,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { auditedRead } from '../../shared/caller.js';
 import { PushService } from './push.service.js';
 
-/** The routes of push delivery. */
 @Controller()
 export class PushController {
   constructor(private readonly push: PushService) {}

@@ -52,16 +52,19 @@ export interface PushDependencies {
 
 const audit: AuditContext = { ...systemAuditContext('task.exchange'), isAudited: false };
 const isStillKnown = (): Promise<boolean> => Promise.resolve(true);
-/** The part of a stop that deliveries may take. The rest is for closing. */
+/** The part of the shutdown timeout that deliveries may take. The rest is left for closing. */
 const partOfStop = 0.8;
 const betweenReadsMs = 5_000;
 
-/** Keeps a pusher for each queue that pushes. While there is none, it reads nothing until it is notified of one. */
+/**
+ * Keeps a pusher for each queue that pushes. While no queue pushes, the job reads nothing until it is notified of such
+ * a queue.
+ */
 export class PushTasks implements Job, BeforeApplicationShutdown {
   readonly name = 'push-tasks';
   readonly intervalMs = 1_000;
   private readonly pushers = new Map<number, QueuePusher>();
-  /** Those that have stopped, until their last deliveries have ended. */
+  /** The pushers that have stopped, until their last deliveries have ended. */
   private readonly ending = new Map<QueuePusher, Promise<void>>();
   /** The queues whose secrets this replica cannot decrypt, as it last read them. */
   private readonly unreadable = new Map<number, { readonly version: number; readonly atMs: number }>();
@@ -99,7 +102,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
 
   async run(): Promise<void> {
     if (!this.mustRead) return;
-    // A notice that comes during the read must outlast it.
+    // The flag is cleared before the read, so that a notice during the read is not lost.
     this.mustRead = false;
     const queues = await this.service.database.read(listPushQueues).catch((error: unknown) => {
       this.mustRead = true;

@@ -24,9 +24,9 @@ import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 import { outcomeOf, startOfBody } from './delivery-outcome.js';
 import { Receiver } from './receiver.js';
 
-/** No task gets this id, and a receiver that checks ids accepts it. */
+/** The id of the test task. No real task gets this id, and it is valid for a receiver that checks ids. */
 const largestId = '9223372036854775807';
-/** A test ends before the call that asked for it times out. */
+/** A test request must end before the API call that asked for it times out. */
 const testTimeoutMs = 10_000;
 
 const doesNotPush = (name: string): SpoolError =>
@@ -86,7 +86,10 @@ export class PushService {
     });
   }
 
-  /** The queue gets a new version, by which every replica signs the next task that it dequeues with both secrets. */
+  /**
+   * The queue gets a new version. Every replica sees that version at its next dequeue, and then signs with both
+   * secrets.
+   */
   async rotateSecret(name: string, audit: AuditContext): Promise<PushSecret> {
     const response = await this.database.write(async (sql) => {
       const { queue, target } = await targetOf(sql, this.keyring, name, await lockQueue(sql, name));

@@ -19,7 +19,10 @@ import { Throttle } from './throttle.js';
 export interface PusherParts {
   readonly workerId: string;
   readonly logger: Logger;
-  /** The call of workers. When `disconnected` fires, its wait ends and its tasks are handed back. */
+  /**
+   * The exchange that workers call too. When `disconnected` fires, the call stops waiting and its tasks are handed
+   * back.
+   */
   exchange(
     queue: string,
     request: ExchangeRequest,
@@ -38,7 +41,10 @@ export interface PusherParts {
 }
 
 const waitMs = 20_000;
-/** After an outage, Spool still takes a report for an expired lease (R7). */
+/**
+ * How long after its lease's end a report is still retried. After an outage, Spool accepts a report for an expired
+ * lease (R7).
+ */
 const longestOutageMs = 300_000;
 const afterErrorMs = 1_000;
 const betweenChecksMs = 5_000;
@@ -50,25 +56,31 @@ const sleep = (ms: number, signal: AbortSignal): Promise<void> =>
 const isQueueGone = (thrown: unknown): boolean =>
   thrown instanceof SpoolError && thrown.code === 'queue_not_found';
 
-/** Works one queue on this replica. Each slot is a worker of its own, and their calls share transactions. */
+/**
+ * Delivers the tasks of one queue on this replica. Each slot acts as a separate worker, and the slots' calls share
+ * transactions.
+ */
 export class QueuePusher implements SlotHost {
   private readonly slots = new Set<Promise<void>>();
-  /** The slots that may send a request. The others only have a report left to make. */
+  /** The number of slots that may send a request. Other slots only have a report left to make. */
   private activeSlots = 0;
   /** The waits that a change of the queue, a rest or a stop ends early. */
   private readonly waiting = new Set<AbortController>();
   /** Leases that wait for a handler which may still run, and have given their slots back. */
   private readonly parked = new Set<Promise<void>>();
-  /** A delivery can outlast its version of the receiver. */
+  /** The receiver of each running delivery, which may be older than the current receiver. */
   private readonly sending = new Map<ClaimedTask, Receiver>();
   private readonly stopping = new AbortController();
   private readonly abandoning = new AbortController();
   readonly abandoned = this.abandoning.signal;
   private reading: Promise<void> | null = null;
-  /** Resolves when the guard allows the address; null while it does. */
+  /** Resolves when the address guard allows the address again. Null while the address is allowed. */
   private refused: Promise<void> | null = null;
   private readonly throttle = new Throttle();
-  /** Fires when a change of the queue ends the rest of its deliveries early; null while they do not rest. */
+  /**
+   * Set while deliveries rest because the endpoint throttles them. A change of the queue aborts it to end the rest
+   * early.
+   */
   private resting: AbortController | null = null;
   private restUntilMs = 0;
   private rested = Promise.resolve();
@@ -86,7 +98,7 @@ export class QueuePusher implements SlotHost {
     return this.stopping.signal.aborted;
   }
 
-  /** Follows a change of the queue. It stops where the queue no longer pushes. */
+  /** Follows a change of the queue. The pusher stops if the queue no longer pushes. */
   async follow(version: number): Promise<void> {
     while (!this.isStopped && this.receiver.queue.version < version)
       await (this.reading ??= this.read().finally(() => (this.reading = null)));
@@ -132,7 +144,7 @@ export class QueuePusher implements SlotHost {
     const result = await receiver.send(receiver.messageIdOf(task), body, receiver.push.timeoutMs);
     this.sending.delete(task);
     const durationMs = performance.now() - startedAtMs;
-    // The slots whose responses arrived together then report in one transaction.
+    // The wait lets slots whose responses arrived together report in one transaction.
     await endOfTurn();
     const outcome = outcomeOf(result, { nowMs: Date.now(), durationMs });
     const averageMs = this.averageMs ?? durationMs;
@@ -183,12 +195,12 @@ export class QueuePusher implements SlotHost {
   private async read(): Promise<void> {
     const receiver = await this.parts.readReceiver(this.name).catch(nullIfUnreadable);
     const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
-    // An older version is that of a database which was restored.
+    // If the version is not newer, the database was restored, and this pusher stops.
     if (isSameQueue && receiver.queue.version > this.receiver.queue.version) this.use(receiver);
     else void this.stop();
   }
 
-  /** The connections of the receiver before close by themselves, once they are idle. */
+  /** Switches to a receiver. The previous receiver's connections close by themselves once they are idle. */
   private use(receiver: Receiver): void {
     this.receiver = receiver;
     this.resting?.abort();
@@ -200,7 +212,10 @@ export class QueuePusher implements SlotHost {
     }
   }
 
-  /** Takes no tasks while the guard refuses the address, and keeps the problem up to date. */
+  /**
+   * Takes no tasks while the address guard refuses the address, and keeps the stored reason for the problem
+   * `refused-push` up to date.
+   */
   private awaitAllowed(knownReason: string | null): void {
     const wait = async (): Promise<void> => {
       let reason = knownReason ?? (await this.receiver.endpoint.refusal());
@@ -214,7 +229,7 @@ export class QueuePusher implements SlotHost {
     this.refused ??= wait().finally(() => (this.refused = null));
   }
 
-  /** Takes no tasks for a time, because the endpoint throttles them all. */
+  /** Takes no tasks for a time, because the endpoint throttles all deliveries. */
   private restFor(ms: number): void {
     if (ms === 0 || this.isStopped) return;
     this.resting = new AbortController();
@@ -228,7 +243,8 @@ export class QueuePusher implements SlotHost {
     let isActive = true;
     let report = emptyReport;
     let leaseEndsAtMs = 0;
-    // Set from a dequeue to its response. A call that fails at its commit may have leased a task.
+    // Set while a dequeue has no response. A call that fails at its commit may have leased a task, which is then
+    // cancelled by this digest.
     let dequeueDigest: string | undefined;
     for (;;) {
       const hasReport =
@@ -257,9 +273,10 @@ export class QueuePusher implements SlotHost {
   }
 
   /**
-   * Lets the lease wait for a handler that may still run, and returns what its slot has to report. As many leases as
-   * there are slots wait beside them, so that a slow thread stops no other. Further ones keep their slots, so that an
-   * outage does not cost the whole backlog an attempt at once.
+   * Delays a report while the handler may still be running, and returns what the slot still has to report. The lease
+   * usually waits outside its slot (it is parked), so that a slow thread stops no other thread. Once as many leases are
+   * parked as there are slots, further leases keep their slots. Otherwise an outage would cost every task of the
+   * backlog an attempt at once.
    */
   private async awaitHandler(report: SlotReport, leaseEndsAtMs: number): Promise<SlotReport> {
     const ended = sleep(Math.ceil((report.notBeforeMs ?? 0) - performance.now()), this.abandoned);
@@ -283,7 +300,7 @@ export class QueuePusher implements SlotHost {
     }
   }
 
-  /** Takes a task only with a digest. */
+  /** Sends a report. If `dequeueDigest` is given, the same call also claims the next task. */
   private async exchange(
     { complete, fail }: SlotReport,
     dequeueDigest?: string,

@@ -37,7 +37,10 @@ export class Receiver {
     return target === null ? null : new Receiver(queue, push, target, guard);
   }
 
-  /** The `webhook-id` of a task. A new or restored database gives out ids again, but at other times. */
+  /**
+   * The `webhook-id` of a task. It includes the enqueue time, because a new or restored database gives out the same ids
+   * again.
+   */
   messageIdOf({ id, enqueuedAtMs }: { readonly id: string; readonly enqueuedAtMs: number }): string {
     return enqueuedAtMs <= (this.target.shortIdsUntilMs ?? -Infinity)
       ? `task_${id}`
@@ -48,7 +51,8 @@ export class Receiver {
   send(id: string, task: LeasedTask, timeoutMs: number): Promise<PostResult> {
     const body = Buffer.from(writeJson(task));
     const headers = {
-      // The receiver compares this time with its own clock, so it is not the database's.
+      // The receiver compares this time with its own clock, so it comes from the replica's clock and not the
+      // database's.
       ...signatureHeaders(this.secrets, { id, sentAtMs: Date.now(), body }),
       ...(task.traceparent === undefined ? {} : { traceparent: task.traceparent }),
     };

@@ -3,12 +3,12 @@ import type { DeliveryOutcome } from './delivery-outcome.js';
 
 const defaultRestMs = 1_000;
 
-/** Tells an endpoint that throttles every task from one that throttles a customer. */
+/** Detects whether an endpoint throttles all tasks, or only the tasks of one customer. */
 export class Throttle {
-  /** The threads and free tasks that got a 429 since the last success or rest. */
+  /** The threads, and the tasks without a thread, that got a 429 since the last success or rest. */
   private readonly throttled = new Set<string>();
 
-  /** Notes a delivery, and returns for how long the deliveries rest: 0 for not at all. */
+  /** Notes a delivery, and returns for how many milliseconds all deliveries should rest, or 0. */
   restAfter(
     task: { readonly id: string; readonly threadId: string | null },
     outcome: DeliveryOutcome,

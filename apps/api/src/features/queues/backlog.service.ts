@@ -7,7 +7,10 @@ import { findQueue } from '../../store/queues/queues.js';
 
 const estimateCacheMs = 10_000;
 
-/** Says whose tasks fill a queue. Callers share a read, so that many open pages do not add to a flood. */
+/**
+ * Shows which limit keys fill a queue. Callers share one read, so that many open pages do not add load to a flooded
+ * queue.
+ */
 @Injectable()
 export class BacklogService {
   private readonly reads = new Map<number, Promise<QueueBacklog>>();

@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { OverridesService } from './overrides.service.js';
 
-/** The routes that pause and limit single limit keys. */
 @Controller()
 export class OverridesController {
   constructor(private readonly overrides: OverridesService) {}

@@ -1,4 +1,4 @@
-/** Divides the push settings of a request into the part that a queue shows and the secrets, and checks them. */
+/** Checks the push settings of a request, and separates the secrets from the settings that a queue shows. */
 import { isDeepStrictEqual } from 'node:util';
 import {
   type ConfigurationCheck,
@@ -23,7 +23,7 @@ import {
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 
-/** A request to change a queue, which is locked, new, or only checked. */
+/** A request to change a queue. `current` is null for a new queue, and is locked unless the request is only a check. */
 export interface QueueChange {
   readonly current: QueueRecord | null;
   readonly given: QueueConfiguration;
@@ -58,7 +58,10 @@ const giveAgain = (path: string, stored: PushAddress | null): RequestIssue => ({
 
 const missingValue = (path: string): RequestIssue => giveAgain(path, null);
 
-/** The address with its hidden parts filled in. Secrets never go to another origin. Throws `validation_failed`. */
+/**
+ * Fills the hidden parts of an address with the stored secrets. Stored secrets are never reused for another origin.
+ * Throws `validation_failed`.
+ */
 const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress => {
   const url = new URL(given.url);
   url.hash = '';
@@ -100,7 +103,7 @@ const checkMaxRun = ({ push, maxRunMs }: QueueConfiguration): void => {
 const isGiven = (secret: string | undefined): secret is string =>
   secret !== undefined && secret !== hiddenValue;
 
-/** Whether a request has the address and the headers as a read shows them, and no signing secret. */
+/** Whether a request sends back the address and the headers as the API shows them, and gives no signing secret. */
 const keepsSecrets = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): boolean =>
   Object.assign(new URL(url), { hash: '' }).href === shown.url &&
   (headers === undefined || isDeepStrictEqual(headers, shown.headers)) &&
@@ -149,8 +152,9 @@ const readStored = async (
 };
 
 /**
- * An address reaches the network of the whole installation, so only a caller who covers every queue changes a push. For
- * any other the secrets are not even read, so the result confirms no guess. Throws `validation_failed`, `forbidden`.
+ * Decides what a change does to a queue's push. A push address can reach the installation's whole network, so only a
+ * caller with access to every queue may change a push. For other callers the secrets are not even read, so the result
+ * cannot confirm a guess. Throws `validation_failed`, `forbidden`.
  */
 const planPush = async (
   sql: Sql,
@@ -248,7 +252,10 @@ export const separateSecrets = async (
   };
 };
 
-/** Throws `validation_failed` for a URL that the guard refuses. It resolves a name, so no transaction waits for it. */
+/**
+ * Throws `validation_failed` for a URL that the address guard refuses. The check looks up the host in DNS, so call it
+ * outside a transaction.
+ */
 export const checkPushUrl = async (guard: AddressGuard, caller: Caller, text: unknown): Promise<void> => {
   if (!coversEveryQueue(caller) || typeof text !== 'string' || !/^https?:/i.test(text) || !URL.canParse(text))
     return;

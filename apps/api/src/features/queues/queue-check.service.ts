@@ -56,7 +56,7 @@ export class QueueCheckService {
   ): Promise<ConfigurationCheck> {
     const refusals = new Refusals();
     const url = given.push?.url;
-    // The guard resolves the name, which would show a reader the network of the service.
+    // Only an admin's check looks up the host, because the result would tell a mere reader about the service's network.
     if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));

@@ -10,7 +10,10 @@ const cheapCountTasks = 1_000;
 /** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */
 const cacheFactor = 10;
 const maxCacheMs = 4_500;
-/** A count that is under way may still return an entry that was fresh at its start. */
+/**
+ * How long stale entries stay in the cache. A count in progress may still return an entry that was fresh when the count
+ * began.
+ */
 const keptStaleMs = 60_000;
 
 type Counts = ReadonlyMap<number, CountedQueue>;

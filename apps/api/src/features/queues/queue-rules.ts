@@ -1,4 +1,4 @@
-/** What refuses the change or the deletion of a queue. The change itself and its check both use these rules. */
+/** The rules that can refuse the change or the deletion of a queue. Both the real change and its dry run use them. */
 import type { QueueConfiguration } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';
@@ -65,7 +65,10 @@ export const checkNoOpenJoin = async (sql: Sql, { id, name }: QueueRecord): Prom
   );
 };
 
-/** Refuses to delete the target of another queue. Throws `conflict`, which names only queues that the caller covers. */
+/**
+ * Refuses to delete a queue to which another queue forwards its dead tasks. Throws `conflict`, which names only queues
+ * that the caller covers.
+ */
 export const checkNoForwardingTo = (name: string, queues: readonly Forwarding[], caller: Caller): void => {
   const source = queues.find((queue) => queue.name !== name && targetOf(queue.configuration) === name);
   if (source === undefined) return;

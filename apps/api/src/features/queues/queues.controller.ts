@@ -6,7 +6,6 @@ import { BacklogService } from './backlog.service.js';
 import { QueueCheckService } from './queue-check.service.js';
 import { QueuesService } from './queues.service.js';
 
-/** The routes of queues. */
 @Controller()
 export class QueuesController {
   constructor(

@@ -13,9 +13,9 @@ import { ReserveShards } from './reserve-shards.job.js';
 export const queuesJobs = [ReserveShards];
 
 /**
- * The settings, pauses, counts and backlogs of queues, and the overrides of their limit keys. An override is not a setting
- * of its queue. The queue's row only says which kinds of overrides exist, and a claim then reads the overrides of the keys
- * that it meets (`core/claim/rooms.ts`).
+ * The settings, pauses, counts and backlogs of queues, and the overrides of their limit keys. An override is not a
+ * setting of its queue. The queue's row only says which kinds of overrides exist, and a claim then reads the overrides
+ * of the keys of the tasks that it finds (`core/claim/rooms.ts`).
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -121,7 +121,8 @@ export class QueuesService {
         caller: audit.caller,
       };
       const { configuration, audited, storeSecrets } = await separateSecrets(sql, this.keyring, change);
-      // Nobody deletes the target of a queue, so a target that stays is still there.
+      // An unchanged forwarding target needs no check, because a queue cannot be deleted while another queue forwards
+      // to it.
       if (targetOf(configuration) !== targetOf(current.configuration))
         checkForwarding(name, configuration, queues, audit.caller);
       await replaceConfiguration(sql, current, configuration);
@@ -133,7 +134,10 @@ export class QueuesService {
     return await this.toResponse(record);
   }
 
-  /** An address that is sent back as it is must not keep other settings from changing. */
+  /**
+   * Checks the push URL only if it has changed, so that a stored URL which the guard refuses does not block changes of
+   * other settings.
+   */
   private async checkNewUrl(name: string, url: unknown, caller: Caller): Promise<void> {
     if (url === undefined) return;
     const current = await this.database.read((sql) => findQueue(sql, name));
@@ -144,7 +148,7 @@ export class QueuesService {
     if (configuration.push !== null) this.notifier.notifyPush();
   }
 
-  /** Pauses a queue. A caller that has the response sees no later dequeue from the queue (R14). Throws `queue_not_found`. */
+  /** Pauses a queue. After the response, no further task is dequeued from the queue (R14). Throws `queue_not_found`. */
   async pause(name: string, reason: string | null, audit: AuditContext): Promise<Queue> {
     return await this.toResponse(await this.setPaused(name, { paused: true, reason }, audit));
   }
@@ -277,8 +281,8 @@ const findIn = (queues: readonly QueueRecord[], name: string): QueueRecord => {
 };
 
 /**
- * Locks the queues that a change of one depends on: the queue itself, and all of them where the change may make it forward
- * its dead tasks, which must not lead in a circle.
+ * Locks the queue that is changed. If the change may make it forward its dead tasks, all queues are locked, so that
+ * concurrent changes cannot create a cycle.
  */
 const lockForChange = async (
   sql: Sql,

@@ -5,7 +5,7 @@ import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { renewBlock, takeFreeBlock } from '../../store/queues/shard-blocks.js';
 
-/** A third of the time for which a block stays taken. */
+/** A third of the time for which a block of shards stays reserved. */
 const renewAfterMs = 20_000;
 
 /**
@@ -25,7 +25,7 @@ export class ReserveShards implements Job {
     private readonly shards: CounterShards,
   ) {}
 
-  /** The first run begins with the replica, which does not wait for it. */
+  /** The first run starts with the replica, and does not delay the replica's start. */
   listenForWork(start: () => void): void {
     start();
   }

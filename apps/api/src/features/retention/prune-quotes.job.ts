@@ -9,8 +9,8 @@ const queuesPerRun = 500;
 const holdsPerRun = 1_000;
 
 /**
- * Removes the text of tasks that are gone where no deletion has: in holds, in what a replica wrote during the deletion,
- * in the errors of tasks that were not kept, and in what older releases have left (R8).
+ * Removes the text of deleted tasks from the places that a deletion misses (R8). These are holds, rows that a replica
+ * wrote during the deletion, the errors of tasks that were not kept, and rows of older releases.
  */
 @Injectable()
 export class PruneQuotes implements Job {
@@ -34,7 +34,7 @@ export class PruneQuotes implements Job {
     );
     if (queueIds.length > 0) await database.write((sql) => dropQuotes(sql, queueIds));
     this.afterQueueId = nextId;
-    // A transaction with one lock is part of no deadlock.
+    // Each hold gets its own transaction, because a transaction with one lock cannot deadlock.
     for (const hold of holds) await database.write((sql) => dropQuoteOfHold(sql, hold));
     this.afterGroup = await this.folding.mendQuotes(this.afterGroup);
   }

@@ -40,7 +40,9 @@ import { pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
 import { pruneWorkers } from '../../store/leases/workers.js';
 
 const tasksPerTransaction = 500;
-/** The queues that one run looks at: an installation with many queues costs no more at rest than one with few. */
+/**
+ * The most queues that one run looks at, so that an idle installation with many queues costs no more than one with few.
+ */
 const queuesPerRun = 100;
 const finishedStates = Object.keys(finishedState) as FinishedState[];
 
@@ -50,17 +52,20 @@ interface Expired extends EndedBefore {
 }
 
 /**
- * Deletes finished and dead tasks whose retention has ended, in small transactions. A run looks at the next hundred
- * queues together; after the last queue it looks for tasks of deleted ones, and the next run starts over. The
- * queues take turns, and a long run goes on to further queues at the usual interval. A transaction skips locked tasks,
- * so replicas share a backlog, and none waits for a replica that has stalled.
+ * Deletes finished and dead tasks whose retention has ended, in small transactions. Each run looks at the next hundred
+ * queues. After the last queue it looks for the tasks of deleted queues, and the next run starts over. The queues take
+ * turns, and a long run adds further queues at the usual interval. Transactions skip locked tasks, so replicas share a
+ * backlog and never wait for a stalled replica.
  */
 @Injectable()
 export class PruneFinished implements Job {
   readonly name = 'prune-finished';
   readonly intervalMs = 5_000;
   private afterQueueId = 0;
-  /** A queue can be deleted while its tasks are pruned, and older releases count the tasks of deleted queues. */
+  /**
+   * Whether deleted queues may still have counters. A queue can be deleted while its tasks are pruned, and older
+   * releases count the tasks of deleted queues.
+   */
   private mayHaveStrayCounters = true;
 
   constructor(
@@ -83,7 +88,8 @@ export class PruneFinished implements Job {
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
         readClock(sql),
       ]);
-      // By this a replica learns of the first push that another was given, without a read of its own.
+      // This is how a replica learns that the first push queue was set up on another replica. It saves the push job a
+      // read of its own.
       if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
@@ -161,7 +167,9 @@ const allOf = (queueId: number, nowMs: number): Expired[] =>
 type Pruning = (sql: Sql, limit: number) => Promise<number>;
 
 const rowsPerTransaction = 1_000;
-/** Under an old snapshot, a search from the first marker takes seconds. */
+/**
+ * While an old snapshot is open, all commit markers are searched only this often, because that search takes seconds.
+ */
 const allMarkersEveryMs = 600_000;
 
 /**
@@ -190,7 +198,8 @@ export class PruneHousekeeping implements Job {
       async () => {
         const rows = await this.database.write((sql) => prune(sql, rowsPerTransaction));
         pruned += rows;
-        // A transaction deletes at most one operation, however few rows that has.
+        // A transaction deletes at most one operation, so even a few deleted rows mean that more operations may be
+        // left.
         return rows >= (prune === pruneOperations ? 1 : rowsPerTransaction);
       };
     await takeTurns(() => new Map(this.prunings().map(turnOf).entries()), this.intervalMs);

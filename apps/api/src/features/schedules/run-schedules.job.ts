@@ -16,8 +16,8 @@ const pageSize = 500;
 const longestRunMs = 1_000;
 
 /**
- * Enqueues the tasks of schedules at their times (R16). It reads the index of due schedules once a second, and again at a
- * time that comes before its next run. The transactions of several replicas skip each other's schedules.
+ * Enqueues the tasks of schedules at their times (R16). The job reads the index of due schedules once a second, and
+ * sets a timer if a schedule is due sooner. The transactions of several replicas skip each other's schedules.
  */
 @Injectable()
 export class RunSchedules implements Job {
@@ -45,7 +45,7 @@ export class RunSchedules implements Job {
     this.start = start;
   }
 
-  /** Runs the schedules whose time has come, for about a second at most; returns how many times were passed. */
+  /** Runs the due schedules, for about a second at most. Returns the number of due times that it has handled. */
   async run(): Promise<number> {
     const deadlineMs = performance.now() + longestRunMs;
     for (let passed = 0; ;) {

@@ -53,7 +53,9 @@ export class ScheduleRunsService {
     });
   }
 
-  /** Enqueues a schedule's task now, whatever else is live. Throws `schedule_not_found`. */
+  /**
+   * Enqueues a schedule's task now, even if an earlier task of the schedule is still live. Throws `schedule_not_found`.
+   */
   trigger(name: string, audit: AuditContext, idempotency: Idempotency | null): Promise<ScheduleRun> {
     return this.transactions.run(purpose, (transaction) =>
       runOnce(transaction.sql, idempotency, () => triggerIn(transaction, name, audit)),
@@ -61,8 +63,8 @@ export class ScheduleRunsService {
   }
 
   /**
-   * Enqueues the tasks of past times that have none, or shows what it would do. Throws `schedule_not_found`, and
-   * `validation_failed` for times that are not past, or too many.
+   * Enqueues a task for each past time that has no task, or only lists those runs with `dryRun`. Throws
+   * `schedule_not_found`, and `validation_failed` for future times or too many times.
    */
   backfill(name: string, request: BackfillRequest, audit: AuditContext): Promise<{ runs: ScheduleRun[] }> {
     return this.transactions.run(purpose, async (transaction) => {
@@ -105,7 +107,10 @@ const triggerIn = async (
   return response;
 };
 
-/** The decided times of a schedule within a request, and their runs. Throws `validation_failed`. */
+/**
+ * The times in a request's range that the schedule has already passed, and their recorded runs. Throws
+ * `validation_failed`.
+ */
 const pastTimes = async (sql: Sql, record: ScheduleRecord, { from, to }: BackfillRequest) => {
   const nowMs = await readClock(sql);
   if (to > nowMs)

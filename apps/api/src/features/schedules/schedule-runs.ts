@@ -33,7 +33,7 @@ import { readClock } from '../../store/sql/clock.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
 import { nextTimeOf } from './schedule-times.js';
 
-/** The most times that one transaction decides. */
+/** The most due times that one transaction handles. */
 const timesAtOnce = 1_000;
 /** The most bytes of payloads that one transaction inserts, unless a single task has more. */
 export const payloadBytesAtOnce = 8 * 1024 * 1024;
@@ -47,7 +47,7 @@ export const recurrenceOf = ({ name, configuration }: ScheduleRecord): Recurrenc
   catchUpWindowMs: configuration.catchUpWindowMs,
 });
 
-/** When a schedule acts on a time. */
+/** Pairs a due time with the moment at which the schedule acts on it, which includes the jitter. */
 export const tickOf = (schedule: Parameters<typeof runAtMsOf>[0], tickAtMs: number | null): ScheduleTick => ({
   tickAtMs,
   runAtMs: tickAtMs === null ? null : runAtMsOf(schedule, tickAtMs),
@@ -58,13 +58,13 @@ export interface ScheduleTurn {
   readonly schedule: ScheduleRecord;
   /** In the order of their times. */
   readonly runs: readonly DecidedRun[];
-  /** When the schedule acts next; null leaves it as it is. */
+  /** When the schedule acts next. Null leaves the stored time unchanged. */
   readonly tick: ScheduleTick | null;
 }
 
 /**
- * Decides the due times of these schedules and writes the result: runs, tasks and the next time of each in one transaction,
- * so that each time has exactly one run whichever replica gets there (R16). Returns how many times were passed.
+ * Handles the due times of these schedules. Runs, tasks and each schedule's next time are written in one transaction,
+ * so each time gets exactly one run on whichever replica (R16). Returns the number of due times that it has handled.
  */
 export const runDueSchedules = async (
   transaction: TaskTransaction,
@@ -119,7 +119,7 @@ const keyOf = ({ scheduleId, dueAtMs }: ScheduleTime): string => `${scheduleId} 
 
 const hasTask = ({ outcome }: DecidedRun): boolean => outcome === 'enqueued' || outcome === 'buffered';
 
-/** The task of a run that has one. */
+/** The task that a run enqueues. */
 interface RunTask {
   readonly schedule: ScheduleRecord;
   readonly run: DecidedRun;
@@ -152,7 +152,7 @@ const writeTurns = async (
   return records;
 };
 
-/** The tasks of runs whose queue exists. The queues stay until the transaction ends. */
+/** The tasks of the runs whose queue exists. Those queues are locked against deletion until the transaction ends. */
 const tasksFor = async (sql: Sql, turns: readonly ScheduleTurn[]): Promise<RunTask[]> => {
   const running = turns.filter(({ runs }) => runs.some(hasTask));
   const queueIds = running.map(({ schedule }) => schedule.queueId);
@@ -203,7 +203,7 @@ const recordsOf = (
     return { scheduleId: schedule.id, dueAtMs, number: schedule.runs + 1 + index, outcome: written, taskId };
   });
 
-/** The number of the latest run, and the tasks of the last two runs with one. */
+/** The number of the latest run, and the ids of the schedule's last two tasks. */
 const afterRuns = (schedule: ScheduleRecord, records: readonly ScheduleRunRecord[]) => {
   const tasks = [...tasksOf(schedule).toReversed(), ...records.flatMap(({ taskId }) => taskId ?? [])];
   return {
@@ -222,7 +222,10 @@ const forgetOldRuns = (sql: Sql, records: readonly ScheduleRunRecord[]): void =>
     ),
   );
 
-/** Writes one run of a locked schedule at the present time, or later where that is needed to be the newest run. */
+/**
+ * Writes a manual run of a locked schedule. The run gets the present time, or a later time if that is needed to make it
+ * the newest run.
+ */
 export const writeTriggeredRun = async (
   transaction: TaskTransaction,
   schedule: ScheduleRecord,
@@ -230,7 +233,7 @@ export const writeTriggeredRun = async (
 ): Promise<ScheduleRunRecord | undefined> => {
   const [newest] = await listRuns(transaction.sql, { scheduleId: schedule.id, dueAtMs: latestMs }, 1);
   const freeAtMs = Math.max(nowMs, (newest?.dueAtMs ?? 0) + 1);
-  // A time that is due next has its own run.
+  // The schedule's next due time is left free for its own run.
   const dueAtMs = freeAtMs === schedule.tickAtMs ? freeAtMs + 1 : freeAtMs;
   const turn = { schedule, tick: null, runs: [{ dueAtMs, outcome: 'enqueued' as const }] };
   return (await writeTurns(transaction, [turn]))[0];

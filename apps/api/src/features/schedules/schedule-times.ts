@@ -15,7 +15,7 @@ const timesOfSpec = (spec: ScheduleSpec): NextTime =>
 /** The times of a schedule (R16). */
 export const nextTimeOf = (times: ScheduleTimes): NextTime => joinTimes(times.specs.map(timesOfSpec), times);
 
-/** The times from one (included) to another (not included), oldest first; at most so many. */
+/** Up to `most` times from `fromMs` (included) to `toMs` (not included), oldest first. */
 export const timesBetween = (
   nextTime: NextTime,
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },

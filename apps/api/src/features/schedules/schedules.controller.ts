@@ -5,7 +5,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { ScheduleRunsService } from './schedule-runs.service.js';
 import { SchedulesService } from './schedules.service.js';
 
-/** The routes of schedules. */
 @Controller()
 export class SchedulesController {
   constructor(

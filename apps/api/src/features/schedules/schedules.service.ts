@@ -150,7 +150,8 @@ export class SchedulesService {
       requireThread(name, configuration, threadScope, caller);
     });
     let isPayloadKept = false;
-    // A reader must learn nothing of a schedule that it does not cover, nor the size of a redacted value.
+    // Only admins get these checks. A reader must not learn of a schedule in another queue, or the size of a redacted
+    // value.
     if (caller.permissions.has('admin')) {
       // As in a put, only an otherwise valid request learns that the name is taken.
       if (refusals.issues.length === 0) await refusals.of('', () => requireCovered(found, caller));
@@ -227,7 +228,7 @@ export class SchedulesService {
     return toScheduleResponse(await this.database.readSnapshot((sql) => findVisible(sql, name, caller)));
   }
 
-  /** Pauses a schedule: no time that comes after the response is acted on. Throws `schedule_not_found`. */
+  /** Pauses a schedule, so that it acts on no due time after the response. Throws `schedule_not_found`. */
   async pause(name: string, note: string | null, audit: AuditContext): Promise<Schedule> {
     return await this.setPaused(name, { isPaused: true, note }, audit);
   }
@@ -344,7 +345,10 @@ const pauseAfter = (
   return { isPaused, note: isPaused ? (note === undefined ? (current?.note ?? null) : note) : null };
 };
 
-/** A new schedule begins with the first time after now; a changed one misses no due time that it still has. */
+/**
+ * A new schedule begins with its first time after now. A changed schedule keeps a pending due time if the new
+ * configuration has that time too.
+ */
 const nextTick = async (
   sql: Sql,
   name: string,
@@ -422,7 +426,7 @@ const visible = async (
 export const findVisible = async (sql: Sql, name: string, caller: Caller): Promise<WholeSchedule> =>
   await visible(sql, name, { record: await findSchedule(sql, name), caller });
 
-/** The same, locked for a change. */
+/** Like {@link findVisible}, but locks the schedule for a change. */
 export const lockVisible = async (sql: Sql, name: string, caller: Caller): Promise<WholeSchedule> =>
   await visible(sql, name, { record: await lockSchedule(sql, name), caller });
 
@@ -457,7 +461,10 @@ const mergeSchedule = (
   });
 };
 
-/** A caller without `read` gets a mark in place of the payload. If it sends that back, the mark must not reach a worker. */
+/**
+ * A caller without `read` gets a placeholder instead of the payload. If the caller sends that back, the stored payload
+ * is kept, so that the placeholder never reaches a worker.
+ */
 const keepsHiddenPayload = ({
   before,
   configuration,

@@ -97,5 +97,5 @@ const toViewResponse = ({ operatorId, ...view }: ViewRecord, caller: Caller): Sa
   return { ...view, own, deletable: own || (caller.permissions.has('admin') && coversEveryQueue(caller)) };
 };
 
-/** Without the filter, which can hold a part of a payload. */
+/** The audit log does not get the view's filter, which can contain a part of a payload. */
 const toAuditState = ({ name, shared }: NewView) => ({ name, shared });

@@ -4,7 +4,6 @@ import { type Call, Serves } from '../../http/serves.js';
 import { SavedViewsService } from './saved-views.service.js';
 import { SearchService } from './search.service.js';
 
-/** The routes of the search and of its saved views. */
 @Controller()
 export class SearchController {
   constructor(

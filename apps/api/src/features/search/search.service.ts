@@ -154,12 +154,18 @@ const isOneEditApart = (left: string, right: string): boolean => {
 };
 
 const comparedIdsEachSide = 5_000;
-/** More than are suggested, because the caller may not cover some of them. */
+/**
+ * The most ids that are looked up. This is more than are suggested, because the caller may not have access to some of
+ * the threads.
+ */
 const maxLookups = 20;
 
 type FoundThread = Pick<ThreadView, 'threadId' | 'scopeQueueId' | 'size'>;
 
-/** The threads of an id whose tasks have all ended. Their index has a hash of the id, so only a complete id finds them. */
+/**
+ * Finds the threads with this id whose tasks have all ended. The index of ended tasks has only a hash of the id, so the
+ * id must be complete.
+ */
 const findEndedThreads = async (
   sql: Sql,
   threadId: string,
@@ -180,7 +186,9 @@ const findEndedThreads = async (
   return found.flat();
 };
 
-/** The thread with the text as its id, then those that begin with it, those that contain it, and similar ones. */
+/**
+ * Finds the thread whose id is the text. Then come ids that begin with the text, ids that contain it, and similar ids.
+ */
 const findThreads = async (
   sql: Sql,
   text: string,

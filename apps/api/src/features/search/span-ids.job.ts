@@ -6,7 +6,7 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { addSpan, findNextSpan, lockSpans, pruneSpans } from '../../store/search/id-spans.js';
 
 const addedPerRun = 20;
-/** More than a run adds, so that the spans do not outgrow the tasks. */
+/** A run checks more spans than it adds, so that the spans of deleted tasks do not pile up. */
 const checkedPerRun = 50;
 
 /** Records the enqueue times of each new span of ids, and deletes the spans whose tasks are gone (ADR 53). */

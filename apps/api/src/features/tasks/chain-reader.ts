@@ -13,7 +13,10 @@ type Link = NonNullable<ChainStep['origin']>;
 const linkTo = (kind: Link['kind'], id: string | undefined): Link[] =>
   id === undefined ? [] : [{ id, kind }];
 
-/** The nearest first. A restart keeps the links of its dead task, so they bridge that task when it is gone. */
+/**
+ * The tasks that a task came from, the nearest first. A restarted task keeps the links of its dead task, so the chain
+ * continues even if the dead task is gone.
+ */
 const originsOf = ({ restartedFrom, deadLetter, followsFrom }: TaskSummary): Link[] => [
   ...linkTo('restart', restartedFrom),
   ...linkTo('forward', deadLetter?.taskId),
@@ -38,7 +41,7 @@ const shownOf = ({
   expired,
 });
 
-/** Each of them can list 1,000 follow-ups. */
+/** Few tasks are read at once, because each task can list 1,000 follow-ups. */
 const originsPerRead = 100;
 
 /** Reads one chain from a snapshot. A task of a queue that the caller may not read is treated as one that is gone. */
@@ -59,7 +62,7 @@ export class ChainReader {
     await this.add([own]);
     if (own.task === undefined) throw taskNotFound(id);
     const earlier = await this.addEarlier(own);
-    // What came from the task itself gets the room before the side branches do.
+    // A chain has a limited number of steps, so the task's own descendants are added before the side branches.
     await this.addLater([own]);
     await this.addLater(earlier);
     const byId = [...this.steps.values()].sort((left, right) => compareTaskIds(left.id, right.id));
@@ -111,7 +114,8 @@ export class ChainReader {
     for (let depth = 0; level.length > 0; depth += 1) {
       const origins = level.filter(({ id }) => this.leadingOn.has(id));
       const next: ChainStep[] = [];
-      // The steps at the start are read even without room: all that came from them may be listed already.
+      // The first level is read even if the chain is full. Its descendants may all be listed already, and then it must
+      // not be marked as continuing.
       while (origins.length > 0 && depth < limits.chainDepth && (depth === 0 || this.room() > 0))
         next.push(...(await this.addNext(origins.splice(0, originsPerRead))));
       for (const step of origins) step.continues = true;

@@ -1,4 +1,7 @@
-/** The checks of the enqueues that share a transaction. A refusal rolls it back, so that no key of a refused call stays. */
+/**
+ * The checks of the enqueues that share a transaction. A refusal rolls the transaction back, so that a refused call
+ * leaves no key behind.
+ */
 import type { KnownTask } from '@spool/thread-engine';
 import {
   allNew,
@@ -27,7 +30,7 @@ import { refusalsOfFull } from './queue-full.js';
 /** Queues by name. */
 export type Queues = ReadonlyMap<string, QueueRecord>;
 
-/** The calls of one queue, and what their dedup keys make of their tasks. */
+/** The calls of one queue, and which of their tasks are new or duplicates. */
 export interface QueueEnqueues extends Deduplicated {
   readonly queue: QueueRecord;
   readonly calls: readonly EnqueueCall[];
@@ -39,7 +42,7 @@ const namesOf = (calls: readonly EnqueueCall[]): string[] => [
   ...new Set(calls.map(({ queueName }) => queueName)),
 ];
 
-/** The queues of calls as this replica read them last; null unless it has read them all. */
+/** The queues of these calls from the replica's cache. Null unless all of them are cached. */
 export const seenQueuesOf = ({ cache }: TaskTransaction, calls: readonly EnqueueCall[]): Queues | null => {
   const names = namesOf(calls);
   const seen = names.flatMap((name) => cache.queueNamed(name) ?? []);
@@ -71,13 +74,16 @@ export const lockQueuesOf = async (
   cache.noteQueues(queues.values());
   const missing = names.filter((name) => !queues.has(name));
   for (const name of missing) cache.forgetQueue(name);
-  // Another queue may have its name by now.
+  // The transaction starts over without the cached queue, because a new queue may have the same name.
   if (seen !== null && missing.length > 0) throw new TransactionConflict(`Queue ${missing[0]} was deleted.`);
   CallsRefused.throwIfAny(calls.flatMap((call) => refusalsOfAccess(call, queues.get(call.queueName))));
   return queues;
 };
 
-/** Returns the locked queue, which may have been paused or resumed. */
+/**
+ * Returns the locked queue, which may have been paused or resumed since it was cached. Throws a conflict if its version
+ * has changed.
+ */
 export const requireUnchanged = (seen: QueueRecord, queues: Queues): QueueRecord => {
   const locked = queues.get(seen.name);
   if (locked?.id === seen.id && locked.version === seen.version) return locked;
@@ -96,7 +102,7 @@ const refusalsOfAccess = (call: EnqueueCall, queue: QueueRecord | undefined): Re
   }
 };
 
-/** Throws every error that is no refusal. */
+/** Turns a `SpoolError` into the refusal of a call, and rethrows any other error. */
 const refusalOf = (call: EnqueueCall, error: unknown): Refusal => {
   if (error instanceof SpoolError) return [call, error];
   throw error;
@@ -116,8 +122,8 @@ export const allNewByQueue = (queues: Queues, calls: readonly EnqueueCall[]): Qu
   byQueue(queues, calls).map((part) => ({ queue: part.queue, calls: part.calls, ...allNew(part.tasks) }));
 
 /**
- * Locks the dedup keys of calls for the queues as they were seen, and applies them once the locks of the queues show no
- * change. Refuses calls with `dedup_conflict`.
+ * Locks the dedup keys of the calls, using the cached queues. The keys are applied once the locked queues prove to be
+ * unchanged. Refuses calls with `dedup_conflict`.
  */
 export const deduplicateByQueue = async (
   transaction: TaskTransaction,
@@ -138,7 +144,8 @@ export const deduplicateByQueue = async (
       });
     return deduplicated;
   } catch (error) {
-    // A replacing call has its transaction to itself, so a second try of these calls changes nothing.
+    // Trying the calls again one by one changes no task, because a call that replaces a task never shares its
+    // transaction.
     if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
     const failed = parts[deduplicated.length];
     throw error instanceof SpoolError && failed !== undefined && parts.length > 1
@@ -162,7 +169,7 @@ const findConflicts = async (
   return refusals;
 };
 
-/** The calls for which their queues have no room (L8). Only queues with `maxLive` cost a statement. */
+/** The calls that would exceed their queue's `maxLive` (L8). Only queues with that limit cost a statement. */
 export const findRefusalsOfFull = async (
   { sql }: TaskTransaction,
   parts: readonly QueueEnqueues[],

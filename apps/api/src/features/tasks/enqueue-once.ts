@@ -9,10 +9,15 @@ import type { EnqueueCall } from './enqueue-call.js';
 import { at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './enqueue.js';
 import { spellingsOf, withSpellings } from './number-spellings.js';
 
-/** A reused key is no error of the transaction, so the calls that share it need not run again. */
+/**
+ * A reused `Idempotency-Key` is an outcome and not an error, so the other calls of the transaction need not run again.
+ */
 export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
 
-/** A key that was assumed to be new has a result. The transaction is rolled back, and must run again without assuming. */
+/**
+ * An `Idempotency-Key` that was assumed to be new already has a result. The transaction is rolled back, and must run
+ * again without that assumption.
+ */
 export class KeyRepeated extends Error {
   override readonly name = 'KeyRepeated';
 }
@@ -20,8 +25,9 @@ export class KeyRepeated extends Error {
 export interface EnqueueOptions {
   readonly direct?: DirectClaims;
   /**
-   * Locks the queues and threads in the packet that locks the keys, and throws {@link KeyRepeated} if that was in vain.
-   * A repetition then waits for locks that it does not need, so only a transaction that gives up such a wait may do this.
+   * Locks the queues and threads in the same round trip as the keys, and throws {@link KeyRepeated} if a key is not
+   * new. A repeated call then waits for locks that it does not need, so only a transaction whose lock waits are
+   * interrupted may set this.
    */
   readonly assumesNewKeys?: boolean;
 }
@@ -40,7 +46,7 @@ export const enqueueOnce = async (
   const requireFirst = async (): Promise<void> => {
     if ((await locking).firstOf(calls).length < firstCalls.length) throw new KeyRepeated();
   };
-  // Repetitions alone lock no queue, so they get their responses also after its deletion.
+  // If all calls are repetitions, no queue is locked, so they get their responses even after the queue's deletion.
   const firsts =
     firstCalls.length === 0
       ? new Map<EnqueueCall, EnqueuedTask[]>()
@@ -66,7 +72,10 @@ export const enqueueOnce = async (
   });
 };
 
-/** A repetition adds the payload to the stored members, so the first response has it last too. */
+/**
+ * A repeated response gets its payload as the last property. The first response does too, so that both have the same
+ * text.
+ */
 const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return task;
   const { payload, ...others } = task;
@@ -74,8 +83,8 @@ const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
 };
 
 /**
- * Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. Replicas of
- * 0.4.0 return all other members as they are stored, so no other can be left out.
+ * Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. All other
+ * properties must be stored, because replicas of 0.4.0 return them as they are.
  */
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return { id: task.id, deduplicated: true };

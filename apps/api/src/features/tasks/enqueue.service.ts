@@ -14,7 +14,10 @@ import type { EnqueueCall } from './enqueue-call.js';
 import { enqueueIn, responsesOf } from './enqueue.js';
 import { QueueFull } from './queue-full.js';
 
-/** Whether a call needs a transaction of its own: its effect depends on the call before it, or all tasks join. */
+/**
+ * Whether a call needs its own transaction. A call that replaces a task depends on the calls before it, and a join
+ * takes in all tasks of its transaction.
+ */
 const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined || tasks.some(isReplacing);
 
 /** Enqueues tasks, all of a request or none. Concurrent requests share a transaction, whatever their queues. */
@@ -49,7 +52,7 @@ export class EnqueueService {
     return await this.submit({ queueName, tasks, audit, idempotency });
   }
 
-  /** The same for a batch, which may have a join. */
+  /** Like {@link enqueue}, but for a batch, which may have a join. */
   async enqueueBatch(
     queueName: string,
     call: Omit<EnqueueCall, 'queueName'>,
@@ -76,7 +79,11 @@ export class EnqueueService {
     return this.transactions.cache.queueNamed(queueName) === undefined ? 'unknown-queues' : 'all-queues';
   }
 
-  /** Only the small batches of queues that are not blocked claim for waiting callers, and assume that their keys are new. */
+  /**
+   * Runs calls in one transaction. A small batch of unblocked queues first tries two shortcuts: it claims tasks for
+   * waiting callers, and assumes that its idempotency keys are new. If a shortcut fails, the batch runs again without
+   * them.
+   */
   private async runTogether(calls: readonly EnqueueCall[], watch: LockWatch): Promise<EnqueueOutcome[]> {
     if (!watch.isWatched) return await this.runOnce(calls, watch);
     const direct = this.longPolls.directClaims();

@@ -46,21 +46,21 @@ interface Enqueued {
   readonly repeated: RepeatedTasks;
 }
 
-/** The same for one queue, once the ids are known. */
+/** The inserted tasks of one queue, once their ids are known. */
 interface EnqueuedInQueue extends QueueEnqueues {
   readonly placed: readonly PlacedTask<Arrival>[];
   readonly ids: readonly string[];
 }
 
-/** Whether rows besides those of the tasks name their ids. */
+/** Whether the ids of the tasks are needed before the commit, because other rows refer to them. */
 const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
   audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
- * Plain enqueues take two packets: one locks, one writes and commits. Dedup keys and threads are locked for the queues as
- * they were seen last, and the transaction starts over when the locks show that a queue has changed.
+ * A plain enqueue takes two round trips: the first locks, and the second writes and commits. Dedup keys and threads are
+ * locked according to the cached queues, and the transaction starts over if a locked queue turns out to have changed.
  *
- * `checkEarlierLocks` runs once the first packet is answered. Its error takes precedence over a refusal of the calls.
+ * `checkEarlierLocks` runs after the first round trip. Its error takes precedence over a refusal of the calls.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
@@ -96,7 +96,8 @@ export const enqueueIn = async (
     queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
-  // Only one insert can leave its ids to the commit, and a claim needs that for its leases.
+  // Only one insert of a transaction can wait until the commit to learn its ids. If a claim follows, its insert of
+  // leases must be that one.
   const isClaiming = direct?.takeCallersFor(placement.tasks) === true;
   const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain || isClaiming });
   const inserted = { parts, placed: placement.tasks, ids };
@@ -127,7 +128,7 @@ const byQueue = async ({ parts, placed, ids }: Omit<Enqueued, 'repeated'>): Prom
   }));
 };
 
-/** The calls of a queue, each with its items of a list that has one for every task. */
+/** Divides a list with one item for each task among the calls that the tasks came from. */
 const byCall = <Item>(calls: readonly EnqueueCall[], items: readonly Item[]): [EnqueueCall, Item[]][] =>
   divideByCall(
     calls.map(({ tasks }) => tasks),
@@ -168,7 +169,7 @@ const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue):
   }
 };
 
-/** The ids of a plain enqueue come with its commit. Within the transaction, this costs a further packet. */
+/** The ids of a plain enqueue arrive with its commit. Calling this before the commit costs a further round trip. */
 export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, EnqueuedTask[]>> =>
   new Map(
     (await byQueue(enqueued)).flatMap(({ queue, calls, sources, fresh, placed, ids }) => {
@@ -181,7 +182,7 @@ export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, 
     }),
   );
 
-/** An item of a list that has one for every task. */
+/** An item of a list. Throws if the item is missing. */
 export const at = <Item>(items: readonly Item[], index: number): Item => {
   const item = items[index];
   if (item === undefined) throw new Error(`Item ${index} of a batch is missing.`);
@@ -218,7 +219,10 @@ const toEnqueuedResponse = (
   ...toAttributesResponse({ id, enqueuedAtMs }, attributes),
 });
 
-/** The first task of a repeated key in its present state; only its id if it was deleted, or has left the queue. */
+/**
+ * Looks up the current state of the task that first used a dedup key. If that task was deleted or has left the queue,
+ * the result has only its id.
+ */
 export type RepeatedTasks = (queueName: string, id: string) => EnqueuedTask;
 
 const noRepeated: RepeatedTasks = (_queueName, id) => ({ id, deduplicated: true });

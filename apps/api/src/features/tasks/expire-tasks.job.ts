@@ -23,13 +23,19 @@ import { findUntakenChecks } from '../../store/sql/untaken-work.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;
-/** A lease hands its members back without a write to them, so a listed member is looked at often. */
+/**
+ * An expired task that a lease has reserved is checked this often, because the lease hands it back without writing to
+ * the task.
+ */
 const listedAgainMs = 500;
-/** A task that returns or is promoted is looked at at once. This pause is for a change of its queue's settings. */
+/**
+ * Other expired tasks are checked this often, in case their queue's settings change. A task that returns or becomes a
+ * head is checked at once.
+ */
 const othersAgainMs = 60_000;
 const retryMs = 5_000;
 
-/** Removes the ENQUEUED tasks whose expiry has come (E2 to E4). Claims pass them over until then. */
+/** Removes the ENQUEUED tasks that have expired (E2 to E4). Until they are removed, claims skip them. */
 @Injectable()
 export class ExpireTasks implements Job {
   readonly name = 'expire-tasks';

@@ -2,11 +2,14 @@
 import { replaceNumbers } from '@spool/contracts';
 import { comparableText } from '../../shared/exact-json.js';
 
-/** Of one task, so that the result of a full batch fits into its row. */
+/** The limit for one task's spellings, so that the stored result of a full batch fits into its row. */
 const mostCharacters = 1_000;
 const tooMany = false;
 
-/** The numbers of a payload, with a gap for each one that the digest spells alike; null if it spells all alike. */
+/**
+ * Lists how a payload spells its numbers. A number that already has the normalised spelling gets an empty entry.
+ * Returns null if all numbers have that spelling.
+ */
 export const spellingsOf = (payload: string): string | null | typeof tooMany => {
   if (comparableText(payload) === payload) return null;
   let spellings = '';
@@ -18,7 +21,9 @@ export const spellingsOf = (payload: string): string | null | typeof tooMany => 
   return spellings.length <= mostCharacters ? spellings : tooMany;
 };
 
-/** The payload of a repetition with the stored {@link spellingsOf} the first request. */
+/**
+ * Rewrites the payload of a repeated request with the first request's spellings, which {@link spellingsOf} has listed.
+ */
 export const withSpellings = (payload: string, spellings: unknown): string => {
   if (spellings === tooMany) return payload;
   const comparable = comparableText(payload);

@@ -24,7 +24,10 @@ export const openJoin = async (
   return await insertJoin(sql, join, { queueId: queue.id, finalQueueId: finalQueue.id });
 };
 
-/** A duplicate may have ended already, or belong to another join. Throws `dedup_conflict` (J4). */
+/**
+ * A join takes no duplicates, because a duplicate may have ended already or belong to another join. Throws
+ * `dedup_conflict` (J4).
+ */
 export const requireAllNew = ({ sources }: Deduplicated): void => {
   const index = sources.findIndex(({ kind }) => kind !== 'new');
   const source = sources[index];

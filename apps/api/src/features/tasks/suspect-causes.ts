@@ -5,8 +5,9 @@ import { findSuspectsInTheWay } from '../../store/monitoring/waiting-suspects.js
 const shownHolders = 10;
 
 /**
- * The cause for a ready suspect while workers of its queue have no room for it. It has the code of a limit, because
- * programs of earlier releases know every code. The suspects of other queues are not named: the caller may not see them.
+ * Explains why a ready task waits if it is suspected of crashing workers, and the queue's workers already run other
+ * suspects (R33). The cause reuses the code of a limit, because programs written for earlier releases would not know a
+ * new code. Suspects of other queues are not named, because the caller may not see them.
  */
 export const causesOfSuspect = async (
   sql: Sql,

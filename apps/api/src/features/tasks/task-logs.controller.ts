@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { TaskLogsService } from './task-logs.service.js';
 
-/** The routes of the logs of tasks. */
 @Controller()
 export class TaskLogsController {
   constructor(private readonly logs: TaskLogsService) {}

@@ -16,7 +16,7 @@ import { hasReserved } from '../../store/leases/leases.js';
 import { readTaskLog, storeTaskLog } from '../../store/tasks/task-logs.js';
 import { readTask } from '../../store/tasks/task-views.js';
 
-/** A log with further lines, without the oldest ones that exceed its limits. */
+/** Appends lines to a log, and drops the oldest lines that exceed the log's limits. */
 const withLines = (log: TaskLog, added: readonly LogLine[]): TaskLog => {
   const all = [...log.lines, ...added];
   const latest = all.slice(-limits.logLines);
@@ -53,7 +53,7 @@ export class TaskLogsService {
       const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
       const task = locked.tasks.get(id);
       const lease = locked.leases.get(task?.threadKey ?? '') ?? null;
-      // A reserved member may be running before a report names it (A3).
+      // A task that a lease has reserved may be running before the worker reports that (A3).
       const isReserved = task !== undefined && hasReserved(lease ?? undefined, id);
       const holders = isReserved ? new Map([[id, { queueId: task.queueId, lease }]]) : locked.tasks;
       for (const { state } of await withTokenStates(sql, holders, locked.queues, [

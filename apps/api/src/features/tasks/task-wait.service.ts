@@ -16,7 +16,9 @@ import { TasksService } from './tasks.service.js';
 
 const pollEveryMs = 50;
 const longestRestMs = 500;
-/** A search for many callers is followed by a longer rest. */
+/**
+ * The pause after a search is this many times its duration, so a search for many callers is followed by a longer pause.
+ */
 const restPerSearchTime = 4;
 
 interface EndWaiter {
@@ -39,7 +41,6 @@ export class EndWaiters {
     });
   }
 
-  /** The number of callers that wait. */
   get size(): number {
     return this.waiters.size;
   }
@@ -72,7 +73,7 @@ export class EndWaiters {
         const tookMs = performance.now() - startedAtMs;
         restMs = Math.min(longestRestMs, Math.max(pollEveryMs, restPerSearchTime * tookMs));
       } catch {
-        // The read after the wait reports a database that is still away.
+        // The error is ignored. If the database is still down after the wait, the caller's own read reports that.
         restMs = longestRestMs;
       }
     }
@@ -115,7 +116,10 @@ export class TaskWaitService {
     return await this.getEvenIfUnretained(id, caller);
   }
 
-  /** Ensures that the outcome of a live task can be read. Returns false where the caller sees no such live task. */
+  /**
+   * Marks a live task as awaited, so that its outcome stays readable. Returns false if the caller can see no such live
+   * task.
+   */
   private async prepareWait(id: string, caller: Caller): Promise<boolean> {
     const mark = await this.database.read(async (sql) => {
       const found = await readAwaitedMark(sql, id);

@@ -93,7 +93,7 @@ export class TasksService {
     });
   }
 
-  /** A page of tasks, newest first. A slow search ends early: its page is short and has a cursor. */
+  /** A page of tasks, newest first. A slow search ends early, with a short page and a cursor. */
   list(query: TaskQuery, caller: Caller, reads: Reads): Promise<SearchedPage<TaskSummary>> {
     const page = this.cursors.page('tasks', query, [idValue]);
     const search = reads.readSnapshot(async (sql) => {
@@ -152,7 +152,7 @@ export class TasksService {
     if (result?.status !== 'ok') throw taskNotFound(id);
   }
 
-  /** Deletes tasks in any state (R8). Returns one result an id. */
+  /** Deletes tasks in any state (R8). Returns a result for each id. */
   deleteMany(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
     return this.transactions.run({ kind: 'delete' }, (transaction) => deleteIn(transaction, ids, audit));
   }
@@ -244,7 +244,7 @@ const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
   return rate === undefined ? null : { code: 'at_time', taskId: rate.taskId, at: rate.until };
 };
 
-/** Reduces a cause in a queue that the caller may not read to its code. */
+/** If a cause is in a queue that the caller may not read, only the cause's code is shown. */
 const hideCause = (cause: Cause, current: TaskRecord, caller: Caller): Cause => {
   const isAboutCurrent = cause.taskId === current.id || cause.queue === current.queue;
   return isAboutCurrent && !coversQueue(caller, current.queue) ? { code: cause.code, hidden: true } : cause;
@@ -308,7 +308,7 @@ const deleteIn = async (
   });
   const remaining = new Set(queueOfTask.keys());
   return ids.map((id): DeleteResult | ItemRefusal => {
-    // The first mention of an id counts: a second one finds no task.
+    // If the request repeats an id, the repetition is reported as not found.
     if (!remaining.delete(id))
       return { id, status: 'error', code: 'task_not_found', detail: taskNotFound(id).message };
     const task = deletable.locked.tasks.get(id);
@@ -316,7 +316,6 @@ const deleteIn = async (
   });
 };
 
-/** The number of tasks in each state. */
 const countStates = (
   { locked, dead, finished }: DeletableTasks,
   ids: Iterable<string>,

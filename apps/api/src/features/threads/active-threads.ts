@@ -17,12 +17,12 @@ import {
 import { threadKeyOf } from '../../store/threads/threads.js';
 
 export interface ActiveSample {
-  /** The time for which it says whether threads are stuck. */
+  /** The time at which the sample judges whether threads are stuck. */
   readonly nowMs: number;
   readonly facts: ThreadFacts;
   readonly longTaskIds: ReadonlySet<string>;
   readonly threads: readonly ThreadFront[];
-  /** By thread key, the queues whose tasks have waited long behind the front. */
+  /** By thread key, the queues whose tasks have waited long behind the thread's first task. */
   readonly waitingQueueIds: ReadonlyMap<string, readonly number[]>;
   /** The queues that may have more running or stuck threads than the sample has. */
   readonly cut: Readonly<Record<'running' | 'stuck', ReadonlySet<number>>>;
@@ -47,7 +47,10 @@ const freshness: Freshness = { factor: 50, leastMs: 250, mostMs: 5_000 };
 @Injectable()
 export class ActiveThreads {
   private readonly sample = new SharedRead<ActiveSample>(freshness);
-  /** It is kept apart, so that it does not delay the full answer once the facts are there. */
+  /**
+   * A sample from incomplete facts is cached separately, so that it does not delay the full answer once the facts are
+   * there.
+   */
   private readonly sampleOfIncompleteFacts = new SharedRead<ActiveSample>(freshness);
 
   constructor(

@@ -3,7 +3,6 @@ import { routes } from '@spool/contracts';
 import { type Call, Serves } from '../../http/serves.js';
 import { ForecastsService } from './forecasts.service.js';
 
-/** The routes that look ahead. */
 @Controller()
 export class ForecastsController {
   constructor(private readonly forecasts: ForecastsService) {}

@@ -58,7 +58,9 @@ import { findFirstUnsuspected, findSkippedSuspects } from '../../store/monitorin
 
 const most = limits.lookAheadTasks;
 
-/** Looks ahead in one snapshot. It locks and writes nothing. */
+/**
+ * Predicts what runs next and what a change would do. Each forecast reads one snapshot, and locks and writes nothing.
+ */
 @Injectable()
 export class ForecastsService {
   /** The tasks that a queue hands out next, and the first that it holds back. Throws `queue_not_found`. */
@@ -133,7 +135,7 @@ const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promi
     sql,
     tasks.map(({ queueId }) => queueId),
   );
-  // A restart joins the thread that its id names now.
+  // A restarted task joins the thread that its thread id names under the queue's current `threadScope`.
   const members = (action === 'restart' ? await inOrderOfFirstRuns(sql, tasks) : tasks).flatMap((task) => {
     const queue = queues.get(task.queueId);
     if (task.threadId === null || queue === undefined) return [];
@@ -190,7 +192,7 @@ const findTasks = async (sql: Sql, request: ForecastRequest, caller: Caller) => 
   return { found, isSearched: true };
 };
 
-/** One thread; for a resolution, with the dead task that holds it. */
+/** Selects one thread. For a retry, a skip or a drop, the dead task that holds the thread is selected too. */
 const selectThread = async (
   sql: Sql,
   { action, threadId, queue }: ForecastRequest & { readonly threadId: string },
@@ -218,7 +220,7 @@ const selectThread = async (
   };
 };
 
-/** A selected thread with its current, its selected and its first other members. */
+/** A selected thread with some of its tasks: the current task, the selected tasks and the first other tasks. */
 interface CopiedThread extends SelectedThread {
   readonly row: ThreadRecord | undefined;
   readonly hold: HoldRecord | undefined;
@@ -332,7 +334,7 @@ const playLimits = async (
   ];
 };
 
-/** A priority moves ready tasks, and the heads that inherit it (R20, R21). */
+/** Predicts how a new priority reorders the ready tasks, including the heads that inherit it (R20, R21). */
 const playPriority = async (
   sql: Sql,
   { action, priority }: ForecastRequest,
@@ -370,7 +372,10 @@ interface ReadyLine {
   readonly refused: readonly LaterTask[];
 }
 
-/** The main lane of a limited queue may begin with tasks of saturated keys that no claim has parked yet. */
+/**
+ * How many extra ready tasks are read. A limited queue may begin with tasks whose keys are at their limits, and that no
+ * claim has moved aside (parked) yet.
+ */
 const unparkedTasks = 1_000;
 
 const positionOf = ({ id, readyPriority, eligibleAtMs }: TaskRecord): ReadyPosition => ({
@@ -385,7 +390,10 @@ const toLaterResponse = (task: TaskRecord, why: WhyLater): LaterTask => ({
   ...why,
 });
 
-/** Plays a dequeue of `max` tasks without a lock (R14, R20, R33, L1 to L3). `changed` are ready tasks as a change leaves them. */
+/**
+ * Simulates a dequeue of `max` tasks without a lock (R14, R20, R33, L1 to L3). `changed` has the ready tasks as the
+ * proposed change would leave them.
+ */
 const playDequeue = async (
   sql: Sql,
   queue: QueueRecord,
@@ -416,7 +424,10 @@ const playDequeue = async (
   };
 };
 
-/** The first tasks of the main lane, of all lanes, and of the lanes whose keys allow a task (ADR 37). */
+/**
+ * The first ready tasks. A limited queue parks the tasks of blocked keys in one lane for each key (ADR 37), so three
+ * places are read: the main lane, the first lanes, and the lanes whose keys allow a task.
+ */
 const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
   const { reader, queue, room } = queueRoom;
   const step = { queueId: queue.id, after: firstPosition, entries: count };
@@ -438,9 +449,13 @@ const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Pr
   return idsOf([...found.flat(), ...behindSuspects]);
 };
 
-/** The tasks that a queue hands out next. The later ones are ready tasks that it holds back, then the others by time. */
+/**
+ * The tasks that a queue hands out next. `later` lists the ready tasks that the queue holds back, and then the other
+ * tasks by time.
+ */
 const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise<NextTasks> => {
-  // Read first: a task that comes due meanwhile is found twice, and not lost.
+  // Tasks that are not ready are read first, so a task that becomes due meanwhile is found twice instead of being
+  // missed.
   const notReady = await selectLiveTasks(sql, await findNotReady(sql, queue.id, limits.lookAheadTasks));
   const { allowed, refused } = await playDequeue(sql, queue, max);
   const readyIds = new Set(idsOf([...allowed, ...refused]));

@@ -39,7 +39,10 @@ export class ReconcileThreads implements Job {
     for (const kind of repairKinds) this.repairs.inc({ kind }, 0);
   }
 
-  /** Under an old snapshot a page passes the rows of all tasks that have ended, so the walk rests after each. */
+  /**
+   * While an old snapshot is open, each page scans the deleted rows of all ended tasks, so the job rests after each
+   * page.
+   */
   async run(): Promise<number> {
     const startedAtMs = performance.now();
     if (this.transactions.bookmarks.isPurgeBehind && startedAtMs < this.restsUntilMs) return 0;
@@ -48,7 +51,7 @@ export class ReconcileThreads implements Job {
     return repaired;
   }
 
-  /** Looks at the next page, or the first after the last, and repairs it; returns the number of repairs. */
+  /** Repairs the next page, and starts over after the last page. Returns the number of repairs. */
   async reconcile(): Promise<number> {
     const position = this.position ?? walkStart;
     const { inconsistencies, next } = await this.database.read((sql) =>

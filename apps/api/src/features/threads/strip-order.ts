@@ -1,4 +1,4 @@
-/** Which threads of the sample a list of strips has, and in which order. */
+/** Decides which sampled threads the list of strips shows, and in which order. `strips.ts` explains what a strip is. */
 import type { ThreadStripQuery } from '@spool/contracts';
 import { stuckOf } from '@spool/thread-engine';
 import type { ThreadFront } from '../../store/threads/thread-fronts.js';
@@ -6,8 +6,8 @@ import type { ThreadIdentity } from '../../store/threads/threads.js';
 import type { ActiveSample } from './active-threads.js';
 
 /**
- * The parts of the list, in their order. What somebody paused or held comes last among the stuck threads, so that it
- * buries no trouble. The holds come from their table, and the rest from the sample.
+ * The parts of the list, in their order. Threads that were paused or held on purpose come last among the stuck threads,
+ * so that they do not hide real trouble. Holds are read from their table, and the other parts from the sample.
  */
 export const parts = { dead: 0, stuck: 1, paused: 2, held: 3, running: 4, next: 5 } as const;
 
@@ -21,7 +21,7 @@ export interface Listed {
 export const comparePositions = (left: StripPosition, right: StripPosition): number =>
   left[0] - right[0] || left[1] - right[1] || Number(left[2] > right[2]) - Number(left[2] < right[2]);
 
-/** Threads that make progress are in the order of their keys, which no start or end of a task changes. */
+/** Threads that make progress are sorted by key, so their order stays the same when tasks start or end. */
 const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null => {
   const stuck = stuckOf(thread, nowMs);
   const { front, nextDueAtMs, key } = thread;
@@ -34,7 +34,10 @@ const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null =>
     : null;
 };
 
-/** `queueIds` is null for every queue. A hold that is listed under one of the queues is left to the part of the holds. */
+/**
+ * `queueIds` is null for every queue. A thread whose hold belongs to one of these queues is left out, because holds are
+ * listed from their table.
+ */
 export const listSample = (
   threads: readonly ThreadFront[],
   { nowMs, waitingQueueIds }: Pick<ActiveSample, 'nowMs' | 'waitingQueueIds'>,

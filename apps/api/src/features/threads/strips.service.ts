@@ -130,7 +130,7 @@ const idOf = (task: ThreadStrip['front'] | ThreadStrip['waiting'][number]): stri
 const isEmpty = ({ ended, front, hold }: ThreadStrip): boolean =>
   ended.length === 0 && front === null && hold === null;
 
-/** A caller who has no live task and no hold in a thread learns nothing about the thread's present. */
+/** Hides the thread's current state from a caller whose queues have no live task and no hold in the thread. */
 const withinReach = async (
   sql: Sql,
   strip: ThreadStrip,
@@ -208,7 +208,8 @@ export class StripsService {
         period,
         tasks: limits.stripTasks,
       });
-      // The sample outlives an erasure, and would show the id of the erased thread.
+      // Empty strips are dropped, because the cached sample could otherwise show the id of a thread that was just
+      // erased.
       const existing = query.show === 'all' ? strips : strips.filter((strip) => !isEmpty(strip));
       return { items: existing, nextCursor, stuck, running, checkedAt: isoTime(nowMs) };
     });

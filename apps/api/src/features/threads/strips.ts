@@ -1,4 +1,8 @@
-/** Reads the strips of threads. The number of statements does not depend on the number of threads. */
+/**
+ * Reads the strips of threads. A strip shows a thread's last ended tasks, its front (the current task, or the dead task
+ * that holds the thread), and its first waiting tasks. The number of statements does not depend on the number of
+ * threads.
+ */
 import type { RootCause, StripTask, ThreadStrip } from '@spool/contracts';
 import { noWorkersAfterMs, type Stuck, stuckOf } from '@spool/thread-engine';
 import { toTermsResponse } from '../../core/limit-causes.js';
@@ -50,7 +54,7 @@ interface Parts {
   readonly state: ThreadFront | undefined;
   readonly hold: HoldRecord | undefined;
   readonly front: TaskRecord | undefined;
-  /** Whether the dead task of the hold has left the dead tasks. */
+  /** Whether the task that caused the hold is no longer in the DLQ. */
   readonly isDeadTaskGone: boolean;
   readonly stuck: Stuck | null;
 }
@@ -124,7 +128,10 @@ interface Found {
   readonly causes: ReadonlyMap<string, RootCause | undefined>;
 }
 
-/** A paused queue comes first, and a paused key next. A key's own limits matter only if nothing else is in the way. */
+/**
+ * Chooses which obstacle to show. A paused queue takes precedence, and then a paused key. A key's own limits are shown
+ * only if nothing else is in the way.
+ */
 const obstacleOf = (
   id: string,
   { obstacles, restrictions }: Found,
@@ -170,7 +177,10 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
   };
 };
 
-/** Needs a snapshot, because tasks move between the tables. A thread that has ended has only `ended`. */
+/**
+ * The caller must read in one snapshot, because tasks move between the tables. The strip of an ended thread has only
+ * `ended`.
+ */
 export const readStrips = async (
   sql: Sql,
   threads: readonly ThreadIdentity[],
@@ -178,7 +188,8 @@ export const readStrips = async (
 ): Promise<ThreadStrip[]> => {
   if (threads.length === 0) return [];
   const keys = threads.map(({ key }) => key);
-  // The front may be among the tasks of either side, and one more ended task shows that there are more.
+  // Each side reads one extra task, because the front may be among them. A second extra ended task shows whether there
+  // are more.
   const [all, queues, members, ended] = await Promise.all([
     readParts(sql, threads, read),
     listQueues(sql),

@@ -43,7 +43,7 @@ import { findQueueOfMember } from '../../store/threads/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 import { findUntakenHolds } from '../../store/sql/untaken-work.js';
 
-/** With the deaths first, a position also says whether it is past them. */
+/** When the holds of deaths are listed first, a cursor also says whether it is past those holds. */
 type HoldPosition =
   | readonly [heldAtMs: number, key: string]
   | readonly [heldAtMs: number, key: string, isDeliberate: number];
@@ -124,7 +124,7 @@ export class ThreadHoldsService {
     });
   }
 
-  /** Holds a thread, or replaces its hold. The hold of a death stays as it is. */
+  /** Holds a thread, or replaces its hold. A hold that a dead task has caused is not replaced. */
   hold(request: ThreadName & HoldRequest, audit: AuditContext): Promise<HoldResult> {
     const { reason, until: untilMs = null } = request;
     return this.change(request, audit, (present, thread, nowMs) => {
@@ -142,7 +142,7 @@ export class ThreadHoldsService {
     return this.change(request, audit, () => null);
   }
 
-  /** Retries, skips or drops the dead task that holds a thread. Throws `conflict` when none does. */
+  /** Retries, skips or drops the dead task that holds a thread. Throws `conflict` if no dead task holds the thread. */
   resolve(request: ThreadName & ResolveRequest, audit: AuditContext): Promise<HoldResult> {
     return this.transactions.run({ kind: 'hold' }, async (transaction) => {
       const thread = await findThread(transaction.sql, request, audit.caller);
@@ -185,7 +185,7 @@ export class ThreadHoldsService {
 
 /** A thread that the caller may hold and release, read without a lock. */
 interface NamedThread extends ThreadIdentity {
-  /** The name of the queue whose own thread it is. */
+  /** The name of the queue that the thread belongs to; null for a thread that spans queues. */
   readonly scope: string | null;
   /** The queue under which its hold is listed. */
   readonly queueId: number;
@@ -239,7 +239,8 @@ const resolveDeath = async (
   if (meantId !== undefined && meantId !== id)
     throw new SpoolError('conflict', `The thread is now held by dead task ${id}: look at that task first.`);
   const { dead, queues } = await lockForRestart(transaction.sql, [id]);
-  // A restart ends the hold itself, unless its queue has other threads by now.
+  // A restart ends the hold by itself, unless the queue's `threadScope` has changed, so that the task joins another
+  // thread.
   const returns =
     action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
   await changeHold(transaction, thread, (present) => (returns ? present : null));
@@ -269,7 +270,7 @@ const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentit
   });
 };
 
-/** The log outlives a dead task, so it does not get the type of the task's error (R8). */
+/** The audit log outlives a dead task, so the type of the task's error is removed from the hold's reason (R8). */
 const toAuditState = (hold: HoldRecord) =>
   toHoldResponse(hold.deadTaskId === null ? hold : { ...hold, reason: `task ${hold.deadTaskId} died` }, null);
 

@@ -5,7 +5,6 @@ import { StripsService } from './strips.service.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
 import { ThreadsService } from './threads.service.js';
 
-/** The routes of threads. */
 @Controller()
 export class ThreadsController {
   constructor(

@@ -170,7 +170,7 @@ export class ThreadsService {
 }
 
 interface Related {
-  /** The queues whose thread ids the threads have, by id; the ids of other threads are the installation's. */
+  /** By id, the queues that have their own threads. All other threads belong to the whole installation. */
   readonly scopes: ReadonlyMap<number, QueueRecord>;
   readonly goneIds: ReadonlySet<string>;
 }
@@ -237,7 +237,7 @@ const queuesOfCaller = async (sql: Sql, caller: Caller): Promise<ReadonlyMap<num
   return new Map(queues.map((queue) => [queue.id, queue]));
 };
 
-/** The position after a run; after the running one, every ended run follows. */
+/** The cursor position after a run. After the run in progress, the list continues with the newest ended run. */
 const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number] => {
   const { endedAtMs, taskId, attempt } = run;
   return endedAtMs === null ? positionOf(latestRun) : [endedAtMs, taskId, attempt];
@@ -245,7 +245,10 @@ const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number
 
 const noTask = '0';
 
-/** A cursor carries the earliest arrival of the pages before it, so that marks do not depend on the size of pages. */
+/**
+ * A cursor carries the earliest arrival among the previous pages, so that the overtakes found do not depend on the page
+ * size.
+ */
 const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
   turn?.taskId ?? noTask,
   turn?.attempt ?? 0,
@@ -262,7 +265,7 @@ const turnOf = ([, , , taskId, attempt, origin]: readonly [
 ]): Turn | null =>
   taskId === noTask ? null : { taskId, attempt, restartedFrom: origin === noTask ? null : origin };
 
-/** The next turn of the earliest arrival among the first members that wait. */
+/** Among the first waiting tasks of a thread, finds the task that arrived first, and returns its next attempt. */
 const readEarliestWaiting = async (
   sql: Sql,
   threadKey: string,
@@ -287,7 +290,7 @@ interface MarkedRun extends ThreadRunRecord {
   readonly earliest: Turn;
 }
 
-/** Marks the runs, newest first, that passed an earlier arrival. */
+/** Marks each run that overtook a task which had arrived earlier. The runs are ordered newest first. */
 const markOvertakes = async (
   sql: Sql,
   runs: readonly ThreadRunRecord[],
