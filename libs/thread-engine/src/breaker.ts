@@ -19,12 +19,12 @@ interface WindowSlice {
 
 interface ClosedBreaker {
   readonly state: 'closed';
-  /** Null if it has never been open. */
+  /** When the breaker last closed; null if it has never been open. */
   readonly sinceMs: number | null;
   readonly slices: readonly WindowSlice[];
 }
 
-/** A breaker that hands out probes only. */
+/** An open breaker hands out only probes: single tasks that test whether the outage is over. */
 export interface OpenBreaker {
   readonly state: 'open';
   readonly sinceMs: number;
@@ -37,13 +37,12 @@ export interface OpenBreaker {
   readonly reason: string | null;
 }
 
-/** The state of a queue's breaker. */
 export type Breaker = ClosedBreaker | OpenBreaker;
 
 /** A breaker that has counted nothing yet. */
 export const newBreaker: Breaker = { state: 'closed', sinceMs: null, slices: [] };
 
-/** Opens a breaker. One that is open keeps its times, so that no command adds or delays a probe (B2, B6). */
+/** Opens a breaker. An open breaker keeps its times, so that no command adds or delays a probe (B2, B6). */
 export const openBreaker = (breaker: Breaker, reason: string | null, nowMs: number): Breaker =>
   breaker.state === 'open'
     ? { ...breaker, reason: reason ?? breaker.reason }
@@ -59,7 +58,7 @@ export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: O
 
 const rememberedProbes = 100;
 
-/** A breaker after its probe has started (B2). A forecast starts one without a task. */
+/** Records that a probe has started (B2). A forecast passes no task. */
 export const startProbe = (
   breaker: OpenBreaker,
   nowMs: number,
@@ -71,15 +70,15 @@ export const startProbe = (
   return { ...breaker, probedAtMs: nowMs, probedIds, probedPriority: task.priority };
 };
 
-/** Among so many of the first ready tasks, one was not probed lately. */
+/** How many ready tasks a claim must read, so that at least one of them was not probed lately. */
 export const probeCandidates = ({ probedIds = [] }: OpenBreaker): number => probedIds.length + 1;
 
 export const wasProbed = ({ probedIds = [] }: OpenBreaker, taskId: string): boolean =>
   probedIds.includes(taskId);
 
 /**
- * Of ready tasks in order, the first that was not probed lately, or else the one probed longest ago (B2). A task that
- * always fails and is always first would otherwise keep the breaker open.
+ * Chooses the first ready task that was not probed lately, or else the task that was probed longest ago (B2). Otherwise
+ * a task that always fails and is always first would keep the breaker open.
  */
 export const chooseProbe = <Task extends { readonly id: string }>(
   { probedIds = [] }: OpenBreaker,
@@ -89,7 +88,10 @@ export const chooseProbe = <Task extends { readonly id: string }>(
 
 const rampSteps = 10;
 
-/** The slots of a breaker that has just closed, and the end of its ramp; null outside a ramp (B4). */
+/**
+ * After a breaker closes, the number of tasks that may run doubles in steps. This is the ramp (B4). Returns the current
+ * number and the end of the ramp, or null outside a ramp.
+ */
 export const rampOf = (
   { rampMs }: BreakerPolicy,
   { state, sinceMs }: Breaker,
@@ -99,7 +101,7 @@ export const rampOf = (
   return { slots: 2 ** Math.floor(((nowMs - sinceMs) * rampSteps) / rampMs), untilMs: sinceMs + rampMs };
 };
 
-/** How many tasks a breaker lets start now, beside those in progress (B2, B4). */
+/** How many more tasks a breaker lets start now (B2, B4). */
 export const breakerAllowance = (
   policy: BreakerPolicy,
   breaker: Breaker,
@@ -114,7 +116,7 @@ export const breakerAllowance = (
 export interface EndedAttempt {
   readonly startedAtMs: number;
   readonly maxAttempts: number;
-  /** Null for a completion. */
+  /** The error of the attempt; null if the attempt completed. */
   readonly failure: { readonly type: string | null; readonly retryable: boolean } | null;
 }
 
@@ -123,7 +125,7 @@ const isFailure = ({ errorTypes }: BreakerPolicy, { failure }: EndedAttempt): bo
 
 const windowSlices = 10;
 
-/** The window with further attempts. A clock that steps back drops the slices that lie ahead of it. */
+/** Adds attempts to the window, and drops the expired slices. If the clock has stepped back, future slices go too. */
 const slide = (slices: readonly WindowSlice[], added: WindowSlice, windowMs: number): WindowSlice[] => {
   const kept = slices.filter(({ fromMs }) => fromMs > added.fromMs - windowMs && fromMs <= added.fromMs);
   const last = kept.at(-1);
@@ -162,7 +164,7 @@ const breakerAfter = (
     : { ...breaker, slices };
 };
 
-/** Refunds raise `maxAttempts` no further, so that the history of a task that never succeeds has an end. */
+/** A refund raises a task's `maxAttempts` by one. This cap ends the history of a task that never succeeds. */
 const mostAttempts = 1_000;
 
 /** Decides what attempts that end together do to their breaker (B1, B3), and which of them are refunded (B5). */

@@ -3,24 +3,24 @@ export interface DedupRequest {
   readonly key: string;
   /** A digest of the task's content: two tasks with the same digest are the same. */
   readonly digest: string;
-  /** Whether the key alone decides, so that another task may repeat it. */
+  /** Whether a task with a known key counts as a duplicate even if its content differs. */
   readonly isKeyEnough: boolean;
 }
 
-/** The first task of a key whose window is open. */
+/** The task that first used a dedup key, while the key's dedup window is open. */
 export interface KnownTask {
   readonly taskId: string;
-  /** Null where the digest was not kept: then the key alone decides. */
+  /** Null if no digest was stored. Any task with the same key then counts as a duplicate. */
   readonly digest: string | null;
 }
 
 /** The result for a task of a request: a new task, a repetition of an earlier one, or a conflict. */
 export type DeduplicatedTask =
-  /** The new task at this position among the new ones. */
+  /** A new task. `index` is its position among the new tasks of the request. */
   | { readonly kind: 'new'; readonly index: number }
   /** The task that an earlier request enqueued with the same key. */
   | { readonly kind: 'known'; readonly taskId: string }
-  /** A key that an earlier task of this request has: the new task at that position. */
+  /** A duplicate of an earlier task of this request. `index` is that task's position among the new tasks. */
   | { readonly kind: 'repeated'; readonly index: number }
   /** The key belongs to a different task. Its id is null if that task is in this request. */
   | { readonly kind: 'conflict'; readonly key: string; readonly taskId: string | null };
@@ -58,13 +58,13 @@ export const deduplicate = (
 export interface ReplacedTask {
   readonly attempt: number;
   readonly scheduledAtMs: number;
-  /** Whether it is reserved or possibly run, which counts as started (A1, A6). */
+  /** Whether the task is reserved, or marked as possibly run. Both count as started (A1, A6). */
   readonly mayHaveRun?: boolean;
 }
 
 /**
- * The time of a task that a later one replaces: its own, or `debouncedToMs`. Null for a task that has started, even if it
- * waits for a retry: its work may be half done, so the later task is a new one.
+ * Returns the time at which a replaced task is due: `debouncedToMs`, or else its old time. Returns null if the task has
+ * started, even if it waits for a retry. Its work may be half done, so the later task is enqueued separately.
  */
 export const decideReplacement = (
   { attempt, scheduledAtMs, mayHaveRun = false }: ReplacedTask,

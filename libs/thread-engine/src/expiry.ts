@@ -7,7 +7,7 @@ export interface ExpiryTerms {
 /** The end of the year 9999, which is the last time that a task can have. */
 const latestMs = 253_402_300_799_999;
 
-/** The time from which a task starts no more; null for none. A time to live counts from when the task is first due. */
+/** When a task expires; null if it never does. A time to live counts from when the task is first due. */
 export const expiryOf = (
   { expiresAtMs, ttlMs }: ExpiryTerms,
   scheduledAtMs: number,
@@ -24,9 +24,9 @@ export const isExpiredAt = (
 /** A live task whose expiry has come. */
 export interface ExpiredTask {
   readonly isRunning: boolean;
-  /** Whether the lease of its thread lists it, so that a worker may have started it. */
+  /** Whether the task is reserved by the lease of its thread, so that a worker may have started it. */
   readonly isListed: boolean;
-  /** It has no thread, or heads a thread that is not held and in which no member runs. */
+  /** Whether the task has no thread, or is the head of a thread that is not held and has no running member. */
   readonly isEligible: boolean;
 }
 
@@ -35,7 +35,9 @@ export interface ExpiryPolicy {
   readonly onDeath: 'advance' | 'hold';
 }
 
-/** What becomes of an expired task now (E1 to E4). A death that holds its thread must come in the task's turn. */
+/**
+ * Decides what happens to an expired task (E1 to E4). If its death would hold the thread, the task waits for its turn.
+ */
 export const decideExpiry = (
   { isRunning, isListed, isEligible }: ExpiredTask,
   { onExpiry, onDeath }: ExpiryPolicy,

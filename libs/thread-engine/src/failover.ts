@@ -1,6 +1,8 @@
 /** Which database server a replica writes to, and what a change of that server requires (ADR 54). */
 
-/** The server that Spool writes to. The term counts the changes, so that the later of two can be told. */
+/**
+ * The server that Spool writes to. The term grows with each change of server, so the higher term is the later primary.
+ */
 export interface Primary {
   readonly server: string;
   readonly term: number;
@@ -12,7 +14,7 @@ export interface SeenServer {
   readonly isWritable: boolean;
   /** The primary that this server's copy of the data names; null if no replica has stored one. */
   readonly stored: Primary | null;
-  /** Whether it lacks the last commit that this replica has confirmed. */
+  /** Whether the server lacks the last commit that this replica has confirmed. */
   readonly lacksCommit: boolean;
 }
 
@@ -24,7 +26,10 @@ export interface SeenServer {
  */
 export type ServerStanding = 'current' | 'read-only' | 'stale' | 'new';
 
-/** An address can lead to a stale primary by accident, for example from a cache. A failback lasts. */
+/**
+ * How long an address must lead to a stale primary before that counts as a failback. For a shorter time, it can be an
+ * accident, such as a cached address.
+ */
 export const failbackAfterMs = 30_000;
 
 const namesItself = (seen: SeenServer): seen is SeenServer & { readonly stored: Primary } =>
@@ -38,7 +43,10 @@ export const standingOf = (own: Primary | null, seen: SeenServer): ServerStandin
   return own !== null && !isOwn && namesItself(seen) && seen.stored.term <= own.term ? 'stale' : 'new';
 };
 
-/** Longer than a blip of a load balancer. With the time between two looks, a failover waits at most 10 seconds. */
+/**
+ * How long a replica waits before it changes to a new server. This outlasts a brief misrouting by a load balancer.
+ * Together with the interval between two checks, a failover waits at most 10 seconds.
+ */
 export const changeAfterMs = 9_000;
 
 /**
@@ -67,13 +75,16 @@ export const changeTo = (own: Primary | null, seen: SeenServer): ServerChange =>
   return { kind: term === 1 ? 'first' : 'raise', primary: { server: seen.server, term } };
 };
 
-/** More than an installation issues, and 15 digits with the clock, which a double holds exactly. */
+/**
+ * No installation issues this many ids per millisecond. Multiplied by the clock, it gives 15 digits, which fit a
+ * double.
+ */
 const idsPerMs = 100n;
 const marginAboveClock = 1_000_000_000_000n;
 
 /**
- * The first id or token after a restore or a failover. It follows the clock, so it is also above the ids that followed
- * an earlier raise, even if the database has lost that raise.
+ * The first id or token after a restore or a failover. The id is derived from the clock, so it also exceeds the ids
+ * that were issued after an earlier restore or failover, even if the database has lost all record of them.
  */
 export const firstIdAfterLoss = (highestKnownId: bigint, nowMs: number): bigint => {
   const ofClock = BigInt(nowMs) * idsPerMs;

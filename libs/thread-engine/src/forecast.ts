@@ -26,23 +26,25 @@ export interface ThreadCopy {
   readonly deadTaskId: string | null;
 }
 
-/** A change that is played on a copy. The tasks of a restart are in the order in which they return (R29). */
+/** A change to simulate on a copy of a thread. The tasks of a restart are in the order in which they return (R29). */
 export type Proposal =
   | { readonly kind: 'hold' | 'release' | 'nothing' }
   | { readonly kind: 'delete'; readonly tasks: readonly Member[] }
   | { readonly kind: 'reschedule'; readonly tasks: readonly Member[]; readonly scheduledAtMs: number }
   | { readonly kind: 'restart'; readonly tasks: readonly Member[]; readonly requestedAtMs: number | null };
 
-/** The running order of a thread around a change, if no task fails. A restart has the id of its dead task. */
+/**
+ * The order in which a thread runs before and after a change, if no task fails. A restarted task keeps its old id here.
+ */
 export interface ThreadForecast {
   readonly before: string[];
   readonly after: string[];
   readonly isHeld: boolean;
-  /** The tasks that get in front of others. A restart is passed by later arrivals that run before it. */
+  /** The tasks that get in front of others. A later arrival that runs before a restarted task counts as passing it. */
   readonly overtakes: { readonly taskId: string; readonly passes: string[] }[];
 }
 
-/** Plays a change on a copy of a thread, with the decision that the real change uses. */
+/** Simulates a change on a copy of a thread. It calls `decideThread`, as the real change does. */
 export const forecastThread = (copy: ThreadCopy, proposal: Proposal, nowMs: number): ThreadForecast => {
   const restarted = proposal.kind === 'restart' ? proposal.tasks : [];
   const endsHold = proposal.kind === 'release' || restarted.some(({ id }) => id === copy.deadTaskId);

@@ -1,30 +1,33 @@
-/** A replica that has committed nothing for longer than this has had an outage. It commits at least every two seconds. */
+/** A healthy replica commits at least every two seconds. A gap longer than this counts as an outage. */
 export const longestCommitGapMs = 5_000;
-/** So that a database which keeps failing cannot keep the lease of a dead worker for ever. */
+/** Renewals are limited, so that a database which keeps failing cannot keep the lease of a dead worker for ever. */
 export const mostGraceRenewals = 2;
 /**
  * Workers keep a result for five minutes after the end of its lease, so no grace needs to cover an older lease. Without
  * this bound, a replica that keeps restarting would never end a lease.
  */
 export const longestGraceAfterExpiryMs = 360_000;
-/** An expired lease that is still there after this time is a problem. */
+/** A lease that still exists this long after its expiry is reported as a problem. */
 export const overdueAfterExpiryMs = 90_000;
 
-/** The time that workers get to report after a replica's start or outage (R7). Times are by the replica's own clock. */
+/**
+ * The grace is the time after a replica's start or outage in which the replica ends no expired lease, so that workers
+ * can still report (R7). All times are by the replica's own clock.
+ */
 export interface Grace {
-  /** 0 for no grace. */
+  /** The length of the grace; 0 for no grace. */
   readonly lengthMs: number;
   readonly startedAtMs: number;
-  /** How many outages in a row have started it again. */
+  /** How many consecutive outages have restarted the grace. */
   readonly renewals: number;
   readonly committedAtMs: number;
   /** When the last outage ended, even if that did not renew the grace. */
   readonly recoveredAtMs: number;
-  /** The total length of the last outages in a row. */
+  /** The total length of the latest consecutive outages. */
   readonly outagesMs: number;
 }
 
-/** A starting replica cannot know how long workers have been without Spool. */
+/** A replica starts with a grace, because it cannot know how long workers have been without Spool. */
 export const graceAtStart = (lengthMs: number, nowMs: number): Grace => ({
   lengthMs,
   startedAtMs: nowMs,
@@ -37,7 +40,10 @@ export const graceAtStart = (lengthMs: number, nowMs: number): Grace => ({
 const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
   nowMs - committedAtMs > longestCommitGapMs;
 
-/** Outages are in a row until the replica has worked for a while without a grace, and so could end leases. */
+/**
+ * Renews the grace after an outage. Outages count as consecutive until the replica has worked for a while outside a
+ * grace, because only then has it had a chance to end leases.
+ */
 const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
   const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
   const gapMs = nowMs - grace.committedAtMs;
@@ -58,7 +64,10 @@ const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
 export const graceAfterCommit = (grace: Grace, nowMs: number): Grace =>
   isInOutage(grace, nowMs) ? graceAfterOutage(grace, nowMs) : { ...grace, committedAtMs: nowMs };
 
-/** A failover that also leaves a gap between commits is one outage, in whichever order the replica notices the two. */
+/**
+ * Renews the grace after a failover. If the failover also leaves a gap between commits, the two count as one outage,
+ * whichever the replica notices first.
+ */
 export const graceAfterFailover = (grace: Grace, nowMs: number): Grace =>
   isInOutage(grace, nowMs) || nowMs - grace.startedAtMs <= longestCommitGapMs
     ? grace
@@ -81,7 +90,9 @@ const expiredWithoutOutagesMs = (grace: Grace, expiredForMs: number, nowMs: numb
 export const isOverdueLease = (grace: Grace, expiredForMs: number, nowMs: number): boolean =>
   expiredWithoutOutagesMs(grace, expiredForMs, nowMs) > overdueAfterExpiryMs;
 
-/** Whether an expired lease of this age must stay. A lease that began during the grace has seen no outage. */
+/**
+ * Whether the grace protects an expired lease. A lease that began during the grace saw no outage, and is not protected.
+ */
 export const isInGrace = (grace: Grace, leaseAgeMs: number, nowMs: number, expiredForMs = 0): boolean => {
   if (grace.lengthMs === 0) return false;
   if (isInOutage(grace, nowMs)) return true;

@@ -1,14 +1,17 @@
-/** Decides which dead tasks a restart with a canary for each error group takes next (R29). */
+/**
+ * Decides which dead tasks a bulk restart takes next, if it has a canary for each error group (R29). A canary is a few
+ * tasks that are restarted first, as a trial. The rest of their group follows only if they complete.
+ */
 
 /** A task that was restarted to try its group. */
 export interface CanaryTask {
   readonly threadKey: string | null;
   readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
-  /** Whether it died again, and it or its latest restart is in the DLQ. */
+  /** Whether the task died again, and the task or its latest restart is in the DLQ. */
   readonly isDead: boolean;
-  /** Set if somebody has restarted it after that death, and the latest restart is live or has completed. */
+  /** Set if somebody restarted the task after it died again, and that restart is live or has completed. */
   readonly restart?: 'running' | 'completed' | undefined;
-  /** Whether it belongs to the latest canary although it is superseded. Its latest restart then decides. */
+  /** Whether a superseded task counts towards the latest canary again. Its latest restart then gives its outcome. */
   readonly isRetried?: boolean;
 }
 
@@ -16,7 +19,7 @@ export interface CanaryTask {
 export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
   readonly group: string;
   readonly canaries: readonly Task[];
-  /** How many of the canary tasks came before an operator asked for more. They decide nothing, unless they are retried. */
+  /** How many of the first `canaries` belong to earlier trials. They no longer count, unless they are retried. */
   readonly superseded: number;
   readonly isForced: boolean;
 }
@@ -25,7 +28,7 @@ export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
 export interface PendingRestart {
   readonly group: string;
   readonly threadKey: string | null;
-  /** The hold of its thread: `own` if its death caused the hold. */
+  /** Whether the task's thread is held: `own` if this task's death caused the hold, `other` for any other hold. */
   readonly hold: 'own' | 'other' | null;
 }
 
@@ -36,7 +39,7 @@ const isLatest = (group: CanaryGroup, task: CanaryTask, index: number): boolean 
 
 const outcomeOfRestart = { running: 'restarted', completed: 'passed' } as const;
 
-/** The tasks that decide about a group. A retried task has the outcome of its latest restart. */
+/** The tasks of a group's latest canary. A retried task has the outcome of its latest restart. */
 export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>): readonly Task[] =>
   group.canaries
     .filter((task, index) => isLatest(group, task, index))
@@ -49,7 +52,7 @@ export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>
 const countLatest = (group: CanaryGroup, outcome: CanaryTask['outcome']): number =>
   latestCanaries(group).filter((task) => task.outcome === outcome).length;
 
-/** Only completions pass a group: `size` of them, or all that there can be. */
+/** A group passes when `size` canary tasks have completed. If no task is pending, one completion is enough. */
 export const groupStateOf = (group: CanaryGroup, size: number, hasPending: boolean): GroupState => {
   if (group.isForced) return 'forced';
   if (countLatest(group, 'failed_again') > 0) return 'stopped';
@@ -70,7 +73,10 @@ export const countRunningAgain = (groups: readonly CanaryGroup[]): number =>
 export const awaitsCanary = (groups: readonly CanaryGroup[]): boolean =>
   groups.some(({ canaries }) => canaries.some(isRunning));
 
-/** The canary tasks whose deaths keep the rest of their threads back. One that was forwarded or discarded does so while its group is stopped. */
+/**
+ * The canary tasks whose deaths block the restart of the rest of their threads. A task that is not in the DLQ, because
+ * it was forwarded or discarded, blocks its thread only while its group is stopped.
+ */
 export const deathsOf = <Task extends CanaryTask>(group: CanaryGroup<Task>): Task[] =>
   group.isForced
     ? []
@@ -98,16 +104,18 @@ export interface PickedRestart<Task> {
 }
 
 export interface PickOptions {
-  /** The completions that pass a group. */
+  /** How many canary tasks must complete for a group to pass. */
   readonly size: number;
   readonly limit: number;
-  /** A canary task in a held thread does not run, so it is taken only when the restart has nothing else to do. */
+  /**
+   * Whether to pick canary tasks in held threads. They cannot run, so this is set only when nothing else is left to do.
+   */
   readonly triesHeld: boolean;
 }
 
 /**
- * Picks the next restarts from the first pending tasks, which are in the order of their first runs. A task that stays
- * dead keeps the rest of its thread back, and so does a canary task until it has completed.
+ * Picks the next tasks to restart. `pending` is in the order of the tasks' first runs. A task that is not picked blocks
+ * the later tasks of its thread, and so does a canary task until it has completed.
  */
 export const pickRestarts = <Task extends PendingRestart>(
   pending: readonly Task[],
@@ -123,7 +131,7 @@ export const pickRestarts = <Task extends PendingRestart>(
     const { group, threadKey, hold } = task;
     const allowance = allowances.get(group) ?? 0;
     const isCanary = allowance !== Infinity;
-    // A task that holds its thread returns to the front (R23), and the tasks before it cannot run without it.
+    // A task whose death holds its thread is never blocked. It returns to the front (R23), and nothing runs without it.
     const isEligible = threadKey === null || hold === 'own' || !closed.has(threadKey);
     const isPicked = isEligible && allowance > 0 && (!isCanary || hold !== 'other' || triesHeld);
     if (isPicked) {
@@ -135,7 +143,10 @@ export const pickRestarts = <Task extends PendingRestart>(
   return picked;
 };
 
-/** For each pending task that waits behind a death or a stopped group: its own group, and the group that it waits for. */
+/**
+ * Finds the pending tasks that wait behind a death or a stopped group. Returns each task's group and the blocking
+ * group.
+ */
 export const findBlocked = (
   pending: readonly PendingRestart[],
   groups: readonly CanaryGroup[],
@@ -170,8 +181,8 @@ const supersede = <Group extends CanaryGroup>(
 });
 
 /**
- * The group once its dead canary tasks are restarted. They are its new canary, together with those that still run. A
- * group that is past its canary stays so.
+ * Returns the group after its dead canary tasks are restarted. Those tasks and the canary tasks that still run form its
+ * new canary. A group that has passed or was forced is unchanged.
  */
 export const retryGroup = <Group extends CanaryGroup>(group: Group, size: number): Group => {
   const state = groupStateOf(group, size, true);
@@ -180,7 +191,7 @@ export const retryGroup = <Group extends CanaryGroup>(group: Group, size: number
   return supersede(group, (task) => task.isDead || isRunning(task));
 };
 
-/** The group after an operator's command, or null if it is refused. A command whose effect holds already succeeds again. */
+/** Applies an operator's command to a group; null if the command is refused. Repeating a command is no error. */
 export const resumeGroup = <Group extends CanaryGroup>(
   group: Group,
   size: number,
@@ -193,8 +204,8 @@ export const resumeGroup = <Group extends CanaryGroup>(
 };
 
 /**
- * The tasks that a new canary of each stopped group would restart now. A task of such a group keeps its thread back
- * whether it is tried or not, so one pass serves all groups.
+ * The tasks that a new canary of each stopped group would restart now. A task of a stopped group blocks its thread
+ * whether it is picked or not, so the groups do not affect each other and one pass is enough.
  */
 export const findTriable = (
   pending: readonly PendingRestart[],

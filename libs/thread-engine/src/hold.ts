@@ -12,8 +12,8 @@ export const hasExpired = ({ untilMs }: Pick<Hold, 'untilMs'>, nowMs: number): b
   untilMs !== null && untilMs <= nowMs;
 
 /**
- * The hold that a caller's request puts in place of the present one (R22); null if the hold of a death stays (R23).
- * The new hold begins later than the replaced one, because an operation identifies a hold by its time (R28).
+ * The hold that replaces the present hold at a caller's request (R22). Null if a death caused the present hold, which
+ * then stays (R23). The new hold gets a later time, because a bulk operation identifies a hold by its time (R28).
  */
 export const decideRequestedHold = (
   present: Hold | null,
@@ -24,7 +24,7 @@ export const decideRequestedHold = (
   return { reason, untilMs, heldAtMs: Math.max(nowMs, (present?.heldAtMs ?? 0) + 1), deadTaskId: null };
 };
 
-/** The hold that a death puts in place of any other; null unless the task's queue asks for one (R23). */
+/** The hold that a task's death causes, which replaces any other hold. Null unless the queue holds on death (R23). */
 export const decideDeathHold = (
   onDeath: 'advance' | 'hold',
   { id, type }: { readonly id: string; readonly type: string | null },

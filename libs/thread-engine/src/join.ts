@@ -1,7 +1,7 @@
 /** What keeps a join open. */
 export interface JoinProgress {
   readonly live: number;
-  /** Its dead tasks that an operator can still restart. */
+  /** How many of the join's tasks are dead and can still be restarted. */
   readonly inDlq: number;
   readonly waitsForDead: boolean;
 }

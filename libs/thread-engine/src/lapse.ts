@@ -1,21 +1,24 @@
-/** So many lapses in a row make a task a suspect. One lapse is what every task of a crashed worker gets (R33). */
+/**
+ * A task with this many lapses in a row is a suspect: it may be what crashes its workers (R33). One lapse proves
+ * nothing, because every task of a crashed worker gets one.
+ */
 export const suspectLapses = 2;
-/** From so many on, a suspect is isolated although it has attempts to spare. */
+/** A suspect with this many lapses in a row is isolated, even if it has attempts to spare. See {@link isIsolated}. */
 export const isolatedLapses = 4;
 
 interface Lapsing {
-  /** Its lapses in a row, counted up to {@link isolatedLapses}. */
+  /** The task's lapses in a row, counted up to {@link isolatedLapses}. */
   readonly lapses: number;
 }
 
 /** A task that waits for its next attempt. */
 interface Waiting extends Lapsing {
-  /** The attempts that it has had. */
+  /** The number of attempts so far. */
   readonly attempt: number;
   readonly maxAttempts: number;
 }
 
-/** Whether a task may be the one that ends its worker's process (R33). */
+/** Whether a task is suspected of crashing its workers (R33). */
 export const isSuspect = ({ lapses }: Lapsing): boolean => lapses >= suspectLapses;
 
 /** Whether the next attempt of a task must not share a worker with any other suspect (R33). */
@@ -37,10 +40,10 @@ export const lapseMessage = (
 /** What the end of an attempt says about the process that ran it. */
 export type ProcessSign = 'lost' | 'alive' | 'unknown';
 
-/** An endpoint that is down or slow fails every task alike, and so does a gateway in front of it. */
+/** These push errors say nothing about one task: an endpoint or gateway that is down or slow fails every task alike. */
 const unansweredDeliveries = /^(?:CONNECTION_FAILED|TIMEOUT|HTTP_50[234]|HTTP_52[0-4]|HTTP_59[89])$/;
 
-/** The sign in the error type of a failed push. */
+/** What the error type of a failed push says about the endpoint's process. */
 export const deliverySignOf = (errorType: string): ProcessSign => {
   if (errorType === 'CONNECTION_LOST') return 'lost';
   return unansweredDeliveries.test(errorType) ? 'unknown' : 'alive';
@@ -52,16 +55,19 @@ export const lapsesAfter = ({ lapses }: Lapsing, sign: ProcessSign): number => {
   return sign === 'alive' ? 0 : lapses;
 };
 
-/** The suspects that a worker may get: any while it holds none, and those that are not isolated beside others like them. */
+/**
+ * Which suspects a worker may still get: `any` if it holds no suspect, `shared` (only suspects that are not isolated)
+ * if it holds such suspects, and `none` if it holds an isolated suspect.
+ */
 export type SuspectRoom = 'any' | 'shared' | 'none';
 
-/** The room of a worker that gets this suspect. Null if it may not get it (R33). */
+/** A worker's room after it gets this suspect. Null if the worker may not get the suspect (R33). */
 export const roomAfter = (room: SuspectRoom, suspect: Waiting): SuspectRoom | null => {
   if (isIsolated(suspect)) return room === 'any' ? 'none' : null;
   return room === 'none' ? null : 'shared';
 };
 
-/** The room of a worker that holds these tasks, whose running attempts are counted already. */
+/** The room of a worker that holds these tasks. Their `attempt` already includes the running attempt. */
 export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   if (
     held.some(({ lapses, attempt, maxAttempts }) => isIsolated({ lapses, attempt: attempt - 1, maxAttempts }))
@@ -70,7 +76,7 @@ export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   return held.some(isSuspect) ? 'shared' : 'any';
 };
 
-/** Of suspects in order, those that one dequeue skips if its worker has this room. */
+/** The suspects that one dequeue skips if its worker has this room. `suspects` is in the order of the queue. */
 export const waitingSuspects = <Task extends Waiting>(
   suspects: readonly Task[],
   room: SuspectRoom,
@@ -80,9 +86,9 @@ export const waitingSuspects = <Task extends Waiting>(
 };
 
 /**
- * Divides tasks among requests, and keeps their order within each share. A request gets suspects up to the first for
- * which its holder has no room, so that the suspects behind an isolated one cannot keep it waiting for ever (R33). A
- * holder that `rooms` lacks gets none. A task for which there is no room is in no share.
+ * Divides tasks among requests, and keeps their order within each share. A request stops taking suspects at the first
+ * one that its worker (`holder`) may not get. Otherwise later suspects could keep an isolated suspect waiting for ever
+ * (R33). A worker that is not in `rooms` gets no suspect. Tasks that no request can take are left out.
  */
 export const shareOut = <Task extends Waiting>(
   tasks: readonly Task[],

@@ -7,11 +7,11 @@ export interface TokenState {
   readonly exists: boolean;
   /** The token of the lease that holds the task now. */
   readonly currentToken: string | null;
-  /** How the presented token settled the task before; null if it did not. */
+  /** The outcome with which the presented token has already settled the task; null if it has not. */
   readonly settledOutcome: SettledOutcome | null;
 }
 
-/** Whether a token proves a lease (R12), and if not, why. */
+/** Whether a token proves a lease (R12), or the reason why it does not. */
 export type TokenCheck =
   | { readonly kind: 'current' }
   | { readonly kind: 'task_not_found' }
@@ -30,7 +30,7 @@ export const checkToken = (state: TokenState, token: string): TokenCheck => {
 export interface TokenRecord {
   /** The token of the lease that holds the task now. */
   readonly currentToken: string | null;
-  /** The end of a task that is no longer live, with the token that settled it; a lapse has none. */
+  /** How the task ended, and the token that settled it; null for a live task. The token is null after a lapse. */
   readonly ended: { readonly token: string | null; readonly outcome: 'completed' | 'dead' } | null;
   /** Whether the presented token failed an attempt of the task. */
   readonly hasFailedAttempt: boolean;
@@ -66,7 +66,7 @@ export interface LeaseTerm {
   readonly startedAtMs: number;
   readonly nowMs: number;
   readonly extendMs: number;
-  /** The longest time that a lease may last in all; 0 for no bound. */
+  /** The longest total duration of the lease; 0 for no limit. */
   readonly maxRunMs: number;
 }
 
@@ -100,10 +100,12 @@ export interface TakeBack {
   readonly countsAttempt: boolean;
 }
 
-/** How a task is taken back: its attempt fails (R7), or is handed back (R11). Another lease than the meant one is kept. */
+/**
+ * The result of a take-back: the attempt `fails` (R7), or the task `returns` without using an attempt (R11). If the
+ * task has another lease than the operator meant, the result is `lease_lost` and that lease stays.
+ */
 export type TakeBackDecision = 'task_not_in_progress' | 'lease_lost' | 'fails' | 'returns';
 
-/** Decides how a task is taken back from its worker. */
 export const decideTakeBack = ({
   leaseStartedAtMs,
   meantStartedAtMs,

@@ -1,4 +1,4 @@
-/** Stands for a queue itself among its limit keys, none of which is empty. */
+/** The key under which the limit of the whole queue is kept. No real limit key is empty, so the two cannot collide. */
 export const wholeQueue = '';
 
 /** `tasks` dequeues every `perMs`, and at most `burst` more in any window of that length (L2). */
@@ -14,7 +14,10 @@ export interface Limit {
   readonly rate?: Rate | undefined;
 }
 
-/** The token bucket of a rate: how many tokens it lacked at a time, less its credit. A dequeue takes one token. */
+/**
+ * The token bucket of a rate. A dequeue takes one token. `missingTokens` is how far the bucket was below its capacity
+ * at `atMs`, and is negative while the bucket has a credit (see {@link bucketShapeOf}).
+ */
 export interface Bucket {
   readonly missingTokens: number;
   readonly atMs: number;
@@ -23,7 +26,7 @@ export interface Bucket {
 /** The usage of the limit of a queue or a key. */
 export interface Usage {
   readonly inProgress: number;
-  /** Null for a full bucket. */
+  /** The token bucket; null if it is full. */
   readonly bucket: Bucket | null;
 }
 
@@ -31,10 +34,15 @@ export interface Usage {
 export const isLimiting = (limit: Limit | undefined): boolean =>
   limit?.maxInProgress !== undefined || limit?.rate !== undefined;
 
-/** A claim may be this late, but at most a tenth of the window, before tokens are lost. */
+/**
+ * A bucket is sized so that a claim can be this late without wasting tokens. At most a tenth of the window is covered.
+ */
 const latenessMs = 50;
 
-/** The lateness that a bucket of one token makes up for. A rate with fewer `tasks` gets less, as it would pay more. */
+/**
+ * The bounds of the credit with which a bucket of one token makes up for late claims. A rate with few `tasks` gets less
+ * credit, because the slower refill would cost it a larger share of its throughput.
+ */
 const credited = { latenessMs: 35, fullFromTasks: 11, mostTokens: 0.7, shareOfRefill: 0.035 } as const;
 /** A credit is a multiple of a power of two, so that sums of tokens stay exact. */
 const creditUnit = 2 ** -10;
@@ -59,9 +67,11 @@ interface BucketShape {
 }
 
 /**
- * A window has fewer dequeues than the three numbers together (L2). A full bucket gains nothing, so a bucket of one token
- * would lose the time by which each claim is late. A fast rate therefore gets a larger bucket, and a slow rate gets a
- * credit, which never lets two tasks start at once. Both pay with a slower refill.
+ * Sizes the bucket of a rate. Any window has fewer dequeues than capacity + credit + refill (L2).
+ *
+ * A full bucket gains nothing, so a bucket of one token would lose the time by which each claim is late. A fast rate
+ * therefore gets a larger bucket. A slow rate gets a credit, which is a fraction of a token and never lets two tasks
+ * start at once. In both cases the refill is reduced to keep the sum within the limit.
  */
 const bucketShapeOf = (rate: Rate): BucketShape => {
   const { tasks, perMs, burst } = rate;
@@ -70,7 +80,10 @@ const bucketShapeOf = (rate: Rate): BucketShape => {
   return { capacity, credit, refill: Math.min(tasks, tasks + burst + 1 - capacity - credit) };
 };
 
-/** A bucket as it is now. It gains nothing while the clock repeats a time, and fits a rate that has changed (L6). */
+/**
+ * Refills a bucket up to now, and fits it to a rate that has changed (L6). After the clock has stepped back, the bucket
+ * gains nothing until the clock has caught up.
+ */
 const refilled = (rate: Rate, bucket: Bucket | null, nowMs: number): Bucket => {
   const { capacity, credit, refill } = bucketShapeOf(rate);
   const full = 0 - credit;
@@ -83,11 +96,11 @@ const refilled = (rate: Rate, bucket: Bucket | null, nowMs: number): Bucket => {
 const tokensOf = (rate: Rate, bucket: Bucket | null, nowMs: number): number =>
   Math.floor(bucketShapeOf(rate).capacity - refilled(rate, bucket, nowMs).missingTokens);
 
-/** The time at which a bucket lacks no more than so many tokens. */
+/** The time at which a bucket lacks at most `tolerated` tokens. */
 const refilledAtMs = (rate: Rate, { missingTokens, atMs }: Bucket, tolerated: number): number =>
   atMs + Math.ceil(((missingTokens - tolerated) * rate.perMs) / bucketShapeOf(rate).refill);
 
-/** Takes the tokens of so many dequeues. From `fullAtMs` on the bucket need not be kept. */
+/** Takes `count` tokens. From `fullAtMs` on the bucket is full again, and need not be stored. */
 export const takeTokens = (
   rate: Rate,
   bucket: Bucket | null,
@@ -105,7 +118,9 @@ export const rateFreeAtMs = ({ rate }: Limit, { bucket }: Usage, nowMs: number):
     ? null
     : refilledAtMs(rate, refilled(rate, bucket, bucket.atMs), bucketShapeOf(rate).capacity - 1);
 
-/** The free slots of a limit (L1): none after it was lowered below what runs (L6), Infinity without a maximum. */
+/**
+ * The free slots of a limit (L1): Infinity without a maximum, and 0 if more tasks run than a lowered limit allows (L6).
+ */
 export const freeSlots = ({ maxInProgress = Infinity }: Limit, { inProgress }: Usage): number =>
   Math.max(0, maxInProgress - inProgress);
 
@@ -117,7 +132,7 @@ export const freeTokens = ({ rate }: Limit, { bucket }: Usage, nowMs: number): n
 export const allowanceOf = (limit: Limit, usage: Usage, nowMs: number): number =>
   Math.min(freeSlots(limit, usage), freeTokens(limit, usage, nowMs));
 
-/** Of tasks in the order of their queue, those that their keys allow. A saturated key holds up no other (L3). */
+/** Keeps the tasks that the limits of their keys allow, in order. A key at its limit does not block other keys (L3). */
 export const admitByKey = <Task extends { readonly limitKey: string | null }>(
   tasks: readonly Task[],
   allowanceOfKey: (limitKey: string) => number,

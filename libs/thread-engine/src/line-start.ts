@@ -1,6 +1,6 @@
 /**
- * The line of a thread is its members in the order of their times. Its start is a time that no member is before, so a
- * search for the next member can begin there and pass none of the members that have left.
+ * A thread's line is its members, ordered by time. The start of the line is a time at or before that of its earliest
+ * member. A search for the next member begins there, and so skips the members that have left.
  */
 
 /** What a decision did to a line. */

@@ -4,7 +4,10 @@ import { referTo, type ThreadPlan } from './thread.js';
 
 /** A reservation ends this long after its dequeue (A2). */
 export const reservationMs = 1_000;
-/** A member can start 100 ms after its last confirmation (A4). */
+/**
+ * The latest start of a reserved member, counted from the dequeue. It can start 100 ms after its last confirmation
+ * (A4).
+ */
 const lastStartMs = reservationMs + 100;
 
 /** What decides whether a member is reserved. */
@@ -22,7 +25,7 @@ const prefixWhile = <Item>(items: readonly Item[], holds: (item: Item, place: nu
   return end === -1 ? [...items] : items.slice(0, end);
 };
 
-/** The max number of members behind each of the tasks of a response, which share `total` (A2). */
+/** How many members may be reserved behind each task of a response. The response's `tasks` share the `total` (A2). */
 export const reservationSize = (
   lookahead: { readonly ofQueue: number; readonly ofRequest: number },
   { tasks, total }: { readonly tasks: number; readonly total: number },
@@ -32,11 +35,11 @@ export const reservationSize = (
 export interface ReservationTerms {
   readonly max: number;
   readonly nowMs: number;
-  /** Undefined for every type. */
+  /** The task types that the worker handles; undefined for all types. */
   readonly types?: { has(type: string | null): boolean } | undefined;
 }
 
-/** The members that the lease of a task reserves, of the others of its thread in their order (A2, A6, E1). */
+/** Chooses the members that a task's lease reserves. `others` is the rest of the thread, in order (A2, A6, E1). */
 export const decideReservation = <Other extends ReservableMember>(
   task: Pick<ReservableMember, 'queueId' | 'limitKey' | 'isPossiblyRun'>,
   others: readonly Other[],
@@ -55,7 +58,7 @@ export const decideReservation = <Other extends ReservableMember>(
       !isExpiredAt(member, nowMs + lastStartMs),
   );
 
-/** The members that a lease was given behind its task, and has neither settled nor handed back. */
+/** The members that a lease has reserved behind its task, and that are not yet settled or handed back. */
 export interface Reservation {
   readonly ids: readonly string[];
   readonly untilMs: number;
@@ -67,7 +70,7 @@ export interface ReservationState {
   readonly queueId: number;
   /** The thread is held, its limit key is paused, or its queue is paused, has an open breaker or no lookahead. */
   readonly isStopped: boolean;
-  /** The first members besides the one in progress, in order. */
+  /** The first members of the thread in order, without the running member. */
   readonly others: readonly Pick<ReservableMember, 'id' | 'scheduledAtMs' | 'queueId'>[];
 }
 
@@ -81,7 +84,7 @@ export const standingIds = (
     return other?.id === id && other.queueId === queueId && other.scheduledAtMs <= nowMs;
   });
 
-/** An item of a report. */
+/** One item of a report. A report is everything that one call of a worker says about one lease. */
 export interface ReportItem {
   readonly kind: 'complete' | 'fail' | 'release' | 'running';
   readonly id: string;
@@ -90,9 +93,9 @@ export interface ReportItem {
 /** The members of a lease in order: the task in progress, then those of its reservation. */
 export interface LeaseLine {
   readonly ids: readonly string[];
-  /** Those that have left the thread. */
+  /** The members that have left the thread. */
   readonly goneIds: ReadonlySet<string>;
-  /** Those that were moved to another queue. They can be settled, but cannot take the lease with them. */
+  /** The members that were moved to another queue. They can be settled, but the lease cannot pass to them. */
   readonly movedIds: ReadonlySet<string>;
 }
 
@@ -103,11 +106,13 @@ export type ReportDecision =
   | {
       readonly kind: 'accepted';
       readonly settledIds: readonly string[];
-      /** The line after the report: empty where the lease ends. */
+      /** The members of the lease after the report; empty if the lease ends. */
       readonly ids: readonly string[];
     };
 
-/** Decides a report (A3). An item for a task outside the line, or a second one that settles a task, decides nothing. */
+/**
+ * Decides a report (A3). It ignores a settlement of a task outside the lease, and a second settlement of the same task.
+ */
 export const decideReport = (
   { ids, goneIds, movedIds }: LeaseLine,
   items: readonly ReportItem[],
@@ -131,7 +136,9 @@ export const decideReport = (
   return { kind: 'accepted', settledIds: [...settledIds], ids: last === null ? ids : rest };
 };
 
-/** The plan of a thread whose lease passes to a reserved member, after so many members have completed (A3). */
+/**
+ * The plan of a thread whose lease passes to the reserved member `running`, after `completed` members have ended (A3).
+ */
 export const decideAdvance = (size: number, completed: number, running: Member): ThreadPlan => ({
   size: size - completed,
   current: referTo(running),
@@ -140,6 +147,6 @@ export const decideAdvance = (size: number, completed: number, running: Member):
   isPinned: false,
 });
 
-/** The tasks that a lapse marks as possibly run. Where there are any, it costs no attempt (A6). */
+/** The tasks that a lapse marks as possibly run. A lapse that marks any task costs no attempt (A6). */
 export const possiblyRunIds = (taskId: string, reservation: Reservation | null): string[] =>
   reservation === null || reservation.ids.length === 0 ? [] : [taskId, ...reservation.ids];

@@ -9,20 +9,23 @@ export interface RateLimit {
 
 /** The values that an operation's next step depends on. */
 export interface OperationSnapshot {
-  /** Whether it runs dead tasks again and counts how they end. */
+  /** Whether the operation restarts dead tasks and counts how they end. */
   readonly awaitsEnds: boolean;
-  /** Whether its action cannot be undone. */
+  /** Whether the operation cannot be undone. */
   readonly isFinal: boolean;
   readonly state: OperationState;
   readonly undo: 'running' | 'completed' | null;
   readonly total: number;
-  /** Processed, and not undone since. */
+  /** How many tasks were processed and have not been undone. */
   readonly done: number;
   readonly failed: number;
   readonly undone: number;
   readonly canary: number | null;
   readonly isPastCanary: boolean;
-  /** Only with a canary for each error group: how many restarted tasks had ended when no task was eligible, less `runningAgain`. */
+  /**
+   * Set only with a canary for each error group. It is the number of ended tasks, less `runningAgain`, at the time when
+   * the operation last found nothing to restart. The operation waits until that number changes.
+   */
   readonly endsSeen?: number | undefined;
   /** How many canary tasks have died and now run again. The operation waits for their ends too. */
   readonly runningAgain?: number;
@@ -49,10 +52,10 @@ export type CommandResult =
 
 const secondUs = 1_000_000;
 
-/** How many tasks a rate limit allows now: at most those of one second, so that a pause is followed by no burst. */
+/** How many tasks a rate limit allows now. At most one second's worth builds up, so no burst follows a pause. */
 export const availableAt = ({ perSecond, usedUntilUs }: RateLimit, nowUs: number): number => {
   const fromUs = Math.max(usedUntilUs, nowUs - secondUs);
-  // The allowance is never used further ahead than one task's share. If it is, the clock has stepped back.
+  // `usedUntilUs` is normally at most one task's share ahead of now. If it is further, the clock has stepped back.
   if (fromUs - nowUs > Math.ceil(secondUs / perSecond)) return 1;
   return Math.max(0, Math.floor(((nowUs - fromUs) * perSecond) / secondUs));
 };
@@ -94,8 +97,9 @@ const decideRunning = (operation: OperationSnapshot, nowUs: number, limit: numbe
 };
 
 /**
- * A canary is decided when all its tasks have ended. A death pauses the operation, and a task that was cancelled or
- * deleted proves nothing, so another is tried. With a canary for each group, every end can make further tasks eligible.
+ * Decides a canary (the trial tasks of a restart) once all its tasks have ended. A death pauses the operation. A
+ * cancelled or deleted task proves nothing, so another task is tried. With a canary for each error group, the operation
+ * continues after every end, because that can unblock further tasks.
  */
 const decideCanary = (operation: OperationSnapshot): OperationStep => {
   const { canary, ended, endsSeen, runningAgain = 0 } = operation;
@@ -127,7 +131,7 @@ export const decideOperation = (
   }
 };
 
-/** Applies an operator's command to an operation. A command whose effect holds already succeeds again. */
+/** Applies an operator's command to an operation. Repeating a command is no error. */
 export const decideCommand = (operation: OperationSnapshot, command: OperationCommand): CommandResult => {
   const { isFinal, state, isPastCanary, undo, canary, done } = operation;
   switch (command) {

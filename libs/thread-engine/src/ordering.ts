@@ -50,8 +50,9 @@ export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): nu
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
 /**
- * Schedules the restart of the task whose death holds its thread (R23): it is due at once, unless a future time is
- * requested. It keeps its old time only if that has come, because a task can expire before it is due.
+ * Schedules the restart of the task whose death holds its thread (R23). The restart is due at once, unless a future
+ * time is requested. It keeps the dead task's time only if that is in the past, because a task can expire before it is
+ * due.
  */
 export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
   requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : Math.min(dead.scheduledAtMs, nowMs);
@@ -115,7 +116,7 @@ export interface EnqueuedTask {
   readonly nowMs: number;
 }
 
-/** The phase of an ENQUEUED task: the first that holds, in the order of the semantics. */
+/** The phase of an ENQUEUED task. If several phases apply, the first check below wins. */
 export const phaseOf = (task: EnqueuedTask): Phase => {
   if (task.isQueuePaused) return 'paused';
   if (task.eligibleAtMs === null) return 'waiting';
@@ -130,36 +131,39 @@ export interface Turn {
   readonly restartedFrom: string | null;
 }
 
-/** The earlier arrival that a run passed, and why: that task's backoff, its restart, or the times of the two. */
+/** An earlier arrival that a run has overtaken. The reason is that task's backoff, its restart, or its later time. */
 export interface Overtake {
   readonly taskId: string;
   readonly reason: 'backoff' | 'restart' | 'scheduled_at';
 }
 
-/** Ids grow with arrival. A restart stands for its dead task. */
+/** Compares turns by arrival, which is the order of ids. A restarted task counts with the id of its dead task. */
 const compareArrivals = (left: Turn, right: Turn): number =>
   compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
 
-/** Returns the earlier arrival of a turn and `later`, the earliest arrival among the turns after it. */
+/** Returns whichever of the two turns arrived first. `later` is the earliest arrival among the turns after `turn`. */
 export const earliestArrival = (later: Turn | null, turn: Turn): Turn =>
   later === null || compareArrivals(turn, later) <= 0 ? turn : later;
 
-/** Whether a turn passed the earliest arrival among the turns after it. A restart never counts as passing. */
+/** Whether a turn overtook `later`, the earliest arrival among the turns after it. A restarted task never overtakes. */
 export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   if (later === null || turn.restartedFrom !== null || compareArrivals(turn, later) <= 0) return null;
   if (later.restartedFrom !== null) return { taskId: later.taskId, reason: 'restart' };
   return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
 };
 
-/** A task with the traces of its first place in the thread. A retry or a restart gives it another time. */
+/** A task with the values that reveal its original place in the thread, since a retry or a restart changes its time. */
 export interface PlacedTask extends Member {
-  /** The token of its first run, or of that of the task that it restarts. Null unless such a run has failed. */
+  /**
+   * The lease token of the task's first run, or of the first run of the task that it restarts. Null unless that run
+   * failed.
+   */
   readonly firstToken?: string | null;
   readonly restartedFrom?: string | null;
 }
 
 /**
- * Whether a task belongs behind a dead task of its thread. The first runs decide that, as they decide the order of
+ * Whether a task comes after a dead task of the same thread. The order of their first runs decides, as it does for
  * restarts (R29). The task must be live, or have completed after the death.
  */
 export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {

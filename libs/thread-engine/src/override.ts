@@ -16,7 +16,7 @@ export interface Override<
 
 export const noOverride = { pause: null, limits: null } as const;
 
-/** What the overrides of a queue need from its claims. Only `limits` needs the lock of the queue's limits. */
+/** Which kinds of override a queue has. Only with `limits` must a claim lock the queue's limits. */
 export type Overridden = 'none' | 'pauses' | 'limits';
 
 /** An override without the parts that have ended. */
@@ -28,7 +28,7 @@ export const overrideAt = <Pause extends OverridePart, Limits extends OverridePa
   limits: limits !== null && nowMs < limits.untilMs ? limits : null,
 });
 
-/** The limit of a key. Each of its own limits replaces the same limit of `perKey`, and the other one still applies. */
+/** The limit of a key. The key's own `maxInProgress` and `rate` each replace that part of `perKey`, if they are set. */
 export const limitOfKey = (perKey: Limit, own: Limit | null): Limit =>
   own === null
     ? perKey

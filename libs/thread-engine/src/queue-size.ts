@@ -1,8 +1,8 @@
 import type { DeduplicatedTask } from './deduplication.js';
 
 /**
- * Admits requests in order, each as a whole, until a queue is full (L8). Later requests pass only if they add no task.
- * The requests were deduplicated together. Returns the size after the admitted ones, and which are refused.
+ * Admits whole requests in order until the queue is full (L8). After that, a request passes only if it adds no task.
+ * The requests must have been deduplicated together. Returns the new size of the queue, and which requests are refused.
  */
 export const admitRequests = (
   requests: readonly (readonly DeduplicatedTask[])[],

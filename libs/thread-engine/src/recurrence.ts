@@ -4,10 +4,10 @@ export type Overlap = 'skip' | 'bufferOne' | 'queue' | 'allow';
 /** The missed times that a schedule catches up on (R18). */
 export type CatchUp = 'none' | 'latest' | 'all';
 
-/** The result of one time of a schedule. */
+/** What happened at one due time of a schedule. */
 export type RunOutcome = 'enqueued' | 'buffered' | 'skipped' | 'missed';
 
-/** The first time later than another, both in milliseconds since 1970; null after the last. */
+/** Returns a schedule's first time after `afterMs`, or null if there is none. Times are in milliseconds since 1970. */
 export type NextTime = (afterMs: number) => number | null;
 
 /** The part of a schedule that its decisions depend on. */
@@ -19,10 +19,10 @@ export interface Recurrence {
   readonly catchUpWindowMs: number;
 }
 
-/** A time counts as on time if it is decided within this delay (R18). */
+/** A run counts as punctual if it is decided within this delay (R18). */
 const onTimeMs = 10_000;
 
-/** The first time later than `afterMs` of those that are a multiple of `everyMs` from an anchor. */
+/** The first time after `afterMs` that is a whole number of intervals away from the anchor. */
 export const nextMultiple = (afterMs: number, everyMs: number, anchorMs: number): number =>
   anchorMs + (Math.floor((afterMs - anchorMs) / everyMs) + 1) * everyMs;
 
@@ -31,35 +31,35 @@ const hashOf = (text: string): number => {
   for (let index = 0; index < text.length; index += 1) {
     hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193) >>> 0;
   }
-  // The last characters, which differ from time to time, must move the high bits as well.
+  // Consecutive times differ only in their last characters, so this step spreads those into the high bits.
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b) >>> 0;
   return (hash ^ (hash >>> 13)) >>> 0;
 };
 
-/** When a time is acted on: the time itself plus its part of the jitter, a hash of name and time (R16). */
+/** When a due time is acted on: the time plus its jitter, which is a hash of the schedule's name and the time (R16). */
 export const runAtMsOf = (
   { name, jitterMs }: Pick<Recurrence, 'name' | 'jitterMs'>,
   dueAtMs: number,
 ): number => dueAtMs + Math.floor((hashOf(`${name} ${dueAtMs}`) / 2 ** 32) * (jitterMs + 1));
 
-/** The position of a schedule: its first undecided time, the clock, and how many times one turn may decide. */
+/** The input of one pass over a schedule: its first undecided time, the clock, and the most times to decide. */
 export interface TurnStart {
   readonly firstAtMs: number;
   readonly nowMs: number;
   readonly most: number;
 }
 
-/** The times that one turn decides, and the first that it leaves. */
+/** The times that one pass decides, and the first time that it leaves undecided. */
 export interface DueTimes {
   readonly dueAtMs: readonly number[];
   readonly nextAtMs: number | null;
-  /** Whether the first time that is left is due as well. */
+  /** Whether `nextAtMs` is already due too. */
   readonly hasMore: boolean;
 }
 
 /**
- * The due times of a schedule, oldest first. Of the times that lie before the catch-up window only the first is
- * among them, so that a schedule that was away for a year is decided as fast as any other (R18).
+ * Collects the due times of a schedule, oldest first. Of the times before the catch-up window, only the first is
+ * included. A schedule that is a year behind therefore costs no more than any other (R18).
  */
 export const collectDue = (
   recurrence: Recurrence,
@@ -78,12 +78,12 @@ export const collectDue = (
   return { dueAtMs, nextAtMs, hasMore: isDue(nextAtMs) };
 };
 
-/** Bounds the search of {@link firstTimeAfterChange} where two dense series never meet. */
+/** Bounds the search of {@link firstTimeAfterChange}, in case the old and new times are frequent and never coincide. */
 const maxComparedTimes = 1_000;
 
 /**
- * The first undecided time of a schedule whose times were replaced. A time that is due and not yet decided is kept if
- * the new times have it too. Otherwise they begin after now (R16).
+ * The first undecided time of a schedule whose times were replaced. A due time that is still undecided stays if the new
+ * times include it. Otherwise the schedule continues with its first new time after now (R16).
  */
 export const firstTimeAfterChange = (
   { before, after }: { readonly before: NextTime; readonly after: NextTime },
@@ -103,7 +103,7 @@ export const firstTimeAfterChange = (
 export interface RunFacts {
   readonly due: DueTimes;
   readonly nowMs: number;
-  /** How many tasks of the last two runs with a task are live. */
+  /** How many of the schedule's last two tasks are live. */
   readonly live: number;
   /** Whether a time has a run already. */
   readonly hasRun: (dueAtMs: number) => boolean;
@@ -122,7 +122,7 @@ export const decideRuns = (recurrence: Recurrence, { due, nowMs, live, hasRun }:
   let liveNow = live;
   for (const dueAtMs of due.dueAtMs) {
     if (hasRun(dueAtMs)) continue;
-    // A time also waits for earlier ones, whose part of the jitter can be larger than its own.
+    // Lateness excludes the whole jitter, because a time also waits for earlier times, whose jitter can be larger.
     const lateMs = nowMs - dueAtMs - recurrence.jitterMs;
     const isMissed = isMissedAt(recurrence, lateMs, dueAtMs === newestAtMs);
     const outcome = isMissed ? 'missed' : outcomeOf(recurrence.overlap, liveNow);
@@ -159,7 +159,8 @@ const outcomeOf = (overlap: Overlap, live: number): RunOutcome => {
 };
 
 /**
- * The thread of a schedule's tasks: its own. `bufferOne` and `queue` run them in single file, and need one (R17).
+ * The thread of a schedule's tasks. `bufferOne` and `queue` run tasks one at a time, so they get a default thread
+ * (R17).
  */
 export const scheduledThreadId = (
   { name, overlap }: Pick<Recurrence, 'name' | 'overlap'>,

@@ -2,11 +2,11 @@ import { decideRelease } from './lease.js';
 import type { Member } from './ordering.js';
 import { decideThread, type ThreadChange } from './thread.js';
 
-/** The kinds of inconsistency that a repair corrects: each is a change from outside, or a fault. */
+/** The kinds of inconsistency that a repair corrects. Each comes from a change outside Spool, or from a bug. */
 export const repairKinds = [
-  /** A task is eligible although its thread, or itself, is leased. */
+  /** A task is eligible although the task or its thread has a lease. */
   'leased_candidate',
-  /** A second member of a thread is eligible, or a member of a held thread. */
+  /** A thread has a second eligible member, or a held thread has an eligible member. */
   'second_candidate',
   /** A member that is not the head is eligible, and the head is not. */
   'wrong_head',
@@ -14,21 +14,20 @@ export const repairKinds = [
   'stalled_thread',
   /** A task without a thread is neither leased nor eligible. */
   'stalled_task',
-  /** A thread's row names another current member. */
+  /** A thread's row names the wrong current member. */
   'wrong_front',
   'wrong_size',
   /** A thread has no member (R10). */
   'empty_thread',
-  /** Members have no row of their thread. */
+  /** A thread has members, but no row. */
   'missing_thread',
   /** A lease names a task that is not live, or that has another lease key. */
   'stray_lease',
   'wrong_counters',
-  /** No row of a lane leads to a parked task (L5). */
+  /** A task is parked (set aside while its limit key has no capacity), but no lane row leads a claim to it (L5). */
   'wrong_lane',
 ] as const;
 
-/** A kind of inconsistency that a repair corrects. */
 export type RepairKind = (typeof repairKinds)[number];
 
 /** A live task as its row has it, right or wrong. */
@@ -38,9 +37,9 @@ export interface StoredMember extends Member {
   readonly isEligible: boolean;
 }
 
-/** A thread as its row has it, beside what its members say. */
+/** A thread's stored row, with the earliest member and the size that its actual members give. */
 export interface StoredThread {
-  /** Null where the row is missing. */
+  /** The thread's row; null if it is missing. */
   readonly row: {
     readonly currentId: string | null;
     readonly size: number;
@@ -57,7 +56,7 @@ export interface RepairSnapshot {
   readonly leasedTaskId: string | null;
   /** The members that matter: current, earliest, eligible and leased ones. */
   readonly members: readonly StoredMember[];
-  /** Null for a task without a thread. */
+  /** The thread; null for a task without a thread. */
   readonly thread: StoredThread | null;
 }
 
@@ -70,7 +69,7 @@ export interface RepairPlan {
   readonly demotedIds: readonly string[];
   /** The member that becomes eligible. */
   readonly promotedId: string | null;
-  /** The attempts of members whose last dequeue does not count, by id. */
+  /** The corrected `attempt` of each member whose last dequeue is undone, by id. */
   readonly attempts: ReadonlyMap<string, number>;
   /** The thread's row as it has to be; `none` to delete it. */
   readonly thread: 'unchanged' | 'none' | { readonly currentId: string; readonly size: number };
@@ -80,8 +79,8 @@ const holderOf = ({ leasedTaskId, members }: RepairSnapshot): StoredMember | nul
   members.find(({ id }) => id === leasedTaskId) ?? null;
 
 /**
- * Members that no worker holds although they have no attempt left. Such a lease was lost before its worker reported
- * anything, so its dequeue counts as undone (R11).
+ * Gives an attempt back to each member that has no lease and no attempt left. Its lease was lost before the worker
+ * reported anything, so its dequeue counts as undone (R11).
  */
 const undoneAttempts = (
   members: readonly StoredMember[],
@@ -117,7 +116,10 @@ const correctTask = (members: readonly StoredMember[], holder: StoredMember | nu
   };
 };
 
-/** Elects the current member: the pinned or earliest member returns to the thread unless it is the head already. */
+/**
+ * Elects the current member. The pinned or earliest member is passed to `decideThread` as returning, unless it is the
+ * head.
+ */
 const elect = (
   members: readonly StoredMember[],
   holder: StoredMember | null,
@@ -186,7 +188,9 @@ const correctThread = (
   };
 };
 
-/** Decides how the rows of a thread, or of a task without one, become consistent; without kinds nothing is wrong. */
+/**
+ * Decides how to make the rows of a thread, or of a task without a thread, consistent. Empty `kinds` means no fault.
+ */
 export const decideRepair = (snapshot: RepairSnapshot): RepairPlan => {
   const { leasedTaskId, members, thread } = snapshot;
   const holder = holderOf(snapshot);

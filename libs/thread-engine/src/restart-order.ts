@@ -1,6 +1,6 @@
 import { compareTaskIds } from './ordering.js';
 
-/** A task with the value that gives it its place among the tasks that come back with it. */
+/** A task with the value by which it is ordered among the tasks of one restart. */
 export interface FirstRun {
   readonly id: string;
   /** The lease token of its first attempt, or of the first attempt of the task that it restarts; null for none. */

@@ -26,7 +26,7 @@ export interface QueueLimits extends Limit {
   readonly perKey?: Limit | undefined;
 }
 
-/** What a queue uses of its limits at one instant. The maps are by limit key, and have the {@link wholeQueue} too. */
+/** How much of its limits a queue uses at one instant. The maps are by limit key, and include {@link wholeQueue}. */
 export interface QueueUsage {
   readonly inProgress: ReadonlyMap<string, number>;
   /** A full bucket is null. The buckets of keys may be added later. */
@@ -38,7 +38,10 @@ export interface QueueUsage {
 
 const noUsage: QueueUsage = { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs: 0 };
 
-/** Few keys can wait for a shorter time at once, because each of them has just started a task. */
+/**
+ * A wait counts as long from this length on. Only a few keys can be in a shorter wait at once, because each of them has
+ * just started a task.
+ */
 const longWaitMs = 2_000;
 
 export interface Keyed {
@@ -46,8 +49,8 @@ export interface Keyed {
 }
 
 /**
- * How many tasks the limits, the overrides and the breaker of a queue let start (L1 to L3, L10, L11, B2, B4). Without
- * them, the room is unlimited.
+ * A queue's room is the number of tasks that its limits, overrides and breaker let start now (L1 to L3, L10, L11, B2,
+ * B4). A queue without any of these has unlimited room.
  */
 export class Room<KeyOverride extends Override = Override> {
   readonly nowMs: number;
@@ -89,21 +92,21 @@ export class Room<KeyOverride extends Override = Override> {
     return this.afterYield(wholeQueue, Math.min(ofLimit, ofBreaker));
   }
 
-  /** How many more tasks of a key may start. Its bucket and its override must have been added. */
+  /** How many more tasks of a key may start. Call `addBucket` and `addOverride` for the key first. */
   ofKey(key: string): number {
     if (this.overrideOf(key).pause !== null) return 0;
     const ofLimit = allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
-    // Only one of the candidates for a probe starts, so a key with any room admits them all.
+    // An open breaker starts only one of its candidates for a probe, so a key with any room may offer all its tasks.
     return this.probe !== null && ofLimit > 0 ? Infinity : this.afterYield(key, ofLimit);
   }
 
-  /** Of tasks in order, those that their keys allow. */
+  /** Keeps the tasks that the limits of their keys allow, in order. */
   admit<Task extends Keyed>(tasks: readonly Task[]): readonly Task[] {
     const mayRefuse = isLimiting(this.limits.perKey) || this.overridden !== 'none';
     return mayRefuse ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
   }
 
-  /** For each key whose room these tasks use up, and for the {@link wholeQueue} if they use that up, the last such task. */
+  /** Finds the limits whose room these tasks use up. Returns the last task of each, by key or {@link wholeQueue}. */
   lastAllowed<Task extends Keyed>(tasks: readonly Task[]): Map<string, Task> {
     const counts = countsOf(tasks);
     const lastTasks = new Map(tasks.map((task) => [task.limitKey ?? wholeQueue, task]));
@@ -120,7 +123,7 @@ export class Room<KeyOverride extends Override = Override> {
     return mayHaveRate ? keysMissingIn(this.buckets, tasks) : [];
   }
 
-  /** The same for overrides. */
+  /** The keys of these tasks whose overrides are needed, and have not been added. */
   keysWithoutOverride(tasks: readonly Keyed[]): string[] {
     if (this.overridden === 'none') return [];
     return keysMissingIn(this.overrides, tasks).filter((key) => this.overriddenKeys?.has(key) ?? true);
@@ -131,7 +134,7 @@ export class Room<KeyOverride extends Override = Override> {
     this.overrides.set(key, read);
   }
 
-  /** Notes that no other key has an override. */
+  /** Records all keys that have an override, so that no other key needs a read. */
   addOverriddenKeys(keys: ReadonlySet<string>): void {
     this.overriddenKeys = keys;
   }
@@ -154,8 +157,8 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /**
-   * The time before which a key cannot start a task, unless `perKey` or its override changes. Null if that time is near.
-   * The limits of an override count only until they end.
+   * The time until which a key cannot start a task, unless `perKey` or its override changes. Null if the wait is short.
+   * A wait for an override's rate ends when the override does.
    */
   longWaitUntilMsOf(key: string): number | null {
     const { pause, limits } = this.overrideOf(key);
@@ -168,7 +171,10 @@ export class Room<KeyOverride extends Override = Override> {
     this.buckets.set(key, bucket);
   }
 
-  /** Subtracts tasks whose leases start at a time: their slots, their tokens, and the probe of an open breaker. */
+  /**
+   * Uses up the room of tasks whose leases start at `atMs`: their slots, their tokens, and the probe of an open
+   * breaker.
+   */
   take(tasks: readonly (Keyed & { readonly id: string; readonly rank: number })[], atMs: number): void {
     const counts = countsOf(tasks);
     for (const [key, count] of counts) this.inProgress.set(key, this.usageOf(key).inProgress + count);
@@ -180,12 +186,14 @@ export class Room<KeyOverride extends Override = Override> {
     this.hasStartedProbe = true;
   }
 
-  /** Whether the tasks that were taken can reserve members: they are no probes, and the queue's rate has tokens left (A7). */
+  /**
+   * Whether the claimed tasks may reserve members: the breaker is not open, and the queue's rate has tokens left (A7).
+   */
   get mayReserve(): boolean {
     return this.probe === null && this.tokensOf(wholeQueue) > 0;
   }
 
-  /** Of reserved members in order, takes those that the rates allow. They need tokens, but no slots (A7). */
+  /** Takes tokens for the reserved members that the rates allow, and returns those members. They need no slots (A7). */
   takeReserved<Member extends Keyed>(members: readonly Member[], atMs: number): Member[] {
     const admitted = admitByKey(members, (key) => this.tokensOf(key)).slice(0, this.tokensOf(wholeQueue));
     this.takeTokens(countsOf(admitted), atMs);

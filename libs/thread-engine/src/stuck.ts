@@ -1,4 +1,4 @@
-/** Whether a thread is stuck, by the same times after which a wait is a problem. */
+/** Decides whether a thread is stuck. The checks for problems use the same thresholds. */
 
 /** A task that waits longer than this is a problem. */
 export const longWaitMs = 5 * 60_000;
@@ -9,9 +9,9 @@ export const noWorkersAfterMs = 30_000;
 
 /** The current member of a thread. */
 export interface FrontState {
-  /** Null unless it is running. */
+  /** Null unless the member is running. */
   readonly startedAtMs: number | null;
-  /** Null unless it is eligible. */
+  /** Null unless the member is eligible. */
   readonly readyAtMs: number | null;
   readonly enqueuedAtMs: number;
   readonly isQueuePaused: boolean;
@@ -24,7 +24,7 @@ export interface ThreadState {
   readonly size: number;
   /** When the next member behind the front became due. */
   readonly nextDueAtMs: number | null;
-  /** The end of its latest task, if that is known. */
+  /** When the thread's latest task ended, if that is known. */
   readonly lastEndedAtMs: number | null;
 }
 
@@ -43,7 +43,7 @@ export const stuckOf = (thread: ThreadState, nowMs: number): Stuck | null => {
   const isDue = front.readyAtMs <= nowMs;
   const dueAtMs = isDue ? Math.max(front.readyAtMs, front.enqueuedAtMs) : nextDueAtMs;
   if (dueAtMs === null) return null;
-  // In a backlog, a task has been due for long when its turn comes. Its thread still makes progress.
+  // Count from the last end too: in a backlog, a task is long overdue at its turn although the thread is moving.
   const sinceMs = Math.max(dueAtMs, lastEndedAtMs ?? 0);
   const isLong = nowMs - sinceMs > (front.isQueuePaused ? longPauseMs : longWaitMs);
   return isLong ? { kind: isDue ? 'ready' : 'retry', sinceMs } : null;

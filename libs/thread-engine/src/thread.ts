@@ -1,15 +1,18 @@
 import { compareMembers, decideEligibleAtMs, type Member, type Ordering } from './ordering.js';
 
 /**
- * The part of a thread that a decision depends on. Its size is fixed, so a thread of a million members costs the
- * same as a thread of two. At most one of `inProgress` and `head` is set: while a member is IN_PROGRESS, no other
- * may be dequeued, and the earliest waiting member is `earliestOther`.
+ * The part of a thread that a decision depends on. A member is a live task of the thread. The snapshot has at most two
+ * members, so a thread of a million costs the same as a thread of two. At most one of `inProgress` and `head` is set:
+ * while a member is IN_PROGRESS, no other may be dequeued, and the earliest waiting member is `earliestOther`.
  */
 export interface ThreadSnapshot {
   readonly inProgress: Member | null;
-  /** The member that runs next, eligible unless the thread is held; null while one is IN_PROGRESS. */
+  /**
+   * The member that runs next. It is eligible for a dequeue unless the thread is held. Null while a member is
+   * IN_PROGRESS.
+   */
   readonly head: Member | null;
-  /** The earliest member besides these two and those named by a change; see {@link needsEarliestOther}. */
+  /** The earliest member other than `inProgress`, `head` and the changed members. See {@link needsEarliestOther}. */
   readonly earliestOther: Member | null | 'not-loaded';
   readonly size: number;
   /** Whether the thread is on hold (R22). */
@@ -19,8 +22,8 @@ export interface ThreadSnapshot {
 }
 
 /**
- * A change to a thread. Arrivals are numbered in the order in which they get their ids. With `isPinned` a member takes
- * the front, or gives it up; without, it stays as it is.
+ * A change to a thread. Arrivals are numbered in the order in which they get their ids. `isPinned: true` pins the
+ * member to the front, `false` unpins it, and undefined leaves the pin as it is.
  */
 export type ThreadChange =
   | {
@@ -65,8 +68,8 @@ export class ImpossibleSnapshot extends Error {
 export type ReturnCause = 'failure' | 'release' | 'reschedule';
 
 /**
- * The change of a member that stays in its thread. With `block`, one that comes back from a worker is pinned (R24).
- * With `compete`, one that failed competes like any other, also if it was pinned (R5).
+ * The change for a member that gets a new place in its thread. With `block`, a member that comes back from a worker is
+ * pinned (R24). With `compete`, a failed member loses any pin, and is ordered by its time like the others (R5).
  */
 export const decideReturn = (
   { id, scheduledAtMs }: Member,
@@ -102,14 +105,13 @@ export const compareReferences = (left: MemberReference, right: MemberReference)
   return compareMembers(left, right);
 };
 
-/** Refers to a member as it is. */
 export const referTo = (member: Member): MemberReference => ({
   kind: 'member',
   id: member.id,
   scheduledAtMs: member.scheduledAtMs,
 });
 
-/** Refers to a member as a change leaves it. */
+/** A reference to a member, with the time that the change gives it. */
 export const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>): MemberReference =>
   change.kind === 'arrives'
     ? { kind: 'arrival', arrival: change.arrival, scheduledAtMs: change.scheduledAtMs }
@@ -131,7 +133,10 @@ const competitorsOf = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[
   return competitors;
 };
 
-/** The member that takes the front, else the pinned one unless it gives the front up. */
+/**
+ * The member that is pinned after the changes: a newly pinned member, or else the old one unless it leaves or is
+ * unpinned.
+ */
 const pinnedOf = (
   snapshot: ThreadSnapshot,
   changes: readonly ThreadChange[],
@@ -198,7 +203,7 @@ export const decideThread = (
   };
 };
 
-/** A task of a planned thread, with the time from which it may be dequeued so far; null while it waits. */
+/** A task of a planned thread. `eligibleAtMs` is its value before the plan, and is null if the task was waiting. */
 export type PlannedTask = MemberReference & { readonly eligibleAtMs: number | null };
 
 const isSame = (left: MemberReference | null, right: MemberReference): boolean => {
@@ -208,8 +213,8 @@ const isSame = (left: MemberReference | null, right: MemberReference): boolean =
 };
 
 /**
- * The time from which a task that arrives or returns may be dequeued after its thread's plan; null while it waits.
- * A head that keeps its turn keeps its time. A task without a thread has no plan and never waits.
+ * The time from which an arriving or returning task may be dequeued under its thread's plan; null if it must wait. A
+ * head that stays the head keeps its time. A task without a thread has no plan and never waits.
  */
 export const eligibleAtMsAfter = (
   plan: ThreadPlan | null,

@@ -10,20 +10,23 @@ import { comparePositions, type ReadyPosition } from './ordering.js';
 export interface Yield {
   /** The key whose limit is left free, or the whole queue. */
   readonly limitKey: string;
-  /** A digest of the types that the yielding workers take. */
+  /** A digest of the task types that the yielding workers handle. */
   readonly types: number;
-  /** The task that those workers did not get. The free room is only for earlier tasks. */
+  /** The task that the yielding workers did not get. The free slot or token is only for tasks before this position. */
   readonly position: ReadyPosition;
   readonly fromMs: number;
-  /** When the yield ends, or when a worker took the room. */
+  /** When the yield ends, or when another worker took the free slot or token. */
   readonly untilMs: number;
 }
 
-/** A waiting worker at another replica learns of the free room within 50 ms. One yield in each minute waits for slower replicas. */
+/**
+ * How long a yield lasts. A waiting worker at another replica learns of the free slot within 50 ms. The first yield of
+ * each minute lasts longer, for slower replicas.
+ */
 export const yieldMs = { usual: 75, longest: 150 } as const;
 const pause = { factor: 13, longestMs: 975 } as const;
 const minuteMs = 60_000;
-/** Bounds the stored list. So many keys of one queue can yield or pause at once. */
+/** The most keys of one queue that can be in a yield, or in the pause after it. This bounds the stored list. */
 const maxYields = 20;
 
 const pauseEndMs = ({ fromMs, untilMs }: Yield): number =>
@@ -65,7 +68,9 @@ export class Yields {
     this.hasChanged = true;
   }
 
-  /** Ends the yields whose room these tasks have taken, which shortens the pause that follows. */
+  /**
+   * Ends each yield whose free slot or token these tasks have taken. A shorter yield is followed by a shorter pause.
+   */
   noteTaken(types: number, tasks: readonly (ReadyPosition & { readonly limitKey: string | null })[]): void {
     for (const one of this.current) {
       const earlier = tasks.filter((task) => comparePositions(task, one.position) < 0);
