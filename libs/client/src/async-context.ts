@@ -2,11 +2,12 @@
 export type InContext = <Result>(work: () => Result) => Result;
 
 /**
- * Captures the stores that are current now. Each call gets its own copy of them, so `enterWith` in one reaches neither
- * its caller nor a later call. `AsyncLocalStorage.snapshot` does not do that before Node 24: its calls share one resource.
+ * Captures the current `AsyncLocalStorage` stores. Each call of the result gets its own copy, so `enterWith` in one
+ * call affects neither its caller nor a later call. Before Node 24, the calls of `AsyncLocalStorage.snapshot` share one
+ * copy.
  */
 export const captureContext = (): InContext => {
-  // An import would keep the client out of browsers.
+  // The module is loaded at run time, because a static import would break the client in browsers.
   if (typeof process !== 'object' || typeof process.getBuiltinModule !== 'function') return (work) => work();
   const { AsyncResource } = process.getBuiltinModule('node:async_hooks');
   const captured = new AsyncResource('Spool');

@@ -39,7 +39,7 @@ export class DeadTasks {
       options.signal?.throwIfAborted();
       throw error;
     }
-    // A proxy may pass a broken connection on as a regular end.
+    // Every export ends with a newline. This check is needed because a proxy may hide a broken connection.
     if (last !== '\n') throw new SpoolConnectionError('The export broke off before its end.');
   }
 

@@ -4,7 +4,7 @@ import { SpoolTimeoutError } from './errors.js';
 
 /** The end of a call: at its timeout, or when the caller's signal fires. */
 export class Deadline {
-  /** Ends the request under way. It stands in for a listener, so that most calls need no AbortSignal. */
+  /** Aborts the request in flight. It replaces a listener on `signal`, so that most calls need no AbortSignal. */
   onAbort: ((reason: unknown) => void) | undefined;
   #controller: AbortController | undefined;
   readonly #endsAtMs: number;
@@ -33,7 +33,7 @@ export class Deadline {
     return this.#controller?.signal.reason as unknown;
   }
 
-  /** Whether a delay ends before the call does. */
+  /** Whether the call would still have time left after this delay. */
   hasTimeFor(delayMs: number): boolean {
     return performance.now() + delayMs < this.#endsAtMs;
   }

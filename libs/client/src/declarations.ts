@@ -12,7 +12,7 @@ import type { AnswerOf, BodyOf, CallOptions } from './transport.js';
 export interface Declarations {
   /** The settings that the code decides. `{}` only makes sure that the queue exists. */
   readonly queues?: Readonly<Record<string, BodyOf<typeof routes.putQueue>>>;
-  /** Each needs at least its `queue`, `task` and `specs`. */
+  /** Each schedule needs at least its `queue`, `task` and `specs`. */
   readonly schedules?: Readonly<Record<string, BodyOf<typeof routes.putSchedule>>>;
 }
 
@@ -33,14 +33,14 @@ interface Configurable<Settings> {
 const hasCode = (error: unknown, ...codes: SpoolProblem['code'][]): boolean =>
   error instanceof SpoolProblem && codes.includes(error.code);
 
-/** Returns whether it has changed a queue or a schedule that existed. It is safe to repeat. */
+/** Creates or updates one queue or schedule, and is safe to repeat. Returns true only if it changed an existing one. */
 const apply = async <Settings>(
   calls: Configurable<Settings>,
   name: string,
   settings: Settings,
   options: CallOptions,
 ): Promise<boolean> => {
-  // Both calls are made each time, so that a missing scope shows at once and not at a later deploy.
+  // Both `get` and `put` are always called, so that a missing scope shows at once and not at a later deploy.
   const found = await calls.get(name, options).catch((error: unknown) => {
     if (hasCode(error, 'queue_not_found', 'schedule_not_found')) return null;
     throw error;
@@ -55,7 +55,7 @@ const apply = async <Settings>(
   }
   const changed = differences(settings, found ?? (await calls.get(name, options)));
   if (changed.length === 0) return false;
-  // Responses hide secrets and redact payloads, so only Spool can compare those.
+  // Responses hide secrets and redact payloads, so Spool is asked whether those values have changed.
   const same = await calls.check(name, { configuration: settings }, options).then(
     ({ unchangedSecrets }) => unchangedSecrets.map((pointer) => pointer.toLowerCase()),
     (error: unknown): string[] => {

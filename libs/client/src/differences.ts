@@ -3,7 +3,7 @@ import { scheduleSpecs } from '@spool/contracts';
 import { isRecord, sendableBody } from './json.js';
 import { parseKeepingPayloads, serialize } from './json-text.js';
 
-/** A spec without a time zone or an anchor has the default, and not the stored one. */
+/** Fills in the default time zone and anchor. A spec that omits them means the defaults, and not the stored values. */
 const withDefaults = (specs: unknown): unknown => scheduleSpecs.safeParse(specs).data ?? specs;
 
 /** The text by which a value is compared as a whole. */
@@ -23,7 +23,7 @@ const differencesAt = (pointer: string, wanted: unknown, stored: unknown): strin
   );
 };
 
-/** The JSON Pointers of the wanted values that are not the stored ones. */
+/** The JSON Pointers of the wanted values that differ from the stored values. */
 export const differences = (wanted: unknown, stored: object): string[] => {
   const sent = serialize(sendableBody(wanted, false, '', () => undefined));
   return differencesAt('', parseKeepingPayloads(sent.text), stored);

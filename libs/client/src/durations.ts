@@ -7,7 +7,10 @@ export const duration = (name: string, value: unknown): number => {
   throw new RangeError(`"${name}" must be a number of milliseconds from 0 to Infinity, not ${shown(value)}.`);
 };
 
-/** Timers take digits for their number, and programs pass variables of the environment as they are. */
+/**
+ * Converts a string of digits to a number. Programs pass environment variables unparsed, which `setTimeout` accepts
+ * too.
+ */
 export const fromDigits = <Value>(value: Value): Value | number =>
   typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;
 
@@ -20,7 +23,7 @@ export const positiveDuration = (name: string, value: unknown): number => {
   );
 };
 
-/** `setTimeout` fires at once for a longer delay. */
+/** The longest delay of `setTimeout`. With a longer delay, it fires at once. */
 const maxTimerMs = 2 ** 31 - 1;
 
 /** Calls back after a delay of any length. Returns the function that cancels it. */

@@ -129,7 +129,7 @@ export class NotSerializableError extends TypeError {
   }
 }
 
-/** Accepts the unknown code of a newer service, to keep its detail. */
+/** Accepts problem codes that only a newer service knows, so that the problem's detail is not lost. */
 const problemOfAnyCode = problem.extend({ code: z.string() });
 
 /** The value of a JSON text; undefined for any other text. */
@@ -146,7 +146,7 @@ export interface ResponseHead extends Pick<Response, 'ok' | 'status' | 'statusTe
   readonly headers: { get(lowerCaseName: string): string | null };
 }
 
-/** Without the query, which may hold a secret of a sign-in. */
+/** Describes a redirect for an error message. The query is left out, because it may hold a secret of a sign-in. */
 const redirectOf = ({ redirected, url }: ResponseHead): string =>
   redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
 
@@ -155,7 +155,7 @@ const retryAfterMsOf = ({ headers }: ResponseHead): number | null => {
   return delayMs === null ? null : Math.ceil(delayMs);
 };
 
-/** The error for a response that is not Spool's to the call. The effect of the call is unknown. */
+/** The error for a response that is not Spool's answer to this call. The effect of the call is unknown. */
 export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   const { ok, status, statusText, headers } = response;
   const received = `The server responded with ${status}${redirectOf(response)}`;
@@ -173,7 +173,7 @@ export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   });
 };
 
-/** Whether an error is a response of something else than Spool, which decides nothing about a task. */
+/** Whether the response came from something other than Spool, such as a proxy. It then says nothing about a task. */
 export const isUnexpectedAnswer = (error: unknown): error is SpoolProblem =>
   error instanceof SpoolProblem && error.code === 'unexpected_answer';
 
@@ -196,7 +196,7 @@ export const problemFrom = (response: ResponseHead, text: string): SpoolProblem 
   if (!parsed.success) return unexpectedAnswer(response);
   const { status, title, requestId, errors = [], taskId = null } = parsed.data;
   const code = problemCode.safeParse(parsed.data.code).data ?? 'unexpected_answer';
-  // A redirect can turn a POST into a GET, and drop the key.
+  // The detail mentions a redirect, because a redirect can turn a POST into a GET and drop the API key.
   const detail = `${parsed.data.detail}${response.redirected ? ` Spool responded${redirectOf(response)}.` : ''}`;
   const retryAfterMs = retryAfterMsOf(response);
   return new SpoolProblem({ code, status, title, detail, requestId, errors, retryAfterMs, taskId });

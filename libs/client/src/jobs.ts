@@ -147,7 +147,10 @@ export class JobFailedError extends Error {
   }
 }
 
-/** A value as its reader gets it. A schema that JSON cannot satisfy, such as that of a Date, thus fails at the writer. */
+/**
+ * Converts a value to JSON and back, as its reader gets it. A schema that JSON cannot satisfy, such as one that
+ * requires a Date, therefore fails already at the writer.
+ */
 const asStored = (value: unknown, part: Part): unknown => {
   if (value === undefined) return undefined;
   assertSerializable(value, `/${part}`);
@@ -241,12 +244,12 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
       );
     return async (task) => {
       if (hasResult) declareResultNeed(task, needsResult);
-      // A copy would read `signal`, and the worker would check a lease that no handler watches.
+      // The task is changed in place. A copy would read `signal`, which makes the worker check the lease for no reason.
       const returned = await handle(
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
       );
       if (!hasResult) return returned;
-      // A required result must be known here. Any other Observable is left to the middleware and the worker.
+      // An Observable is awaited here only if the schema requires a result. Otherwise the middleware and worker get it.
       const isAwaited = isObservable(returned) && (await needsResult());
       const result = isAwaited ? await lastValueOf(returned, task.signal) : returned;
       await this.#validateResult(type, result);
@@ -254,7 +257,9 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     };
   }
 
-  /** A schema that validates asynchronously is awaited after the handler. */
+  /**
+   * Wraps a handler so that its follow-ups are validated. Asynchronous schemas are awaited after the handler returns.
+   */
   #validatingFollowUps(handle: Handler): Handler {
     if (!this.#validatesInProducer) return handle;
     return async (task) => {
@@ -262,7 +267,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
       const pending: Promise<unknown>[] = [];
       const followUp = (next: FollowUp): void => {
         const checking = isRecord(next) ? this.#checkNext(next) : undefined;
-        // The handler may still run when the schema rejects.
+        // Avoids an unhandled rejection if the schema rejects while the handler still runs.
         checking?.catch(() => undefined);
         add(next);
         if (checking !== undefined) pending.push(checking);
@@ -286,7 +291,10 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return 'then' in parsed ? parsed.then(check) : check(parsed);
   }
 
-  /** The worker leaves out a result that cannot be stored, which only a schema that takes `undefined` allows. */
+  /**
+   * Validates the result as it will be stored. A result that cannot be stored is dropped, so it is checked as
+   * `undefined`.
+   */
   async #validateResult(type: string, result: unknown): Promise<void> {
     const { value, loss } = storedResultOf(result);
     await this.#parse(type, 'result', value).catch((error: unknown) => {

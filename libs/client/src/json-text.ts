@@ -18,7 +18,7 @@ import {
 const hook = Symbol.for('@spool/client/placeholderOf');
 const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefined } = globalThis;
 
-/** A text that no input contains. Browsers have `randomUUID` only with HTTPS. */
+/** A random text that no input contains. It avoids `randomUUID`, which browsers offer only with HTTPS. */
 const randomMark = (): string => globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /**
@@ -34,7 +34,7 @@ export class JsonText {
 
   /** Throws a SyntaxError unless the text is one JSON value. */
   constructor(readonly text: string) {
-    // A number in place of its text may be rounded already.
+    // A number is refused, because it may have been rounded already.
     if (typeof text !== 'string')
       throw new TypeError('A JsonText takes a string: use JsonText.from for a value.');
     JSON.parse(text);
@@ -83,9 +83,11 @@ export class JsonText {
 /** A value as it is sent. */
 export interface Serialized {
   readonly text: string;
-  /** Whether a JsonText in it needs `Spool-Numbers: exact`. */
+  /** Whether a JsonText in the value needs the header `Spool-Numbers: exact`. */
   readonly isExact: boolean;
-  /** The issue of an ordinary number that may be rounded, and that Spool would take because of that header. */
+  /**
+   * The error message for an ordinary number that may have been rounded. With that header, Spool would not refuse it.
+   */
   readonly roundedIssue: string | null;
 }
 
@@ -125,8 +127,8 @@ export const serialize = (value: unknown): Serialized => {
 };
 
 /**
- * The value that a schema of the contracts checks in place of what is sent: each exact number is a string of the same
- * size. Throws a TypeError for a number that cannot be sent.
+ * The value to validate in place of the text that is sent. Each exact number becomes a string of the same size in JSON.
+ * Throws a TypeError for a number that cannot be sent.
  */
 export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown => {
   if (!isExact) return JSON.parse(text);

@@ -1,4 +1,6 @@
-/** Finds and replaces the tokens of a JSON text, which must be valid. `JSON.parse` of Node 20 does not show them. */
+/**
+ * Finds and replaces the tokens of a valid JSON text. `JSON.parse` of Node 20 gives no access to the source of a value.
+ */
 import { findNumberTextIssue, replaceNumbers } from '@spool/contracts';
 
 const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;
@@ -8,7 +10,7 @@ const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
 export const isDataName = (name: string): boolean =>
   name === 'payload' || name === 'result' || name === 'progress';
 
-/** The members whose keys can be anything: a push may have a header called `result`, and the audit log records it. */
+/** The members with arbitrary keys, which are never payloads. For example, a push may have a header called `result`. */
 export const isMapName = (name: string): boolean =>
   name === 'headers' || name === 'before' || name === 'after';
 
@@ -28,13 +30,13 @@ export const countKeys = (text: string): number =>
 const zero = /^-?[0.]+(?:e|$)/i;
 const exceedsDouble = (number: string): boolean => findNumberTextIssue(number) !== null && !zero.test(number);
 
-/** The class is repeated because V8 then skips through a text, several times as fast as with `{16}`. */
+/** The character class is repeated, because V8 then scans a text several times as fast as with `{16}`. */
 const manyDigits = new RegExp(`${'[\\d.]'.repeat(16)}[\\d.eE+-]*`, 'g');
 const longExponent = /[eE][\d+-]\d\d+(?![^\s,\]}])/;
 
 /**
- * A quick test for every response, which may also be true for digits in a string. A double holds any 15 digits with an
- * exponent of two digits.
+ * Whether a text may have a number that a double cannot hold. It runs on every response, so it is quick, and digits in
+ * a string can give a false positive. A double holds any 15 digits with an exponent of two digits.
  */
 export const mayExceedDouble = (text: string): boolean => {
   manyDigits.lastIndex = 0;

@@ -49,7 +49,7 @@ const findLossInMembers = (value: object, ancestors: object[]): Loss | null => {
   const members: unknown[] = isArray ? value : Object.values(value);
   ancestors.push(value);
   for (let index = 0; index < members.length; index += 1) {
-    // A member that JSON leaves out is read as undefined again.
+    // An undefined property is no loss: JSON leaves it out, and the reader gets undefined again.
     const loss = !isArray && members[index] === undefined ? null : findLoss(members[index], ancestors);
     if (loss !== null)
       return { ...loss, path: `/${isArray ? index : Object.keys(value)[index]}${loss.path}` };
@@ -97,8 +97,8 @@ const taskDurations = new Set(
 );
 
 /**
- * JSON writes these as null, which Spool reads as "none". That is the meaning of an infinite limit, but not of a delay.
- * A task without `ttlMs` gets that of its queue.
+ * Whether a time or duration is invalid or infinite. JSON writes such a value as null, which Spool reads as "not set".
+ * That suits an infinite limit, but not a delay, and a task without `ttlMs` would get the `ttlMs` of its queue.
  */
 const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
   if (typeof value === 'number' && (name === 'delayMs' || (isOfTask && taskDurations.has(name))))
@@ -107,10 +107,13 @@ const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean =>
   return name.endsWith('At') && builtInClassOf(value) === 'Date' && Number.isNaN(Number(value));
 };
 
-/** Where one of these is null or left out, there is no limit, which is what Infinity asks for. */
+/** For these fields, null means no limit. Infinity therefore keeps its meaning when JSON turns it into null. */
 const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress']);
 
-/** Released programs may pass such a number and work with the default, so it is no error. */
+/**
+ * Whether JSON turns a number into null, so that the default applies. This only warns, as existing programs may rely on
+ * it.
+ */
 const becomesDefault = (name: string, value: unknown): boolean =>
   typeof value === 'number' && !Number.isFinite(value) && !(value > 0 && optionalLimits.has(name));
 

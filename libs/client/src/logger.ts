@@ -28,7 +28,9 @@ export type Warn = (fields: LogFields, message: string) => void;
 
 const givenWithoutLogger = new Set<string>();
 
-/** Gives each warning once: to the logger, or without one to the process or the browser's console. */
+/**
+ * Returns a function that emits each warning once. Without a logger, it uses process warnings or the browser's console.
+ */
 export const warningsTo = (logger: Logger | undefined): Warn => {
   const given = logger === undefined ? givenWithoutLogger : new Set<string>();
   return (fields, message) => {

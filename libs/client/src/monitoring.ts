@@ -38,7 +38,7 @@ export type SpoolEvent =
 
 const reconnectDelays = { initialMs: 500, maxMs: 10_000 };
 
-// A later service may have further kinds and reasons. They pass, as the values of every enumeration do.
+// A newer service may send further kinds and reasons. The client accepts them, as it does for every enum.
 const changeOfAnyKind = changeEvent.shape.changes.element.extend({
   kind: z.custom<ChangeKind>((kind) => typeof kind === 'string'),
 });
@@ -84,7 +84,7 @@ export class Events {
         }
       } catch (error) {
         if (isOver()) return;
-        // A page in Spool's place passes like an outage, once the address has proved right.
+        // Once the address has worked, a foreign page, such as a maintenance page, counts as an outage.
         const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
         if (!(hasConnected ? isOutage(error) : isTransient(error)) && !isPage) throw error;
       }

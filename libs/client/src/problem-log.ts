@@ -3,7 +3,9 @@ import type { LogFields, Logger } from './logger.js';
 import { isError, textOf } from './worker/error-text.js';
 
 const minuteMs = 60_000;
-/** A problem that comes and goes with every other request would otherwise log two lines for each failure. */
+/**
+ * Limits how many new problems are logged. Otherwise a fault in every other request would log two lines per failure.
+ */
 const startsPerMinute = 3;
 
 /** The stack of these errors shows only the client's own code, and would add dozens of lines to the log. */
@@ -51,7 +53,7 @@ export class ProblemLog {
     }
   }
 
-  /** The end is a warning, so that a log which shows the start also shows the end. */
+  /** Logs the end of a problem as a warning, so that a log level which shows the start also shows the end. */
   noteSuccess(): void {
     const problem = this.#problem;
     if (problem === null) return;

@@ -2,21 +2,24 @@
 import { isUnexpectedAnswer, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
 import { hadNoEffect } from './retry.js';
 
-/** These concern the caller or the moment. */
+/** These statuses concern the caller or the timing, and never an item of the request. */
 const generalStatuses: ReadonlySet<number> = new Set([401, 408, 429]);
 
-/** Whether Spool or a gateway has refused a request. It has stored nothing, and its items go again one by one. */
+/** Whether Spool or a gateway has refused a request. Nothing was stored, so its items can be sent again one by one. */
 export const isRefusal = (error: unknown): boolean =>
   error instanceof SpoolProblem &&
   error.status >= 400 &&
   error.status < 500 &&
   !generalStatuses.has(error.status);
 
-/** Whether a gateway may have stopped a request. A firewall can give a body any status, or cut its connection. */
+/** Whether a gateway may have stopped a request. A firewall that rejects a body can send any status, or disconnect. */
 export const mayBeFromGateway = (error: unknown): boolean =>
   isUnexpectedAnswer(error) || (error instanceof SpoolConnectionError && !hadNoEffect(error));
 
-/** Whether the body may be the cause of an error that keeps coming back. Only what is safe to repeat may be split. */
+/**
+ * Whether the body may be the cause of a recurring error. The caller may split the request only if it is safe to
+ * repeat.
+ */
 export const mayConcernBody = (error: unknown): boolean =>
   isRefusal(error) ||
   mayBeFromGateway(error) ||

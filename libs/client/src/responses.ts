@@ -4,8 +4,8 @@ import { parsedJson, problemFrom, unexpectedAnswer, type ResponseHead } from './
 import { isRecord } from './json.js';
 
 /**
- * The members by which a response is recognised. Every release of the service sends them wherever a schema requires
- * them. All others are ignored, so older and newer services pass, and payloads are not walked.
+ * The fields by which a response is recognised as Spool's. Every release sends them wherever a schema requires them.
+ * Other fields are not checked, so that older and newer services pass, and payloads are not traversed.
  */
 const identifyingNames: ReadonlySet<string> = new Set(
   `action address buckets causes complete deduplicated delivered dueAt estimated fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
@@ -69,14 +69,14 @@ const hasIdOf = (item: unknown, result: unknown): boolean => item === memberOf(r
 
 const isTask = (result: unknown): boolean => /^\d+$/.test(String(memberOf(result, 'id')));
 
-/** A call as its response must reflect it. `body` is undefined where the caller wrote the JSON text. */
+/** The parts of a call that its response is checked against. `body` is undefined if the caller passed JSON text. */
 export interface Asked {
   readonly route: Route;
   readonly id: string | undefined;
   readonly body: unknown;
 }
 
-/** The ids in the lists of a body, as a copy: its caller may reuse the body while the call is under way. */
+/** Copies the ids from the lists of a body, because the caller may reuse the body while the call is in flight. */
 export const identitiesIn = (body: unknown): unknown => {
   const identityOf = (item: unknown) => (isRecord(item) ? item['id'] : item);
   if (!isRecord(body)) return body;
@@ -98,7 +98,10 @@ const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
   return pairsUp([...listOf(body, 'items'), ...listOf(body, 'ids')], listOf(value, 'results'), hasIdOf);
 };
 
-/** The result of a call. Throws a SpoolProblem for a refusal, and for a response that is not Spool's to this call. */
+/**
+ * Parses the result of a call. Throws a SpoolProblem for a refusal, or if the response is not Spool's answer to the
+ * call.
+ */
 export const resultOf = (
   asked: Asked,
   response: ResponseHead,

@@ -51,10 +51,10 @@ export const jitteredDelayMs = (
   return Math.round((retryAfterMs ?? 0) + (fullMs * (1 + random)) / 2);
 };
 
-/** A maintenance page may ask for hours, while finished work waits. */
+/** Caps `Retry-After`, because a maintenance page may ask for hours while finished work waits to be reported. */
 const longestRetryAfterMs = 30_000;
 
-/** How much of an error's `Retry-After` a loop that never gives up waits for. */
+/** The `Retry-After` of an error, capped for the loops that never give up. */
 export const boundedRetryAfterMs = (error: unknown): number =>
   error instanceof SpoolProblem ? Math.min(error.retryAfterMs ?? 0, longestRetryAfterMs) : 0;
 
@@ -71,7 +71,10 @@ export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<
     else addAbortListener(signal, end);
   });
 
-/** A lease token settles once, a dead task restarts once and a past time has one task, however often the call arrives (R9, R12, R19). */
+/**
+ * Routes that are safe to repeat. A lease token settles only once, a dead task restarts only once, and a backfill
+ * creates one task per time (R9, R12, R19).
+ */
 const idempotentRoutes = new Set<Route>([
   routes.keepaliveTask,
   routes.keepaliveTasks,
@@ -88,7 +91,10 @@ const idempotentRoutes = new Set<Route>([
   routes.checkSchedule,
 ]);
 
-/** A repeated `replace` or `debounce` enqueues a second task once the first has started. */
+/**
+ * Whether a task's dedup key makes a repeated enqueue safe. With `replace` or `debounce` it does not, because a
+ * repetition enqueues a second task once the first has started.
+ */
 export const hasDedupKey = (task: unknown): boolean =>
   isRecord(task) &&
   typeof task['dedupKey'] === 'string' &&
@@ -110,14 +116,14 @@ export const hasIdempotencyKey = (headers: SentCall['headers']): boolean =>
 
 const takesIdempotencyKey = (route: Route): boolean => 'takesIdempotencyKey' in route;
 
-/** Whether a call may be sent again when its effect is unknown. A call that dequeues never may. */
+/** Whether a call may be sent again when its effect is unknown. A dequeue is never sent again. */
 const isIdempotent = (call: SentCall): boolean =>
   call.route.method === 'GET' ||
   idempotentRoutes.has(call.route) ||
   call.hasDedupKeys ||
   (takesIdempotencyKey(call.route) && hasIdempotencyKey(call.headers));
 
-/** Adds a random `Idempotency-Key` to a call that becomes idempotent by it. */
+/** Adds a random `Idempotency-Key` to a call that accepts one, and is not yet safe to repeat. */
 export const withIdempotencyKey = (call: SentCall): SentCall =>
   takesIdempotencyKey(call.route) && !isIdempotent(call)
     ? { ...call, headers: { ...call.headers, 'idempotency-key': globalThis.crypto.randomUUID() } }
@@ -125,12 +131,12 @@ export const withIdempotencyKey = (call: SentCall): SentCall =>
 
 const transientStatuses: ReadonlySet<number> = new Set([408, 429, 502, 503, 504]);
 
-/** Whether an error may pass without a change of the call: no connection, or a status such as 503. */
+/** Whether the same call may succeed later: the connection failed, or the status is one such as 503. */
 export const isTransient = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && transientStatuses.has(error.status));
 
-/** Whether a call that lasts long waits for an error to pass. A 501 says that the call does not exist. */
+/** Whether a long-running call should wait for this error to pass. A 501 is permanent: the call does not exist. */
 export const isOutage = (error: unknown): boolean =>
   isTransient(error) ||
   error instanceof SpoolTimeoutError ||

@@ -13,7 +13,9 @@ type WithoutNull<Value> = Value extends readonly unknown[] | Date
     ? { [Name in keyof Value]: WithoutNull<Exclude<Value[Name], null>> }
     : Value;
 
-/** REST also takes null for a member that is not set. Programs read tasks of this type too, and expect none. */
+/**
+ * REST also accepts null for an unset field. This type leaves null out, because programs also read values of this type.
+ */
 type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequest, NullableMember>>;
 
 /**
@@ -60,7 +62,7 @@ type NewTasks<Payloads extends readonly unknown[]> = {
   readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
 };
 
-/** Whether the members of a task are what is sent. */
+/** Whether a task is sent as its own fields, and not as a JsonBody or through `toJSON`. */
 const isPlainTask = (task: unknown): task is Readonly<Record<string, unknown>> =>
   isRecord(task) && !(task instanceof JsonBody) && !('toJSON' in task);
 
@@ -118,7 +120,7 @@ export class Tasks {
     join: NewJoin,
     options?: CallOptions,
   ): Promise<{ tasks: EnqueuedTask[]; join: { id: string } }> {
-    // Spool would take the batch, and no final task would ever come.
+    // Without this check, Spool would accept a plain batch, and never enqueue a final task.
     if (!isRecord(join))
       throw new TypeError('Pass the join as the third argument: enqueueJoin(queue, tasks, { task }).');
     const request = { params: { queue }, body: { tasks, join } };

@@ -8,7 +8,7 @@ export type ThreadView = ThreadSummary & Partial<Pick<Thread, 'next' | 'ifItFail
 const threadNotFound = (threadId: string) =>
   localProblem('thread_not_found', 'Not Found', `No thread "${threadId}" has members.`);
 
-/** `queue` names a queue with its own threads. */
+/** Adds `queue`, which is needed for a queue with `threadScope: 'queue'`. */
 type Scoped<Body> = Body & QueryOf<typeof routes.getThread>;
 
 /**

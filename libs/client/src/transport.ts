@@ -80,7 +80,7 @@ export interface Call {
   readonly route: string;
   readonly url: string;
   readonly body: unknown;
-  /** Middleware may change them before it calls `next`. */
+  /** Middleware may change the headers before it calls `next`. */
   readonly headers: Record<string, string>;
 }
 
@@ -167,14 +167,14 @@ interface EnqueueBody {
 /** What ends the retries of a request. */
 interface RetryBounds {
   readonly deadline: Deadline;
-  /** Is asked before each retry that the policy allows. */
+  /** Called before each retry that the policy allows. Returning false stops the retries. */
   readonly mayRetry?: (error: unknown, delayMs: number) => boolean;
 }
 
 /** A body as it is sent, with what its response and its retries depend on. */
 interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
   readonly text: string | null;
-  /** Whether it needs `Spool-Numbers: exact`. */
+  /** Whether the body needs the header `Spool-Numbers: exact`. */
   readonly isExact: boolean;
   readonly asked: Asked;
 }
@@ -210,7 +210,7 @@ const queryString = (query: QueryParameters): string => {
   return text === '' ? '' : `?${text}`;
 };
 
-/** Throws for a body of which JSON loses a part. */
+/** Serialises a body. Throws if JSON cannot represent a part of it. */
 export const bodyTextOf = (route: Route, body: unknown, warn?: Warn): Pick<SentBody, 'text' | 'isExact'> => {
   if (body === undefined || body instanceof JsonBody) return { text: body?.text ?? null, isExact: false };
   const { text, isExact, roundedIssue } = serialize(sendableBody(body, isEnqueue(route), '', warn));
@@ -224,7 +224,9 @@ const sentBodyOf = (route: Route, id: Asked['id'], body: unknown, warn: Warn): S
   hasDedupKeys: hasDedupKeys(route, body),
 });
 
-/** Spool closes the connection of a body that is too large, often before the sender has read the refusal. */
+/**
+ * Checks the size before sending. Spool disconnects on an oversized body, often before the sender has read the refusal.
+ */
 const assertWithinLimit = (route: Route, body: string): void => {
   const maxBytes = bodyBytesOf(route);
   if (utf8Bytes(body, maxBytes) <= maxBytes) return;
@@ -302,7 +304,10 @@ export class Transport {
     return this.#hasReachedSpool;
   }
 
-  /** Whether enqueues may share a request now. A key among the client's headers stands for one call. */
+  /**
+   * Whether enqueues may share a request now. They may not if the client's headers have an idempotency key for one
+   * call.
+   */
   get mergesEnqueues(): boolean {
     if (this.#merging === false || hasIdempotencyKey(this.#headers ?? {})) return false;
     return this.#merging !== 'unless-watched' || !areRequestsWatched();
@@ -314,7 +319,7 @@ export class Transport {
     return { ...options, headers: { ...options.headers, 'idempotency-key': globalThis.crypto.randomUUID() } };
   }
 
-  /** Starts the time of a call. Throws a RangeError for a timeout that is no duration. */
+  /** Starts the timeout of a call. Throws a RangeError for an invalid timeout. */
   deadlineOf({ timeoutMs, signal }: CallOptions): Deadline {
     return new Deadline(positiveDuration('timeoutMs', timeoutMs ?? this.#timeoutMs), signal);
   }
@@ -322,7 +327,7 @@ export class Transport {
   /** The timeout of a call that may wait on the service for `waitMs`. */
   timeoutWithWait(waitMs: number, options: CallOptions): number {
     const timeoutMs = fromDigits(options.timeoutMs ?? this.#timeoutMs);
-    // The call rejects for a timeout that is no duration, and Spool refuses such a wait.
+    // Invalid values are not added: the call rejects an invalid timeout later, and Spool refuses an invalid wait.
     return timeoutMs >= 0 && waitMs > 0 ? timeoutMs + waitMs : timeoutMs;
   }
 
@@ -340,7 +345,7 @@ export class Transport {
     return Object.assign(result, { [Symbol.asyncIterator]: () => itemsOf(result, pageAt) });
   }
 
-  /** Makes an enqueue whose time has begun already; otherwise as {@link call}. */
+  /** Like {@link call}, for an enqueue that is already serialised and whose deadline is already running. */
   enqueue<Called extends typeof routes.enqueueTask | typeof routes.enqueueBatch>(
     route: Called,
     queue: string,
@@ -491,7 +496,10 @@ export class Transport {
     return result;
   }
 
-  /** Rejects with the signal's reason after an abort, and else with a SpoolConnectionError. */
+  /**
+   * Runs `send`. If that fails, rejects with the signal's reason after an abort, and otherwise with a
+   * SpoolConnectionError.
+   */
   async #connected<Value>(signal: AbortSignal | Deadline | undefined, send: () => Promise<Value>) {
     try {
       return await (this.#connections?.use(send) ?? send());

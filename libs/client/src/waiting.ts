@@ -5,11 +5,16 @@ import { isRecord } from './json.js';
 import { boundedRetryAfterMs, isOutage, jitteredDelayMs, wait } from './retry.js';
 import type { AnswerOf, CallOptions, Transport } from './transport.js';
 
-/** A replica that drains responds to a waiting read at once. */
+/**
+ * The pause between reads. It prevents a busy loop, because a replica that shuts down answers a waiting read at once.
+ */
 const betweenWaitsMs = 100;
 const outageDelays = { initialMs: 100, maxMs: 2_000 };
 
-/** Gives an error the id of its task, so that the caller does not enqueue it again. Many calls may share a signal's reason. */
+/**
+ * Adds the task's id to an error, so that the caller does not enqueue the task again. A signal's reason is left
+ * unchanged, because many calls may share it.
+ */
 export const namingTask = <Result>(
   id: string,
   work: Promise<Result>,
@@ -20,7 +25,10 @@ export const namingTask = <Result>(
     throw error;
   });
 
-/** A gateway without a replica may show a maintenance page or a 404. So does a wrong address. */
+/**
+ * Whether a response may come from a gateway that has no replica: a maintenance page or a 404. A wrong address looks
+ * the same.
+ */
 const isPlaceholder = (error: unknown): boolean =>
   isUnexpectedAnswer(error) && (error.status < 400 || error.status === 404);
 

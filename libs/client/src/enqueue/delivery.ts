@@ -6,10 +6,12 @@ import { hadNoEffect, wait } from '../retry.js';
 import type { Transport } from '../transport.js';
 import type { PendingCall } from './pending-call.js';
 
-/** A batch that is safe to repeat is split after so many failures that one of its tasks may have caused. */
+/** A batch that is safe to repeat is split into single calls after this many failures that one task may have caused. */
 const failuresBeforeSplit = 3;
 
-/** More requests would only add to the load of a Spool that calls itself unavailable. */
+/**
+ * Whether one task may have caused the error. `unavailable` is excluded, because splitting would only add to the load.
+ */
 const mayConcernOneTask = (error: unknown): boolean =>
   mayConcernBody(error) && !(error instanceof SpoolProblem && error.code === 'unavailable');
 
@@ -18,7 +20,7 @@ const separate = (calls: readonly PendingCall[]): readonly PendingCall[] => {
   return calls;
 };
 
-/** Callers add to their errors, so no two share one. */
+/** Gives each call its own error object, because callers add properties to their errors. */
 const copyOf = (error: unknown): unknown => {
   if (error instanceof SpoolProblem) return new SpoolProblem(error);
   if (error instanceof SpoolConnectionError)
@@ -40,18 +42,20 @@ const isInvalid = ({ task }: PendingCall): boolean => {
 };
 
 /**
- * Settles the calls of a refused batch, or returns them to be sent separately. `doubt` is the error of an earlier sending
- * that may have had an effect.
+ * Rejects the calls of a refused batch, or returns them to be sent separately. `doubt` is the error of an earlier
+ * attempt that may have stored the batch, or null if there was none.
  */
 const afterRefusal = (
   calls: readonly PendingCall[],
   refusal: SpoolProblem,
   doubt: unknown,
 ): readonly PendingCall[] => {
-  // A stored batch would have got its first response, and only a duplicate can pass alone.
+  // Sending the calls separately cannot help, because a full queue accepts only duplicates. Nor was the batch stored
+  // earlier, or Spool would have repeated its first response.
   if (refusal.code === 'queue_full' && !calls.some(({ task }) => task.hasDedupKey))
     return rejectAll(calls, refusal);
-  // A dedup key makes any repetition safe, and no sending of a batch with an invalid task was stored.
+  // Sending again is safe if every task has a dedup key. It is also safe if a task is invalid, because then no earlier
+  // attempt can have stored the batch.
   const isSafe = doubt === null || calls.every(({ task }) => task.hasDedupKey) || calls.some(isInvalid);
   if (!isSafe) {
     const isAboutAll = refusal.code === 'forbidden' || refusal.code === 'queue_not_found';
@@ -75,7 +79,8 @@ const deliverBatch = async (
     rejectAll(late, error);
     if (hasDedupKey && mayConcernOneTask(error)) failures += 1;
     if (failures === failuresBeforeSplit) separate(calls);
-    // A call that was told of no effect must not be stored later. After a doubt, the key needs the same body.
+    // A call that was rejected as having no effect must not be stored later, so the batch is rebuilt without it. But if
+    // an attempt may have had an effect, the retry must keep the same body for its idempotency key.
     else if (late.length === 0 || doubt !== null) return true;
     pause = wait(delayMs, undefined);
     return false;
@@ -89,20 +94,22 @@ const deliverBatch = async (
   } catch (error) {
     if (pause !== undefined) return await pause.then(() => calls);
     if (error instanceof SpoolProblem && isRefusal(error)) return afterRefusal(calls, error, doubt);
-    // Separate calls would go at once, against a `Retry-After`.
+    // A batch with a `Retry-After` is not split, because the separate calls would be sent without that delay.
     const isSplit =
       hasDedupKey && error instanceof SpoolProblem && mayConcernOneTask(error) && error.retryAfterMs === null;
     return isSplit ? separate(calls) : rejectAll(calls, error);
   }
 };
 
-/** Sends calls as one request with its retries, and settles them. Returns those that must be sent again. Never rejects. */
+/**
+ * Sends calls as one request with retries, and settles them. Returns the calls that must be sent again. Never rejects.
+ */
 export const deliver = async (
   transport: Transport,
   queue: string,
   calls: readonly PendingCall[],
 ): Promise<readonly PendingCall[]> => {
-  // Merged calls have the same timeout, so the last one ends last.
+  // Merged calls have the same timeout, so the last call has the latest deadline.
   const last = calls.at(-1);
   if (last === undefined) return [];
   if (calls.length > 1) return await deliverBatch(transport, queue, calls, last);

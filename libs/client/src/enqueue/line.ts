@@ -1,22 +1,24 @@
 import { afterThisTurn } from '../turns.js';
 import type { PendingCall } from './pending-call.js';
 
-/** With two, the client prepares one request while Spool works on the other. */
+/** With two requests in flight, the client prepares one while Spool works on the other. */
 const requestsAtOnce = 2;
-/** An older request no longer counts, so that a slow one holds back only the calls that must follow it. */
+/** An older request does not count towards `requestsAtOnce`, so it delays only the calls that must stay behind it. */
 const slowRequestMs = 50;
-/** A refused batch of one thread is sent again call by call, so its size bounds that delay. */
+/**
+ * The most calls in a batch. A refused batch of one thread is sent again call by call, so this also bounds that delay.
+ */
 const batchCalls = 100;
-/** Well below the 1 MB that gateways accept by default. */
+/** The most bytes in a batch, well below the 1 MB that gateways accept by default. */
 const batchBytes = 256 * 1024;
 
-/** A smaller batch is not divided: a request costs more than the overlap gains. */
+/** Up to this many calls are not divided between requests, because a second request would cost more than it gains. */
 const minShareCalls = 16;
 
 /** Sends calls as one request, and settles them. Returns the calls that must be sent again. */
 export type Deliver = (calls: readonly PendingCall[]) => Promise<readonly PendingCall[]>;
 
-/** Keys with the number of calls that hold each. */
+/** Counts the calls that have each order key (a thread or a dedup key). */
 class HeldKeys {
   readonly #counts = new Map<string, number>();
 
@@ -34,8 +36,9 @@ class HeldKeys {
 }
 
 /**
- * The enqueues of one client for one queue. Calls wait while enough requests are in flight, and then share one. Two
- * requests in flight have no thread and no dedup key in common, unless both are calls that are never merged (ADR 48).
+ * The enqueues of one client for one queue. Calls wait while enough requests are in flight, and then share a request.
+ * To keep the order, two requests in flight have no thread and no dedup key in common, unless both are calls that are
+ * never merged (ADR 48).
  */
 export class EnqueueLine {
   #waiting = new Set<PendingCall>();
@@ -67,7 +70,10 @@ export class EnqueueLine {
     };
   }
 
-  /** By the end of the turn, the callers of a batch that has just ended have made their next calls. */
+  /**
+   * Sends at the end of this turn of the event loop. By then, the callers of a finished batch have made their next
+   * calls.
+   */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -91,8 +97,8 @@ export class EnqueueLine {
   }
 
   /**
-   * The first calls of one group that may be sent now. A request takes its share of all calls, so that the other has as
-   * much to do. Waiting for more gains nothing once the request is full.
+   * Chooses the calls of the next request, all from one group. A request takes about half of all calls, so that both
+   * requests in flight have equal work. `isFull` means that waiting for more calls would gain nothing.
    */
   #nextRequest(): { readonly calls: PendingCall[]; readonly isFull: boolean } {
     const share = Math.max(minShareCalls, (this.#callsInFlight + this.#waiting.size) / requestsAtOnce);
@@ -103,7 +109,7 @@ export class EnqueueLine {
     for (const call of this.#waiting) {
       const { group } = call.task;
       if (passedOver.hasAnyOf(call) || this.#followsRequest(call)) passedOver.add(call);
-      // Such a call does not wait for room, so neither do the calls that it must follow.
+      // A call that is sent alone does not wait for a free request, so neither do the calls that must precede it.
       else if (group === null || call.isSeparated)
         return { calls: taken.hasAnyOf(call) ? calls : [call], isFull: true };
       else if (group !== (calls[0]?.task.group ?? group) || (calls.length >= share && !taken.hasAnyOf(call)))

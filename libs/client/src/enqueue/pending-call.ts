@@ -10,17 +10,18 @@ export interface TaskSnapshot {
   readonly isExact: boolean;
   readonly bytes: number;
   readonly hasDedupKey: boolean;
-  /** Its thread and its dedup key. Calls that have one in common are stored in the order in which they were made. */
+  /** The task's thread and dedup key. Calls that share either are stored in the order in which they were made. */
   readonly orderKeys: readonly string[];
   /**
-   * Only calls of one group share a request; null for a call that is never merged. A dedup key decides the right to a
-   * retry, and an API key may lack the right to use threads. With exact numbers, Spool would take the rounded
-   * number of another call.
+   * Only calls of the same group share a request; null for a call that is never merged. Groups differ in three ways:
+   * - A dedup key, because only such tasks are safe to retry.
+   * - A thread, because an API key may lack the right to use threads.
+   * - Exact numbers, because their header would make Spool accept a rounded number of another call.
    */
   readonly group: string | null;
 }
 
-/** Throws for a task of which JSON loses a part. */
+/** Serialises a task. Throws if JSON cannot represent a part of it. */
 export const snapshotOf = (
   task: Readonly<Record<string, unknown>>,
   options: CallOptions,
@@ -43,7 +44,7 @@ export const snapshotOf = (
 export class PendingCall {
   readonly result: Promise<EnqueuedTask>;
   hasEnded = false;
-  /** Whether it was part of a refused batch, and is now sent by itself. */
+  /** Whether the call was part of a refused batch, and must be sent alone. */
   isSeparated = false;
   #resolve: ((task: EnqueuedTask) => void) | undefined;
   #reject: ((error: unknown) => void) | undefined;

@@ -5,8 +5,8 @@ import { isNodeFetch } from './dispatcher.js';
 const noStore = { cache: 'no-store' } as const;
 
 /**
- * Older Cloudflare Workers throw for the option. The `fetch` of React Native adds a query parameter instead, which Spool
- * would refuse.
+ * Whether `fetch` supports `cache: 'no-store'`. Older Cloudflare Workers throw for the option. React Native adds a
+ * query parameter instead, which Spool would refuse.
  */
 const isNoStoreSupported = (): boolean => {
   const url = 'https://spool.invalid/';
@@ -25,8 +25,9 @@ const uncached = (fetcher: typeof fetch): typeof fetch =>
   isNoStoreSupported() ? (url, init) => fetcher(url, { ...init, ...noStore }) : fetcher;
 
 /**
- * The given `fetch` or the global one, with its cache turned off. Node's own `fetch` has no cache. A client that is
- * older than the `fetch` of Next.js switches to it, because Next.js would else keep its page as static.
+ * Returns the given or the global `fetch`, with its cache turned off. Node's own `fetch` has no cache. If Next.js
+ * replaces the global `fetch` later, the client switches to the replacement. Otherwise Next.js would treat the page as
+ * static.
  */
 export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => {
   if (given !== undefined) return isNodeFetch(given) ? given : uncached(given);
@@ -35,7 +36,10 @@ export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => 
   return (url, init) => (hasNextFetch() ? uncached(globalThis.fetch.bind(globalThis)) : first)(url, init);
 };
 
-/** Next.js ends the prerendering of a page with such an error, and must get it back to render the page on demand. */
+/**
+ * Whether Next.js threw this error to stop prerendering. It must get the error back unwrapped to render the page on
+ * demand.
+ */
 export const endsPrerendering = (error: unknown): boolean =>
   isRecord(error) &&
   (typeof error['digest'] === 'string' ||

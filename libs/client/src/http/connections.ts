@@ -1,37 +1,39 @@
 import { afterThisTurn } from '../turns.js';
 import { agentLike, defaultDispatcher, type Dispatcher } from './dispatcher.js';
 
-/** Servers and gateways keep an idle connection for longer than this. */
+/**
+ * After a shorter pause, connections are assumed to be open, because servers and gateways keep them idle for longer.
+ */
 const pauseMs = 1_000;
-/** Spool closes a connection after 72 s, and many gateways after 60 s. */
+/** Connections that were idle this long are replaced. Spool closes them after 72 s, and many gateways after 60 s. */
 const maxIdleMs = 55_000;
 
 /**
- * The connections to one address. A frozen process, such as a serverless function, wakes up with connections that the
- * other side has closed, and sends before its timers or its sockets have told it so.
+ * The connections to one address. A frozen process, such as a serverless function, can wake up with connections that
+ * the other side has closed. Without this class, it would send on them before its timers or sockets notice.
  */
 export class Connections {
   static readonly #byUrl = new Map<string, Connections>();
-  // The monotonic clock stands still in a suspended machine, and the wall clock can be set back.
+  // Both clocks are kept: the monotonic clock stops in a suspended machine, and the wall clock can be set back.
   #usedAtWallMs = Number.POSITIVE_INFINITY;
   #usedAtMs = Number.POSITIVE_INFINITY;
   #catchingUp: Promise<void> | null = null;
   #own: { readonly agent: Dispatcher; readonly inPlaceOf: Dispatcher } | null = null;
 
-  /** Clients share their connections, so they share this record. */
+  /** Returns the shared record for an address. All clients of a process use the same connections. */
   static to(url: string): Connections {
     const connections = this.#byUrl.get(url) ?? new Connections();
     this.#byUrl.set(url, connections);
     return connections;
   }
 
-  /** Undefined if the program has configured the dispatcher of `fetch`. */
+  /** The dispatcher to send with; undefined if the program has configured the dispatcher of `fetch`. */
   get dispatcher(): Dispatcher | undefined {
     const shared = defaultDispatcher();
     return this.#own !== null && this.#own.inPlaceOf === shared ? this.#own.agent : shared;
   }
 
-  /** Sends a request: at once, or after a pause when the event loop has run its timers and read its sockets. */
+  /** Sends a request. After an idle period, it first lets the event loop run its timers and notice closed sockets. */
   use<Result>(send: () => Promise<Result>): Promise<Result> {
     const wallMs = Date.now();
     const nowMs = performance.now();
@@ -48,7 +50,10 @@ export class Connections {
     this.#catchingUp = null;
   }
 
-  /** A frozen machine may never get the closing packet. The old connections end at their own idle timeout. */
+  /**
+   * Switches to a new pool, because a frozen machine may never learn that its connections were closed. The old
+   * connections end at their own idle timeout.
+   */
   #replace(): void {
     const shared = defaultDispatcher();
     this.#own = shared === undefined ? null : { agent: agentLike(shared), inPlaceOf: shared };

@@ -14,7 +14,7 @@ interface DispatchOptions {
   readonly origin: string;
   readonly path: string;
   readonly method: string;
-  /** Names and values in turn. */
+  /** Header names and values, alternating. */
   readonly headers: string[];
   readonly body: string | null;
 }
@@ -26,10 +26,10 @@ export interface Dispatcher {
 
 const globals = globalThis as Readonly<Record<symbol, Dispatcher | undefined>>;
 const firstKey = Symbol.for('undici.globalDispatcher.1');
-/** Undici 8 keeps its dispatcher here, and a wrapper of it under the first key. */
+/** Undici 8 keeps its dispatcher under this key, and a wrapper of the dispatcher under `firstKey`. */
 const secondKey = Symbol.for('undici.globalDispatcher.2');
 
-/** Wrappers copy the name and the properties of `fetch`, but not its source. */
+/** Whether this is Node's own `fetch`. The source is checked, because wrappers copy the name and the properties. */
 export const isNodeFetch = (candidate: unknown): boolean =>
   typeof candidate === 'function' &&
   typeof process === 'object' &&
@@ -41,13 +41,13 @@ const hiddenMemberOf = (agent: Dispatcher, name: string): unknown => {
   return key === undefined ? undefined : Reflect.get(agent, key);
 };
 
-/** An unconfigured agent with connections of its own. Undici keeps `factory` apart from the other options. */
+/** Creates an unconfigured agent with its own connections. Undici stores `factory` apart from the other options. */
 export const agentLike = (agent: Dispatcher): Dispatcher =>
   Reflect.construct(agent.constructor, [{ factory: hiddenMemberOf(agent, 'factory') }]) as Dispatcher;
 
 const isUnconfiguredAgent = (dispatcher: Dispatcher): boolean => {
   if (dispatcher.constructor.name !== 'Agent') return false;
-  // `compose` returns a proxy that differs only in this method.
+  // Undici's `compose` adds interceptors through a proxy of the agent, which differs only in `dispatch`.
   if (dispatcher.dispatch !== (Object.getPrototypeOf(dispatcher) as Dispatcher).dispatch) return false;
   const options = hiddenMemberOf(dispatcher, 'options');
   if (typeof options !== 'object' || options === null) return false;
@@ -68,12 +68,16 @@ export const defaultDispatcher = (): Dispatcher | undefined => {
   return checked.isDefault ? dispatcher : undefined;
 };
 
-/** Whether something sees each request of Node's `fetch`: another dispatcher, or tracing, which adds its headers here. */
+/**
+ * Whether something observes each request of Node's `fetch`: a custom dispatcher, or tracing through undici's channel.
+ */
 export const areRequestsWatched = (): boolean =>
   defaultDispatcher() === undefined ||
   process.getBuiltinModule('node:diagnostics_channel').hasSubscribers('undici:request:create');
 
-/** The errors of `fetch` before and after the head of a response. Programs read their causes. */
+/**
+ * The errors that `fetch` throws before and after the response headers. They are copied because programs read `cause`.
+ */
 export const fetchFailed = (cause: unknown): TypeError => new TypeError('fetch failed', { cause });
 export const terminated = (cause: unknown): TypeError => new TypeError('terminated', { cause });
 

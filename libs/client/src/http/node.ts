@@ -5,13 +5,13 @@ import { dispatch, fetchFailed } from './dispatcher.js';
 import { followRedirect, redirectStatuses } from './redirect.js';
 import type { HttpRequest, Send } from './send.js';
 
-/** Above 1023, the ports that the Fetch standard blocks. */
+/** The ports above 1023 that the Fetch standard blocks. */
 const blockedPorts: ReadonlySet<number> = new Set([
   1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061, 6000, 6566, 6665, 6666, 6667, 6668, 6669, 6679, 6697,
   10_080,
 ]);
 
-/** Undefined for an address that `fetch` may refuse. */
+/** Parses an address. Returns undefined if `fetch` might refuse it. */
 const plainUrlOf = (address: string): URL | undefined => {
   let url: URL;
   try {
@@ -33,7 +33,7 @@ const plainValue = /^[!-~](?:[ -~]*[!-~])?$/;
 const specialName =
   /^(?:host|connection|content-length|expect|keep-alive|range|transfer-encoding|upgrade)$|^(?:if|sec)-/;
 
-/** The headers as `fetch` sends them; undefined if it would refuse, trim, join or act on one. */
+/** The headers as `fetch` would send them. Undefined if `fetch` would refuse, trim, join or interpret any of them. */
 const plainHeadersOf = (headers: HttpRequest['headers'], url: URL): string[] | undefined => {
   const list: string[] = [];
   const names: string[] = [];
@@ -59,8 +59,8 @@ const textOf = (bytes: Uint8Array): string => {
 };
 
 /**
- * Hands requests straight to the dispatcher under Node's `fetch`. That saves the web streams and objects of `fetch`, and
- * keeps its connections, timeouts, errors and diagnostics. Whatever is unusual goes to `viaFetch` (ADR 46).
+ * Hands requests straight to the dispatcher under Node's `fetch`. That avoids the cost of web streams and objects, but
+ * keeps the connections, timeouts, errors and diagnostics of `fetch`. Any unusual request goes to `viaFetch` (ADR 46).
  */
 export const sendOnNode =
   (viaFetch: Send, connections: Connections): Send =>
@@ -80,7 +80,7 @@ export const sendOnNode =
 
     const location = redirectStatuses.has(status) ? header('location') : null;
     if (location !== null) return followRedirect(request, { status, location }, viaFetch, deadline);
-    // `fetch` takes a proxy's demand for credentials for a network error.
+    // `fetch` also treats a proxy's demand for credentials as a network error.
     if (status === 407) throw fetchFailed(new Error('A proxy asks for credentials.'));
 
     const bytes = (chunks.length === 1 ? chunks[0] : undefined) ?? Buffer.concat(chunks);

@@ -14,7 +14,7 @@ export const bytesOfBase64 = (base64: string): Uint8Array => {
   return bytes;
 };
 
-/** Null unless the bytes are UTF-8. */
+/** Decodes UTF-8; null if the bytes are invalid. */
 export const strictTextOf = (bytes: Uint8Array): string | null => {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
@@ -23,6 +23,6 @@ export const strictTextOf = (bytes: Uint8Array): string | null => {
   }
 };
 
-/** With U+FFFD for bytes that are not UTF-8. */
+/** Decodes UTF-8, with U+FFFD in place of invalid bytes. */
 export const textOf = (bytes: Uint8Array): string =>
   new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);

@@ -1,7 +1,7 @@
 import type { Warn } from '../logger.js';
 import type { NewTask } from '../tasks.js';
 
-/** Whether a task counts on using its key again sooner than the outbox allows. */
+/** Whether a task asks for a shorter dedup window than the outbox allows. */
 export const hasShorterWindow = (
   { dedupKey, dedupWindowMs }: Pick<NewTask, 'dedupKey' | 'dedupWindowMs'>,
   windowMs: number,

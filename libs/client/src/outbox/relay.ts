@@ -95,7 +95,7 @@ export class OutboxRelay {
     };
   }
 
-  /** For a health check or a metric. */
+  /** What this relay has done so far, for a health check or a metric. */
   get activity(): RelayActivity {
     return { ...this.#activity };
   }
@@ -174,7 +174,9 @@ export class OutboxRelay {
     return this.table.markRefused(id, reason, retryAtMs);
   }
 
-  /** A batch is all or nothing, so the rows of a refused one are sent one by one. */
+  /**
+   * Sends a batch. Spool stores all of a batch or nothing, so the rows of a refused batch are sent again one by one.
+   */
   async #send({ queue, rows: all }: Batch, setbacks: Setbacks): Promise<void> {
     const { logger } = this.#options;
     const { round, heldThreads, fullQueues, blocked } = setbacks;

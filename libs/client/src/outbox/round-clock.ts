@@ -1,6 +1,7 @@
 /**
- * The time up to which refused rows are due in one round. It follows the clock, so that a long round tries them again.
- * But they come first in each page, so it stands still while they have had more than half of the relay's time.
+ * The clock by which refused rows become due in one round of a relay. It follows real time, so that a long round
+ * retries those rows. But they come first in each page and could starve the other rows. The clock therefore stands
+ * still while retries have taken more than half of the relay's time.
  */
 export class RoundClock {
   #nowMs: number;

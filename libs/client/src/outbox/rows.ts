@@ -1,4 +1,4 @@
-/** What a row means. docs/reference/outbox-table.md states these rules, and the relays of other languages follow them. */
+/** Validates and interprets a row of the outbox. The relays of all languages follow docs/reference/outbox-table.md. */
 import { limits, queueName, threadId } from '@spool/contracts';
 import { parseKeepingPayloads, parseWithoutRounding } from '../json-text.js';
 import { replaceData } from '../json-tokens.js';
@@ -9,7 +9,7 @@ import { generatedKeyPrefix } from './generated-key.js';
 import { hasShorterWindow } from './raised-window.js';
 import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from './table.js';
 
-/** Why a row cannot be sent. It quotes no payload, because it is logged. */
+/** Why a row cannot be sent. The reason is logged, so it never quotes the payload. */
 interface Malformed {
   readonly refusal: string;
   /** A second thread that the row holds back. */
@@ -35,13 +35,15 @@ const explainInvalidJson = (text: string): string => {
     : 'The task must be one JSON object.';
 };
 
-/** Spool checks the other members, so that a relay need not know those of later releases. */
+/**
+ * Only `payload` is checked. Spool checks the other fields, so that a relay need not know the fields of later releases.
+ */
 const isTask = (members: Members | null): members is Members & NewTask =>
   members !== null && 'payload' in members;
 
 const countMembers = (json: string): number => json.replace(/\\./g, '').replace(/"[^"]*"|[^:"]+/g, '').length;
 
-/** Parsing hides these faults from Spool. It sees those of the payload, which stays text. */
+/** Finds faults that parsing would hide from Spool. The payload is skipped, because Spool gets it as unchanged text. */
 const findHiddenIssue = (text: string): string | null => {
   const frame = replaceData(text, () => '0');
   const value: unknown = JSON.parse(frame);
@@ -60,7 +62,7 @@ const threadOf = (hex: string | null, named: unknown): { readonly id: string | n
     return bytes !== null && id === null ? { refusal: 'invalid_encoding: thread_id is not UTF-8.' } : { id };
   const { data: name, error } = threadId.safeParse(named);
   if (error !== undefined) return { refusal: `invalid_task: /threadId ${error.issues[0]?.message}` };
-  // MySQL converts the task from the character set of the writer's connection, but not the binary column.
+  // From a latin1 connection, MySQL converts the task to UTF-8, but stores the binary `thread_id` unconverted.
   const isLatin1 = id === null && bytes?.length === name.length && String.fromCharCode(...bytes) === name;
   if (name === id || isLatin1) return { id: name };
   const otherThreadHex = hexOf(name);
@@ -107,7 +109,7 @@ export const checkRow = (
   };
 };
 
-/** A refused row as programs get it, whatever it holds. */
+/** Converts a refused row for `Outbox.refused`. It accepts any content, however malformed. */
 export const refusedTaskOf = ({
   threadHex,
   bytes,

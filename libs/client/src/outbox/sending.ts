@@ -7,11 +7,11 @@ import type { NewTask } from '../tasks.js';
 /** Why a batch was not stored. */
 export interface Rejection {
   readonly error: unknown;
-  /** False if a gateway refuses the queue's requests whatever they hold. */
+  /** False if a gateway refuses all requests for the queue, whatever tasks they hold. */
   readonly concernsTasks: boolean;
 }
 
-/** A single failure may be the last moment of an outage. */
+/** How often a single task must fail before it counts as the cause. One failure may be the last moment of an outage. */
 const triesOfBody = 3;
 
 const hasCode = (error: unknown, code: SpoolProblemCode): boolean =>
@@ -22,7 +22,7 @@ const isRefusedBySpool = (error: unknown): boolean =>
 
 /** Sends the batches of a relay, and tells a refused body from an outage. */
 export class BatchSender {
-  /** The client's own retries would repeat a body that gets a 503 until the timeout. */
+  /** A client without retries. Retries would repeat a body that causes a 503 until the timeout. */
   readonly #once: SpoolClient;
 
   constructor(
@@ -52,14 +52,16 @@ export class BatchSender {
     }
   }
 
-  /** Asks with an empty batch, which takes the same route, and which Spool refuses with 400. */
+  /**
+   * Whether the body caused the error. The test is an empty batch on the same route: if Spool answers, the route works.
+   */
   async #concernsBody(queue: string, error: unknown): Promise<boolean> {
-    // Spool can refuse the empty batch while its database is away.
+    // The test cannot rule out these outages, because Spool refuses an empty batch even while its database is down.
     if (!mayConcernBody(error) || hasCode(error, 'unavailable') || error instanceof SpoolTimeoutError)
       return false;
     return await this.#once.tasks.enqueueBatch(queue, [], { signal: this.signal }).then(
       () => true,
-      // A gateway may put its own page in the place of Spool's refusal.
+      // Spool refuses an empty batch with 400, but a gateway may replace that refusal with its own page.
       (answer: unknown) =>
         isRefusedBySpool(answer) || (isRefusal(error) && statusOf(answer) === 400 && statusOf(error) !== 400),
     );

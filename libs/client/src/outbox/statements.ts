@@ -3,17 +3,17 @@ import type { OutboxDriver } from './drivers.js';
 /** Puts values into the text of a statement, in the order of that text. */
 export interface Slots {
   readonly isBound: boolean;
-  /** Bound as text, because libraries bind numbers differently. */
+  /** A number. It is bound as text, because libraries bind numbers differently. */
   number(value: number | bigint): string;
-  /** Bytes on MySQL. */
+  /** A text, given as hex. On MySQL the result is binary. */
   text(hex: string): string;
 }
 
 type Statement = (slots: Slots) => string;
 
 /**
- * Runs statements whose values change. A library that prepares every statement keeps each new text on the server, so it
- * gets parameters. The others get literals, because a driver's `read` need not take values.
+ * Runs statements whose values change. A library that prepares every statement keeps each distinct text on the server,
+ * so it gets the values as parameters. Other libraries get literals, because a driver's `read` need not take values.
  */
 export class Statements<Transaction> {
   /** Null until a read has shown whether the driver passes its values on. */
@@ -33,14 +33,14 @@ export class Statements<Transaction> {
       return rows;
     } catch (error) {
       if (this.#bindsReads === true) throw error;
-      // An application's wrapper of its client may take only the text of a query.
+      // Falls back to literals, because an application's wrapper of its client may ignore the values.
       const rows = await readLiteral();
       this.#bindsReads = false;
       return rows;
     }
   }
 
-  /** The statement has a `?` for each of the leading values, before any slot. */
+  /** Runs a change. The statement has a `?` for each value in `leading`, and these come before any slot. */
   async write(
     statement: Statement,
     leading: (string | null)[] = [],

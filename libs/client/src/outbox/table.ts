@@ -19,7 +19,7 @@ export interface StoredRow {
   readonly queue: string;
   /** The bytes of `thread_id`, in lower-case hex. */
   readonly threadHex: string | null;
-  /** Of `task`; null if it is too large to read. */
+  /** The bytes of the column `task`; null if it is too large to read. */
   readonly bytes: Uint8Array | null;
 }
 
@@ -55,7 +55,7 @@ export interface BlockedThread {
 export interface BlockedThreads {
   /** How many threads wait. */
   readonly count: number;
-  /** The ten with the oldest refused rows. */
+  /** The ten threads with the oldest refused rows. */
   readonly threads: readonly BlockedThread[];
 }
 
@@ -64,7 +64,10 @@ const listedThreads = 10;
 /** The most rows of one read. */
 export const pageRows = 100;
 
-/** The table has no column for the second thread that such a row holds back, so its refusal names it after this code. */
+/**
+ * The refusal of a row whose task names another thread than `thread_id`. Such a row blocks both threads. The table has
+ * no column for the second thread, so the refusal text names that thread after this code.
+ */
 export const mismatchCode = 'thread_mismatch';
 
 const refusalCharacters = 1_000;
@@ -75,7 +78,7 @@ const postgresBytes = (column: string): string =>
 
 const postgresThread = `encode(${postgresBytes('o.thread_id')}, 'hex')`;
 
-/** Converting a binary column would hide its invalid bytes. */
+/** A binary column is not converted to UTF-8, because that would hide its invalid bytes. */
 const mysqlTask = `IF(CHARSET(o.task) = 'binary', TO_BASE64(o.task), TO_BASE64(CONVERT(o.task USING utf8mb4)))`;
 
 /** The id is read as text, because some libraries round a BIGINT. */
@@ -103,7 +106,9 @@ const expressions = {
   },
 };
 
-/** A refusal can quote a row, and PostgreSQL stores no NUL and no character outside its encoding. */
+/**
+ * Escapes a refusal to ASCII. It can quote a row, and PostgreSQL stores no NUL and no character outside its encoding.
+ */
 const storable = (refusal: string): string =>
   refusal
     .replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
@@ -138,7 +143,7 @@ const blockedRow = z.object({
   refusal: z.string(),
 });
 
-/** Repeats an id up to 1, 10 or 100 of them, so that there are three statements to prepare. */
+/** Pads the ids to 1, 10 or 100 by repeating the first id, so that only three statements are ever prepared. */
 const padded = (ids: readonly bigint[]): bigint[] =>
   Array.from({ length: 10 ** Math.ceil(Math.log10(ids.length)) }, (_, index) => ids[index] ?? ids[0] ?? 0n);
 
@@ -156,7 +161,9 @@ export class OutboxTable<Transaction> {
     this.#statements = new Statements(driver);
   }
 
-  /** One statement: the index is a constraint, which both dialects declare within the table. */
+  /**
+   * The table's definition in one statement. The index is a UNIQUE constraint, which both dialects can declare inline.
+   */
   get definition(): string {
     const isMysql = this.driver.dialect === 'mysql';
     return `CREATE TABLE IF NOT EXISTS ${this.name} (
@@ -184,14 +191,18 @@ export class OutboxTable<Transaction> {
     );
   }
 
-  /** The oldest rows, except those that wait after a refusal or for a full queue, and the later ones of their threads. */
+  /**
+   * Reads the oldest rows. It skips rows that wait after a refusal or for a full queue, and the later rows of their
+   * threads.
+   */
   async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<StoredRow[]> {
     const { hint, columns, thread, otherThread, queue } = expressions[this.driver.dialect];
     const ifFull = (operator: string, slots: Slots): string =>
       fullQueues.length === 0
         ? ''
         : ` ${operator} (${queue} IN (${fullQueues.map((name) => slots.text(hexOf(name))).join(', ')}))`;
-    // The second thread waits also when the row is due, because an earlier refusal can keep that row out of the page.
+    // A mismatched row blocks its second thread even when the row is due, because an earlier refusal can keep the row
+    // itself out of the page.
     const rows = await this.#statements.read(
       (slots) => `
       SELECT ${hint} ${columns} FROM ${this.name} o
@@ -228,7 +239,7 @@ export class OutboxTable<Transaction> {
     return { pending, refused, oldestAgeMs: pending === 0 ? 0 : Math.max(0, Date.now() - oldest) };
   }
 
-  /** The threads of refused rows, and those that a mismatch names, each with its first such row. */
+  /** The threads that refused rows block, each with its first refused row. A mismatched row blocks two threads. */
   async readBlocked(): Promise<BlockedThreads> {
     const { thread, otherThread, blockedHex, id } = expressions[this.driver.dialect];
     const blocked = `
@@ -263,7 +274,7 @@ export class OutboxTable<Transaction> {
     const given = ids.map(BigInt);
     await this.#statements.write((slots) => {
       const numbers = (slots.isBound ? padded(given) : given).map((id) => slots.number(id));
-      // With IN, MySQL scans a small table, and waits for the rows of the application's open transactions.
+      // MySQL gets a join: with IN, it scans a small table, and waits for rows of the application's open transactions.
       return this.driver.dialect === 'mysql'
         ? `DELETE o FROM (${numbers.map((id) => `SELECT ${id} AS id`).join(' UNION ALL ')}) sent
            STRAIGHT_JOIN ${this.name} o FORCE INDEX (PRIMARY) ON o.id = sent.id`

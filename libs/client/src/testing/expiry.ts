@@ -29,7 +29,7 @@ const expire = (store: Store, task: TaskRecord): boolean => {
   return true;
 };
 
-/** The end of one task can make it the turn of another, so this repeats until none ends. */
+/** Expires tasks until none is left, because the end of one task can make the next expired task eligible. */
 export const expireTasks = (store: Store): void => {
   while (store.list().filter((task) => expire(store, task)).length > 0);
 };

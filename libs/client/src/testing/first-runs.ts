@@ -4,7 +4,10 @@ import type { Store, TaskRecord } from './store.js';
 const ownTokenOf = (store: Store, { links, firstToken }: TaskRecord): string | null =>
   store.find(links.restartedFrom ?? '')?.firstToken ?? firstToken;
 
-/** The token that orders the restart of a task (R29). One that never ran goes before the dead members with larger ids. */
+/**
+ * The token that orders the restart of a task (R29). A task that never ran has no token. It borrows the lowest token of
+ * the dead members with larger ids, and so goes before them.
+ */
 export const firstTokenOf = (store: Store, id: string): string | null => {
   const task = store.find(id);
   if (task === undefined) return null;

@@ -47,7 +47,7 @@ import { Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type LeaseRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 import { insert } from './tasks.js';
 
-/** The limits that count a task: that of its queue (null), and that of its key. */
+/** The limits that apply to a task, by limit key. The key null stands for the whole queue. */
 const limitsOf = (
   store: Store,
   { queue, fields: { limitKey = null } }: TaskRecord,
@@ -59,7 +59,10 @@ const limitsOf = (
     : all.set(limitKey, limitOfKey(perKey, store.overrideOf(queue, limitKey).limits));
 };
 
-/** The tasks that a dequeue may claim, in their order (R2, R14, R20, L1 to L3, L10, E1). Each counts once it is leased. */
+/**
+ * Yields the tasks that a dequeue may claim, in order (R2, R14, R20, L1 to L3, L10, E1). A yielded task counts towards
+ * the limits only if the caller leases it.
+ */
 export function* readyTasks(store: Store, queue: QueueRecord): Generator<TaskRecord, void, undefined> {
   if (queue.pause !== null) return;
   const tasks = store.list(queue);
@@ -129,7 +132,7 @@ const reservable = (task: TaskRecord) => ({
   type: task.fields.type ?? null,
 });
 
-/** Reserves members behind one of so many tasks of a response (A2, A7). */
+/** Reserves members behind a leased task. `tasks` is the number of tasks in the response (A2, A7). */
 const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tasks: number): LeasedTask => {
   const { nowMs } = store;
   const { configuration, buckets } = task.queue;
@@ -298,7 +301,7 @@ const failAttempt = (
   const error = { type, message, stack: typeof stack === 'string' ? shortenStack(stack) : undefined };
   task.firstToken ??= lease.token;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome, error });
-  // Jitter takes nothing off, so that tests are repeatable.
+  // With `random: 1`, jitter never shortens the delay, so tests are repeatable.
   const decided = decideFailure({ attempt, maxAttempts, backoff, retryable, retryAfterMs, nowMs, random: 1 });
   if (outcome === 'failed') task.outcomeByToken.set(lease.token, decided.outcome);
   if (decided.outcome === 'dead') return { id, status: 'ok', outcome: 'dead', ...die(store, task) };

@@ -37,10 +37,10 @@ export interface DrainOptions {
   readonly timeoutMs?: number;
 }
 
-/** A worker that runs takes a ready task at once. */
+/** How long `drain` waits for a worker to take a ready task. A running worker takes it at once. */
 const untakenMs = 2_000;
 
-/** A schedule for every second would otherwise make a long advance seem to hang. */
+/** Without this bound, a long advance with a schedule that runs every second would seem to hang. */
 const maxRunsPerAdvance = 100_000;
 
 /**
@@ -69,7 +69,7 @@ export class MemorySpool {
   constructor({ queues = {}, now = new Date() }: MemorySpoolOptions = {}) {
     const store = new Store(now.getTime());
     for (const [name, configuration = {}] of Object.entries(queues)) {
-      // The validation refuses what would cause a warning.
+      // Warnings are ignored, because the validation below refuses the same values.
       const sendable = sendableBody(configuration, false, '', () => undefined);
       putQueue(store, validate(queueName, name), validate(queueConfiguration, sendable));
     }
@@ -179,7 +179,7 @@ export class MemorySpool {
   #runJobs(): void {
     expireTasks(this.#store);
     closeJoins(this.#store);
-    // A final task may arrive after its `expiresAt`.
+    // The final task of a join may already be expired when it is enqueued.
     expireTasks(this.#store);
   }
 

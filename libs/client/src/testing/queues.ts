@@ -104,7 +104,6 @@ export const putQueue = (store: Store, name: string, configuration: QueueConfigu
   return queue;
 };
 
-/** The routes of queues. */
 export const queueHandlers = (store: Store): RouteHandlers => {
   const setPause = (name: string, pause: QueueRecord['pause']) =>
     toQueue(store, Object.assign(store.queue(name), { pause }));

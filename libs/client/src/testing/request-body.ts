@@ -24,7 +24,7 @@ export const asksForExactNumbers = (headers: Headers): boolean =>
 
 const findRefusedNumber = (text: string): Issue | null => {
   const messages: string[] = [];
-  // The first refused number becomes Infinity, whose path the contracts find.
+  // Replaces the first refused number with Infinity, so that `findJsonIssue` finds its path.
   const marked = replaceNumbers(text, (number) => {
     const message = findNumberTextIssue(number);
     return message !== null && messages.push(message) === 1 ? '1e999' : '0';
@@ -37,7 +37,7 @@ const findRefusedNumber = (text: string): Issue | null => {
 const withoutExactNumbers = (data: string): string =>
   replaceNumbers(data, (number) => (number.length > maxNumberCharacters ? number : '0'));
 
-/** What the service refuses in the text of a request, because parsing would hide it. */
+/** Finds faults that the service refuses in the text of a request, and that parsing would hide. */
 export const findTextIssue = (text: string, headers: Headers): Issue | null => {
   const isExact = asksForExactNumbers(headers);
   if (headers.has(numbersHeader) && !isExact)
@@ -53,7 +53,7 @@ export const findTextIssue = (text: string, headers: Headers): Issue | null => {
   );
 };
 
-/** A stored or an exact JSON text as the schemas take it. */
+/** Wraps a JSON text for the schemas, so that its exact numbers pass and are kept. */
 export const prepareExact = (data: string): PreparedJson =>
   new PreparedJson(
     JSON.parse(withoutExactNumbers(data)),

@@ -47,7 +47,6 @@ const hasExpired = (task: TaskRecord): boolean =>
     ? task.end !== null && isExpiredAt(task, task.end.atMs)
     : Boolean(task.expiryError);
 
-/** A task in a list. */
 export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
   const { nowMs } = store;
   const { state, lease, end } = task;
@@ -77,7 +76,6 @@ export const toSummary = (store: Store, task: TaskRecord): TaskSummary => {
   };
 };
 
-/** A task with its payload and result. */
 export const toTask = (store: Store, task: TaskRecord): Task => ({
   ...toSummary(store, task),
   payload: stored(task.fields.payload),
@@ -99,7 +97,6 @@ export const holdsOf = ({ id, state, thread }: TaskRecord): TaskDetail['holds'] 
     ? { threadId: thread.threadId, queue: thread.queue, waiting: thread.members.size }
     : undefined;
 
-/** A task with its attempts. */
 export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
   ...toTask(store, task),
   history: [...task.history, ...(task.lease === null ? [] : [toRunningAttempt(task, task.lease)])],
@@ -107,7 +104,6 @@ export const toDetail = (store: Store, task: TaskRecord): TaskDetail => ({
   followUpIds: task.followUpIds,
 });
 
-/** A task for its worker. */
 export const toLeased = (task: TaskRecord, lease: LeaseRecord): LeasedTask => ({
   ...basicsOf(task),
   payload: stored(task.fields.payload),
@@ -117,7 +113,6 @@ export const toLeased = (task: TaskRecord, lease: LeaseRecord): LeasedTask => ({
   leaseExpiresAt: isoTime(lease.expiresAtMs),
 });
 
-/** A queue with its counts. */
 export const toQueue = (store: Store, queue: QueueRecord): Queue => {
   const { nowMs } = store;
   const tasks = store.list(queue);

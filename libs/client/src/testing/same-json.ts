@@ -7,7 +7,7 @@ const withSortedKeys = (_name: string, value: unknown): unknown =>
     : value;
 
 const canonicalText = (json: string): string => {
-  // Parsing would round long numbers, so each becomes a string. The 0 before it tells it from a string of the payload.
+  // Parsing would round long numbers, so each becomes `[0,"digits"]`. The 0 distinguishes it from a payload's string.
   const quoted = replaceNumbers(withComparableNumbers(json), (number) => `[0,"${number}"]`);
   return JSON.stringify(JSON.parse(quoted), withSortedKeys);
 };

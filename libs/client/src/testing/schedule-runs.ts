@@ -31,7 +31,7 @@ const addRun = (store: Store, schedule: ScheduleRecord, dueAtMs: number, outcome
   return run;
 };
 
-/** Enqueues the task now, whatever else is live (R19). Each run has a time of its own. */
+/** Enqueues the schedule's task now, regardless of overlap (R19). The run gets a due time that no other run has. */
 export const trigger = (store: Store, schedule: ScheduleRecord): RunRecord => {
   const freeAtMs = Math.max(store.nowMs, (schedule.runs[0]?.dueAtMs ?? 0) + 1);
   return addRun(store, schedule, freeAtMs === schedule.nextAtMs ? freeAtMs + 1 : freeAtMs, 'enqueued');

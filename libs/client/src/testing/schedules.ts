@@ -66,7 +66,7 @@ const put = (store: Store, name: string, given: ScheduleConfiguration): Schedule
   const before = current?.pause ?? null;
   const { paused = before !== null, note = before?.note ?? null, ...configuration } = given;
   const nextTime = nextTimeOf(configuration);
-  // A time that still waits for its jitter stays, if the new specs have it too.
+  // A due time that still waits for its jitter is kept, if the new specs include that time.
   const undecidedAtMs = Math.min(current?.nextAtMs ?? Infinity, nowMs + 1);
   const isKept = nextTime(undecidedAtMs - 1) === undecidedAtMs;
   const schedule: ScheduleRecord = {
@@ -95,7 +95,6 @@ const merge = ({ configuration }: ScheduleRecord, { task, ...others }: ScheduleP
   });
 };
 
-/** The routes of schedules. */
 export const scheduleHandlers = (store: Store): RouteHandlers => {
   const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) => {
     const { configuration, version } = find(store, name);

@@ -45,9 +45,9 @@ export interface QueueRecord {
   readonly name: string;
   readonly createdAtMs: number;
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
-  /** By limit key; null for the whole queue. */
+  /** The token buckets by limit key. The key null stands for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
-  /** By limit key. Their parts may have ended. */
+  /** By limit key. The pause or the limits of an override may have ended. */
   readonly overrides: Map<string, OverrideRecord>;
   readonly cancelledDequeues: Set<string>;
   configuration: QueueConfiguration;
@@ -59,7 +59,7 @@ export interface QueueRecord {
 /** A thread. Its record outlives its members, as its hold does (R22). */
 export interface ThreadRecord {
   readonly threadId: string;
-  /** The queue whose own thread it is. */
+  /** The queue of the thread if that queue has `threadScope: 'queue'`; otherwise null. */
   readonly queue: string | null;
   readonly members: Set<TaskRecord>;
   current: TaskRecord | null;
@@ -72,16 +72,16 @@ export interface LeaseRecord {
   readonly token: string;
   readonly workerId: string;
   readonly startedAtMs: number;
-  /** The `keepaliveTimeoutMs` of its dequeue. */
+  /** The `keepaliveTimeoutMs` of the lease's dequeue. */
   readonly durationMs: number | undefined;
-  /** The id by which a cancel releases it, until its first keepalive. */
+  /** The id with which a cancel of the dequeue releases this lease. Null after the first keepalive. */
   dequeueId: string | null;
-  /** When its task began, by `performance.now()`. */
+  /** When the lease's task began, by `performance.now()`. */
   readonly realStartMs: number;
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;
-  /** The members behind its task that it was given. */
+  /** The members that the lease has reserved behind its task. */
   reservation: Reservation | null;
 }
 
@@ -91,7 +91,7 @@ export interface TaskRecord {
   readonly queue: QueueRecord;
   readonly thread: ThreadRecord | null;
   readonly enqueuedAtMs: number;
-  /** A restart or a forward takes it over from the dead task (R9). */
+  /** A restarted or forwarded task inherits this key from the dead task (R9). */
   readonly idempotencyKey: string;
   readonly history: TaskAttempt[];
   readonly log: TaskLog;
@@ -112,15 +112,15 @@ export interface TaskRecord {
   attempt: number;
   scheduledAtMs: number;
   expiresAtMs: number | null;
-  /** The cause of a death by expiry, which is in no attempt. */
+  /** The error of a task that died by expiry. No attempt in `history` has this error. */
   expiryError?: TaskError;
-  /** Null while it runs, or waits in its thread. */
+  /** Null while the task runs, or waits in its thread. */
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
-  /** Its lapses in a row (R33). */
+  /** The task's lapses in a row (R33). */
   lapses: number;
-  /** The token of its first failed attempt, or once it is RESTARTED the token that it passes on (R29). */
+  /** The token of the first failed attempt. For a RESTARTED task, it is the token that its restart inherits (R29). */
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
@@ -136,7 +136,7 @@ export interface JoinRecord {
   readonly finalQueue: QueueRecord;
   readonly finalTask: NewTask;
   readonly createdAtMs: number;
-  /** Also those that were deleted, or are past their retention. */
+  /** Includes tasks that were deleted, or are past their retention. */
   readonly members: TaskRecord[];
   end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
 }
@@ -156,11 +156,11 @@ export interface ScheduleRecord {
   readonly version: number;
   readonly createdAtMs: number;
   readonly updatedAtMs: number;
-  /** Its first undecided time. */
+  /** The schedule's first undecided time. */
   nextAtMs: number | null;
-  /** Newest first. */
+  /** The latest runs, newest first. */
   runs: RunRecord[];
-  /** The last two of its tasks, which decide an overlap (R17). */
+  /** The schedule's last two tasks, which decide whether a run overlaps (R17). */
   taskIds: string[];
 }
 
@@ -202,7 +202,7 @@ export class Store {
     return join?.end === null ? join : undefined;
   }
 
-  /** Throws `queue_not_found`. */
+  /** Returns a queue, or throws `queue_not_found`. */
   queue(name: string): QueueRecord {
     const queue = this.queues.get(name);
     if (queue === undefined)
@@ -233,7 +233,7 @@ export class Store {
     return isInDlq(task) && this.openJoinOf(task)?.waitsForDead === true ? task : undefined;
   }
 
-  /** Throws `task_not_found`. */
+  /** Returns a task, or throws `task_not_found`. */
   task(id: string): TaskRecord {
     const task = this.find(id);
     if (task === undefined) throw new Refusal('task_not_found', `There is no task ${id}.`);
@@ -301,7 +301,7 @@ export class Store {
     });
   }
 
-  /** The lease that was given a member behind its task, with that task. */
+  /** The lease that has reserved this member, with the running task of that lease. */
   reserverOf({ id, thread }: TaskRecord): { task: TaskRecord; lease: LeaseRecord } | null {
     const task = thread?.current;
     return task?.lease?.reservation?.ids.includes(id) === true ? { task, lease: task.lease } : null;

@@ -167,7 +167,7 @@ export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly New
   return sources;
 };
 
-/** The same for the request of a producer, which a full queue refuses if it adds a task (L8). */
+/** Like {@link checkTasks}, for a producer's request. A full queue also refuses the request if it adds a task (L8). */
 export const checkEnqueue = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]): void => {
   const sources = checkTasks(store, queue, tasks);
   const { maxLive } = queue.configuration.limits;
@@ -221,7 +221,7 @@ export const oncePerKey = <Response>(
     name === 'payload' && typeof value === 'string' ? withComparableNumbers(value) : value,
   );
   const first = store.enqueuesByKey.get(idempotencyKey);
-  // An equal request has called the same route.
+  // The cast is safe, because an equal request went to the same route.
   if (first?.request === request) return first.response as Response;
   if (first !== undefined)
     throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
@@ -310,7 +310,7 @@ const awaitEnd = async (store: Store, id: string, waitMs: number, signal: AbortS
   return store.tasks.get(id) ?? store.task(id);
 };
 
-/** The position of an item in a list. */
+/** The `positionOf` for `pageOf`, for lists that show the newest item first. */
 export const newestFirst = ({ id }: { readonly id: string }): number => -Number(id);
 
 const listed = (store: Store, queue: string | undefined) =>

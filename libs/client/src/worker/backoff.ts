@@ -1,6 +1,6 @@
 import { boundedRetryAfterMs, jitteredDelayMs } from '../retry.js';
 
-/** With the longest delay of its own, the worker still reports within Spool's grace after an outage (R7). */
+/** Caps `Retry-After`, so that with its own longest delay added, the worker still reports within Spool's grace (R7). */
 const longestRetryAfterMs = 15_000;
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */
@@ -46,7 +46,7 @@ export class Backoff {
     this.#lastError = null;
   }
 
-  /** Forgets the error, but lets the delays grow on: a gateway may pass short requests and fail every long poll. */
+  /** Forgets the error, but does not reset the delays: a gateway may pass short requests and fail every long poll. */
   recordRecovery(): void {
     this.#lastError = null;
   }

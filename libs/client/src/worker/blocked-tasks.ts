@@ -3,13 +3,13 @@ import type { HeldTask, HeldTasks } from './held-task.js';
 
 const longestWaitMs = 5_000;
 
-/** The wait counts towards `maxRunMs`, so it takes at most half of that. */
+/** When a blocked task is released. The wait counts towards `maxRunMs`, so it may use at most half of that time. */
 const waitEndOf = ({ takenAtMs, limitStopsAtMs }: HeldTask): number =>
   takenAtMs + Math.min(longestWaitMs, (limitStopsAtMs - takenAtMs) / 2);
 
 /**
- * Releases the tasks that have waited too long for a handler of their thread, so that another process can run them. The
- * worker then pauses its dequeues, or it would be the first to get them again.
+ * Releases tasks that have waited too long for an earlier handler of their thread, so that another process can run
+ * them. The worker then pauses its dequeues, because it would otherwise be the first to get those tasks again.
  */
 export class BlockedTasks {
   #pausedUntilMs = 0;
@@ -25,7 +25,9 @@ export class BlockedTasks {
     return this.#pausedUntilMs > 0;
   }
 
-  /** Those behind a cancelled handler. They take no slot, so that the worker goes on with other threads. */
+  /**
+   * The tasks that wait behind a cancelled handler. They take no slot, so that the worker goes on with other threads.
+   */
   get parked(): HeldTask[] {
     return [...this.held.in('waiting')].filter((next) => this.exclusion.isBehindCancelled(next));
   }
@@ -36,7 +38,7 @@ export class BlockedTasks {
     let nextAtMs = Number.POSITIVE_INFINITY;
     for (const next of this.held.in('waiting')) {
       if (!this.exclusion.isBlocked(next)) continue;
-      // A poll that was open before the pause can bring the task back.
+      // A poll that was open before the pause can bring a released task back. That task is released again at once.
       const endMs = this.exclusion.isYielded(next, nowMs) ? nowMs : waitEndOf(next);
       if (endMs > nowMs) nextAtMs = Math.min(nextAtMs, endMs);
       else {

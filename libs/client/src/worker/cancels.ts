@@ -19,7 +19,7 @@ const callTimeoutMs = 5_000;
 
 interface Cancel {
   readonly dequeueId: string;
-  /** When the worker gives it up. */
+  /** When the worker stops trying to send this cancel. */
   readonly untilMs: number;
   readonly onConfirmed: (() => void) | undefined;
 }

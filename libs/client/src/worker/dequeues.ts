@@ -29,7 +29,10 @@ export interface DequeueParts {
   readonly onTaken: (taken: readonly HeldTask[]) => void;
 }
 
-/** Asks for tasks of some types, and holds those that arrive. A dequeue travels as a poll, or beside settlements. */
+/**
+ * Asks for tasks of some types, and holds the tasks that arrive. A dequeue is sent as a poll, or together with
+ * settlements.
+ */
 export class Dequeues {
   #requested = 0;
   #isQueueEmpty = false;
@@ -53,7 +56,7 @@ export class Dequeues {
     return this.#isQueueEmpty;
   }
 
-  /** Sizes a dequeue for so many free slots. Its tasks count as requested until {@link end}. */
+  /** Sizes a dequeue for `free` slots. Its tasks count as requested until {@link end}. */
   begin(free: number): DequeueSize {
     const size = this.parts.sizer.sizeOf(free, this.parts.expectedRunMs(), performance.now());
     this.#requested += size.max;
@@ -80,7 +83,8 @@ export class Dequeues {
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
     if (first === undefined) return;
-    // A service that has used the queue's timeout names it. Any other has used the timeout that was sent.
+    // The response names the timeout if the service used the queue's setting. Otherwise it used the timeout that was
+    // sent.
     const timeoutMs = first.keepaliveTimeoutMs ?? sentTimeoutMs;
     const now = { wallMs: Date.now(), monotonicMs: performance.now() };
     const arrivedAtMs = loopWatch.arrivalMs(read.sentAtMs, now.monotonicMs);
@@ -89,7 +93,8 @@ export class Dequeues {
     const promisedMs = promisedEndMs(read, terms);
     const neededMs = keepaliveDelayMs(timeoutMs, false) + stopMarginMs(timeoutMs);
     const isLate = promisedMs !== null && promisedMs - now.monotonicMs < neededMs;
-    // These leases may end before their first keepalive. A release costs no attempt, and is worth sending while they may last.
+    // Stale leases may end before their first keepalive, so their tasks are released below. A release costs no attempt,
+    // and is worth sending for as long as the leases may last.
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),

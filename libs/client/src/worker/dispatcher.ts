@@ -15,7 +15,7 @@ export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly blocked: BlockedTasks;
 }
 
-/** So many settlements that fail for their own content take no slot from other tasks. */
+/** Up to this many settlements that fail because of their own content do not occupy a slot. */
 const maxSetAside = 32;
 
 const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingResult => ({
@@ -25,7 +25,7 @@ const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingR
   members: settled.length,
 });
 
-/** Shows the worker's state to `planning.ts`, and starts the polls, settlements and reports that it chooses. */
+/** Passes the worker's state to `planning.ts`, and starts the polls, settlements and reports that it chooses. */
 export class Dispatcher {
   readonly #ending = new AbortController();
   readonly #dequeues: Dequeues;
@@ -71,7 +71,7 @@ export class Dispatcher {
     this.#ending.abort(new Error('The worker has ended.'));
   }
 
-  /** Returns false if there is no request to send. */
+  /** Starts the next request. Returns false if there is none to send. */
   #sendNext(keepaliveTimeoutMs: number): boolean {
     const reports = this.parts.reservations.due(this.parts.runs.averageMs ?? 0);
     const naming = reports.filter(namesRunning);
@@ -121,7 +121,7 @@ export class Dispatcher {
     }
   }
 
-  /** The number of tasks that may be running or waiting, beside those of limited types. */
+  /** How many tasks may be running or waiting, not counting the types that have their own concurrency. */
   get #capacity(): number {
     const { concurrency, prefetch, types } = this.parts.settings;
     if (this.parts.runs.overdue >= concurrency) return 0;
@@ -130,7 +130,9 @@ export class Dispatcher {
     return types?.length === 0 ? 0 : concurrency + prefetchCount(prefetch, concurrency, slotMs);
   }
 
-  /** Refused settlements count too, so a worker whose results do not arrive runs no further tasks. */
+  /**
+   * The slots in use. Refused settlements count too, so that a worker whose results do not arrive stops running tasks.
+   */
   get #occupied(): number {
     const { held, runs, blocked } = this.parts;
     let refused = 0;

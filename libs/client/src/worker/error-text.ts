@@ -2,7 +2,7 @@
 import { limits, shortenStack, utf8Bytes } from '@spool/contracts';
 import { builtInClassOf } from '../json.js';
 
-/** The class name of an error that sets no name of its own. */
+/** The name of an error, or its class name if it sets no name. */
 export const typeOf = (error: Error): string => {
   const name = error.name === 'Error' ? error.constructor.name : textOf(error.name);
   return name === '' ? 'Error' : name.slice(0, limits.labelCharacters);
@@ -34,7 +34,9 @@ const memberOf = (value: unknown, name: string): unknown => {
   }
 };
 
-/** Many libraries name the cause only in a property, which a stack does not show. */
+/**
+ * Prints an error's code, SQL state and status. Many libraries give the cause only there, and a stack does not show it.
+ */
 const codeLinesOf = (error: Error): string => {
   const statuses = [error, memberOf(error, 'response')].flatMap((holder) => [
     memberOf(holder, 'status'),
@@ -70,14 +72,14 @@ const innermostOf = (error: unknown, seen: ReadonlySet<unknown>): unknown => {
   return innermost;
 };
 
-/** The `cause` of an error and the `errors` of an AggregateError, and theirs in turn, each once. */
+/** Prints the `cause` of an error and the `errors` of an AggregateError, recursively and without repeats. */
 function* causesOf(error: unknown, seen: Set<unknown>, depth: number): Generator<string, void, undefined> {
   if (!isError(error)) return;
   const members: unknown[] = 'errors' in error && Array.isArray(error.errors) ? error.errors : [];
   for (const [index, next] of [error.cause, ...members].entries()) {
     if (next === undefined || next === null || seen.has(next)) continue;
     if (depth > maxCauseDepth || seen.size > maxCauses) return yield '\nFurther causes are left out.';
-    // The last place goes to the root cause, which decides the error group.
+    // At the maximum depth, skip to the root cause, because it decides the error group.
     const cause = depth === maxCauseDepth ? innermostOf(next, seen) : next;
     if (cause !== next) yield '\nSome causes are left out.';
     seen.add(cause);

@@ -27,7 +27,7 @@ export class RetryAfterError extends Error {
   }
 
   override readonly name: string = 'RetryAfterError';
-  /** In milliseconds. */
+  /** The delay before the next attempt, in milliseconds. */
   readonly retryAfterMs: number;
 
   /** Throws a RangeError for a delay that is not between 0 and 400 days. */

@@ -161,7 +161,7 @@ export class WorkerEmitter {
     if (onMetric !== null) this.#guarded(() => onMetric(metric));
   }
 
-  /** Without a logger, the log consists of process warnings, which a listener replaces. */
+  /** Without a logger, log lines become process warnings. Those are left out if a listener has received the event. */
   #logUnlessHeard(isHeard: boolean, log: () => void): void {
     if (!isHeard || this.settings.logger !== null) this.#guarded(log);
   }

@@ -5,24 +5,29 @@ import type { Leases } from './leases.js';
 /** A handler that has not returned. */
 interface OpenRun {
   readonly held: HeldTask;
-  /** Those of its own worker. */
+  /** The leases of the worker that runs this handler. */
   readonly leases: Leases;
-  /** Wake the workers that wait for its end. */
+  /** Callbacks that wake the workers which wait for this handler to return. */
   awaiting?: Set<() => void>;
-  /** The waiting tasks whose leases were compared with its own. `distinct` where both held. */
+  /**
+   * The waiting tasks whose leases were checked together with this run's lease. `distinct` means that both were valid.
+   */
   compared?: WeakMap<HeldTask, 'pending' | 'distinct'>;
-  /** Until then, the workers of this process leave its thread to other processes. */
+  /** Until this time, the workers of this process leave the handler's thread to other processes. */
   yieldsUntilMs?: number;
 }
 
 const compareAgainMs = 500;
-/** Long enough for a release, and for a poll at another replica to find the task. */
+/**
+ * How long a thread is left to other processes: enough for a release, and for a poll at another replica to find the
+ * task.
+ */
 const yieldMs = 1_000;
 
-/** A thread, or a task without one. */
+/** The key of a task's thread, or of the task itself if it has no thread. */
 const keyOf = ({ id, threadId }: LeasedTask): string => (threadId === null ? id : `thread ${threadId}`);
 
-/** For all workers of the process. */
+/** The running handlers of all workers in this process, by {@link keyOf}. */
 const openRuns = new Map<string, readonly OpenRun[]>();
 
 const blocks = ({ compared }: OpenRun, next: HeldTask): boolean => compared?.get(next) !== 'distinct';
@@ -31,8 +36,8 @@ const runsBefore = (next: HeldTask): OpenRun[] =>
   openRuns.get(keyOf(next.task))?.filter((run) => blocks(run, next)) ?? [];
 
 /**
- * Keeps a task from starting beside a handler of the same thread in this process. A thread has one lease (R1), so one of
- * the two is lost, unless they belong to different installations.
+ * Keeps a task from starting while a handler of the same thread runs in this process. A thread has only one lease (R1),
+ * so one of the two leases must be lost, unless the tasks come from different Spool installations.
  */
 export class Exclusion {
   constructor(
@@ -69,7 +74,10 @@ export class Exclusion {
     return runsBefore(next).some(({ yieldsUntilMs = 0 }) => yieldsUntilMs > nowMs);
   }
 
-  /** Leaves the thread of a blocked task to other processes, unless that has begun. Returns until when. */
+  /**
+   * Leaves the thread of a blocked task to other processes for a while. Returns the end of that time, without extending
+   * it.
+   */
   yieldThread(next: HeldTask, nowMs: number): number {
     const runs = runsBefore(next);
     if (!this.isYielded(next, nowMs)) for (const run of runs) run.yieldsUntilMs = nowMs + yieldMs;

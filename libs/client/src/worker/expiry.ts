@@ -1,14 +1,16 @@
-/** When held tasks expire (E1). Their times are those of Spool's clock, from which the worker's may be far off. */
+/**
+ * Decides whether a held task has expired (E1). Expiry is by Spool's clock, which may differ widely from the worker's.
+ */
 import type { LeasedTask } from '@spool/contracts';
 import type { HeldTask } from './held-task.js';
 import type { CallTimes } from './leases.js';
 
-/** The grant of a long poll is assumed to be at most this much older than its response. */
+/** A long poll is assumed to get its lease at most this long before its response arrives. */
 const transitMs = 100;
 
 /**
- * Spool's clock minus the worker's monotonic clock, as a lease shows it. The lease was granted one timeout before its end,
- * or later where `maxRunMs` has shortened it. The wall clock counts only within that span.
+ * Estimates Spool's clock minus the worker's monotonic clock, from a lease. The lease was granted one timeout before
+ * its end, or later if `maxRunMs` has shortened it. The worker's wall clock is used only if it lies within that span.
  */
 export const clockOffsetMsOf = (
   { leaseExpiresAt }: LeasedTask,
@@ -21,7 +23,10 @@ export const clockOffsetMsOf = (
   return now.wallMs < leaseEndMs ? Math.max(byLease, now.wallMs - now.monotonicMs) : byLease;
 };
 
-/** Spool has checked a task that starts within this time of its arrival. A cautious estimate must not release it for ever. */
+/**
+ * A task that starts this soon after its arrival is not checked, because Spool has just checked it. Otherwise a
+ * cautious estimate of the clock could release the task again and again.
+ */
 const justArrivedMs = 5;
 
 /** Whether a waiting task may have expired at a time of the worker's monotonic clock. */

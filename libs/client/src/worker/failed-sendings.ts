@@ -2,15 +2,16 @@ import { isRefusal, mayBeFromGateway } from '../refusals.js';
 import type { Settlement } from './settlement.js';
 
 /**
- * `strikes`: the failures in a row after which substitutes are tried. `extensions`: the keepalives that may pass between
- * failures before the lease is given up. An error that is no refusal may be a partial outage, and gets more time.
+ * How long a failing settlement is retried. After `strikes` failures in a row, the worker tries substitutes
+ * (`substitutes.ts`). After `extensions` successful keepalives between failures, it gives up the lease. An error other
+ * than a refusal may be a partial outage, and gets more time.
  */
 const afterRefusal = { strikes: 4, extensions: 6 };
 const afterOtherError = { strikes: 8, extensions: 30 };
 
 /** The failed sendings of one settlement. */
 export class FailedSendings {
-  /** Whether it waits for a delay of its own. */
+  /** Whether the settlement is waiting for its own retry delay. */
   isDelayed = false;
   #count = 0;
   #blames = 0;
@@ -27,7 +28,7 @@ export class FailedSendings {
     return this.#count;
   }
 
-  /** How often in a row it has failed alone while probes passed. */
+  /** How often in a row the settlement has failed alone while probes succeeded. See `resending.ts`. */
   get blames(): number {
     return this.#blames;
   }
@@ -37,7 +38,7 @@ export class FailedSendings {
     return this.#strikes - this.#patience.strikes;
   }
 
-  /** No keepalive passes in an outage, so an outage never leads here. */
+  /** Whether to give up the lease. Only successful keepalives count, so an outage never makes a settlement hopeless. */
   get isHopeless(): boolean {
     return this.#extensions >= this.#patience.extensions;
   }
@@ -53,7 +54,7 @@ export class FailedSendings {
     this.leaseEndsAtMs = leaseEndsAtMs;
   }
 
-  /** If the substitutes fail too, the content is not the cause. */
+  /** Goes back to the original settlement. If the substitutes fail too, its content is not the cause. */
   returnToOriginal(): void {
     this.#strikes = 0;
   }

@@ -4,7 +4,7 @@ import { isRecord, sendableBody } from '../json.js';
 import { JsonText, serialize, standInOf } from '../json-text.js';
 import type { FollowUp } from '../tasks.js';
 
-/** A completion is one item of a request. This leaves room in it for the result. */
+/** The follow-ups and the result share one item of a request, so this limit leaves space for the result. */
 const maxBytes = limits.itemBodyBytes - 2 * limits.resultBytes;
 const maxValues = Math.floor((limits.payloadBytes - limits.resultBytes) / 2);
 
@@ -20,13 +20,15 @@ export interface StoredFollowUp {
   readonly values: number;
 }
 
-/** The copy is what is checked and sent, so no follow-up can spoil a request with other tasks. */
+/**
+ * Copies and validates a follow-up. The copy is sent, so a later change cannot spoil a request shared with other tasks.
+ */
 const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
     throw new TypeError('A follow-up is one task, such as { type, payload }.');
   const members = { ...given, payload: given['payload'] };
   const sendable = sendableBody(members, true);
-  // Only the original has the `toJSON` of its class.
+  // If nothing had to change, the original is serialised, because the copy lacks the `toJSON` of its class.
   const serialized = serialize(sendable === members ? given : sendable);
   const { text, isExact } = serialized;
   const checked = standInOf(serialized);

@@ -14,20 +14,22 @@ type TasksByStage = Readonly<Record<HeldStage, Set<HeldTask>>>;
 /** A handler gets its signal this long before its lease ends, or a sixth of a short lease before. */
 export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.max(0, leaseMs) / 6);
 
-/** After an outage, Spool still takes a report or a cancel for an expired lease (R7). They are repeated for this long. */
+/**
+ * How long the worker repeats a settlement or a cancel after the lease's end. Spool accepts them after an outage (R7).
+ */
 export const longestOutageMs = 300_000;
 
 /** A lease as the worker got it. */
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
   readonly endsAtMs: number;
-  /** Belongs to one lease, and so to all members of a reservation. */
+  /** The limit that `maxRunMs` sets on the lease. All members of a reservation share this object. */
   readonly limit?: RunLimit | undefined;
   /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
   readonly timeoutMs: number;
-  /** Whether it arrived during the stop, whose cancel may release the task before the worker does. */
+  /** Whether the task arrived while the worker was stopping. The cancel of its dequeue may then release it first. */
   readonly isTakenAtStop?: boolean;
-  /** How long its response may have waited for a blocked event loop. */
+  /** How long the response may have waited unread, because the event loop was blocked. */
   readonly unreadMs?: number;
   /** Spool's clock minus the worker's monotonic clock. */
   readonly clockOffsetMs: number;
@@ -39,7 +41,7 @@ export interface SharedLease {
   readonly members: readonly HeldTask[];
   /** The member that starts next. */
   readonly next: LeasedTask | undefined;
-  /** The next member, which the caller must start at once; null if none may start. */
+  /** Begins the next member, whose handler the caller must start at once. Null if no member may start. */
   begin(nowMs: number): HeldTask | null;
   /** The run of the current member has ended. */
   finish(): void;
@@ -70,7 +72,7 @@ export interface SharedLease {
  * `leaveReservation` leads from `unreported` to `unsent`.
  */
 export class HeldTask {
-  /** The context in which its handler threw. Only a run that fails has this member. */
+  /** The async context in which the handler threw. Only a failed run has this property. */
   declare inFailureContext?: InContext;
   readonly takenAtMs = performance.now();
   readonly timeoutMs: number;
@@ -78,9 +80,9 @@ export class HeldTask {
   readonly unreadMs: number;
   readonly clockOffsetMs: number;
   readonly limit: RunLimit | undefined;
-  /** The duration of its run, once that has ended. */
+  /** The duration of the run, once the run has ended. */
   runMs = 0;
-  /** Null until a request with its settlement has failed. */
+  /** Null until a request with this task's settlement has failed. */
   failedSendings: FailedSendings | null = null;
   /** Set by a typed job, whose schema may require a result. */
   needsResult: (() => Promise<boolean>) | null = null;
@@ -129,7 +131,7 @@ export class HeldTask {
     this.#enter('unsent');
   }
 
-  /** A run whose lease is lost has no settlement. */
+  /** Ends the run. `settlement` is null if the lease is lost. */
   endRun(settlement: Settlement | null): void {
     if (this.#stage !== 'running') return;
     this.#settlement = settlement;
@@ -175,18 +177,18 @@ export class HeldTask {
     if (stage !== 'done') this.#byStage[stage].add(this);
   }
 
-  // The settlement
+  // Members for the settlement
 
   get settlement(): Settlement | null {
     return this.#settlement;
   }
 
-  /** Replaces a settlement that was refused, while its request is still under way. */
+  /** Replaces a refused settlement. This works only in the stage `sending`. */
   replaceSettlement(settlement: Settlement): void {
     if (this.#stage === 'sending') this.#settlement = settlement;
   }
 
-  /** Whether its settlement needs a request of its own, after a request with others was refused. */
+  /** Whether the settlement must be sent alone, because a request that it shared with others was refused. */
   get isSentAlone(): boolean {
     return this.#isSentAlone;
   }
@@ -195,35 +197,41 @@ export class HeldTask {
     this.#isSentAlone = true;
   }
 
-  // The lease
+  // Members for the lease
 
   get leaseEndsAtMs(): number {
     return this.#leaseEndsAtMs;
   }
 
-  /** From this time on its handler must not run, so that it has returned when the lease ends. */
+  /** When the handler must stop, so that it has returned by the end of the lease. */
   get stopsAtMs(): number {
     return Math.min(this.#leaseEndsAtMs - stopMarginMs(this.timeoutMs), this.limitStopsAtMs);
   }
 
-  /** When its handler must stop because of the queue's `maxRunMs`. */
+  /** When the handler must stop because of the queue's `maxRunMs`. */
   get limitStopsAtMs(): number {
     const endsAtMs = this.limit?.endsAtMs ?? Number.POSITIVE_INFINITY;
     return endsAtMs - stopMarginMs(Math.min(this.timeoutMs, endsAtMs - this.takenAtMs));
   }
 
-  /** A run must end before its lease may end, but a settlement is worth sending until Spool refuses it. */
+  /**
+   * When the worker gives the task up. A run must stop before its lease ends, but a settlement is worth sending for
+   * longer.
+   */
   get lapsesAtMs(): number {
     if (this.#stage === 'running') return this.stopsAtMs;
     return this.#leaseEndsAtMs + (this.#settlement === null ? 0 : longestOutageMs);
   }
 
-  /** Its run may not have returned yet. */
+  /** Whether the lease is lost. The handler may still be running. */
   get isLost(): boolean {
     return this.#isLost;
   }
 
-  /** Set while it shares its lease with other members. Reports then extend the lease, and keepalives leave it out. */
+  /**
+   * Set while the task shares its lease with other members. Reports then extend the lease, and keepalives skip the
+   * task.
+   */
   get reservation(): SharedLease | null {
     return this.#reservation;
   }
@@ -232,12 +240,12 @@ export class HeldTask {
     this.#reservation = reservation;
   }
 
-  /** Counted from the request, the lease never ends later than by Spool's clock. */
+  /** Counts from when the request was sent, so the lease never ends later here than by Spool's clock. */
   extendLease(sentAtMs: number): void {
     this.#leaseEndsAtMs = sentAtMs + this.timeoutMs;
   }
 
-  // The run
+  // Members for the run
 
   /** The progress that Spool does not have yet. */
   get progress(): { readonly value: unknown } | null {
@@ -248,33 +256,35 @@ export class HeldTask {
     this.#progress = { value };
   }
 
-  /** Progress that was set during the request is still to be sent. */
+  /** Clears the progress that was sent. Newer progress, set during the request, remains to be sent. */
   confirmProgress(sent: HeldTask['progress'] | undefined): void {
     if (this.#progress === sent) this.#progress = null;
   }
 
-  /** Fires on {@link cancel}, with the reason. The platform creates it on first use: most handlers never use it. */
+  /**
+   * Fires on {@link cancel}, with the reason. The platform creates the signal lazily, as most handlers never read it.
+   */
   get signal(): AbortSignal {
     this.#isSignalUsed = true;
     return this.#controller.signal;
   }
 
-  /** Whether its handler has read the signal, and so can react to a lost lease. */
+  /** Whether the handler has read the signal, and so can react to a lost lease. */
   get isSignalUsed(): boolean {
     return this.#isSignalUsed;
   }
 
-  /** The loss of its lease, or else the first reason for which its run was cancelled; null while there is none. */
+  /** Why the run was cancelled, or null. The first reason is kept, except that a lost lease replaces it. */
   get cancelReason(): Error | null {
     return this.#cancelReason;
   }
 
-  /** Replaces the earlier listener. */
+  /** Sets the listener for {@link cancel}, in place of any earlier listener. */
   onCancel(listener: () => void): void {
     this.#onCancel = listener;
   }
 
-  /** Cancels its run, unless it is cancelled already. */
+  /** Cancels the run, unless it is cancelled already. */
   cancel(reason: Error): void {
     if (this.#cancelReason !== null) return;
     this.#cancelReason = reason;
@@ -283,7 +293,7 @@ export class HeldTask {
   }
 }
 
-/** The tasks that a worker holds, by stage and in order of arrival there. */
+/** The tasks that a worker holds, by stage. Each stage keeps its tasks in the order in which they entered it. */
 export class HeldTasks {
   readonly #byStage: TasksByStage = {
     waiting: new Set(),

@@ -42,7 +42,10 @@ const isSerializable = (value: unknown): boolean => {
   }
 };
 
-/** A name of a method proves little: an entity can have `subscribe`, and a page of an API can iterate over later pages. */
+/**
+ * A method's name alone proves little: an entity can have `subscribe`, and a page of an API can iterate over later
+ * pages.
+ */
 const lazinessOfObject = (value: Members): string | undefined => {
   if (has(value, 'toJSON')) return undefined;
   if (has(value, 'subscribe') && (interopOf(value) !== undefined || !hasData(value))) return observable;
@@ -71,7 +74,9 @@ const lazinessOfItem = (item: unknown): string | undefined =>
     ? 'a thenable, which the worker does not await'
     : lazinessOf(item);
 
-/** Functions and streams in an object do not count, because the response of an HTTP library has them. */
+/**
+ * Finds lazy work inside a result. An object's functions and streams do not count, because HTTP responses have those.
+ */
 const lazinessOfMembers = (result: unknown): string | undefined => {
   if (!isRecord(result)) return undefined;
   const laziness = Array.isArray(result)

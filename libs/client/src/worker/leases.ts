@@ -13,15 +13,15 @@ export interface CallTimes {
 }
 
 /**
- * When the keepalive timeout of a response's leases ends at the earliest (R31). Null from an older service, and where
- * `maxRunMs` ends the leases first: such a short lease does not mean that its response is late.
+ * The earliest time at which the leases of a response can lapse (R31). Null if an older service does not say. Also null
+ * if `maxRunMs` ends the leases first, because such a short lease does not mean that the response is late.
  */
 export const promisedEndMs = ({ sentAtMs }: CallTimes, { leaseMs, maxLeaseMs }: LeaseTerms): number | null =>
   leaseMs === undefined || leaseMs === maxLeaseMs ? null : sentAtMs + leaseMs;
 
 /**
- * Estimates that end where Spool has not promised it. The grant lies anywhere between the request and the response, and
- * a response is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
+ * Estimates the end of a lease for which {@link promisedEndMs} is null. Spool granted it between the request and the
+ * response, which is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
  */
 export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, timeoutMs: number): number =>
   Math.max(sentAtMs, respondedAtMs - timeoutMs / 10) + timeoutMs;
@@ -30,7 +30,7 @@ export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, time
 export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number =>
   hasFailed ? timeoutMs / 12 : timeoutMs / 3;
 
-/** With two round trips, a handler's signal fires within a second of the deletion of its task. */
+/** How often leases are checked. With two round trips added, a handler's signal fires within a second of a deletion. */
 const checkEveryMs = 500;
 const checkTimeoutMs = 2_000;
 
@@ -43,12 +43,12 @@ const inBatches = (tasks: readonly HeldTask[]): HeldTask[][] =>
 export class Leases {
   #timeoutMs = 0;
   #keepaliveTimer: ReturnType<typeof setTimeout> | undefined;
-  /** Infinity while keepalives are under way. */
+  /** When the next keepalive is due; Infinity while keepalives are in flight. */
   #keepaliveAtMs = Number.POSITIVE_INFINITY;
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
-  /** Given up, but their handlers still run and Spool has not refused their leases. */
+  /** Tasks that the worker has given up, but whose handlers still run and whose leases Spool has not refused. */
   readonly #overdue = new Set<HeldTask>();
   readonly progress: ProgressSender;
   readonly #ending = new AbortController();
@@ -70,7 +70,7 @@ export class Leases {
     this.#scheduleCheck();
   }
 
-  /** New leases have this timeout. The next keepalive comes early enough for them, and for those that are held. */
+  /** Sets the timeout of new leases. The next keepalive comes early enough for both the new and the held leases. */
   changeTimeout(timeoutMs: number): void {
     this.#timeoutMs = timeoutMs;
     this.#scheduleKeepalive(false);
@@ -83,7 +83,7 @@ export class Leases {
     this.#ending.abort(new Error('The worker has ended.'));
   }
 
-  /** Detects the end of a lease at this time, unless it is extended. */
+  /** Makes sure that the worker checks for lapsed leases no later than this time. */
   watchUntil(leaseEndsAtMs: number): void {
     if (leaseEndsAtMs >= this.#expiryAtMs) return;
     this.#clearExpiry();
@@ -92,7 +92,10 @@ export class Leases {
     this.#expiryTimer = setTimeout(() => this.#expire(), delayMs);
   }
 
-  /** Cancels a run when it must stop, but first asks Spool whether the queue's `maxRunMs` still requires that. */
+  /**
+   * Schedules the cancellation of a run that must stop, and an earlier keepalive to learn whether `maxRunMs` was
+   * raised.
+   */
   watchRun(held: HeldTask): void {
     if (held.stage !== 'running' || held.isLost || this.#ending.signal.aborted) return;
     this.watchUntil(held.stopsAtMs);
@@ -100,8 +103,8 @@ export class Leases {
   }
 
   /**
-   * The one path of every lost lease, also during a stop (`shutdown.ts`). The run is cancelled and does not count, and
-   * nothing more is sent for the task, except by {@link keepDuring}.
+   * Handles every lost lease, also during a stop (`shutdown.ts`). The run is cancelled and does not count, and nothing
+   * more is sent for the task, except by {@link keepDuring}.
    */
   lose(held: HeldTask, loss: LeaseLoss): void {
     if (held.isLost || held.stage === 'done') return;
@@ -120,7 +123,10 @@ export class Leases {
     this.#scheduleKeepalive(true);
   }
 
-  /** Whether Spool confirms a lease now. A refused lease is lost. Only its reports can tell about a reservation. */
+  /**
+   * Asks Spool whether a lease is still valid, and loses it if not. False for a reservation, which only reports can
+   * confirm.
+   */
   async verify(held: HeldTask): Promise<boolean> {
     if (held.reservation !== null || (await this.#extend([held])) !== null) return false;
     return !held.isLost && (held.stage === 'waiting' || held.stage === 'running');
@@ -135,7 +141,7 @@ export class Leases {
     this.#clearExpiry();
     const nowMs = performance.now();
     for (const held of this.held.leased()) {
-      // The response decides about a settlement that is being sent.
+      // A settlement in flight is not lost here, because its response decides.
       if (held.stage === 'sending') continue;
       if (held.lapsesAtMs <= nowMs) this.lose(held, 'lapsed');
       else this.watchUntil(held.lapsesAtMs);
@@ -151,7 +157,7 @@ export class Leases {
     const watched = [...this.held.in('running')].filter(
       (held) => held.isSignalUsed && held.cancelReason === null && held.reservation === null,
     );
-    // The keepalives report an outage, and find every loss that a failed check misses.
+    // Failed checks are ignored. The keepalives report an outage, and find every loss that a check misses.
     await Promise.allSettled(inBatches(watched).map((batch) => this.#check(batch)));
     this.#scheduleCheck();
   }
@@ -170,7 +176,7 @@ export class Leases {
     for (const held of this.held.in('running')) this.watchRun(held);
   }
 
-  /** Never puts off a keepalive that is scheduled. */
+  /** Schedules a keepalive for this time, unless an earlier one is scheduled. */
   #keepaliveBy(atMs: number): void {
     if (atMs >= this.#keepaliveAtMs || this.#ending.signal.aborted) return;
     clearTimeout(this.#keepaliveTimer);
@@ -195,8 +201,8 @@ export class Leases {
   }
 
   /**
-   * Extends the leases of a batch; returns null if Spool has responded. The regular keepalives carry no progress, for
-   * which a gateway might refuse them.
+   * Extends the leases of a batch. Returns null if Spool has responded, and otherwise the error. The regular keepalives
+   * carry no progress, because a gateway might refuse a request for that content.
    */
   async #extend(
     batch: readonly HeldTask[],
@@ -227,7 +233,7 @@ export class Leases {
     }
   }
 
-  /** Returns false for a refused keepalive. */
+  /** Applies the result of one keepalive. Returns false if Spool refused it. */
   #apply(held: HeldTask, result: KeepaliveResult | ItemRefusal | undefined, sentAtMs: number): boolean {
     if (result?.status === 'ok') {
       held.extendLease(sentAtMs);
@@ -238,7 +244,7 @@ export class Leases {
     // The lease is locked in the database. It still lasts as long as before, and the next keepalive tries again.
     if (result?.code === 'unavailable') return true;
     this.#overdue.delete(held);
-    // Its reservation has begun in the meantime, and the lease may be with a later member.
+    // The task's reservation has opened since the request, so the lease may have passed to a later member.
     if (held.reservation !== null) return false;
     // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
     if (held.stage !== 'sending' && (held.stage !== 'unsent' || result?.outcome === undefined))

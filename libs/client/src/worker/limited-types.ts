@@ -17,8 +17,9 @@ interface LimitedType {
 }
 
 /**
- * Dequeues the types that have a concurrency of their own. Each has its own poll for its free slots, so the worker holds
- * no backlog of such a type in front of the others. A worker with `*` cannot leave a type out, and has no such polls.
+ * Dequeues the types that have their own concurrency. Each type has its own poll for its free slots, so that its
+ * backlog cannot fill the worker. A worker with a `*` handler cannot exclude a type from its dequeues, and has no such
+ * polls.
  */
 export class LimitedTypes {
   readonly #types: readonly LimitedType[];

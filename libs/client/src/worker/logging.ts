@@ -11,7 +11,7 @@ export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt 
 const warnProcess = ({ err }: LogFields, message: string): void =>
   process.emitWarning(message, { type: 'SpoolWorker', ...(isError(err) && { detail: stackOf(err) }) });
 
-/** A handler for all types can meet any number of them. Further types get no warning. */
+/** Bounds the set of warned types, because a `*` handler can meet any number of types. Further types get no warning. */
 const maxWarnedTypes = 1_000;
 
 /** Logs a worker's failed requests and dropped results, without flooding the log. Without a logger, it emits process warnings. */
@@ -58,7 +58,7 @@ export class WorkerLog {
     );
   }
 
-  /** A correct handler can give cause for these warnings with every task. */
+  /** Warns once per task type, because a correct handler can cause these warnings with every task. */
   #warnOnce(task: LeasedTask, what: string): void {
     if (this.#warnedTypes.has(task.type) || this.#warnedTypes.size >= maxWarnedTypes) return;
     this.#warnedTypes.add(task.type);

@@ -1,12 +1,12 @@
 const tickMs = 100;
-/** Two ticks, and some lateness. */
+/** A longer gap means that the loop was blocked. It allows for two ticks and some lateness. */
 const blockedAfterMs = 300;
 
 /** Notices that the event loop was blocked or the process frozen. A response is then older than it looks. */
 export class LoopWatch {
   #timer: ReturnType<typeof setInterval> | undefined;
   #lastTickMs = 0;
-  /** Timers run before sockets are read, so only the tick before the last proves that they were read. */
+  /** When the sockets were last known to be read. Timers run before reads, so this is the tick before the last. */
   #readAtMs = 0;
 
   start(): void {

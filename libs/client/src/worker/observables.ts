@@ -19,15 +19,16 @@ export const interopOf = (value: Readonly<Record<PropertyKey, unknown>>): Functi
 };
 
 /**
- * A Subject, which has `next`, and a store, whose interop method returns another object, only report work that runs
- * elsewhere, and may never end. An object with `toJSON` is data.
+ * Whether a value is an Observable that the worker should subscribe to. Subjects (which have `next`) and stores (whose
+ * interop method returns another object) are excluded: they report work that runs elsewhere, and may never end. An
+ * object with `toJSON` is data.
  */
 export const isObservable = (value: unknown): value is Observable => {
   try {
     if (!isRecord(value) || typeof value['subscribe'] !== 'function') return false;
     return !('next' in value) && !('toJSON' in value) && interopOf(value)?.call(value) === value;
   } catch {
-    // A proxy has refused a member that it does not know.
+    // A proxy can throw for a property that it does not know.
     return false;
   }
 };

@@ -187,19 +187,19 @@ export interface WorkerSettings {
   readonly prefetch: number;
   readonly lookahead: number;
   readonly waitMs: number;
-  /** Null for the queue's setting. */
+  /** The keepalive timeout; null to use the queue's setting. */
   readonly keepaliveTimeoutMs: number | null;
   readonly chooseHandler: HandlerChoice;
   readonly concurrencyByType: ReadonlyMap<string, number>;
   readonly logger: Logger | null;
   readonly waitForQueue: boolean;
-  /** The types that it dequeues together: those without a concurrency of their own; null for all. */
+  /** The types that share one dequeue, which are the types without their own concurrency; null for all types. */
   readonly types: readonly string[] | null;
   readonly onMetric: ((metric: WorkerMetric) => void) | null;
   readonly onRun: AroundRun;
 }
 
-/** Shorter waits would only add requests. */
+/** The lowest `waitMs`. Shorter waits would only add requests. */
 const minWaitMs = 1_000;
 const maxTasks = 10_000;
 
@@ -209,7 +209,9 @@ export const wholeNumber = (name: string, value: number, [min, max]: readonly [n
   throw new RangeError(`"${name}" must be a whole number from ${min} to ${max}, not ${shown(value)}.`);
 };
 
-/** `timeoutMs`, `middleware` and `logger` of a worker are not those of its client. */
+/**
+ * The worker's client. `timeoutMs`, `middleware` and `logger` are not passed on, as they mean other things to a worker.
+ */
 const clientOf = (connection: WorkerConnection): SpoolClient => {
   if ('client' in connection) return connection.client;
   const options: SpoolClientOptions = connection;
@@ -285,7 +287,7 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
     types: typesOf(options.handlers)?.filter((type) => !concurrencyByType.has(type)) ?? null,
     onMetric: options.onMetric ?? null,
     onRun: aroundRunOf(options),
-    // Last, so that a wrong option takes no id.
+    // The id is taken last, so that an invalid option does not use one up.
     workerId: options.workerId ?? takeWorkerId(options.queue),
   };
 };

@@ -23,7 +23,10 @@ export interface WorkerState {
   readonly settling: number;
   readonly isPolling: boolean;
   readonly isStopping: boolean;
-  /** Whether dequeues get reservations. A second request would then use up the time of the first (A4). */
+  /**
+   * Whether dequeues get reservations. If so, only one request settles at a time, as a second would delay the first
+   * (A4).
+   */
   readonly isReserving?: boolean;
 }
 
@@ -36,10 +39,12 @@ type NextRequest =
   | { readonly kind: 'poll'; readonly max: number }
   | { readonly kind: 'none' };
 
-/** The worker prepares one request while the service processes another. */
+/** With two requests in flight, the worker prepares one while the service processes the other. */
 const maxSettling = 2;
 const maxResults = 500;
-/** The max size of the settlements in one request. Their sizes count characters, which take up to three bytes. */
+/**
+ * The most that the settlements of one request may add up to. Their sizes count characters, of up to three bytes each.
+ */
 export const maxRequestBytes = limits.requestBodyBytes / 4;
 
 /** How many of the first results fit into one request. */
@@ -77,9 +82,9 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   if (pending.length > 0) {
     if (settling >= (state.isReserving === true ? 1 : maxSettling)) return { kind: 'none' };
     const count = resultsThatFit(pending);
-    // A response can bring more members than a request settles, and their reports must not pile up.
+    // A worker that is behind dequeues nothing, because a response can bring more members than one request settles.
     const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
-    // A request that was refused may be refused again, and must not keep the worker from dequeueing.
+    // A request that is sent alone does not dequeue. It may be refused again, and the dequeue would fail with it.
     return { kind: 'settle', count, max: pending[0]?.isSentAlone === true || isBehind ? 0 : max };
   }
   return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };

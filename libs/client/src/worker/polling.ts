@@ -60,7 +60,7 @@ export class Poller {
       else if (isRecovering && tasks.length === 0) backoff.recordRecovery();
       else backoff.recordSuccess();
       sizer.notePoll(size, tasks, respondedAtMs);
-      // A dequeue that does not wait does not show that the worker is idle.
+      // An empty result is ignored if the dequeue did not wait, because it does not show that the worker is idle.
       if (waitMs > 0 || tasks.length > 0)
         this.dequeues.take(tasks, { sentAtMs, respondedAtMs }, keepaliveTimeoutMs, terms);
       events.measure({ name: 'poll', asked: size.max, taken: tasks.length, durationMs });
@@ -75,12 +75,15 @@ export class Poller {
     }
   }
 
-  /** Cancels the poll of a worker that stops. Once Spool has confirmed that, no task is lost by aborting it. */
+  /**
+   * Cancels the poll of a stopping worker. The poll is aborted after Spool confirms the cancel, so that no task is
+   * lost.
+   */
   cancel(): void {
     if (this.#inFlight !== null) this.#cancel(this.#inFlight, () => this.abort());
   }
 
-  /** Aborts the poll. Unless it is cancelled too, tasks in its response are dequeued again after their leases. */
+  /** Aborts the poll. Unless it is also cancelled, the tasks in its response stay leased until their leases lapse. */
   abort(): void {
     this.#aborting.abort(new Error('The worker stops.'));
   }

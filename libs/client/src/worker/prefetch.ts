@@ -3,8 +3,8 @@ import type { HeldTask } from './held-task.js';
 const maxPrefetchedWaitMs = 100;
 
 /**
- * The number of tasks to hold beyond those that run: those that would begin within 100 ms, since another worker could
- * run them. None while the duration of runs is unknown (`averageRunMs` null).
+ * How many tasks to hold in addition to the running tasks. Only tasks that would start within 100 ms are held, because
+ * another worker could run the others. Returns 0 while the duration of runs is unknown (`averageRunMs` null).
  */
 export const prefetchCount = (prefetch: number, concurrency: number, averageRunMs: number | null): number => {
   if (averageRunMs === null) return 0;
@@ -16,8 +16,8 @@ const firstLimitMs = 500;
 const longestLimitMs = 30_000;
 
 /**
- * Finds the waiting tasks that have not begun in time. The limit doubles until a run ends: a task whose type is at its
- * concurrency comes back whenever no other worker takes it.
+ * Finds the prefetched tasks that have waited too long, so that the worker can release them. The limit doubles each
+ * time until a run ends, because a released task comes straight back if no other worker takes it.
  */
 export class WaitLimit {
   #limitMs = firstLimitMs;
@@ -28,7 +28,9 @@ export class WaitLimit {
     private readonly onLate: (late: readonly HeldTask[]) => void,
   ) {}
 
-  /** Whether tasks were late since the last run ended, so that the duration of earlier runs predicts nothing. */
+  /**
+   * Whether tasks have waited too long since the last run ended. The duration of earlier runs then predicts nothing.
+   */
   get isStalled(): boolean {
     return this.#limitMs > firstLimitMs;
   }

@@ -8,7 +8,10 @@ type SendProgress = (tasks: readonly HeldTask[]) => Promise<{ readonly error: un
 const hasProgress = ({ stage, progress, reservation, isLost }: HeldTask): boolean =>
   stage === 'running' && progress !== null && reservation === null && !isLost;
 
-/** Sends the progress of running tasks together. The tasks of a failed request go one by one, beside the others. */
+/**
+ * Sends the progress of running tasks in batches. The tasks of a failed batch are then sent one by one, in parallel
+ * with later batches.
+ */
 export class ProgressSender {
   readonly #separated = new WeakSet<HeldTask>();
   /** The values that have failed alone since the last keepalive. */
@@ -26,7 +29,7 @@ export class ProgressSender {
     if (!this.#isSendingBatch) void this.#sendBatches();
   }
 
-  /** Also sends the values that have failed. */
+  /** Sends all progress, including the values that have failed before. */
   sendAll(): void {
     this.#failed = new WeakSet();
     this.send();

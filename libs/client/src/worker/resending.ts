@@ -1,4 +1,7 @@
-/** What follows a failed request with settlements. An outage delays every request, and a refused body only its own. */
+/**
+ * Handles a failed request that carried settlements. An outage delays all requests. A refused body delays only the
+ * settlement that caused it.
+ */
 import { SpoolProblem } from '../errors.js';
 import { isRefusal, mayConcernBody } from '../refusals.js';
 import { boundedRetryAfterMs, wait } from '../retry.js';
@@ -28,13 +31,19 @@ export const isInvalidRequest = (error: unknown): boolean =>
   error instanceof SpoolProblem && (error.code === 'validation_failed' || error.code === 'payload_too_large');
 
 const unusedId = String(Number.MAX_SAFE_INTEGER);
-/** The completion of a task that does not exist takes the way of a real one up to the database, and changes nothing. */
+/**
+ * A probe completes a task that does not exist. It takes the same path to the database as a real completion, and
+ * changes nothing.
+ */
 const probe = { complete: [{ id: unusedId, leaseToken: unusedId }], fail: [] };
 const probeTimeoutMs = 2_000;
 const firstDelayMs = 100;
 const maxDelayMs = 2_000;
 
-/** Whether an exchange has failed for its settlements, as probes show that pass. */
+/**
+ * Whether an exchange failed because of its settlements. If the error does not tell, successful probes rule out an
+ * outage.
+ */
 export const failedForBody = async (
   sent: readonly HeldTask[],
   error: unknown,
@@ -45,7 +54,8 @@ export const failedForBody = async (
   const failures = Math.max(...sent.map(({ failedSendings }) => failedSendings?.count ?? 0));
   if (failures === 0 && !isRefusal(error)) return false;
   try {
-    // With a fixed number, a balancer that takes turns could give its one broken replica every real request.
+    // The number of probes alternates. Otherwise a round-robin balancer could send every real request to one broken
+    // replica.
     for (let left = 1 + (failures % 2); left > 0; left -= 1)
       await client.tasks.exchange(queue, probe, { signal: ended, timeoutMs: probeTimeoutMs });
     return true;
@@ -55,7 +65,7 @@ export const failedForBody = async (
 };
 
 const substituteFor = async (held: HeldTask, failed: FailedSendings, error: unknown) => {
-  // A failure would undo the members that have run behind it (A3).
+  // Only the last member of a reservation may fail, because a failure would undo the members that ran after it (A3).
   const mayFail = (held.reservation?.members.at(-1) ?? held) === held;
   const needsResult = mayFail && (await held.needsResult?.()) === true;
   const substitute = substitutesOf(failed.original, error, needsResult)[failed.substituteIndex];
@@ -83,7 +93,7 @@ export const keep = (held: HeldTask, { leases }: BatchParts): void => {
   leases.watchUntil(held.lapsesAtMs);
 };
 
-/** Replaces a completion for good. */
+/** Permanently replaces a completion with a failure. */
 export const failInstead = (held: HeldTask, failure: Settlement, parts: BatchParts): void => {
   if (held.stage !== 'sending' || failure.kind !== 'fail') return;
   held.replaceSettlement(failure);
@@ -108,7 +118,7 @@ export const resend = async (
     const failed = (held.failedSendings ??= new FailedSendings(held.settlement, held.leaseEndsAtMs));
     failed.add(error, isBlamed, held.leaseEndsAtMs);
     const substitute = failed.substituteIndex < 0 ? undefined : await substituteFor(held, failed, error);
-    // After any other error, the cause may still be an outage of writes, so the original is kept.
+    // Only a refusal replaces the completion permanently. Any other error may be an outage of writes.
     if (isRefusal(error) && substitute?.kind === 'fail' && failed.original.kind === 'complete')
       failInstead(held, substitute, parts);
     else held.replaceSettlement(substitute ?? failed.original);

@@ -6,9 +6,9 @@ import type { HeldTask } from './held-task.js';
 import type { WorkerSettings } from './options.js';
 
 const gatherMs = 500;
-/** The settlement of a task waits for its last lines, but not for long. */
+/** The longest time that a task's settlement waits for its last log lines. */
 const sendTimeoutMs = 5_000;
-/** After the signal of the run has fired, as at the end of a grace period, the time that is left belongs to the outcome. */
+/** The wait is shorter once the run's signal has fired, because the remaining time is needed to report the outcome. */
 const cancelledWaitMs = 500;
 
 /** JavaScript can log any value, and a log line must never fail its task. */
@@ -36,7 +36,7 @@ export class RunLog {
     private readonly parts: { readonly settings: WorkerSettings; readonly events: WorkerEmitter },
   ) {}
 
-  /** Adds a line. No more is held than Spool would keep. */
+  /** Adds a line. The buffer holds no more lines than Spool would keep. */
   add(message: unknown, level: LogLevel = 'info'): void {
     if (this.#isClosed) return;
     // Spool would refuse all lines of the call for one unknown level.
@@ -48,7 +48,9 @@ export class RunLog {
     this.#timer ??= setTimeout(() => this.#startSending(), gatherMs);
   }
 
-  /** Takes no further lines. Returns the sending of the last ones, which never rejects; null where there is none. */
+  /**
+   * Closes the log. Returns a promise for sending the last lines, which never rejects, or null if nothing was logged.
+   */
   close(): Promise<void> | null {
     this.#isClosed = true;
     this.#startSending();
@@ -82,7 +84,10 @@ export class RunLog {
     while (unsent.length > 0) await this.#send(unsent.splice(0, limits.logLinesPerCall));
   }
 
-  /** A second sending could double the lines, so only those of a refused call go again. */
+  /**
+   * Sends lines without a retry, which could duplicate them. Only lines that a gateway refused are sent again, one by
+   * one.
+   */
   async #send(lines: NewLogLine[]): Promise<void> {
     const { settings, events } = this.parts;
     const { id, leaseToken } = this.held.task;

@@ -46,12 +46,13 @@ const endingOf = (
   });
 
 const weightOfLatestRun = 0.1;
-/** Members whose handlers resolve at once follow each other for this long. Then timers and responses get their turn. */
+/**
+ * Reserved members run back to back for at most this long. Then the event loop gets a turn for timers and responses.
+ */
 const sliceMs = 5;
 
 const endingNames = { complete: 'completed', fail: 'failed', release: 'released' } as const;
 
-/** The dependencies of {@link Runs}. */
 interface RunParts {
   readonly settings: WorkerSettings;
   readonly held: HeldTasks;
@@ -70,7 +71,7 @@ interface RunParts {
 export class Runs {
   #averageMs: number | null = null;
   readonly #overdue = new Set<HeldTask>();
-  /** The handlers that have not returned, of each type with a concurrency of its own. */
+  /** The number of running handlers of each type that has its own concurrency. */
   readonly #runningByType = new Map<string, number>();
   #sliceEndsAtMs = 0;
 
@@ -124,7 +125,7 @@ export class Runs {
       if (free <= 0) return;
       if (!this.parts.exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
       const nowMs = performance.now();
-      // The handler before it may have blocked the event loop, and with it the timer that finds lapsed leases.
+      // An earlier handler may have blocked the event loop, so the timer for lapsed leases may not have run yet.
       if (next.stopsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
         next.release();
         continue;
@@ -154,7 +155,7 @@ export class Runs {
     this.parts.leases.watchRun(held);
     const log = new RunLog(held, this.parts);
     const ending = await this.#handle(held, log);
-    // A stop that finds the handler finished and its log under way changes nothing about the outcome.
+    // The reason is read before the log is sent, so that a stop during the sending does not change the outcome.
     const { cancelReason } = held;
     if (cancelReason !== null && held.isSignalUsed && settlementOf(ending, cancelReason)?.kind === 'complete')
       log.add(`The task completes, although its handler was told to stop: ${cancelReason.message}`, 'warn');
@@ -186,7 +187,7 @@ export class Runs {
         return (returned = await handler.handle(task));
       } catch (error) {
         held.inFailureContext = captureContext();
-        // Middleware may catch the exception, and complete the task.
+        // Drops this call's follow-ups, because middleware may catch the exception and complete the task.
         followUps.truncate(count);
         throw error;
       } finally {
@@ -245,7 +246,10 @@ export class Runs {
     events.reportOverdue(task);
   }
 
-  /** Keeps other workers from the thread of an abandoned run. Only a time limit frees the thread of a hung handler. */
+  /**
+   * Keeps other workers from the thread of an abandoned run whose lease is lost, by continuing its keepalives. A
+   * handler with a `timeoutMs` is exempt, so that a time limit can free the thread of a hung handler.
+   */
   #keepLease(held: HeldTask, running: Promise<unknown>, timeoutMs: number | undefined): void {
     const { leases } = this.parts;
     if (held.cancelReason instanceof WorkerStoppedError) leases.lose(held, 'stopped');

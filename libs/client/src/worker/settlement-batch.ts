@@ -17,7 +17,7 @@ export interface ExchangeItems {
 /** The result of one settlement. */
 type ItemResult = { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' } | ItemRefusal;
 
-/** The refusals of an item that concern its lease or its report. Any other concerns its follow-ups (F3). */
+/** The refusal codes that concern an item's lease or report. Any other code concerns the item's follow-ups (F3). */
 const leaseCodes: ReadonlySet<string> = new Set([
   'lease_lost',
   'task_not_found',
@@ -35,7 +35,7 @@ const followUpIssueOf = ({ errors }: SpoolProblem, index: number): string | null
     : `/followUps${issue.path.slice(member.length)}: ${issue.message}`;
 };
 
-/** A call that settles leaves time for a second try before the lease ends. */
+/** The options of a call that settles. Its timeout is half of the lease, which leaves time for a second try. */
 export const settlingOptions = (ended: AbortSignal, keepaliveTimeoutMs: number): CallOptions => ({
   signal: ended,
   timeoutMs: Math.ceil(keepaliveTimeoutMs / 2),
@@ -108,8 +108,9 @@ export class SettlementBatch {
   }
 
   /**
-   * Handles an exchange that was refused as a whole for follow-ups, as by a service that is older than they are. Their
-   * tasks fail, and the other settlements are sent again at once. Returns false for any other error.
+   * Handles an exchange that was refused as a whole because of follow-ups, for example by a service too old to know
+   * them. The tasks with those follow-ups fail, and the other settlements are sent again at once. Returns false for
+   * other errors.
    */
   failRefusedFollowUps(error: unknown): boolean {
     if (!(error instanceof SpoolProblem) || !isInvalidRequest(error)) return false;
@@ -125,7 +126,7 @@ export class SettlementBatch {
     return true;
   }
 
-  /** Returns whether the settlements were the cause of the failure, and now go one by one. */
+  /** Queues the settlements again. Returns true if they caused the failure, in which case they are sent one by one. */
   async retryExchange(error: unknown): Promise<boolean> {
     const sent = [...this.#completed, ...this.#failed];
     const isForBody = await failedForBody(sent, error, this.parts);
@@ -133,14 +134,14 @@ export class SettlementBatch {
     return isForBody;
   }
 
-  /** A release has no content for which it could be refused. */
+  /** Queues the releases again. A release has no content, so its body is never the cause of the failure. */
   retryReleases(error: unknown): Promise<void> {
     return resend(this.#released, { error, isForBody: false }, this.parts);
   }
 
   #apply(held: HeldTask, result: ItemResult | undefined): void {
-    // Two refusals are no loss. One with an outcome means that an earlier request settled the task. And a task that
-    // arrived during the stop was released by the cancel of its dequeue.
+    // A refusal means a lost lease, with two exceptions. If it has an outcome, an earlier request settled the task. If
+    // the task arrived during the stop, the cancel of its dequeue has released it.
     if (result?.status !== 'ok' && result?.outcome === undefined && !held.isTakenAtStop) {
       this.parts.leases.lose(held, 'refused');
       return;
@@ -154,18 +155,19 @@ export class SettlementBatch {
 
   #announceDeath({ task, settlement, failedSendings, inFailureContext }: HeldTask): void {
     const failure = [failedSendings?.original, settlement].find((sent) => sent?.kind === 'fail');
-    // Spool can have taken a substitute whose response was lost, after which the worker sent the completion again.
+    // The worker may hold no failure: Spool took a failing substitute, its response was lost, and the completion was
+    // resent.
     const thrown =
       failure === undefined ? new Error('The completion of the task was refused.') : failure.thrown;
     this.parts.events.emit('died', { task, error: errorOf(thrown) }, inFailureContext);
   }
 
-  /** A completion without its follow-ups would lose them silently. */
+  /** Fails the task, because completing it without its follow-ups would lose them silently. */
   #failInstead(held: HeldTask, error: FollowUpRefusedError): void {
     failInstead(held, fail(error), this.parts);
   }
 
-  /** A substitute counts only once Spool has taken it. */
+  /** Emits the events for a substitute (`substitutes.ts`). They wait until Spool has accepted the substitute. */
   #announceSubstitute({ task, settlement, failedSendings, runMs }: HeldTask, isCompleted: boolean): void {
     const { events } = this.parts;
     if (failedSendings?.original.kind !== 'complete' || settlement === failedSendings.original) return;

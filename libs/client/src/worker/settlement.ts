@@ -17,7 +17,7 @@ export type Settlement =
       readonly kind: 'complete';
       readonly result: unknown;
       readonly loss: Error | null;
-      /** Absent if there are none. */
+      /** The follow-ups; absent if there are none. */
       readonly followUps?: readonly StoredFollowUp[];
       readonly bytes: number;
     }
@@ -38,7 +38,6 @@ export type RunEnding =
 
 const itemBytes = 100;
 
-/** Releases a task. */
 export const release: Settlement = { kind: 'release', bytes: itemBytes };
 
 /** Fails an attempt with a thrown value. */
@@ -69,9 +68,9 @@ const decidesRetry = (ending: RunEnding): boolean =>
   (ending.thrown instanceof NonRetryableError || ending.thrown instanceof RetryAfterError);
 
 /**
- * The settlement of a run, whose cancellation has a reason or null. Null if the lease is lost. A result counts even
- * when the handler returned it after the cancellation, but the follow-ups of a cancelled run may be incomplete.
- * A handler that watches its signal and returns nothing at a stop has probably left its work unfinished.
+ * Decides the settlement of a run, or returns null if the lease is lost. `reason` is why the run was cancelled, if it
+ * was. A result counts even if the handler returned it after the cancellation, unless the run has follow-ups, which may
+ * be incomplete. A handler that has read its signal and returns nothing at a stop has probably not finished its work.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;

@@ -63,7 +63,7 @@ export class Settler {
       const { tasks, maxLeaseMs, receivedAt } = response;
       batch.applyExchange(response);
       sizer.noteExchange(size, tasks, sentAtMs, performance.now());
-      // Counted from the request, the leases never end later than by Spool's clock.
+      // The leases are counted from when the request was sent, so they never end later here than by Spool's clock.
       if (size.max > 0)
         this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, {
           maxLeaseMs,

@@ -13,7 +13,7 @@ import { abortGraceMs } from './runs.js';
 
 /** The time for the last settlements, after the grace period. */
 const lastSettlementsMs = 5_000;
-/** The time for the response of a poll whose cancel Spool has not confirmed. Aborting it may lose tasks. */
+/** How long a stop waits for a poll whose cancel Spool has not confirmed. Aborting the poll earlier may lose tasks. */
 const pollEndMs = 2_000;
 
 export interface ShutdownParts {
@@ -54,7 +54,7 @@ export interface ShutdownParts {
  * the second release is no loss.
  */
 export class Shutdown {
-  /** Null until the stop begins. */
+  /** Ends the wait in {@link run}; null until the stop begins. */
   #onDrained: (() => void) | null = null;
 
   constructor(private readonly parts: ShutdownParts) {}
@@ -71,7 +71,7 @@ export class Shutdown {
     this.#stopTaking();
     schedule();
     await drained;
-    // Most cancels release nothing, so an outage does not keep an idle worker for its whole grace period.
+    // The cancels get only a short time. Most release nothing, and an outage must not delay the stop of an idle worker.
     const leftMs = Math.max(stoppedAtMs, cancels.addedAtMs) + lastSettlementsMs - performance.now();
     timers.push(startTimer(Math.max(0, leftMs), () => cancels.end()));
     await cancels.sent();
@@ -105,7 +105,7 @@ export class Shutdown {
     for (const running of this.parts.held.in('running')) running.cancel(new WorkerStoppedError());
   }
 
-  /** Spool offers these tasks again when their leases have lapsed. */
+  /** Gives up all held tasks. Spool offers them again when their leases have lapsed. */
   #giveUp(): void {
     const { held, leases, dispatcher, cancels } = this.parts;
     cancels.end();

@@ -1,9 +1,11 @@
 import { SpoolProblem } from '../errors.js';
 
-/** A wrong name, key or address: repeating the request does not help. */
+/** These statuses mean a wrong name, key or address, so repeating the request does not help. */
 const permanentStatuses: ReadonlySet<number> = new Set([400, 401, 403, 404, 405]);
 
-/** `await`, `catch`, `finally` and `Promise.all` all call `then` of a subclass. */
+/**
+ * A promise that knows whether anything awaits it. For a subclass, `await`, `catch` and `Promise.all` all call `then`.
+ */
 class ObservedPromise extends Promise<void> {
   static override get [Symbol.species](): PromiseConstructor {
     return Promise;
@@ -52,8 +54,8 @@ export class Startup {
   }
 
   /**
-   * Rejects {@link ended} if the error is permanent; returns whether it did. A rejection that nothing awaits would end
-   * the process, so such a start goes on.
+   * Rejects {@link ended} if the error is permanent, and returns whether it did. If nothing awaits the start, the
+   * worker keeps trying instead, because an unhandled rejection would end the process.
    */
   failsWith(error: unknown): boolean {
     if (this.#settle === null || !this.#ended.isObserved) return false;

@@ -6,14 +6,14 @@ import { errorOf } from './errors.js';
 const resultText = jsonText(limits.resultBytes, 'result');
 const progressText = jsonText(limits.progressBytes, 'progress');
 
-/** The copy is what is checked and sent, so no later change of the value can spoil a request with other tasks. */
+/** Copies and validates a value. The copy is sent, so a later change cannot spoil a request shared with other tasks. */
 const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
   const serialized = serialize(original);
   const value = standInOf(serialized);
   const { error } = schema.safeParse(value);
   if (error !== undefined) throw new TypeError(error.issues.map(({ message }) => message).join(' '));
   if (!serialized.isExact) return { value, bytes: serialized.text.length };
-  // Parsing drops white space and repeated keys, which the check has not seen.
+  // The text is parsed and written again to drop white space and repeated keys, which the validation did not count.
   const copy = JsonText.from(new JsonText(serialized.text).parseExact());
   return { value: copy, bytes: copy.text.length };
 };
@@ -26,7 +26,7 @@ export const storedProgressOf = (progress: unknown): unknown => {
   return value;
 };
 
-/** A result as Spool stores it. One that cannot be stored is undefined, and `loss` has the reason. */
+/** A result as Spool stores it. If the result cannot be stored, `value` is undefined and `loss` has the reason. */
 export interface StoredResult {
   readonly value: unknown;
   readonly bytes: number;

@@ -3,8 +3,8 @@ import { FollowUpRefusedError, UnusableResultError } from './errors.js';
 import { fail, type Settlement } from './settlement.js';
 
 /**
- * What to send in the place of a settlement that a gateway refuses, the smallest loss first. The last has no text of the
- * handler or of the gateway.
+ * The substitutes for a settlement that a gateway refuses, starting with the one that loses least. The last substitute
+ * has no text from the handler or the gateway.
  */
 export const substitutesOf = (original: Settlement, error: unknown, needsResult: boolean): Settlement[] => {
   const how = error instanceof SpoolProblem ? `with the status ${error.status}` : 'by closing the connection';
@@ -28,7 +28,7 @@ export const substitutesOf = (original: Settlement, error: unknown, needsResult:
   return needsResult ? [failPlainly(new UnusableResultError(loss))] : withoutResult;
 };
 
-/** Firewalls also refuse stack traces. */
+/** A failure without a stack trace, because firewalls also refuse stack traces. */
 const failPlainly = (thrown: Error): Settlement => ({
   kind: 'fail',
   failure: { error: { message: thrown.message, type: thrown.name }, retryable: false },

@@ -1,6 +1,7 @@
 /**
- * The default ids. A task that ends the process takes the tasks of all its workers along, so they share an id, by which
- * Spool keeps the suspects of the process apart (R33). Workers of one queue differ, because Spool stores their types by id.
+ * The default worker id of this process. Its workers share the id, because a task that crashes the process ends all
+ * their tasks, and Spool keeps such suspects apart by worker id (R33). Two workers of the same queue get different ids,
+ * because Spool stores a worker's task types by id.
  */
 let ofProcess: string | undefined;
 const inUse = new Set<string>();

@@ -83,14 +83,14 @@ export class Worker {
   #inContext: InContext = (work) => work();
   /** The context in which the worker's own requests begin. */
   #inLoopContext: InContext = (work) => work();
-  /** Null until the queue's setting is known. */
+  /** Null until the worker has started and knows the timeout, from its options or from the queue. */
   #keepaliveTimeoutMs: number | null = null;
   #isReadingQueue = false;
   #isScheduled = false;
   #isIdle = false;
   #isStarted = false;
   #stopping: Promise<void> | null = null;
-  /** Set by a refused start, or at the end of a stop. */
+  /** Why the worker has stopped. Set by a refused start, or at the end of a stop. */
   #stopped: Error | null = null;
 
   /**
@@ -152,7 +152,7 @@ export class Worker {
     return this.#settings.workerId;
   }
 
-  /** The number of tasks that it holds now. */
+  /** The number of tasks that the worker holds now. */
   get counts(): WorkerCounts {
     const size = (stage: HeldStage) => this.#held.in(stage).size;
     const unsettled = size('unsent') + size('unreported') + size('sending');
@@ -259,8 +259,8 @@ export class Worker {
   }
 
   /**
-   * Reads the length of leases from the queue, unless that is under way or requests are delayed. A service that does not
-   * know the header of the queue's timeout grants this length.
+   * Reads the queue's keepalive timeout, unless a read is in flight or requests are delayed. The worker sends the value
+   * with its dequeues, because an older service ignores the header that asks for the queue's timeout.
    */
   async #readKeepaliveTimeout(): Promise<void> {
     const { client, queue } = this.#settings;

@@ -1,9 +1,9 @@
 import { freshMs, limits, type ItemRefusal, type LeasedTask, type RunningResult } from '@spool/contracts';
 import { SpoolProblem } from '../../errors.js';
 
-/** Beside a longer run, a commit of its own costs little. */
+/** Slower runs get no lookahead, because a commit per task costs little in comparison. */
 const slowRunMs = 50;
-/** The planned length of a reservation, well within the second that it may last (A2). */
+/** The planned duration of a reservation, well within the second that it may last (A2). */
 const plannedMs = 250;
 
 /** The number of members to reserve behind a task. None while the duration of runs is unknown (`averageRunMs` null). */
@@ -12,18 +12,20 @@ export const lookaheadCount = (lookahead: number, averageRunMs: number | null): 
     ? 0
     : Math.min(lookahead, Math.floor(plannedMs / Math.max(averageRunMs, 1)));
 
-/** The reserved members of one response: with their tasks, they fit into one report. */
+/**
+ * The budget is the number of reserved members to ask for in one response. At this maximum, they and their tasks still
+ * fit into one report.
+ */
 const maxBudget = 800;
 const firstBudget = 256;
-/** With fewer, the fixed cost of a transaction outweighs what they save. */
+/** With fewer members, the fixed cost of a transaction outweighs what reservations save. */
 const minBudget = 128;
-/** Late responses in a row at the smallest budget, after which reservations only add requests. */
+/** After this many late responses in a row at the smallest budget, lookahead pauses, because it only adds requests. */
 const maxFutileResponses = 3;
 const betweenPollsMs = 1_000;
 const latePauseMs = 10_000;
 const unknownFieldPauseMs = 60_000;
 
-/** The size of a dequeue. */
 export interface DequeueSize {
   readonly max: number;
   readonly lookahead?: number;
@@ -38,8 +40,9 @@ const refusesLookahead = (error: unknown): boolean =>
   );
 
 /**
- * Sizes dequeues so that their reservations are long, and arrive while they are fresh. A response also waits for the
- * requests of other workers, so the budget follows its duration as the window of TCP follows losses.
+ * Sizes dequeues so that reservations are long, but arrive while their members may still start. A response also waits
+ * for the requests of other workers. So the budget grows after fast responses and halves after late ones, like a TCP
+ * window.
  */
 export class DequeueSizer {
   #reservedPerTask = 0;
@@ -64,7 +67,7 @@ export class DequeueSizer {
     this.#expectedPerTask = ofQueue;
   }
 
-  /** The dequeue for so many free slots. Further dequeues fill those that it leaves. */
+  /** The size of a dequeue for `free` slots. If it asks for fewer tasks, further dequeues fill the remaining slots. */
   sizeOf(free: number, averageRunMs: number | null, nowMs: number): DequeueSize {
     const budget = Math.floor(this.#budget);
     const usable = Math.max(this.#runsBetweenFollowUps, this.#runsSinceFollowUps);
@@ -80,13 +83,16 @@ export class DequeueSizer {
   ask<Response>(size: DequeueSize, call: (size: DequeueSize) => Promise<Response>): Promise<Response> {
     return call(size).catch((error: unknown) => {
       if (size.lookahead === undefined || !refusesLookahead(error)) throw error;
-      // The service may be upgraded while the worker runs.
+      // Lookahead is only paused, because the service may be upgraded while the worker runs.
       this.#pausedUntilMs = performance.now() + unknownFieldPauseMs;
       return call({ max: size.max });
     });
   }
 
-  /** A run with follow-ups ends its reservation. The members behind it were sent, and counted by rates, in vain. */
+  /**
+   * Tracks how often runs have follow-ups. Such a run ends its reservation, which wastes the members behind it and
+   * their rate tokens.
+   */
   noteRun(hasFollowUps: boolean): void {
     if (hasFollowUps) this.#runsBetweenFollowUps = this.#runsSinceFollowUps;
     this.#runsSinceFollowUps = hasFollowUps ? 0 : this.#runsSinceFollowUps + 1;
@@ -110,7 +116,7 @@ export class DequeueSizer {
     if (listing !== undefined) this.noteDuration('report', sentAtMs + (listing.waitedMs ?? 0), nowMs);
   }
 
-  /** Whether a worker whose next report will dequeue leaves its free slots for now. Each further request delays all. */
+  /** Whether to skip a poll, because the next report will dequeue anyway. Every extra request delays the others. */
   defersPoll(nowMs: number): boolean {
     return this.#reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
   }
@@ -120,14 +126,14 @@ export class DequeueSizer {
     if (tasks.length === 0) return;
     const reserved = tasks.reduce((sum, { reservation }) => sum + (reservation?.length ?? 0), 0);
     this.#reservedPerTask = reserved / tasks.length;
-    // Fewer tasks would have got longer reservations.
+    // The response reached its limit of reserved members, so fewer tasks would have got longer reservations.
     const wasShared = reserved + tasks.length > limits.reservedMembers;
     if (lookahead !== undefined) this.#expectedPerTask = (wasShared ? 4 : 1) * this.#reservedPerTask;
   }
 
   /**
-   * Learns from the age of the reserved members that a response listed. A late dequeue costs only one more
-   * report. A late report costs the reservation.
+   * Adjusts the budget to how long ago Spool confirmed the members in a response. Only a late report halves the budget,
+   * because it costs the reservation. A late dequeue costs only one more report.
    */
   noteDuration(call: 'dequeue' | 'report', confirmedAtMs: number, nowMs: number): void {
     const durationMs = nowMs - confirmedAtMs;
@@ -137,7 +143,7 @@ export class DequeueSizer {
       this.#budget = Math.max(minBudget, Math.min(maxBudget, factor * this.#budget));
       return;
     }
-    // Requests that were under way at the last halving say nothing about it.
+    // A request that was already in flight at the last halving does not show the effect of that halving.
     if (call === 'dequeue' || confirmedAtMs < this.#halvedAtMs) return;
     if (this.#budget === minBudget) this.#futileResponses += 1;
     this.#halvedAtMs = nowMs;

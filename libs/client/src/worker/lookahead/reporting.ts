@@ -16,7 +16,10 @@ export type RunningReport = Report & { readonly running: HeldTask };
 
 export const namesRunning = (report: Report): report is RunningReport => report.running !== null;
 
-/** Sends the reports that keep their leases. A dequeue beside them would use up the time that their results give (A4). */
+/**
+ * Sends the reports that keep their leases. These requests do not dequeue, because a slower response would use up the
+ * short time in which the confirmed members may start (A4).
+ */
 export class Reporter {
   #inFlight = 0;
 
@@ -66,7 +69,7 @@ export class Reporter {
     const { leases, reservations } = this.parts;
     if (result?.status !== 'ok' || result.id !== running.task.id) {
       reservation.refuse(running);
-      // The result of its settlement decides about a member that has finished.
+      // If the member has already finished, the response to its settlement decides whether it is lost.
       if (running.stage === 'running') leases.lose(running, 'refused');
       return;
     }

@@ -7,7 +7,7 @@ import { followUpCountOf } from '../settlement.js';
 export interface Report {
   readonly reservation: Reservation;
   readonly settled: readonly HeldTask[];
-  /** Null where the report ends the lease. */
+  /** The member that the report names as running; null if the report ends the lease. */
   readonly running: HeldTask | null;
   readonly handBack: boolean;
   readonly bytes: number;
@@ -27,21 +27,22 @@ const bytesOf = (members: readonly HeldTask[]): number =>
   members.reduce((sum, { settlement }) => sum + (settlement?.bytes ?? 0), 0);
 
 /**
- * A lease whose task has begun, with the members behind it. It decides which member may start (A4), and what to report.
- * Only a member that has begun is named as running: the name of another would start it whatever a command has said (A5).
+ * A lease whose task has begun, with the members reserved behind it. The class decides which member may start (A4), and
+ * what to report. A report names a member as running only after it has begun. Naming it earlier would start it in
+ * Spool, even if a command has since stopped the reservation (A5).
  */
 export class Reservation implements SharedLease {
   #current: HeldTask | null;
   #isReporting = false;
-  /** Whether each request carries one of its settlements, after one with more was refused. */
+  /** Whether each request carries only one settlement, because a request with several was refused. */
   #isSentAlone = false;
   /** The members that have begun, and whose settlements Spool has not confirmed. */
   #begun: HeldTask[];
   #last: HeldTask;
   #lastStartMs: number;
-  /** The members that may still start, the next one last. */
+  /** The members that may still start, in reverse order. */
   #ahead: LeasedTask[];
-  /** When Spool last confirmed them, at the earliest. */
+  /** The earliest time at which Spool can have last confirmed the members in `#ahead`. */
   #confirmedAtMs: number;
   #lateResults = 0;
   /** The members that Spool has refused as running. They may still be settled. */
@@ -78,7 +79,7 @@ export class Reservation implements SharedLease {
     return this.#ahead.at(-1);
   }
 
-  /** Whether it keeps its slot between two members. */
+  /** Whether the reservation is between two members. It keeps its slot during that time. */
   get isPaused(): boolean {
     return this.#current === null && this.#ahead.length > 0;
   }
@@ -117,7 +118,10 @@ export class Reservation implements SharedLease {
     this.#current = null;
   }
 
-  /** When its next report is due. Members that will all start in time need none until their end. */
+  /**
+   * When the next report is due. It is due earlier if the remaining members cannot all start before their confirmation
+   * is stale.
+   */
   dueAtMs(averageRunMs: number): number {
     if (this.#isReporting) return Number.POSITIVE_INFINITY;
     if (this.#isSentAlone && this.members[0]?.failedSendings?.isDelayed === true)
@@ -134,7 +138,7 @@ export class Reservation implements SharedLease {
     const { members } = this;
     const fitting = this.#fitting(members);
     const canBeNamed = (member: HeldTask): boolean => !this.#refused.has(member);
-    // Between two members the lease stays with the one that has finished: its settlement waits for the next report.
+    // Between two members, the finished member is reported as running to keep the lease. The next report settles it.
     const running =
       members.slice(fitting).find(canBeNamed) ?? (this.hasEnded ? null : members.findLast(canBeNamed));
     if (running === undefined) return null;
@@ -164,7 +168,7 @@ export class Reservation implements SharedLease {
     this.#isReporting = false;
   }
 
-  /** From now on each request carries one of its settlements. */
+  /** Makes each further request carry only one settlement of this reservation. */
   isolate(): void {
     this.#isSentAlone = true;
   }
@@ -186,7 +190,7 @@ export class Reservation implements SharedLease {
     this.close();
   }
 
-  /** How many of the first members one exchange can settle. It takes no release. */
+  /** How many of the first members one exchange can settle. An exchange cannot carry a release. */
   #fitting(members: readonly HeldTask[]): number {
     let bytes = 0;
     const end = members.findIndex(({ settlement }, place) => {

@@ -24,7 +24,7 @@ export class Reservations {
     return this.#all.size === 0;
   }
 
-  /** Those that keep their slots between two members. */
+  /** The reservations that are between two members, and keep their slots. */
   get paused(): Reservation[] {
     return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
   }
@@ -45,13 +45,13 @@ export class Reservations {
     this.#all.add(new Reservation(first, reserved, this.held, performance.now()));
   }
 
-  /** Turns a member in progress with nothing before or behind it into a task as any other. */
+  /** Ends a reservation whose only remaining member is in progress. That member becomes an ordinary task. */
   dissolve(reservation: Reservation, member: HeldTask): void {
     this.#all.delete(reservation);
     member.leaveReservation();
   }
 
-  /** Starts no further member of any. */
+  /** Keeps all reservations from starting further members. */
   close(): void {
     for (const reservation of this.#all) reservation.close();
   }
@@ -83,7 +83,7 @@ export class Reservations {
     return reports;
   }
 
-  /** A request carries these reports. Returns the members that they settle. */
+  /** Marks these reports as in flight. Returns the members that they settle. */
   beginReports(reports: readonly Report[]): HeldTask[] {
     for (const { reservation } of reports) reservation.beginReport();
     return reports.flatMap(({ settled }) => settled);
@@ -95,13 +95,13 @@ export class Reservations {
     const isRefused = (await batch.retryExchange(error)) || isRefusal(error);
     for (const { reservation, isSentAlone } of reports) {
       if (isRefused) reservation.isolate();
-      // No member can be settled without those before it.
+      // The whole reservation is lost, because no member can be settled without the members before it.
       if (isSentAlone && isInvalidRequest(error))
         for (const member of reservation.members) this.leases.lose(member, 'refused');
     }
   }
 
-  /** Their request has ended, whatever its result. */
+  /** Marks these reports as no longer in flight, whatever the result of their request. */
   endReports(reports: readonly Report[]): void {
     for (const { reservation } of reports) reservation.endReport();
   }
