@@ -355,7 +355,7 @@ export class Transport {
   enqueue(
     route: Route,
     queue: string,
-    { text, isExact, count, ...rights }: EnqueueBody,
+    { text, isExact, count, ...retrySafety }: EnqueueBody,
     options: RetryBounds & { readonly headers?: CallOptions['headers'] },
   ): Promise<unknown> {
     const parse = isExact ? parseKeepingPayloads : JSON.parse;
@@ -366,7 +366,7 @@ export class Transport {
       this.#sendCall(
         call,
         call.body === undefined
-          ? { text, isExact, asked, ...rights }
+          ? { text, isExact, asked, ...retrySafety }
           : sentBodyOf(route, undefined, call.body, this.warn),
         options,
       ),
@@ -403,12 +403,12 @@ export class Transport {
 
   async #sendCall(
     call: Call,
-    { text, isExact, asked, ...rights }: SentBody,
+    { text, isExact, asked, ...retrySafety }: SentBody,
     bounds: RetryBounds,
   ): Promise<unknown> {
     const { route } = asked;
     if (text !== null) assertWithinLimit(route, text);
-    const given = { route, headers: call.headers, ...rights };
+    const given = { route, headers: call.headers, ...retrySafety };
     const sent = this.#generatesKeys ? withIdempotencyKey(given) : given;
     const headers = this.#withDefaults(sent.headers, text !== null);
     if (isExact && !asksForExactNumbers(headers)) headers[numbersHeader] = exactNumbers;

@@ -28,7 +28,7 @@ export class BlockedTasks {
   /**
    * The tasks that wait behind a cancelled handler. They take no slot, so that the worker goes on with other threads.
    */
-  get parked(): HeldTask[] {
+  get behindCancelled(): HeldTask[] {
     return [...this.held.in('waiting')].filter((next) => this.exclusion.isBehindCancelled(next));
   }
 

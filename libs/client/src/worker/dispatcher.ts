@@ -144,7 +144,7 @@ export class Dispatcher {
         refused += 1;
         if ((task.failedSendings?.blames ?? 0) > 0) blamed += 1;
       }
-    const waiting = held.in('waiting').size - blocked.parked.length;
+    const waiting = held.in('waiting').size - blocked.behindCancelled.length;
     return waiting + runs.busySlots + refused - Math.min(blamed, maxSetAside);
   }
 }

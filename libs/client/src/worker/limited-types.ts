@@ -63,6 +63,6 @@ export class LimitedTypes {
     const all = [...tasks, ...reservations.paused.map(({ next }) => next)].filter(
       (task) => task?.type === type,
     );
-    return all.length - blocked.parked.filter(({ task }) => task.type === type).length;
+    return all.length - blocked.behindCancelled.filter(({ task }) => task.type === type).length;
   }
 }
