@@ -113,7 +113,7 @@ const poolModules = ({ config }: ApplicationParts, opened: OpenedDataSources): D
   const server = databaseServerOf(config);
   const connect = (poolSize: number) => async () => ({
     ...(await readDataSourceOptions({ ...server, poolSize })),
-    // The database was prepared just before: a failure ends the start.
+    // The database has just been prepared, so Nest need not retry the connection.
     toRetry: () => false,
   });
   const dataSourceFactory = opened.open.bind(opened);
@@ -154,7 +154,7 @@ const alertsProvider = ({ config, logger }: ApplicationParts): Provider => ({
     }),
 });
 
-/** Joins the features. It provides the two jobs that need services of two features, and the scheduler of all jobs. */
+/** The root module. It imports the features, and provides the scheduler and the two jobs that span two features. */
 @Module({})
 export class AppModule {
   static with(parts: ApplicationParts, dataSources: OpenedDataSources): DynamicModule {
@@ -167,7 +167,8 @@ export class AppModule {
         CoreModule,
         ...features,
       ],
-      // Nest stops the providers of one module together, and the deliveries must end while the scheduler waits for its jobs.
+      // Nest stops the providers of one module together. They share this module, because pushes and alerts must stop
+      // while the scheduler waits for its jobs.
       providers: [pushProvider(parts), alertsProvider(parts), jobsProvider, JobScheduler],
     };
   }

@@ -17,6 +17,6 @@ try {
   process.stdout.write(`The backup is in ${file}.\n`);
 } catch (error) {
   process.stderr.write(`No backup was made. ${messageOf(error)}\n`);
-  // A connection that was left within a result would keep the process.
+  // Exit explicitly, because a connection with a half-read result would keep the process alive.
   process.exit(failed);
 }

@@ -1,6 +1,9 @@
 import { ConfigError, readConfig } from './config/config.js';
 
-/** `node dist/check-settings.js`: reports wrong settings as a start would, before the launcher starts a database for it. */
+/**
+ * `node dist/check-settings.js`: reports wrong settings as a start would. The launcher runs this before it starts a
+ * database.
+ */
 try {
   readConfig(process.env);
 } catch (error) {

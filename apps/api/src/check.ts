@@ -18,11 +18,11 @@ const exitCodes = { consistent: 0, inconsistent: 1, failed: 2 } as const;
 interface Findings {
   readonly contradictions: readonly string[];
   readonly lookedAt: Readonly<Record<string, number>>;
-  /** Only where a key is set or needed. */
+  /** Present only if an encryption key is set, or if some secrets cannot be decrypted. */
   readonly secrets?: SecretSurvey;
 }
 
-/** The check of this version needs its own schema. */
+/** Throws unless the database has the schema that this version's checks need. */
 const requireSchema = async (database: Database): Promise<void> => {
   const { missing, isTooNew } = await database.read(readSchema);
   if (missing.length > 0 || isTooNew)

@@ -47,7 +47,7 @@ export interface SpoolApplication {
   readonly parts: ApplicationParts;
   /** The credentials created by the first start; null on every later start. */
   readonly firstCredentials: FirstCredentials | null;
-  /** Begins to serve; returns the address. Closes the replica if it cannot. */
+  /** Starts listening, and returns the address. Closes the replica if it cannot listen. */
   listen(): Promise<string>;
   /** Drains, rejects new requests, finishes those under way, and closes the connections to the database. */
   close(): Promise<void>;
@@ -129,7 +129,7 @@ const runningApplication = (
         await app.get(FirstCredentialsFile).updateAddress();
         return await app.getUrl();
       } catch (error) {
-        // Its jobs run already, and may hold leases.
+        // The replica's jobs are already running and may hold leases, so stop them properly.
         parts.shutdown.drain();
         await (closing ??= closeNow());
         throw error;
@@ -150,7 +150,7 @@ const prepare = async (config: Config, wait: DatabaseWait, log: Logger): Promise
     log,
     migrates: config.migrations === 'auto',
     afterMigrations: async (database: Database) => {
-      // An earlier attempt may have made them before it failed.
+      // Keep the credentials that an earlier, failed attempt may have created.
       firstCredentials = (await makeFirstCredentials(database, config)) ?? firstCredentials;
     },
   };
@@ -177,7 +177,7 @@ const startParts = async (config: Config, logger: Logger): Promise<StartedParts>
     return { app, parts, connections };
   } catch (error) {
     parts.shutdown.begin();
-    // The cause of the failure matters more than an error of a part that never started.
+    // Ignore errors of parts that never started, so that they do not hide the cause of the failure.
     await app?.close().catch(() => undefined);
     await dataSources.close();
     await parts.tracing.close();

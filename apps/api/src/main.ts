@@ -17,7 +17,7 @@ const printFirstCredentials = async ({ firstCredentials, parts }: SpoolApplicati
       `API key: ${givenKey === null ? apiKey : 'the one of SPOOL_API_KEY'}\n` +
       `Both are kept in ${dataDirectory}/first-credentials.json and not shown again.`,
   );
-  // A weak password is accepted: a service that does not start helps nobody.
+  // A weak password only causes a warning, because a service that does not start helps nobody.
   const weakness = adminPassword === null ? null : await weaknessOf(adminPassword, username);
   if (weakness !== null)
     parts.logger.warn(`SPOOL_ADMIN_PASSWORD is weak, change it in Settings. ${weakness}`);
@@ -52,7 +52,7 @@ const start = async (): Promise<void> => {
   const application = await createApplication(config);
   for (const sentence of unknownSettings(process.env)) application.parts.logger.warn(sentence);
   stopOn(['SIGTERM', 'SIGINT'], application);
-  // Before anything else can fail, since no later start prints them.
+  // Print the credentials before anything else can fail, because no later start prints them.
   await printFirstCredentials(application);
   await application.listen();
   print(`Spool is ready at ${serviceUrl(config)}`);

@@ -18,14 +18,14 @@ import { messageOf } from './shared/error-message.js';
 const exitCodes = { matches: 0, differs: 1, failed: 2 } as const;
 const usage = 'Usage: spool migrate status | up | down [--dry-run]';
 
-/** The migrations whose tables hold all data are not reverted. */
+/** The first migrations create the tables that hold all data, so they are never reverted. */
 const irreversibleMigrations = 2;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const printAside = (line: string): void => void process.stderr.write(`${line}\n`);
 
-/** Scripts read the list of migrations from stdout. */
+/** Progress goes to stderr, because scripts read the list of migrations from stdout. */
 const log: MigrationLog = { info: printAside, warn: printAside };
 
 const readSchemaAt = (server: DatabaseServer): Promise<Schema> =>
@@ -53,7 +53,7 @@ const up = async (server: DatabaseServer, isDry: boolean): Promise<void> => {
   await underMigrationLock(server, migrateUp, log);
 };
 
-/** Returns the newest migration. Throws where it cannot be reverted. */
+/** Returns the newest migration. Throws if it cannot be reverted. */
 const readRevertible = async (sql: Sql): Promise<string> => {
   const { applied, newer } = await readSchema(sql);
   const newest = applied.at(-1);

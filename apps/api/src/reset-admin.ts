@@ -5,8 +5,8 @@ import { resetAdmin } from './features/access/first-credentials.js';
 import { messageOf } from './shared/error-message.js';
 
 /**
- * `node dist/reset-admin.js [username]`: makes an operator, by default `admin`, an administrator with a new password in the
- * database of DATABASE_URL, and prints the password.
+ * `node dist/reset-admin.js [username]`: gives an operator (by default `admin`) the administrator role and a new
+ * password, and prints the password. It works on the database of DATABASE_URL.
  */
 const [username = 'admin'] = process.argv.slice(2);
 

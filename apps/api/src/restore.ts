@@ -11,11 +11,14 @@ import { Keyring } from './shared/keyring.js';
 /** `node dist/restore.js <file>`: loads a backup into the database of DATABASE_URL. The exit code is 0, or 2 on failure. */
 const failed = 2;
 
-/** Only warnings: the restore is complete, and the replicas may have keys that this program was not given. */
+/**
+ * Warns of secrets that cannot be decrypted. They are no error, because the restore is complete and the replicas may
+ * have keys that this program was not given.
+ */
 const warningsOfKeys = (server: DatabaseServer): Promise<string[]> =>
   withDatabase(server, async (database) => {
     const { applied } = await database.read(readSchema);
-    // An older schema has no encrypted secrets, and lacks some of their columns.
+    // An older schema has no encrypted secrets, and lacks some columns that the check reads.
     if (!applied.includes(new WidenSecrets1764782000000().name)) return [];
     const keyring = new Keyring(readEncryptionKeys(process.env));
     const { unreadable } = await database.read((sql) => surveySecrets(sql, keyring));

@@ -8,7 +8,7 @@ export type AllowedEntry =
 
 const hostPattern = /^(\*|(\*\.)?([a-z0-9_-]+\.)*[a-z0-9_-]*[a-z][a-z0-9_-]*)$/;
 
-/** Null for a text that is no entry. */
+/** Returns null if the text is neither a network nor a host pattern. */
 export const parseAllowed = (text: string): AllowedEntry | null => {
   const [address = '', prefix, ...rest] = text.split('/');
   const family = isIP(address);

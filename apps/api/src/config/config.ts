@@ -90,9 +90,9 @@ export const databaseUrlWarnings = ({ databaseUrl, databasePassword }: Config): 
   parameterWarnings(parseDatabaseUrl(databaseUrl, databasePassword));
 
 /**
- * Reads only the settings of the connection to the database; the others have their defaults. A program that shares its
- * environment with the service then works without the rest of the service's settings. Such a program has no log, so
- * warnings go to standard error. Throws as {@link readConfig}.
+ * Reads only the settings of the database connection, and leaves the others at their defaults. So a program such as
+ * `migrate` works even if the service's other settings are incomplete. Such a program has no log, so warnings go to
+ * standard error. Throws like {@link readConfig}.
  */
 export const readDatabaseConfig = (variables: Variables): Config => {
   const config = readConfig(
@@ -102,7 +102,7 @@ export const readDatabaseConfig = (variables: Variables): Config => {
   return config;
 };
 
-/** Reads only `SPOOL_ENCRYPTION_KEY`, for such a program. Throws as {@link readConfig}. */
+/** Reads `SPOOL_ENCRYPTION_KEY` for a program that uses {@link readDatabaseConfig}. Throws like {@link readConfig}. */
 export const readEncryptionKeys = (variables: Variables): readonly string[] => {
   const isRead = (name: string): boolean =>
     connectionVariables.test(name) || name.startsWith('SPOOL_ENCRYPTION_KEY');

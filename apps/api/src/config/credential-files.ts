@@ -19,7 +19,7 @@ const canBeReadAgain = (file: string): boolean =>
 
 /** The files from which each new connection to the database takes its user and password. */
 export class CredentialFiles {
-  /** Private at run time too, so that printing the object shows no secret. */
+  /** This field is private at run time too, so that printing the object shows no secret. */
   readonly #values: Values;
   private readonly reported = new Map<Setting, string | null>();
   private log: Log | undefined;
@@ -31,7 +31,10 @@ export class CredentialFiles {
     this.#values = { DATABASE_URL, SPOOL_DATABASE_PASSWORD };
   }
 
-  /** Null if the variables name no such file. `values` are the checked settings of the start. */
+  /**
+   * Returns null if no variable names a file that can be read again. `values` are the settings that the start
+   * validated.
+   */
   static of(variables: Variables, values: Values): CredentialFiles | null {
     const files = settings
       .map((setting) => [setting, variables[`${setting}_FILE`] ?? ''] as const)
@@ -39,12 +42,12 @@ export class CredentialFiles {
     return files.length === 0 ? null : new CredentialFiles(files, values);
   }
 
-  /** Logs each change and each problem once. */
+  /** Sets the log, to which each change and each problem is written once. */
   reportTo(log: Log): void {
     this.log = log;
   }
 
-  /** Never throws: a file that cannot be used keeps its last value, since its writer may not have finished. */
+  /** Never throws. If a file is unusable, its last value is kept, because the file may be only half written. */
   read(): DatabaseCredentials {
     const last = this.parse();
     for (const [setting, file] of this.files) {
@@ -65,7 +68,7 @@ export class CredentialFiles {
     return parseDatabaseUrl(url, this.#values.SPOOL_DATABASE_PASSWORD);
   }
 
-  /** Takes the value of a file, or returns what is wrong with the file. */
+  /** Loads a setting from its file. Returns what is wrong with the file, or null on success. */
   private load(setting: Setting, file: string): string | null {
     try {
       const text = readSecret(file);
@@ -83,7 +86,7 @@ export class CredentialFiles {
     // The credentials of another server must not be sent to this one.
     if (addressParts.some((part) => next[part] !== last[part]))
       throw new DatabaseUrlError('names another server or database, which needs a restart');
-    // A JDBC URL has its credentials at the end, so its first half is a valid URL too.
+    // A JDBC URL has its credentials at the end, so a half-written file can hold a valid URL without them.
     for (const part of ['user', 'password'] as const)
       if (next[part] === '' && last[part] !== '') throw new DatabaseUrlError(`has no ${part}`);
   }

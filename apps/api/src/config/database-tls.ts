@@ -62,13 +62,13 @@ const checkCiphers = ({ ciphers }: TlsRequest): void => {
   }
 };
 
-/** Whether only the database server can read what is sent to it. */
+/** Whether only the database server can read what Spool sends over the connection. */
 export const protectsPassword = ({ socketPath }: DatabaseUrl, { mode }: DatabaseTls): boolean =>
   socketPath !== null || mode === 'verify-ca' || mode === 'verify-identity';
 
 /**
- * Combines what the URL and the settings ask for. The stricter mode wins, and a file of the settings replaces that of the
- * URL. Throws {@link DatabaseUrlError}.
+ * Combines the TLS options of the URL and of the settings. The stricter mode wins, and a file in the settings overrides
+ * the same file in the URL. Throws {@link DatabaseUrlError}.
  */
 export const databaseTlsOf = (url: DatabaseUrl, settings: TlsSettings = noSettings): DatabaseTls => {
   const { databaseTls, databaseTlsCa: ca, databaseTlsCert: cert, databaseTlsKey: key } = settings;
@@ -79,7 +79,7 @@ export const databaseTlsOf = (url: DatabaseUrl, settings: TlsSettings = noSettin
     ca === null ? 'off' : 'verify-ca',
     cert === null ? 'off' : 'required',
   );
-  // The driver compares the certificate with a name only.
+  // The driver can verify a certificate against a host name, but not against an IP address.
   if (mode === 'verify-identity' && isIP(url.host) !== 0)
     throw new DatabaseUrlError(
       databaseTls === mode

@@ -1,14 +1,14 @@
 import { isIP } from 'node:net';
 
-/** A `DATABASE_URL` that cannot be used. The message continues the name of the setting, and repeats no value. */
+/** A `DATABASE_URL` that cannot be used. The message is shown after the setting's name, and never quotes a value. */
 export class DatabaseUrlError extends Error {
   override readonly name = 'DatabaseUrlError';
 }
 
 export interface UrlParameter {
-  /** As it was written. */
+  /** The name as it is written in the URL. */
   readonly name: string;
-  /** In lower case and without `-` and `_`, since every client spells the same names in its own way. */
+  /** The name in lower case and without `-` and `_`, because each database client spells the names differently. */
   readonly key: string;
   /** Null for a name without `=`. */
   readonly value: string | null;
@@ -30,12 +30,14 @@ export interface DatabaseUrl {
 const form = 'mysql://user:password@host:port/name';
 const defaultPort = 3_306;
 
-/** The name of a driver may follow, as in `mysql+pymysql`. A suffix that changes how to connect is no such name. */
+/**
+ * The scheme may end with a driver's name, as in `mysql+pymysql`. A suffix that asks for TLS or SRV records is refused.
+ */
 const scheme = /^(jdbc:)?(mysql2?|mariadb|oceanbase)(\+(?!\w*(ssl|tls|srv))\w+)?:\/\//i;
 const socketKeys = new Set(['socket', 'socketpath', 'unixsocket', 'localsocket']);
 const aboutTls = /ssl|tls|cert|encrypt|(?<!in)secure|truststore|keystore|checkhostname|rejectunauthorized/i;
 
-/** A `%` that encodes nothing shows that the text was never encoded. */
+/** Returns the text unchanged if it has an invalid `%` escape, because such a text was never encoded. */
 const decode = (text: string): string => {
   try {
     return decodeURIComponent(text);
@@ -49,7 +51,7 @@ const splitAt = (text: string, separator: string): [before: string, after: strin
   return place < 0 ? [text, null] : [text.slice(0, place), text.slice(place + 1)];
 };
 
-/** `docker run --env-file` and many forms keep the quotes around a value. */
+/** `docker run --env-file` and many web forms keep the quotes around a value. */
 const unquote = (text: string): string => text.trim().replace(/^(["'])\s*(.*?)\s*\1$/s, '$2');
 
 const parameterOf = (pair: string): UrlParameter => {
@@ -57,11 +59,13 @@ const parameterOf = (pair: string): UrlParameter => {
   const name = decode(written).trim();
   const key = name.toLowerCase().replaceAll(/[-_]/g, '');
   if (value === null) return { name, key, value };
-  // A plus sign in a pasted password is no space.
+  // A plus sign means a space, except in a password, which is usually pasted without encoding.
   return { name, key, value: decode(key === 'password' ? value : value.replaceAll('+', ' ')) };
 };
 
-/** How a message names a parameter. What does not look like one may be the rest of a password with `&`. */
+/**
+ * Names a parameter in a message. A malformed parameter is not quoted, because it may be part of a password with `&`.
+ */
 export const describeParameter = ({ name, value }: UrlParameter): string =>
   value !== null && /^[\w.-]{1,64}$/.test(name) ? `the parameter ${name}` : 'a malformed parameter';
 
@@ -82,7 +86,9 @@ const addressOf = (written: string): { host: string; port: number } => {
   return { host, port };
 };
 
-/** Splits by hand: `URL` refuses an empty host, and ends the user `name@tenant#cluster` of OceanBase at its `#`. */
+/**
+ * Splits the URL by hand, because `URL` refuses an empty host, and cuts OceanBase's user `name@tenant#cluster` at `#`.
+ */
 const partsOf = (text: string) => {
   const url = unquote(text);
   if (!scheme.test(url)) throw new DatabaseUrlError(`must begin with mysql:// or mariadb://, as in ${form}`);
@@ -104,13 +110,15 @@ const partsOf = (text: string) => {
   return { user, password: password ?? '', address: authority.slice(at + 1), path, parameters };
 };
 
-/** In `?charset=utf8?ssl=true`, the request for TLS is part of a value that would be ignored. */
+/**
+ * Detects a typo such as `?charset=utf8?ssl=true`, where the request for TLS is part of a value that would be ignored.
+ */
 const hidesTls = ({ value }: UrlParameter): boolean =>
   [...(value ?? '').matchAll(/[?;,#&\s]([\w-]+)=/g)].some(([, name = '']) => aboutTls.test(name));
 
 /**
- * Reads a URL as hosting providers and the clients of other languages write it. `givenPassword` applies when there is none
- * before the host. Throws {@link DatabaseUrlError}.
+ * Parses a URL as hosting providers and the clients of other languages write it. `givenPassword` is used if the URL has
+ * no password before the host. Throws {@link DatabaseUrlError}.
  */
 export const parseDatabaseUrl = (text: string, givenPassword: string | null = null): DatabaseUrl => {
   const { user, password, address, path, parameters } = partsOf(text);

@@ -11,14 +11,16 @@ export interface GroupGrant {
 export type GroupRoles = ReadonlyMap<string, GroupGrant>;
 
 const parseEntry = (entry: string): readonly [group: string, grant: GroupGrant] | null => {
-  // The last equals sign separates: names of directory groups contain others, as in CN=spool,OU=groups=admin.
+  // Split at the last equals sign, because the names of LDAP groups contain more, as in CN=spool,OU=groups=admin.
   const [, group = '', roleName = '', patterns] = /^(.*)=([^:]*)(?::(.*))?$/s.exec(entry) ?? [];
   const { data } = role.safeParse(roleName.trim());
   if (group.trim() === '' || data === undefined) return null;
   return [group.trim(), { role: data, queuePatterns: patterns?.split(',').map((one) => one.trim()) ?? null }];
 };
 
-/** Without its semicolon, an entry with queues would pass for the start of the next group's name. */
+/**
+ * Detects a missing semicolon after an entry with queues. That entry would be read as part of the next group's name.
+ */
 const swallowedEntry = new RegExp(String.raw`=\s*(${role.options.join('|')})\s*:.*[,\s]`);
 
 export const groupRoles = z

@@ -10,8 +10,9 @@ const stepOf = (segment: string): PathStep => {
 };
 
 /**
- * Parses a path such as `/card/number`: a JSON Pointer in which `*` stands for any one member or element and `**` for any
- * number of levels; null for any other text. A path ends with the redacted value, so never with `**`.
+ * Parses a path such as `/card/number`, and returns null if it is invalid. A path is a JSON Pointer in which `*` stands
+ * for any one member or element, and `**` for any number of levels. The last step names the redacted value, so it
+ * cannot be `**`.
  */
 export const parseRedactionPath = (text: string): readonly PathStep[] | null => {
   if (!form.test(text)) return null;
@@ -19,5 +20,4 @@ export const parseRedactionPath = (text: string): readonly PathStep[] | null => 
   return steps.at(-1) === 'any-depth' ? null : steps;
 };
 
-/** Whether a text is a path of values to hide. */
 export const isRedactionPath = (text: string): boolean => parseRedactionPath(text) !== null;

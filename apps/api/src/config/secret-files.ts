@@ -21,7 +21,7 @@ export const readSecret = (file: string): string => {
   return decoder.decode(bytes).replace(/[\r\n]+$/, '');
 };
 
-/** The secrets that the variables name by a file, and a sentence for each that cannot be read. */
+/** Reads the secrets that are given as `NAME_FILE`. `issues` has a sentence for each file that cannot be used. */
 export const readSecretFiles = (
   variables: Readonly<Record<string, string | undefined>>,
 ): { readonly secrets: Record<string, string>; readonly issues: string[] } => {

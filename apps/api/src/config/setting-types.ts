@@ -45,7 +45,10 @@ export const hostList = list(
   (entry) => parseAllowed(entry) !== null,
 ).meta({ range: 'hosts and networks, such as `*.shop.example,10.0.0.0/8`' });
 
-/** A file that is read once, at the start. The value of the setting is its content; `parse` throws for a wrong one. */
+/**
+ * A setting that names a file, which is read once at the start. The value is the file's content. `parse` must throw if
+ * the content is invalid.
+ */
 export const pemFile = (kind: string, parse: (content: string) => unknown) =>
   z
     .string()
@@ -106,7 +109,7 @@ export const isAddressRange = (value: string): boolean => {
   );
 };
 
-/** A file may have one key per line. */
+/** Line breaks separate keys too, so that a file may have one key per line. */
 export const encryptionKeys = z
   .string()
   .transform((value) => value.split(/[\s,]+/).filter((entry) => entry !== ''))

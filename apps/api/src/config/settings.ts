@@ -241,8 +241,8 @@ export const environmentSchema = z
         'How long a replica leaves [expired leases](guarantees.md#r7-lapse) alone after its start or after an outage of the database, so that workers can send their results. 0 turns the grace off.',
       ),
   })
-  // Runs even when a setting has an issue of its own, so that one message names every issue. An absent setting is null
-  // here; a wrong one is not.
+  // This check runs even if a setting is invalid, so that one message names every issue. Only an absent setting is null
+  // here, not an invalid one.
   .superRefine(
     (given, context) => {
       const addIssue: AddIssue = (variable, message) =>
@@ -331,7 +331,7 @@ const checkDatabaseTls = (given: Environment, urlMode: TlsMode | null, addIssue:
     addIssue('SPOOL_DATABASE_TLS_KEY', 'is not the key of SPOOL_DATABASE_TLS_CERT');
 };
 
-/** False for a file that cannot be read, which is an issue of its own setting. */
+/** Returns false if a file is invalid, because the check of that file's own setting reports it. */
 const isOfAnotherCertificate = (key: string, cert: string): boolean => {
   try {
     return !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));

@@ -9,7 +9,7 @@ export type TlsMode = (typeof tlsModes)[number];
 export const strictest = (...modes: readonly TlsMode[]): TlsMode =>
   tlsModes.findLast((mode) => modes.includes(mode)) ?? 'off';
 
-/** What a URL asks for. `ca`, `cert` and `key` are paths, or PEM itself. */
+/** The TLS options that a URL asks for. `ca`, `cert` and `key` are either paths or PEM text. */
 export interface TlsRequest {
   readonly mode: TlsMode;
   readonly ca?: string | undefined;
@@ -19,11 +19,11 @@ export interface TlsRequest {
   readonly ciphers?: string | undefined;
   readonly minVersion?: 'TLSv1.2' | 'TLSv1.3';
   readonly maxVersion?: 'TLSv1.2' | 'TLSv1.3';
-  /** Whether to trust the authorities of Amazon RDS, which the driver brings. */
+  /** Whether to trust the CA certificates of Amazon RDS, which the driver ships. */
   readonly trustsAmazonRds?: boolean;
 }
 
-/** Returns undefined for a value that it does not understand. */
+/** Reads the value of one URL parameter. Returns undefined if the value is not understood. */
 type Reader = (value: string) => Partial<TlsRequest> | undefined;
 
 const choice = (modes: Readonly<Record<string, TlsMode>>): Reader => {
@@ -79,7 +79,7 @@ const sslObject = z
 
 const parseJson = (text: string): unknown => {
   try {
-    // A shell removes the quotes around the names.
+    // A shell may have removed the quotes around the property names, so add them again.
     return JSON.parse(text.includes('"') ? text : text.replaceAll(/(\w+)\s*:/g, '"$1":'));
   } catch {
     return undefined;
@@ -115,7 +115,7 @@ const readVersions: Reader = (value) => {
 
 const readAuthority: Reader = (ca) => (ca === '' ? {} : { mode: 'verify-ca', ca });
 
-/** By {@link UrlParameter.key}. */
+/** The reader of each parameter, by {@link UrlParameter.key}. */
 const readers = new Map<string, Reader>(
   Object.entries({
     ssl: readSsl,
@@ -151,11 +151,14 @@ const readers = new Map<string, Reader>(
 const advice =
   'Set ssl-mode to REQUIRED, VERIFY_CA or VERIFY_IDENTITY, and give the paths of files in ssl-ca, ssl-cert and ssl-key';
 
-/** Combines the parameters about TLS; the strictest mode wins. Throws {@link DatabaseUrlError} for an unknown one. */
+/**
+ * Combines the TLS parameters, and the strictest mode wins. Throws {@link DatabaseUrlError} for an unknown parameter.
+ */
 export const readTlsParameters = (parameters: readonly UrlParameter[]): TlsRequest => {
   const hasKey = parameters.some(({ key }) => key === 'sslkey');
   const requests = parameters.map((parameter) => {
-    // Prisma's sslcert is the authority. Beside a key, it is the client's certificate, as ssl-cert always is.
+    // In Prisma's URLs, sslcert names the CA. Together with a key it names the client certificate, as ssl-cert always
+    // does.
     const reader = parameter.name === 'sslcert' && !hasKey ? readAuthority : readers.get(parameter.key);
     const request = reader?.(parameter.value ?? 'true');
     if (request !== undefined) return request;
@@ -164,7 +167,7 @@ export const readTlsParameters = (parameters: readonly UrlParameter[]): TlsReque
     throw new DatabaseUrlError(`has ${describeParameter(parameter)} about TLS, ${what}. ${advice}`);
   });
   const modes = requests.flatMap(({ mode }) => mode ?? []);
-  // Whoever names only a version or a cipher expects TLS too.
+  // A URL that names only a TLS version or a cipher also asks for TLS.
   const mode = modes.length === 0 && requests.length > 0 ? 'required' : strictest(...modes);
   return { ...requests.reduce((all, request) => ({ ...all, ...request }), {}), mode };
 };

@@ -1,11 +1,11 @@
 /** Environment variables by their names. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The traces that are recorded. */
+/** Decides which traces are recorded. */
 export interface Sampling {
-  /** The fraction, 0 to 1, of the traces that no parent decides. */
+  /** The fraction (0 to 1) of traces that are recorded when no parent span decides. */
   readonly ratio: number;
-  /** Whether the trace of a caller keeps its own flag. */
+  /** Whether the sampled flag in a caller's `traceparent` decides. */
   readonly followsParent: boolean;
 }
 
@@ -32,7 +32,7 @@ class VariableReader {
 
   constructor(private readonly variables: Variables) {}
 
-  /** The choice, in any case of letters. */
+  /** Reads one of the choices, ignoring case. */
   choice<const Choice extends string>(name: string, choices: readonly Choice[]): Choice | null {
     return this.read(name, `one of ${choices.join(', ')}`, (text) =>
       choices.find((choice) => choice === text.toLowerCase()),
@@ -97,7 +97,7 @@ const encodingOf = (reader: VariableReader): TracingSettings['encoding'] => {
 
 const samplers = ['always_on', 'always_off', 'traceidratio'].flatMap((name) => [name, `parentbased_${name}`]);
 
-/** Without a ratio, the default equals that of the specification, `parentbased_always_on`. */
+/** The default sampler, when no ratio is set, behaves like the specification's default `parentbased_always_on`. */
 const samplingOf = (reader: VariableReader): Sampling => {
   const sampler = reader.choice('OTEL_TRACES_SAMPLER', samplers) ?? 'parentbased_traceidratio';
   const followsParent = sampler.startsWith('parentbased_');
@@ -128,7 +128,10 @@ const limitsOf = (reader: VariableReader): TracingSettings['limits'] => {
   };
 };
 
-/** The settings of tracing, null when it is off, and a sentence for each ignored variable. There is no default collector. */
+/**
+ * Reads the tracing settings, which are null if tracing is off. `warnings` has a sentence for each ignored variable.
+ * There is no default collector.
+ */
 export const readTracingSettings = (
   variables: Variables,
 ): { readonly settings: TracingSettings | null; readonly warnings: readonly string[] } => {

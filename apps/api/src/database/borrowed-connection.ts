@@ -7,17 +7,17 @@ import type { Connection } from './pipelined-session.js';
 import type { ServerKind } from './server/kinds.js';
 import type { SessionId } from './server/running-statements.js';
 
-/** The ids that the server has for the connections whose sessions are prepared. */
+/** The server's id of each connection whose session has been prepared. */
 export const sessionIds = new WeakMap<PoolConnection, SessionId>();
 
-/** Waits for the packets of a connection, and may interrupt them. */
+/** Watches a connection while it waits for a response, and may interrupt the statement that is running. */
 export interface PacketWatch {
-  /** Once it is set, the connection is not used again. */
+  /** True once the watch has interrupted a statement. The connection is then not used again. */
   readonly hasInterrupted: boolean;
   waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response>;
 }
 
-/** A connection of the pool, borrowed for one read or transaction. It goes back only while it can be used again. */
+/** A connection that is borrowed for one read or transaction. It returns to the pool only if it is still usable. */
 export class BorrowedConnection implements Connection {
   readonly serverKind: ServerKind;
   readonly isPipelined: boolean;
@@ -40,7 +40,7 @@ export class BorrowedConnection implements Connection {
     const { circuitBreaker } = this.liveness;
     try {
       const sent = this.send(statement, parameters);
-      // No server is running the statement that prepares a session for long, so a probe need not find it.
+      // A session has no id until it is prepared. Preparing is always quick, so the liveness probe need not find it.
       const id = sessionIds.get(this.connection) ?? { id: '0', server: '', kind: this.serverKind };
       const response = await this.liveness.waitFor(id, this.watch?.waitFor(id, sent) ?? sent);
       circuitBreaker.noteResponse(this.connection);
@@ -69,13 +69,19 @@ export class BorrowedConnection implements Connection {
     });
   }
 
-  /** The server leaves the connections of a removed user open, and a busy pool would keep them for ever. */
+  /**
+   * Whether the credential files name another user than this connection has. The server leaves the connections of a
+   * removed user open, and a busy pool would keep them for ever.
+   */
   private hasReplacedUser(): boolean {
     const current = serverOf(this.dataSource).credentialFiles?.read();
     return current !== undefined && current.user !== this.connection.config.user;
   }
 
-  /** A proxy may cut a connection that waits for long, and the server does not notice that while it waits for a table. */
+  /**
+   * Closes a lost connection, and ends its session on the server too. A proxy may cut a connection that waits for long,
+   * and the server does not notice the cut while the session waits for a table.
+   */
   private closeLost(error: unknown): void {
     if (!this.isUsable) return;
     this.isUsable = false;
@@ -84,14 +90,17 @@ export class BorrowedConnection implements Connection {
     if (session !== undefined && !isServerError(error)) void this.liveness.abandon(session, false);
   }
 
-  /** While the server still works for the connection, it keeps its place in the pool until it has been ended there. */
+  /**
+   * Closes the connection. If a statement is still running, the session is first ended on the server, and until then
+   * the connection still counts towards the size of the pool.
+   */
   discard(): void {
     if (!this.isUsable) return;
     this.isUsable = false;
     const session = sessionIds.get(this.connection);
     if (session === undefined || this.unanswered === 0) return resetConnection(this.connection);
     void this.liveness.abandon(session, true).finally(() => {
-      // A pool that is closing waits for this connection, and learns of its end only from an error of the socket.
+      // A pool that is closing waits for this connection, and only a socket error tells the pool that it has ended.
       if (this.unanswered > 0) resetSocket(this.connection);
       else resetConnection(this.connection);
     });

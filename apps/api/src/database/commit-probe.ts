@@ -33,14 +33,20 @@ const commitMarker = async (connection: BorrowedConnection, signal: AbortSignal)
   }
 };
 
-/** A proxy may cut a connection that waits for long, and a stall may use up the server's connections. */
+/**
+ * Whether a failure of the probe says nothing about commits. A proxy may cut a connection that waits for long, and a
+ * stall may use up the server's connections.
+ */
 const isUnclear = (error: unknown): boolean => {
   const kind = errorKindOf(error);
   if (isServerError(error)) return !keepsWritesFromWorking(kind);
   return kind === 'connection-lost' && !(error instanceof ConnectionSilent);
 };
 
-/** Probes the database of a data source over a connection of its own, since hanging commits may hold all others. */
+/**
+ * Creates the probe that tests whether commits work. It opens its own connection, because hanging commits may hold
+ * every connection of the pool.
+ */
 export const commitProbeOf =
   (dataSource: DataSource, liveness: LivenessProbe): CommitProbe =>
   async (signal, mayWrite) => {

@@ -4,19 +4,28 @@ import type { BorrowedConnection, PacketWatch } from './borrowed-connection.js';
 import { CommitsStalled } from './database-error.js';
 import type { Sql } from './pipelined-session.js';
 
-/** The watch counts checks, not time, so that a paused process does not take its own pause for a stall. */
+/**
+ * The interval of the checks. The watch counts checks instead of time, so that a process that was paused does not
+ * mistake its pause for a stall.
+ */
 export const checkMs = 500;
-/** Shorter than the wait for a row, because the commit that holds the row may be that of another replica. */
+/**
+ * How long a write waits before the probe starts. This is shorter than the lock timeout, because the write may be
+ * waiting for a row that a hanging commit of another replica holds.
+ */
 const checksUntilProbe = 4;
-/** Longer than it takes to notice a server that does not respond at all, which is an outage of another kind. */
+/**
+ * How long the probe may hang before the watch declares a stall. This is longer than `liveness.ts` needs to notice a
+ * server that does not respond at all, which is a different kind of outage.
+ */
 const checksUntilStall = 18;
 
-/** Whether the server of a session may be written to. */
+/** Whether the replica may write to the server that this session is connected to. */
 export type WriteGuard = (sql: Sql) => Promise<boolean>;
 
 /**
- * Commits a row that nothing else needs, and gives up when the signal fires. `unclear`: the try failed in a way that says
- * nothing about commits. `failed`: writes get an error of their own, so they do not hang.
+ * Commits a row that nothing else needs, and gives up when the signal fires. The result `unclear` means that the probe
+ * failed in a way that says nothing about commits. `failed` means that writes get an error, so they do not hang.
  */
 export type CommitProbe = (
   signal: AbortSignal,
@@ -29,9 +38,10 @@ interface OpenPacket {
 }
 
 /**
- * Notices that the database responds but does not commit, as when it waits for a semi-synchronous standby, for room on a
- * disk, or for a backup's lock. A wait for a row or a slow statement looks the same, so a probe decides. During a stall,
- * writes are refused and hold no connection, until the probe commits.
+ * Notices a stall: the database responds but does not commit. That happens while it waits for a semi-synchronous
+ * standby, for disk space, or for a backup's lock. A wait for a row or a slow statement looks the same to the caller,
+ * so the watch tries a commit of its own, the probe. During a stall, writes are refused and hold no connection. The
+ * stall ends when the probe commits.
  */
 export class CommitWatch {
   private readonly packets = new Set<OpenPacket>();
@@ -41,7 +51,7 @@ export class CommitWatch {
   private timer: NodeJS.Timeout | undefined;
   private checks = 0;
   private committedAtCheck = 0;
-  /** Null while no probe is needed. */
+  /** The number of the check that started the probing. Null while no probe is needed. */
   private probedAtCheck: number | null = null;
   private isProbing = false;
   private isClosed = false;
@@ -58,7 +68,7 @@ export class CommitWatch {
     return this;
   }
 
-  /** The probe opens a new connection, which may lead to a standby. */
+  /** Sets the check that the probe runs before it writes, because its new connection may lead to a standby. */
   guardWith(mayWrite: WriteGuard): void {
     this.mayWrite = mayWrite;
   }
@@ -81,7 +91,7 @@ export class CommitWatch {
     this.committedAtCheck = this.checks;
   }
 
-  /** Watches the packets of a connection that writes, around the watch that it already has. Throws during a stall. */
+  /** Watches the packets of a connection that writes, in addition to any watch that it has. Throws during a stall. */
   watch(connection: Pick<BorrowedConnection, 'watch' | 'discard'>): void {
     this.admit();
     const inner = connection.watch;
@@ -93,7 +103,9 @@ export class CommitWatch {
     } satisfies PacketWatch;
   }
 
-  /** Waits for a write that only makes the next read more recent, but no longer once commits seem to hang. */
+  /**
+   * Waits for a write whose only purpose is to make the next read more recent. Stops waiting if commits seem to hang.
+   */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
     let goOn!: () => void;
     const givenUp = new Promise<void>((resolve) => (goOn = resolve));
@@ -106,7 +118,7 @@ export class CommitWatch {
     }
   }
 
-  /** The last writes of a stopping replica may still hang, so the watch goes on until it has ended them. */
+  /** The last writes of a stopping replica may still hang, so the watch keeps running until it has aborted them. */
   onApplicationShutdown(): void {
     this.isClosed = true;
     if (this.sinceMs !== null) this.stopped.abort();
@@ -119,7 +131,7 @@ export class CommitWatch {
     return new Promise((resolve, reject) => {
       const abandon = (): void => {
         this.packets.delete(packet);
-        // The pool needs the place for reads. The server rolls the transaction back, unless its COMMIT is under way.
+        // Free the connection for reads. The server rolls the transaction back, unless its COMMIT is under way.
         connection.discard();
         reject(new CommitsStalled());
       };
@@ -145,7 +157,7 @@ export class CommitWatch {
     if (waited >= checksUntilStall && this.sinceMs === null) this.beginStall();
   }
 
-  /** The checks since this one, or since the last commit if that came later. */
+  /** The number of checks since `check`, or since the last commit if that came later. */
   private checksSince(check: number): number {
     return this.checks - Math.max(check, this.committedAtCheck);
   }
@@ -154,13 +166,17 @@ export class CommitWatch {
     return this.probedAtCheck === null ? 0 : this.checksSince(this.probedAtCheck);
   }
 
-  /** One probe at a time: the server keeps a thread for each commit that hangs, even after its client has left. */
+  /**
+   * Only one probe runs at a time, because the server keeps a thread for each hanging commit even after its client has
+   * left.
+   */
   private async runProbe(): Promise<void> {
     this.isProbing = true;
     const outcome = await this.probe(this.stopped.signal, this.mayWrite);
     this.isProbing = false;
     if (this.stopped.signal.aborted) return;
-    // Without a write that still waits, a server that only refuses the probe would look stalled.
+    // After an unclear result, keep probing only during a stall or while a write still waits. Otherwise a server that
+    // merely refuses the probe would look stalled.
     if (outcome === 'unclear' && (this.sinceMs !== null || this.isWaitingForCommit())) return;
     if (this.sinceMs !== null)
       this.logger.info({ stalledMs: Date.now() - this.sinceMs, probe: outcome }, 'commits no longer hang');

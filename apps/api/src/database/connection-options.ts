@@ -9,11 +9,11 @@ import { parseDatabaseUrl } from '../config/database-url.js';
 export interface DatabaseServer {
   /** `mysql://user:password@host:port/name`, or another form of `DATABASE_URL`. */
   readonly url: string;
-  /** Applies when the URL has none. */
+  /** Used if the URL has no password. */
   readonly password?: string | null;
-  /** Their user and password take the place of the above. */
+  /** The user and password from these files override `url` and `password`. */
   readonly credentialFiles?: CredentialFiles | null;
-  /** Absent: what the URL asks for. */
+  /** Defaults to the TLS settings of the URL. */
   readonly tls?: DatabaseTls;
   /** Whether the server may ask for the password in clear text, as sign-in by token does. */
   readonly allowsCleartext?: boolean;
@@ -22,7 +22,7 @@ export interface DatabaseServer {
 export const tlsOf = ({ url, tls }: DatabaseServer): DatabaseTls =>
   tls ?? databaseTlsOf(parseDatabaseUrl(url));
 
-/** The driver's types omit its profiles. */
+/** The CA certificates of Amazon RDS, which the driver ships. The driver's types do not declare its SSL profiles. */
 const amazonRdsAuthorities = (): string[] => {
   const profiles = Reflect.get(driver, 'ConnectionConfig') as {
     getSSLProfile(name: string): { ca: string[] };
@@ -52,11 +52,16 @@ const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
   return shared.options;
 };
 
-/** The driver would send the password over any connection, also to whoever has intercepted it. */
+/**
+ * Whether the password may be sent in clear text. The driver alone would send it over any connection, even an
+ * intercepted one.
+ */
 export const mayUseCleartext = (server: DatabaseServer): boolean =>
   server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server));
 
-/** What every connection gets. The libraries never see the URL, because each would read it in its own way. */
+/**
+ * The options of every connection. TypeORM and the driver never get the URL, because each would parse it differently.
+ */
 export const connectionOptionsOf = (server: DatabaseServer) => {
   const { host, port, socketPath, user, password, database } = parseDatabaseUrl(server.url, server.password);
   const tls = tlsOf(server);
@@ -71,11 +76,11 @@ export const connectionOptionsOf = (server: DatabaseServer) => {
   };
 };
 
-/** Opens the socket of a connection. */
 export const connectSocket = ({ host = 'localhost', port = 3306, socketPath }: ConnectionOptions): Socket => {
   if (socketPath === undefined) return connect({ host, port, noDelay: true, keepAlive: true });
   return connect({ path: socketPath }).once('error', (error: NodeJS.ErrnoException) => {
-    // A stopped server has removed its socket, and a busy one takes no more connections. Both pass, like a closed port.
+    // A stopped server has removed its socket file, and a busy server accepts no more connections. Both errors are
+    // transient, so they are reported like a closed port.
     if (error.code === 'ENOENT' || error.code === 'EAGAIN') error.code = 'ECONNREFUSED';
   });
 };

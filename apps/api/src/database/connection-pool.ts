@@ -16,13 +16,13 @@ const borrowTimeoutMs = 10_000;
 
 const limitDelayMs = 50;
 
-/** How long a write waits for a change of the server, and how many connections it tries meanwhile. */
+/** How long a write waits for the replica to switch to a new database server, and how many connections it tries. */
 const changeTimeoutMs = 5_000;
 const maxServerChecks = 3;
 
 type Watcher = (connection: BorrowedConnection) => void;
 
-/** False if the work fails, or takes longer. */
+/** Whether the work succeeds within the timeout. */
 const endsWithin = (work: Promise<void> | undefined, timeoutMs: number): Promise<boolean> =>
   new Promise((resolve) => {
     const timer = setTimeout(() => resolve(false), timeoutMs);
@@ -37,7 +37,7 @@ const endsWithin = (work: Promise<void> | undefined, timeoutMs: number): Promise
 const poolBusy = (): Error =>
   new DatabaseUnavailable('Every connection to the database has been in use for 10 s: try again shortly.');
 
-/** Waits for a connection of the pool. One that comes too late goes back. */
+/** Waits for a connection of the pool. A connection that arrives after the timeout is returned to the pool. */
 const connectInTime = async ({ driver }: DataSource): Promise<PoolConnection> => {
   // TypeORM does not type its driver's connections.
   const connecting = driver.obtainMasterConnection() as Promise<PoolConnection>;
@@ -64,14 +64,17 @@ interface PoolUsage {
 
 /** The connections of a data source, lent for one read or transaction at a time. */
 export class ConnectionPool {
-  /** The open connections that have been borrowed: their sessions have our settings. */
+  /** The open connections that have been borrowed before, so that their sessions are already prepared. */
   private readonly known = new Set<PoolConnection>();
-  /** The epoch in which a connection was found to lead to the replica's server. A check for writes also holds for reads. */
+  /**
+   * For each connection, the epoch (see {@link ServerGate}) in which it was found to lead to the replica's server. A
+   * check for writes also counts for reads.
+   */
   private readonly checkedIn = {
     read: new WeakMap<PoolConnection, number>(),
     write: new WeakMap<PoolConnection, number>(),
   };
-  /** The connections that lead to another server, with the gate's confirmations at the time of their check. */
+  /** The connections that lead to another server, each with the value of `gate.confirmations` when it was checked. */
   private readonly strays = new WeakMap<PoolConnection, number>();
   private gate: ServerGate | null = null;
   private inUse = 0;
@@ -82,7 +85,7 @@ export class ConnectionPool {
     private readonly liveness: LivenessProbe,
   ) {}
 
-  /** From now on it lends connections for writes only if they lead to the replica's server. */
+  /** Makes the pool lend a connection for a write only if the connection leads to the replica's server. */
   guardWith(gate: ServerGate): void {
     this.gate = gate;
     gate.on('leave', () => {
@@ -90,7 +93,7 @@ export class ConnectionPool {
     });
   }
 
-  /** The most connections that it holds. */
+  /** The maximum number of connections. */
   get size(): number {
     return this.dataSource.options.poolSize ?? 1;
   }
@@ -99,7 +102,10 @@ export class ConnectionPool {
     return { inUse: this.inUse, idle: Math.max(0, this.known.size - this.inUse), waiting: this.waiting };
   }
 
-  /** Runs work over a connection of the pool. Throws `unavailable` where none comes. `watch` also sees the check of its server. */
+  /**
+   * Runs work over a connection of the pool, and throws `unavailable` if it gets no connection. `watch` is called
+   * before the connection's server is checked, so that it can watch that check too.
+   */
   async use<Result>(
     work: (connection: BorrowedConnection) => Promise<Result>,
     access: Access = 'write',
@@ -132,7 +138,8 @@ export class ConnectionPool {
   private async connectTrusted(): Promise<PoolConnection> {
     for (;;) {
       const connection = await this.connect();
-      // After a blip of the address, a connection to the standby would otherwise serve old data for ever.
+      // The address may have led to a standby for a moment. Drop such a connection once the address is known to lead to
+      // the replica's server again, or it would serve old data for ever.
       const isLeftOver = (this.strays.get(connection) ?? Infinity) < (this.gate?.confirmations ?? 0);
       if (!isLeftOver && this.liveness.circuitBreaker.isTrusted(connection)) return connection;
       resetConnection(connection);
@@ -151,7 +158,7 @@ export class ConnectionPool {
     }
   }
 
-  /** If the server allows no further connection, the caller waits for one of those that the pool has. */
+  /** If the server allows no further connection, the caller waits until an open connection of the pool is free. */
   private async connectWithinLimits(): Promise<PoolConnection> {
     for (const untilMs = performance.now() + borrowTimeoutMs; ;) {
       try {
@@ -163,7 +170,10 @@ export class ConnectionPool {
     }
   }
 
-  /** Prepares a new session, and checks its server. The check may wait for a table, so the session's id is read first. */
+  /**
+   * Prepares the session if it is new, and checks which server it leads to. The check may wait for a table, and only a
+   * session with a known id can be ended on the server, so the session is prepared first.
+   */
   private async examine(
     connection: PoolConnection,
     borrowed: BorrowedConnection,
@@ -205,7 +215,8 @@ export class ConnectionPool {
     try {
       watch?.(borrowed);
       standing = await this.examine(connection, borrowed, access);
-      // A read needs no raised ids, so the console also answers while the change of server cannot commit.
+      // A read may use a new server before the replica has switched to it and raised its ids. So the console also works
+      // while that switch cannot commit.
       isLent =
         access === 'read' ? standing !== 'stale' : standing === 'current' && this.gate?.isPaused !== true;
       if (isLent) return borrowed;

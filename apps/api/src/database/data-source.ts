@@ -45,7 +45,7 @@ export const databaseServerOf = (config: Config): DatabaseServer => ({
   allowsCleartext: config.databaseAllowsCleartext,
 });
 
-/** The server of a data source that has the options of {@link dataSourceOptions}. */
+/** The server settings of a data source that was created with {@link dataSourceOptions}. */
 export const serverOf = ({ options }: DataSource): DatabaseServer => (options as SpoolOptions).server;
 
 const offersNoTls = (error: unknown): boolean =>
@@ -58,7 +58,7 @@ const tlsAdviceOn = (error: Error): string | null => {
     return 'It offers no TLS: give it a certificate, or set SPOOL_DATABASE_TLS=off and remove the TLS options from DATABASE_URL.';
   if (/insecure transport/i.test(error.message))
     return 'It accepts only encrypted connections: set SPOOL_DATABASE_TLS.';
-  // A connection that is lost during the handshake has the same code; that is temporary.
+  // A connection that is lost during the handshake has the same code. That error is transient and needs no advice.
   if (code !== 'HANDSHAKE_SSL_ERROR' || !/certificate/i.test(error.message)) return null;
   if (/altnames|does not match/i.test(error.message))
     return 'Its certificate is for another name: write that name in DATABASE_URL, or lower the TLS mode to verify-ca in both DATABASE_URL and SPOOL_DATABASE_TLS.';
@@ -124,7 +124,7 @@ export const openConnection = async (
   }
 };
 
-/** Ends the transaction and says goodbye, without which the server would count and log an aborted connection. */
+/** Rolls back and closes the connection properly. Otherwise the server would count and log an aborted connection. */
 const closePolitely = async (connection: Connection, timeoutMs: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => (timer = setTimeout(reject, timeoutMs)));
@@ -147,14 +147,15 @@ export const withPlainConnection = async <Result>(
   work: (rows: Sql['rows']) => Promise<Result>,
 ): Promise<Result> => {
   const connection = await connect(server, timeoutMs);
-  // The connection may break between two statements, or while it closes. The work learns of that from its statement.
+  // The connection may break between two statements, or while it closes. The work's next statement reports that.
   connection.on('error', () => undefined);
   try {
     const rows = async <Row>(sql: string, values: readonly unknown[] = []): Promise<Row[]> =>
       (await connection.query({ sql, timeout: timeoutMs }, [...values]))[0] as Row[];
     for (const statement of beginningOfBriefRead) await rows(statement);
     const result = await work(rows).catch(async (error: unknown) => {
-      // A small max_join_size refuses even SHOW VARIABLES. Few servers have one, so the others get no further statement.
+      // A small max_join_size refuses even SHOW VARIABLES. Few servers have such a limit, so it is lifted only after
+      // this error, which saves a statement on all other servers.
       if (!(error instanceof Error && 'code' in error && error.code === 'ER_TOO_BIG_SELECT')) throw error;
       await rows(allowBigSelects);
       return await work(rows);
@@ -162,7 +163,8 @@ export const withPlainConnection = async <Result>(
     void closePolitely(connection, timeoutMs);
     return result;
   } catch (error) {
-    // Further statements of the work may still wait for a table, and the caller must not open its next connection yet.
+    // Other statements of the work may still wait for a table. Wait for the close, so that the caller does not open its
+    // next connection while this one is still busy.
     if (isServerError(error)) await closePolitely(connection, timeoutMs);
     else connection.destroy();
     throw error;
@@ -172,21 +174,23 @@ export const withPlainConnection = async <Result>(
 /** The sockets of connections, by the configuration object of each connection. */
 const sockets = new WeakMap<object, Socket>();
 
-/** Opens the socket of a connection: mysql2's `stream` option. mysql2 keeps the sockets that it opens to itself. */
+/**
+ * Returns mysql2's `stream` option, which opens a connection's socket. mysql2 does not expose sockets that it opens.
+ */
 const socketOpenerOf =
   ({ credentialFiles }: DatabaseServer) =>
   ({ config }: { readonly config: ConnectionOptions }): Socket => {
-    // mysql2 has no other hook ahead of the handshake. Each connection has its own copy of the configuration.
+    // The current credentials are set here, because mysql2 has no other hook before the handshake. Each connection has
+    // its own copy of the configuration.
     Object.assign(config, credentialFiles?.read());
     const socket = connectSocket(config);
     sockets.set(config, socket);
     return socket;
   };
 
-/** The socket of a pooled connection. */
 export const socketOf = ({ config }: DriverConnection): Socket | undefined => sockets.get(config);
 
-/** Drops the data that is still to be sent. The driver then fails the waiting statement, as if the server had gone. */
+/** Resets the socket and drops unsent data. The driver then fails the waiting statement, as if the server had gone. */
 export const resetSocket = (connection: DriverConnection): void => {
   const socket = socketOf(connection);
   if (socket === undefined || socket.writableEnded || socket.destroyed) return;
@@ -197,23 +201,22 @@ export const resetSocket = (connection: DriverConnection): void => {
 
 /** Ends a pooled connection at once. A statement that is under way gets neither a response nor an error. */
 export const resetConnection = (connection: DriverConnection): void => {
-  // Before the driver ends the connection: an ending socket cannot be reset and would stay open.
+  // Reset the socket first. Once the driver has begun to end the socket, it cannot be reset and would stay open.
   resetSocket(connection);
   connection.destroy();
 };
 
-/** Each file of `store/` declares its entities when it is loaded, which is before any of them is used. */
+/** All entities. Each file of `store/` declares its entities when it is imported, which is before they are used. */
 const declaredEntities = () => getMetadataArgsStorage().tables.map(({ target }) => target);
 
 type SpoolOptions = DataSourceOptions & { readonly serverType: ServerType; readonly server: DatabaseServer };
 
-/** TypeORM has its own name for the user. */
+/** TypeORM calls the user `username`. */
 const credentialsOf = (server: DatabaseServer) => {
   const { user, ...options } = connectionOptionsOf(server);
   return { ...options, username: user };
 };
 
-/** The options of a data source for a server of a type. */
 export const dataSourceOptions = (
   { kind, isClustered }: ServerType,
   { poolSize, ...server }: PoolSettings,
@@ -230,7 +233,7 @@ export const dataSourceOptions = (
   charset: 'utf8mb4',
   supportBigNumbers: true,
   bigNumberStrings: true,
-  // After a statement that is aborted, a cluster's node runs the rest of the packet outside any transaction (ADR 34).
+  // After an aborted statement, a Galera node runs the rest of the packet outside any transaction (ADR 34).
   multipleStatements: !isClustered,
   connectTimeout: connectTimeoutMs,
   synchronize: false,
@@ -256,7 +259,7 @@ export const readDataSourceOptions = async (
 ): Promise<DataSourceOptions> => {
   const connection = await openConnection(settings);
   try {
-    // Where TLS is only preferred, the pool does what this connection did.
+    // If TLS is only preferred, the pool uses TLS exactly if this first connection did.
     const isEncrypted = Boolean(connection.config.ssl);
     return dataSourceOptions(
       await readServerType(connection),
@@ -268,13 +271,13 @@ export const readDataSourceOptions = async (
   }
 };
 
-/** Connects a data source; `migrations` are those that it can run. */
+/** Connects a data source that can run the given migrations. */
 export const connectDataSource = async (
   settings: PoolSettings,
   migrations: readonly Migration[] = [],
 ): Promise<DataSource> => await openDataSource(await readDataSourceOptions(settings, migrations));
 
-/** Connects a data source, or leaves nothing open. */
+/** Connects a data source. If that fails, no connection is left open. */
 export const openDataSource = async (options: DataSourceOptions): Promise<DataSource> => {
   const dataSource = new DataSource(options);
   try {
@@ -286,11 +289,11 @@ export const openDataSource = async (options: DataSourceOptions): Promise<DataSo
   }
 };
 
-/** The type of the server of a data source that has the options of {@link dataSourceOptions}. */
+/** The server type of a data source that was created with {@link dataSourceOptions}. */
 export const serverTypeOf = ({ options }: Pick<DataSource, 'options'>): ServerType =>
   (options as SpoolOptions).serverType;
 
-/** Whether several statements may travel to its server in one packet. */
+/** Whether the data source may send several statements in one packet. */
 export const isPipelinedOn = (dataSource: DataSource): boolean => {
   const { kind, isClustered } = serverTypeOf(dataSource);
   return traitsOf[kind].isPipelined && !isClustered;

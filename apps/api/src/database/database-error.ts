@@ -4,12 +4,12 @@ import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 import { kindOfPassingError } from './passing-errors.js';
 import { passingErrorsOfOceanBase } from './server/kinds.js';
 
-/** The server has not responded on a connection and runs no statement of it: no response will come. */
+/** A connection got no response, and the server is not running any statement for it. So no response will come. */
 export class ConnectionSilent extends Error {
   override readonly name = 'ConnectionSilent';
 }
 
-/** The user of a connection has lost a privilege, and new connections have another user. */
+/** A connection's user has lost a privilege, and the credential files name another user for new connections. */
 export class UserReplaced extends Error {
   override readonly name = 'UserReplaced';
 }
@@ -28,7 +28,9 @@ export class DatabaseUnavailable extends SpoolError {
   }
 }
 
-/** What an operator is told of a stall. It names nothing of the installation, since readiness is public. */
+/**
+ * The explanation of a stall for operators. It has no details of the installation, because `/health/ready` is public.
+ */
 export const stallCauses =
   'It may be waiting for a standby, for room on a disk, or for the lock of a backup.';
 
@@ -47,17 +49,22 @@ export class CommitsStalled extends SpoolError {
   }
 }
 
-/** A row that the transaction had read changed before it was locked: the transaction starts over, as after a deadlock. */
+/**
+ * A row changed between the time when the transaction read it and locked it. The transaction restarts, as after a
+ * deadlock.
+ */
 export class TransactionConflict extends Error {
   override readonly name = 'TransactionConflict';
 }
 
-/** A transaction was interrupted because it made no progress, most likely behind a lock. It is not repeated as it is. */
+/**
+ * `StallWatch` interrupted a transaction, which was most likely waiting for a row lock. `Database` does not retry it.
+ */
 export class TransactionStalled extends Error {
   override readonly name = 'TransactionStalled';
 }
 
-/** A setting of the server keeps Spool from using it until somebody changes it. The message names the setting. */
+/** A setting of the server must be changed before Spool can use the server. The message names the setting. */
 export class UnsuitableServer extends Error {
   override readonly name = 'UnsuitableServer';
 }
@@ -70,20 +77,24 @@ const lostConnections = [1053, 1077, 1079, 1152, 1156, 1158, 1159, 1160, 1161, 1
 /** The server is too busy, or has no memory or thread for a connection, or is not in service. */
 const busyServers = [1037, 1040, 1041, 1047, 1135, 1203, 1226, 1637, 3032, 3168];
 /**
- * The server does not accept this user from this host to this database. For a running replica it passes, since somebody
- * is changing the account; a start does not wait for that. 3159: the server accepts encrypted connections only.
+ * The server does not accept this user, host or database. A running replica treats these errors as transient, because
+ * somebody is probably changing the account. A starting replica fails at once. 3159 means that the server accepts only
+ * encrypted connections.
  */
 const refusedConnections = [
   1044, 1045, 1049, 1129, 1130, 1251, 1698, 1820, 1862, 3118, 3159, 3878, 3955, 4151,
 ];
-/** The server no longer writes: another one may do so by now. 1290 is read-only only with that option. */
+/** The server is read-only, perhaps after a failover. 1290 has other causes too: see `isOtherOption`. */
 const readOnlyServers = [1036, 1223, 1290, 1792, 1836, 1874, 1881, 3100];
 /** A full disk in most cases. */
 const failedWrites = [1005, 1021, 1026, 1030, 1114, 1180, 1598, 1878, 3019];
 
 const all = <Key>(keys: readonly Key[], kind: DatabaseErrorKind) => keys.map((key) => [key, kind] as const);
 
-/** Every other error that the server reports is lasting, but for those of `passing-errors.ts`: the same statement fails again. */
+/**
+ * Any other error of the server is permanent, so the same statement would fail again. The exceptions are in
+ * `passing-errors.ts`.
+ */
 const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all(deadlocks, 'deadlock'),
   ...all([1205], 'lock-timeout'),
@@ -148,7 +159,7 @@ const driverPropertyOf = (error: unknown, name: 'errno' | 'code'): unknown => {
   return typeof driverError === 'object' && driverError !== null ? Reflect.get(driverError, name) : undefined;
 };
 
-/** The server's error number, or null: the server did not report the error. */
+/** The server's error number, or null if the error did not come from the server. */
 export const errorNumberOf = (error: unknown): number | null => {
   const number = driverPropertyOf(error, 'errno');
   return typeof number === 'number' && number > 0 ? number : null;
@@ -159,11 +170,13 @@ const driverMessageOf = (error: unknown): string => {
   return driverError instanceof Error ? driverError.message : '';
 };
 
-/** 1290: an option of the server prevents the statement; only that of a read-only server may change by itself. */
+/**
+ * Error 1290 says that an option of the server prevents the statement. It is transient only if the option is read-only.
+ */
 const isOtherOption = (error: unknown): boolean =>
   errorNumberOf(error) === 1290 && !/read-only/i.test(driverMessageOf(error));
 
-/** MySQL reports a statement that somebody ends while it writes the rows of a join as the unknown error 1105. */
+/** If somebody kills a multi-table UPDATE while it writes rows, MySQL reports the "unknown error" 1105. */
 const isInterruptedUpdate = (error: unknown): boolean =>
   errorNumberOf(error) === 1105 && /multi-table update/i.test(driverMessageOf(error));
 
@@ -187,7 +200,9 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
   return lostConnectionText.test(driverMessageOf(error)) ? 'connection-lost' : 'other';
 };
 
-/** Statements fail with these. A COMMIT ends with one of them, if at all, after it has rolled everything back. */
+/**
+ * Errors that ordinary statements fail with. If a COMMIT ever fails with one of these, it has rolled everything back.
+ */
 const errorsOfStatements = new Set<number | null>([
   1015, 1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1227, 1264, 1286, 1290, 1366, 1370, 1406,
   1665, 1792, 1836, 1874, 1881,
@@ -199,9 +214,9 @@ const kindsWithoutCommit: ReadonlySet<DatabaseErrorKind> = new Set([
 ]);
 
 /**
- * Whether a transaction certainly had no effect after this error of a packet that ends with its COMMIT: a statement ahead
- * of the COMMIT failed, or the COMMIT has rolled everything back. A cluster reports a conflict between its nodes as a
- * deadlock.
+ * Whether a transaction certainly had no effect, given the error of the packet that ends with its COMMIT. That is so if
+ * a statement before the COMMIT failed, or if the COMMIT rolled everything back. A cluster reports a conflict between
+ * its nodes as a deadlock.
  */
 export const hasNoEffect = (error: unknown): boolean =>
   kindsWithoutCommit.has(errorKindOf(error)) || errorsOfStatements.has(errorNumberOf(error));
@@ -224,7 +239,7 @@ export const adviceOnAccountLimit = (error: unknown): string | null => {
   return error instanceof Error && error.cause !== undefined ? adviceOnAccountLimit(error.cause) : null;
 };
 
-/** Whether a connection was refused because the account has as many as it may have. */
+/** Whether a connection was refused because the database account has reached a limit on its connections. */
 export const isConnectionLimit = (error: unknown): boolean =>
   errorNumberOf(error) === 1203 || errorNumberOf(error) === 1226;
 
@@ -238,7 +253,7 @@ export const lacksPrivilege = (error: unknown): boolean =>
 /** Whether the driver or the server reported the error, as opposed to a fault of the service. */
 export const isDriverError = (error: unknown): boolean => {
   if (error instanceof QueryFailedError || error instanceof DatabaseUnavailable) return true;
-  // An error of a file has a path.
+  // Errors of the file system have a `code` too, but only they have a `path`.
   const isOther = error instanceof SpoolError || (error instanceof Error && 'path' in error);
   return !isOther && driverPropertyOf(error, 'code') !== undefined;
 };
@@ -246,10 +261,9 @@ export const isDriverError = (error: unknown): boolean => {
 /** Whether a statement failed, as opposed to a connection that could not be made. */
 export const isFailedStatement = (error: unknown): boolean => error instanceof QueryFailedError;
 
-/** Whether the server reported the error: it is alive. */
+/** Whether the error came from the server, which proves that the server is alive. */
 export const isServerError = (error: unknown): boolean => errorNumberOf(error) !== null;
 
-/** Whether no response came within its time. */
 export const hasTimedOut = (error: unknown): boolean => {
   const code = driverPropertyOf(error, 'code');
   return code === 'ETIMEDOUT' || code === 'PROTOCOL_SEQUENCE_TIMEOUT';
@@ -260,13 +274,13 @@ export const isBlocked = (error: unknown): boolean =>
   error instanceof TransactionStalled ||
   (error instanceof Error && errorKindOf(error.cause) === 'lock-timeout');
 
-/** Whether the connection cannot be used after this error. */
+/** Whether this error makes the connection unusable. */
 export const isConnectionLost = (error: unknown): boolean => {
   const kind = errorKindOf(error);
   return kind === 'connection-lost' || kind === 'unreachable' || kind === 'read-only';
 };
 
-/** Whether writes of any kind fail after an error of this kind, as long as nobody changes the database. */
+/** Whether an error of this kind may mean that all writes fail until somebody fixes the database. */
 export const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
   kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
 

@@ -82,8 +82,8 @@ const providers: Provider[] = [
  * ## Long reads
  *
  * A handler whose work grows with the stored data reads through `call.reads` (`database/long-reads.ts`). Such
- * reads share half of the pool, and a queue has one long read at a time. A long read is interrupted if there
- * is no room for it, or if its caller leaves. The creation of a restart or a deletion selects its tasks
+ * reads share half of the pool, and a queue has one long read at a time. A long read is interrupted if it
+ * exceeds these limits, or if its caller leaves. The creation of a restart or a deletion selects its tasks
  * without a lock, and starts over if another operation has taken some of them
  * (`store/operations/rival-operations.ts`).
  *

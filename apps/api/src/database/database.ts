@@ -44,14 +44,14 @@ const maxLostConnections = 3;
 const lostConnectionDelayMs = 50;
 const maxInterruptions = 3;
 
-/** How often a transaction is tried again, and after which delay. One instance a transaction. */
+/** Decides whether a failed transaction is retried, and after which delay. Each transaction has its own instance. */
 export class RetryPolicy {
   private readonly failures = new Map<DatabaseErrorKind, number>();
 
-  /** `maxLockTimeouts`: the lock timeout after which the transaction is given up. */
+  /** The transaction is given up when it has had `maxLockTimeouts` lock timeouts. */
   constructor(private readonly maxLockTimeouts = 2) {}
 
-  /** Decides after a failure; `jitter` (0 to 1) spreads transactions that collided. */
+  /** Decides what follows a failure. `jitter` (0 to 1) spreads the retries of transactions that collided. */
   next(kind: DatabaseErrorKind, jitter: number): RetryDecision {
     const count = (this.failures.get(kind) ?? 0) + 1;
     this.failures.set(kind, count);
@@ -104,8 +104,8 @@ export class CommitOpen extends UnknownOutcome {
 }
 
 /**
- * Whether a transaction for several callers that failed with this error may be run again for each of them alone: it had
- * no effect, and one of the callers may have caused the error.
+ * Whether a transaction for several callers may be repeated for each caller separately after this error. That requires
+ * that the transaction had no effect, and that a single caller may have caused the error.
  */
 export const mayBeOneCallersFault = (error: unknown): boolean =>
   !(error instanceof UnknownOutcome) && !isDatabaseDown(error);
@@ -123,7 +123,7 @@ const unavailableDetails: Readonly<Record<DatabaseErrorKind, string>> = {
   other: 'The database could not do this: try again shortly.',
 };
 
-/** The database refuses this for good: nothing took effect, and a repetition is refused too. */
+/** The error for a permanent refusal by the database. Nothing took effect, and a retry would be refused too. */
 const refusedByDatabase = (error: unknown): SpoolError =>
   new SpoolError(
     'internal_error',
@@ -140,14 +140,14 @@ const noObserver: DatabaseObserver = {
 /** A transaction whose COMMIT was sent. */
 interface Attempt<Result> {
   readonly result: Result;
-  /** The error of the COMMIT, where it leaves open whether the transaction took effect. */
+  /** The error of the COMMIT, if that error leaves open whether the transaction took effect. */
   readonly commitError: Error | null;
   readonly warnings: readonly Warning[];
   readonly hasWritten: boolean;
   readonly hasUserChange: boolean;
 }
 
-/** Runs a transaction once. Throws the errors of a transaction that certainly had no effect. */
+/** Runs a transaction once. Throws only if the transaction certainly had no effect. */
 const attemptTransaction = async <Result>(
   connection: BorrowedConnection,
   marker: CommitMarker,
@@ -162,7 +162,7 @@ const attemptTransaction = async <Result>(
     () => null,
     (error: unknown) => {
       if (session.commitOutcome === 'none') throw error;
-      // After a commit, only a subscriber can have failed.
+      // The commit succeeded, so the error came from a TypeORM subscriber.
       if (session.commitOutcome === 'committed') return null;
       return error instanceof Error ? error : new Error(String(error));
     },
@@ -172,9 +172,9 @@ const attemptTransaction = async <Result>(
 };
 
 /**
- * Reads and transactions over a pool of connections. A transaction is retried whole after a deadlock, once after a lock
- * timeout, and after a lost connection. A connection lost at the COMMIT is resolved by the transaction's marker, so that
- * the response says what happened (R13).
+ * Runs reads and transactions over a pool of connections. A whole transaction is retried after a deadlock or a lost
+ * connection, and once after a lock timeout. If the connection is lost during the COMMIT, the transaction's marker row
+ * (`server/commit-markers.ts`) shows whether it committed, so the caller learns what happened (R13).
  */
 export class Database {
   readonly pool: ConnectionPool;
@@ -196,7 +196,7 @@ export class Database {
     this.pool = new ConnectionPool(dataSource, liveness);
   }
 
-  /** From now on it writes only to the server that the gate lets it. */
+  /** Restricts writes to the server that the gate allows. */
   guardWith(gate: ServerGate): void {
     this.gate = gate;
     this.pool.guardWith(gate);
@@ -207,13 +207,13 @@ export class Database {
     gate.on('leave', releaseReads);
   }
 
-  /** Names the log for the warnings of committed transactions. */
+  /** Sets the logger for the warnings of committed transactions. */
   logTo(logger: Logger): this {
     this.logger = logger;
     return this;
   }
 
-  /** Names the connections over which it looks at a stalled transaction, since its own may all be stalled. */
+  /** Sets the database through which stalled transactions are inspected, because this pool may be stalled entirely. */
   watchFrom(other: Database): this {
     this.sideRead = (work) => other.read(work);
     return this;
@@ -224,7 +224,10 @@ export class Database {
     this.commitListeners.push(listener);
   }
 
-  /** Names the watch that ends its writes when commits hang. Without one they wait, as those of a program should. */
+  /**
+   * Sets the watch that aborts writes when commits hang. Without it writes wait, which suits programs such as
+   * `migrate`.
+   */
   watchCommits(commits: CommitWatch): this {
     this.commits = commits;
     return this;
@@ -235,14 +238,14 @@ export class Database {
     return this.commits?.stalledSinceMs ?? null;
   }
 
-  /** Why the replica takes no writes, apart from a stall; null while it takes them. */
+  /** Why the replica refuses writes, or null if it accepts them. A stall is reported by `stalledSinceMs` instead. */
   get writeRefusal(): WriteRefusal | null {
     return this.gate?.refusal ?? null;
   }
 
   /**
-   * Waits for a write that only makes the next read more recent. The read goes on without it while commits hang or
-   * writes are refused, so that the console can show why.
+   * Waits for a write whose only purpose is to make the next read more recent. While commits hang or writes are
+   * refused, the read goes ahead without the write, so that the console can show the cause.
    */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
     await this.unlessHeldUp(writing).catch((error: unknown) => {
@@ -262,19 +265,22 @@ export class Database {
     }
   }
 
-  /** False on OceanBase and in a Galera cluster. */
+  /** Whether several statements can be sent in one packet. False on OceanBase and in a Galera cluster. */
   get isPipelined(): boolean {
     return isPipelinedOn(this.dataSource);
   }
 
-  /** Runs statements outside a transaction; again after a lost connection. Throws `unavailable`, or what `work` threw. */
+  /**
+   * Runs statements outside a transaction, and retries after a lost connection. Throws `unavailable`, or what `work`
+   * threw.
+   */
   read<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
     return this.retried((connection) => work(new PipelinedSession(connection)), watch);
   }
 
   /**
-   * Runs statements that see the database as of one instant, without a lock; otherwise as {@link read} does. For a result
-   * of several statements, between which a task could move from one table to another.
+   * Like {@link read}, but all statements see the database as of one instant, without locks. Use it if a task could
+   * otherwise move from one table to another between two statements.
    */
   readSnapshot<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
     return this.retried((connection) => {
@@ -283,10 +289,10 @@ export class Database {
     }, watch);
   }
 
-  /** Runs reads that change rows only inside a savepoint, and undo that. The transaction commits nothing. */
+  /** Runs reads that need to change rows temporarily. The work must undo its changes with a savepoint. */
   readInTransaction<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
     return this.retried((connection) => {
-      // A backup's lock holds up these changes too.
+      // A backup's lock blocks even temporary changes, so they are watched like writes.
       this.commits?.watch(connection);
       const session = new PipelinedSession(connection);
       return session.manager.transaction(() => work(session));
@@ -324,7 +330,10 @@ export class Database {
     }
   }
 
-  /** Throws the error that prevents writes, unless they only wait. It writes a commit marker if the last write was refused. */
+  /**
+   * Throws the error that prevents writes, but not if writes are merely waiting. If the last write was refused, this
+   * writes a commit marker to test whether writes work again.
+   */
   async requireWrites(): Promise<void> {
     if (this.isWriteRefused)
       await this.unlessHeldUp(this.write(async (sql) => new CommitMarker().write(sql)));
@@ -336,7 +345,7 @@ export class Database {
     callersWatch?: PacketWatch,
   ): Promise<Result> {
     const policy = isWatched || (isTriedApart && (callers ?? 1) > 1) ? new RetryPolicy(1) : new RetryPolicy();
-    // Only batched calls are bounded. Other work, such as a restore, may wait for its input.
+    // Only batched calls have an idle limit. Other work, such as a restore, may wait for its input.
     const bounded =
       callers === undefined ? work : (session: PipelinedSession) => unlessIdle(session, work(session));
     for (;;) {
@@ -361,7 +370,7 @@ export class Database {
             { err: error, kind, callers },
             'a transaction made no progress and was rolled back',
           );
-        // The error of an interrupted statement depends on how far the statement had come.
+        // An interrupted statement can fail with various errors, depending on how far it had come.
         if (watch?.hasInterrupted === true && isServerError(error) && !isDatabaseDown(error))
           throw new TransactionStalled('The transaction waited for a row.', { cause: error });
         const cause = error instanceof UnknownOutcome ? error.cause : error;
@@ -372,7 +381,10 @@ export class Database {
     }
   }
 
-  /** The check of a connection's server reads the commit markers, so that check can hang like a commit. */
+  /**
+   * Borrows a connection for a write. The commit watch also covers the check of the connection's server, because that
+   * check reads the commit markers and can hang like a commit.
+   */
   private useForWrite<Result>(
     work: (connection: BorrowedConnection) => Promise<Result>,
     watch: PacketWatch | null,
@@ -424,15 +436,14 @@ export class Database {
 }
 
 /**
- * The same database over a few connections of its own, for credentials, health and keepalives: slow batches may hold
- * every other connection and must let no lease lapse.
+ * A second, small pool to the same database, for credentials, health checks and keepalives. Slow batches may hold every
+ * connection of the main pool, and no lease may expire because of that.
  */
 export class UrgentDatabase extends Database {}
 
-/** How many connections {@link UrgentDatabase} holds. */
 export const urgentPoolSize = 3;
 
-/** Runs work over one connection to a database, and closes it: for programs. */
+/** Runs work over a single connection, and then closes the connection. Programs such as `check` use this. */
 export const withDatabase = async <Result>(
   server: DatabaseServer,
   work: (database: Database) => Promise<Result>,

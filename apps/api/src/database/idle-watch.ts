@@ -1,7 +1,7 @@
 import { SpoolError } from '../shared/spool-error.js';
 import type { PipelinedSession } from './pipelined-session.js';
 
-/** A transaction ends after it has sent nothing for this long, and for half as long again at the most. */
+/** A transaction is aborted after it has sent nothing for between 1 and 1.5 times this long. */
 export const maxIdleMs = 2_000;
 const checksPerLimit = 2;
 
@@ -18,13 +18,13 @@ export class TransactionIdle extends SpoolError {
 
 /**
  * Fails with {@link TransactionIdle} if the work stops sending statements. The server's timeouts end a statement that
- * waits, but nothing else would end this transaction, which holds its locks and its place in a batcher.
+ * waits, but nothing else would end an idle transaction soon. It would keep its locks and block the next batch.
  */
 export const unlessIdle = <Result>(session: PipelinedSession, work: Promise<Result>): Promise<Result> =>
   new Promise((resolve, reject) => {
     let seen = session.answeredPackets;
     let idleChecks = 0;
-    // It counts checks, not time, so that a blocked event loop does not make a transaction look idle.
+    // Count checks instead of time, so that a blocked event loop does not make a transaction look idle.
     const timer = setInterval(() => {
       const packets = session.answeredPackets;
       idleChecks = packets !== null && packets === seen ? idleChecks + 1 : 0;

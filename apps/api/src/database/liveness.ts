@@ -3,12 +3,12 @@ import { ConnectionSilent, DatabaseUnavailable, hasTimedOut, isServerError } fro
 import { endAbandonedSession, isRunningStatement, type SessionId } from './server/running-statements.js';
 import { SideConnection } from './side-connection.js';
 
-/** While the circuit is open, one call in this time is let through as a trial. */
+/** While the circuit is open, one call per interval is let through as a trial. */
 const trialIntervalMs = 500;
 
 /**
- * The circuit breaker of all connections of a replica to the server. It opens when the server did not respond in time;
- * calls are then refused at once instead of waiting each. The first response closes it.
+ * The circuit breaker for all database connections of a replica. It opens when the server does not respond in time.
+ * Calls are then refused at once, instead of each waiting for its own timeout. The first response closes the circuit.
  */
 export class CircuitBreaker {
   private readonly respondedAtMs = new WeakMap<object, number>();
@@ -18,7 +18,7 @@ export class CircuitBreaker {
 
   constructor(private readonly readClockMs: () => number = () => performance.now()) {}
 
-  /** Lets a call through. Throws {@link DatabaseUnavailable} while the circuit is open, but for trials. */
+  /** Throws {@link DatabaseUnavailable} while the circuit is open, unless a trial call is due. */
   admit(): void {
     const now = this.readClockMs();
     if (this.isOpen && now - this.triedAtMs < trialIntervalMs)
@@ -38,7 +38,9 @@ export class CircuitBreaker {
     this.respondedAtMs.set(connection, this.readClockMs());
   }
 
-  /** Distrusts the open connections after one was lost or became read-only: they may lead to the same server. */
+  /**
+   * Distrusts all open connections after one was lost or became read-only, because they may lead to the same server.
+   */
   distrustConnections(): void {
     this.distrustedAtMs = this.readClockMs();
   }
@@ -58,9 +60,9 @@ export interface ProbeTimeouts {
 const defaultTimeouts: ProbeTimeouts = { silenceMs: 5_000, probeMs: 3_000 };
 
 /**
- * Distinguishes a slow statement from a connection that will never respond. A frozen server and a broken path send no error.
- * After a silence it probes the server over a new connection; while that runs the statement, the caller waits on, however
- * long that takes.
+ * Tells a slow statement from a connection that will never respond, since a frozen server or a broken network sends no
+ * error. When a connection has been silent for a while, the probe asks the server over another connection. As long as
+ * the server is still running the statement, the caller keeps waiting.
  */
 export class LivenessProbe {
   readonly circuitBreaker = new CircuitBreaker();
@@ -98,7 +100,7 @@ export class LivenessProbe {
     }
   }
 
-  /** Ends a session on the server whose response nobody waits for any more, if that is possible. Never throws. */
+  /** Tries to end a session on the server after its caller has stopped waiting for the response. Never throws. */
   async abandon(session: SessionId, isConnected: boolean): Promise<void> {
     await this.side.ask((query) => endAbandonedSession(query, session, isConnected)).catch(() => undefined);
   }

@@ -12,7 +12,7 @@ type Work<Result> = (sql: Sql) => Promise<Result>;
 export interface Reads {
   read<Result>(work: Work<Result>): Promise<Result>;
   readSnapshot<Result>(work: Work<Result>): Promise<Result>;
-  /** For a change that reads much. Once it has a place, it goes on even if its caller leaves. */
+  /** For a change that reads many rows. Once the change has started, it continues even if its caller leaves. */
   write<Result>(work: Work<Result>): Promise<Result>;
 }
 
@@ -27,8 +27,8 @@ const callerLeft = (): Error => unavailable('The caller has left.');
 
 /**
  * Keeps long reads from using up the connections of a replica. Nobody knows beforehand which read will be long, so each
- * begins as a short one. If it outlasts that and there is no room for another long read, it is ended, waits for room,
- * and begins again.
+ * read starts as a short read. If it runs too long and the limit of long reads is reached, it is interrupted. It then
+ * waits for its turn as a long read, and starts over.
  */
 @Injectable()
 export class LongReads {
@@ -100,7 +100,7 @@ export class LongReads {
         left?.addEventListener('abort', end);
       else end();
     };
-    // The time begins with the first packet, since a wait for a connection says nothing about the read.
+    // The timer starts with the first packet, because a wait for a connection does not make a read long.
     const watch = new ReadWatch(
       (work) => this.urgent.read(work),
       () => (timer ??= setTimeout(becomeLong, place.isLong ? 0 : limits.shortReadMs)),

@@ -1,4 +1,4 @@
-/** Where migrations say what they are doing. */
+/** The log to which migrations report their progress. */
 export interface MigrationLog {
   info(sentence: string): void;
   warn(sentence: string): void;

@@ -13,7 +13,7 @@ export class OpenedDataSources {
     return await opening;
   }
 
-  /** Closes them, also those that are still connecting. */
+  /** Closes all data sources, including those that are still connecting. */
   async close(): Promise<void> {
     this.isClosed = true;
     await Promise.allSettled(

@@ -1,7 +1,9 @@
-/** The errors with which proxies and managed databases say that the server behind them is away for a while. */
+/** The errors with which proxies and managed databases report that their server is temporarily unavailable. */
 import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 
-/** No server uses the numbers of the client library. A proxy relays them, and MySQL Router sends 2003 of its own. */
+/**
+ * The numbers of MySQL's client library come only from a proxy, which relays them. MySQL Router also sends 2003 itself.
+ */
 const isOfClientLibrary = (number: number): boolean => number >= 2000 && number <= 2999;
 
 const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
@@ -9,12 +11,12 @@ const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
   [2006, 'connection-lost'],
   [2013, 'connection-lost'],
   [2055, 'connection-lost'],
-  // ProxySQL cannot connect, or has taken the server out of service. Its 9003 and 9006 refuse a statement for good.
+  // ProxySQL cannot connect, or has taken the server out of service. Its errors 9003 and 9006 are permanent.
   [9001, 'unreachable'],
   [9002, 'unreachable'],
   [9004, 'unreachable'],
   [9005, 'unreachable'],
-  // RDS Proxy has waited in vain for a connection.
+  // RDS Proxy timed out while it waited for a connection.
   [9501, 'unreachable'],
   // The proxy of TencentDB has no server.
   [1999, 'unreachable'],
@@ -30,9 +32,9 @@ const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
 /** Vitess and TiDB also use 1105 for a statement that they will never run. */
 const lastingText = /unsupported|not (yet )?support|not implemented|syntax error|InvalidArgument|VT03\d{3}/i;
 
-/** The kind of such an error; undefined for any other. */
+/** The kind of a transient error of a proxy or a managed database. Undefined for any other error. */
 export const kindOfPassingError = (number: number, message: string): DatabaseErrorKind | undefined => {
-  // Aurora, RDS Proxy and Vitess report a failover or a restart as the unknown error, each with many texts.
+  // Aurora, RDS Proxy and Vitess report a failover or a restart as the "unknown error" 1105, with many messages.
   if (number === 1105) return lastingText.test(message) ? undefined : 'connection-lost';
   // MaxScale has no server for a new connection. From a server, 1815 is an internal error.
   if (number === 1815) return /session creation failed/i.test(message) ? 'unreachable' : undefined;

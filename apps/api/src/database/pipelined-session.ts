@@ -12,7 +12,10 @@ interface Change {
   readonly insertId: string;
 }
 
-/** The commit marker of a transaction. It also keeps the ids that an INSERT generates, in case their response is lost. */
+/**
+ * The row that shows whether a transaction committed (`server/commit-markers.ts`). It also stores the ids that an
+ * INSERT generates, in case the response with those ids is lost.
+ */
 interface IdMarker {
   readonly isWritten: boolean;
   write(sql: Sql): void;
@@ -20,8 +23,8 @@ interface IdMarker {
 }
 
 /**
- * A session with the database, inside a transaction or not: the only thing that store functions need. Statements run in
- * the order of the calls; those of the same turn (`Promise.all`) travel in one packet.
+ * A database session, inside or outside a transaction. It is all that the functions of `store/` need. Statements run in
+ * the order of the calls. Statements that are issued together, as with `Promise.all`, are sent in one packet.
  */
 export interface Sql {
   readonly serverKind: ServerKind;
@@ -31,14 +34,16 @@ export interface Sql {
   rows<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
   /** Runs a statement that changes rows. */
   change(statement: string, parameters?: readonly unknown[]): Promise<Change>;
-  /** Queues a statement whose result nobody needs: it travels with the next one, which fails if this one fails. */
+  /**
+   * Queues a statement whose result nobody needs. It is sent with the next statement, which fails if this one fails.
+   */
   defer(statement: string, parameters?: readonly unknown[]): void;
   /**
-   * Queues a statement whose rows are usually needed only after the commit: it travels with the next one, at the latest
-   * with the COMMIT. The returned function reads the rows. If it is called earlier, it costs a packet.
+   * Queues a statement whose rows are usually needed only after the commit. It is sent with the next statement, at the
+   * latest with the COMMIT. The returned function reads the rows, and costs a packet if the statement is still queued.
    */
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): () => Promise<Row[]>;
-  /** The same for a statement that changes rows. */
+  /** Like `rowsAtEnd`, for a statement that changes rows. */
   changeAtEnd(statement: string, parameters?: readonly unknown[]): () => Promise<Change>;
   /** Sends a statement that changes rows, and calls `then` just before the COMMIT. `then` may defer more statements. */
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
@@ -46,9 +51,11 @@ export interface Sql {
   noteUserChange(): void;
   /** Logs a warning once the transaction is committed, so never for an attempt that was rolled back. */
   warnOnCommit(warning: Warning): void;
-  /** The marker of the transaction; null outside of one, once it is written, and where each statement travels alone. */
+  /**
+   * The transaction's commit marker. Null outside a transaction, once the marker is written, and without pipelining.
+   */
   readonly marker: IdMarker | null;
-  /** Repositories of this session: their statements take their turn among the others, in the same transaction. */
+  /** TypeORM's manager for this session. Its statements join the same queue and transaction as all others. */
   readonly manager: EntityManager;
 }
 
@@ -63,20 +70,19 @@ export interface Connection extends PacketSender {
   readonly serverKind: ServerKind;
   /** False once it is lost or discarded. */
   readonly isUsable: boolean;
-  /** Ends the connection, and with it any transaction that is open on it. */
+  /** Closes the connection, which also ends any open transaction. */
   discard(): void;
 }
 
 /** How the transaction of a session differs from a plain one. */
 export interface TransactionOptions {
-  /** It is written with the COMMIT. */
+  /** The commit marker, which is written together with the COMMIT. */
   readonly marker?: IdMarker;
   /** Takes the place of START TRANSACTION. */
   readonly begin?: (sql: Sql) => Promise<void>;
 }
 
 const changeOf = (header: unknown): Change => {
-  // The driver's response to a statement that changes rows.
   const { affectedRows, insertId } = header as { affectedRows: number; insertId: number | string };
   return { affectedRows, insertId: String(insertId) };
 };
@@ -90,11 +96,13 @@ const structured = (response: unknown): QueryResult => {
 };
 
 /**
- * TypeORM's query runner for one connection and at most one transaction. The statements of TypeORM and those of the
- * store take turns in one queue, and so share packets (ADR 35).
+ * TypeORM's query runner for one connection and at most one transaction. The statements of TypeORM and of the store go
+ * through one queue, so they share packets (ADR 35).
  */
 export class PipelinedSession extends MysqlQueryRunner implements Sql {
-  /** What came of the COMMIT. `unknown`: its response is missing, or does not rule out that it took effect. */
+  /**
+   * The outcome of the COMMIT. It is `unknown` if the response is lost, or is an error that leaves the outcome open.
+   */
   commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
   readonly warnings: Warning[] = [];
   /** Whether the work has sent anything but reads. */
@@ -131,7 +139,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   async rows<Row>(statement: string, parameters: readonly unknown[] = []): Promise<Row[]> {
-    // The driver's response to a statement that returns rows: the only place where rows get their type.
+    // This cast is the only place where the driver's rows get their type.
     return (await this.send(statement, parameters)) as Row[];
   }
 
@@ -158,7 +166,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
 
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void {
     const changing = this.change(statement, parameters);
-    // A failure also fails every later statement, so the transaction may end before it looks at this one.
+    // A failure here also fails every later statement, so the transaction may end without awaiting this promise.
     changing.catch(() => undefined);
     this.lastSteps.push(async () => then(await changing));
   }
@@ -192,7 +200,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return isStructured ? response.then(structured) : response;
   }
 
-  /** The first failure ends the queue, so a rollback to a savepoint could never be sent. */
+  /** Refuses nested transactions. The queue sends nothing after a failure, so it could not roll back to a savepoint. */
   override startTransaction(...options: Parameters<MysqlQueryRunner['startTransaction']>): Promise<void> {
     if (this.isTransactionActive) return Promise.reject(new Error('Transactions cannot be nested.'));
     return super.startTransaction(...options);
@@ -205,8 +213,8 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   /**
-   * COMMIT travels with the last statements and the marker. A transaction that has only read gets no marker, so its commit
-   * does not wait for the disk, and it can be repeated whatever became of that commit.
+   * Sends the COMMIT together with the last statements and the marker. A transaction that has only read gets no marker.
+   * Its commit therefore does not wait for the disk, and the transaction can be repeated whatever that commit did.
    */
   private async commit(): Promise<void> {
     for (const step of this.lastSteps) await step();
@@ -225,8 +233,8 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   /**
-   * ROLLBACK bypasses the queue, which sends nothing after a failure. TypeORM ignores an error here, so the connection
-   * ends instead: otherwise its next transaction would commit half of this one.
+   * ROLLBACK bypasses the queue, which sends nothing after a failure. TypeORM ignores a failed ROLLBACK, so the
+   * connection is closed in that case. Otherwise its next transaction would commit half of this transaction.
    */
   private async rollBack(): Promise<void> {
     this.statements.abort(new Error('The transaction was rolled back.'));

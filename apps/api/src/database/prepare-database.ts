@@ -24,8 +24,8 @@ import { hasUnfinishedRestore, MigrationLock, readSchema, type Schema } from './
 const poolSize = 2;
 
 /**
- * Runs work over a data source that can migrate, under the migration lock: one replica or job at a time. Throws before
- * the work where the server fails a probe.
+ * Runs work with a data source that can migrate. The migration lock lets only one process do so at a time. Throws
+ * before the work starts if the server lacks a feature that Spool needs.
  */
 export const underMigrationLock = async <Result>(
   server: DatabaseServer,
@@ -52,7 +52,7 @@ export interface Preparation {
   /** Whether to run missing migrations (the default) or to refuse a database that lacks some. */
   readonly migrates?: boolean;
   readonly log?: MigrationLog;
-  /** Runs after the migrations and under their lock, on one replica at a time. */
+  /** Runs after the migrations while the migration lock is still held, so on one replica at a time. */
   readonly afterMigrations: (database: Database) => Promise<void>;
 }
 
@@ -72,8 +72,8 @@ const requireCurrent = ({ missing }: Schema): void => {
 };
 
 /**
- * Prepares the database to serve: runs missing migrations, on one replica at a time. Throws where
- * a setting does not fit, the server fails a probe or the schema is too new.
+ * Runs the missing migrations, on one replica at a time. Throws if a setting is wrong, if the server lacks a feature
+ * that Spool needs, or if the schema is too new.
  */
 export const prepareDatabase = async (preparation: Preparation): Promise<void> => {
   const { server, migrates = true, log, afterMigrations } = preparation;
@@ -112,7 +112,7 @@ const isPassing = (error: unknown): boolean => {
   );
 };
 
-/** The error in one line. An error for several addresses of a host has no message of its own. */
+/** The error as one line. If all addresses of a host fail, Node's error has a code but no message. */
 const lineOf = (error: unknown): string => {
   if (!isNativeError(error)) return String(error);
   const text = error.message === '' ? String(Reflect.get(error, 'code')) : error.message;
@@ -124,7 +124,7 @@ const describe = (error: unknown): string => {
   return advice === null ? lineOf(error) : `${lineOf(error)}. ${advice}`;
 };
 
-/** The ConfigError of a start that cannot use its database, with the server's message and advice. */
+/** Turns a database error during the start into a ConfigError, with the server's message and advice. */
 const unusable = (error: unknown): unknown => {
   if (error instanceof ConfigError) return error;
   const kind = errorKindOf(error);

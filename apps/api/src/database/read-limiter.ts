@@ -1,17 +1,20 @@
-/** A read that wants one of the connections that reads may hold. */
+/** A read that asks for its turn to use a connection. */
 export interface PlaceRequest {
-  /** Reads with the same key wait in a line of their own, and the lines take turns. */
+  /** Short reads with the same `line` wait in order, and the different lines take turns. */
   readonly line: string;
-  /** The queue that it reads; null for several or unknown ones. */
+  /** The queue that is read. Null if the read covers several queues, or if its queue is unknown. */
   readonly queue: string | null;
   readonly isLong: boolean;
   readonly begin: () => void;
 }
 
-/** Long reads leave this many places to short reads, if the pool is large enough. */
+/** Long reads leave this many connections to short reads, if the pool is large enough. */
 const shortPlaces = 2;
 
-/** Shares half of a pool among reads. Each queue has at most one long read, and so have all reads without a queue. */
+/**
+ * Limits reads to half of a pool's connections. Each queue may have one long read at a time. All reads without a queue
+ * together may also have one.
+ */
 export class ReadLimiter {
   private readonly places: number;
   private readonly running = new Set<PlaceRequest>();
@@ -23,7 +26,7 @@ export class ReadLimiter {
     this.places = Math.max(1, Math.floor(poolSize / 2));
   }
 
-  /** Calls `begin` when the read has a place, which may be at once. */
+  /** Calls `begin` when the read may run, which may be at once. */
   request(read: PlaceRequest): void {
     if (read.isLong) this.waitingLong.add(read);
     else this.lines.set(read.line, (this.lines.get(read.line) ?? new Set()).add(read));
@@ -34,14 +37,14 @@ export class ReadLimiter {
     return this.running.has(read);
   }
 
-  /** Counts a read as long, if there is room for that. */
+  /** Counts a read as long. Returns false if the limits allow no further long read. */
   prolong(read: PlaceRequest): boolean {
     if (this.long.has(read.queue) || this.long.size >= Math.max(1, this.places - shortPlaces)) return false;
     this.long.set(read.queue, read);
     return true;
   }
 
-  /** Forgets a read that runs or waits. */
+  /** Removes a running or waiting read, and starts the next reads. */
   release(read: PlaceRequest): void {
     this.running.delete(read);
     this.waitingLong.delete(read);

@@ -8,10 +8,13 @@ export class ReadEnded extends Error {
   override readonly name = 'ReadEnded';
 }
 
-/** An interruption is lost if it arrives between two statements, so it is repeated. */
+/** An interruption has no effect if it arrives between two statements, so it is repeated at this interval. */
 const repeatMs = 50;
 
-/** Ends the work of a connection on request. The server would finish a statement even if its connection were closed. */
+/**
+ * Interrupts a connection's work on request. Closing the connection is not enough, because the server would still
+ * finish the statement.
+ */
 export class ReadWatch implements PacketWatch {
   hasInterrupted = false;
   private isEnding = false;
@@ -24,7 +27,7 @@ export class ReadWatch implements PacketWatch {
     private readonly onPacket: () => void,
   ) {}
 
-  /** Lets the work fail with {@link ReadEnded}, unless it is done first. */
+  /** Makes the work fail with {@link ReadEnded}, unless the work finishes first. */
   end(): void {
     if (this.isEnding) return;
     this.isEnding = true;

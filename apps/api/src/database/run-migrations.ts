@@ -13,11 +13,13 @@ import { prepareSession } from './server/settings.js';
 
 const unobserved: MigrationContext = { log: silentLog };
 
-/** More patient than for calls: a build slows the server down, and no caller waits. */
+/**
+ * These timeouts are longer than those of API calls, because an index build slows the server down and no caller waits.
+ */
 const probeTimeouts = { silenceMs: 10_000, probeMs: 15_000 };
 const lookIntervalMs = 500;
 
-/** A column or an index exists already, or has been dropped already. */
+/** The errors that say that a column or an index exists already, or has been dropped already. */
 const alreadyDone = new Set<number | null>([1060, 1061, 1091]);
 
 interface Session {
@@ -34,10 +36,10 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   const session = await prepareSession((statement) => query(statement), type);
   const executor = new MigrationExecutor(dataSource, runner);
   executor.transaction = 'none';
-  // The migrations of an empty database hold nobody up, and would bury the first credentials in the output.
+  // An empty database is migrated silently. Nobody is blocked, and the lines would bury the first credentials.
   const log = (await executor.getExecutedMigrations()).length === 0 ? silentLog : given.log;
   const statements = await OnlineStatements.open(query, type, { ...given, log });
-  // A firewall may drop a connection that is silent during a long build.
+  // A firewall may drop a connection that is silent during a long index build.
   const probe = new LivenessProbe(serverOf(dataSource), probeTimeouts);
   runner.query = (statement: string, parameters?: unknown[], isStructured?: true) =>
     statements.run(statement, (text) =>
@@ -56,7 +58,7 @@ const withSession = async (
   const connection = (await runner.connect()) as DriverConnection;
   try {
     await work(await prepareRunner(runner, context));
-    // The start goes on with this connection, and needs the usual waits for locks.
+    // Restore the usual lock timeouts, because the start continues to use this connection.
     await prepareSession((statement) => runner.query(statement), serverTypeOf(dataSource));
   } catch (error) {
     if (error instanceof ConnectionSilent) resetConnection(connection);
@@ -66,7 +68,10 @@ const withSession = async (
   }
 };
 
-/** A migration looks at the schema to see what is left to do, so the statement of an interrupted run must end first. */
+/**
+ * Waits for a schema change that an interrupted run has left running. A migration inspects the schema to see what is
+ * left to do, so that change must end first.
+ */
 const awaitEarlierChange = async ({ runner, log }: Session): Promise<void> => {
   const query: Query = (statement) => runner.query(statement);
   const find = serverTypeOf(runner.dataSource).kind === 'oceanbase' ? findUnfinishedIndex : findRunningChange;
@@ -86,14 +91,15 @@ const runStep = async (title: string, log: MigrationLog, step: () => Promise<unk
   try {
     await step();
   } catch (error) {
-    // The statement of an interrupted run is invisible if that run had another user, and may have done the work since.
+    // An interrupted run under another database user is invisible to us, and its statement may have just done this
+    // work. The second try sees the changed schema.
     if (!alreadyDone.has(errorNumberOf(error))) throw error;
     await step();
   }
   log.info(`${title} took ${secondsSince(startedMs)} s.`);
 };
 
-/** Runs the migrations that are missing; one that was interrupted continues. */
+/** Runs the missing migrations. An interrupted migration continues where it stopped. */
 export const migrateUp = (dataSource: DataSource, context = unobserved): Promise<void> =>
   withSession(dataSource, context, async (session) => {
     const { executor, runner, log } = session;

@@ -9,23 +9,32 @@ export interface WriteRefusal {
   readonly reason: string;
 }
 
-/** `leave`: the replica gives up its server. `change`: it is about to write to the next one. `look`: a look has ended. */
+/**
+ * `leave`: the replica stops using its database server. `change`: the replica is about to write to a new server.
+ * `look`: the replica has finished a check of where the database's address leads.
+ */
 export type GateEvent = 'leave' | 'change' | 'look';
 
-/** Tells a pool which of its connections lead to the server that this replica writes to (ADR 54). */
+/**
+ * Tells a pool which of its connections lead to the server that this replica writes to (ADR 54). After a failover, the
+ * database's address leads to another server. `features/failover/primary-server.ts` implements the gate.
+ */
 export interface ServerGate {
   /** Changes whenever the replica leaves a server. A connection is checked once in each epoch. */
   readonly epoch: number;
-  /** How many looks have found the replica's own server at the address. */
+  /** How many checks have found that the address leads to the replica's own server. */
   readonly confirmations: number;
   /** Whether writes must wait, because the address leads to another server. */
   readonly isPaused: boolean;
   readonly refusal: WriteRefusal | null;
-  /** The check for a read uses no table on the replica's own server, so that a locked table holds up no other read. */
+  /**
+   * Finds out which server a session leads to. For a read on the replica's own server, the check uses no table, so that
+   * one locked table does not block all reads.
+   */
   check(sql: Sql, access: Access): Promise<ServerStanding>;
-  /** Looks where the address leads now, and changes to that server if it may. */
+  /** Checks where the address leads, and switches to that server if the switch is allowed. */
   follow(): Promise<void>;
-  /** Waits for the end of a pause. Throws `unavailable` once the pause has lasted longer than a blip. */
+  /** Waits until writes are no longer paused. Throws `unavailable` if the pause lasts longer than a moment. */
   untilResumed(): Promise<void>;
   /** Notes that a write got no connection to the replica's server, and returns the error for its caller. */
   refuse(standing: Exclude<ServerStanding, 'current'>): Error;

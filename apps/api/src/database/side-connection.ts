@@ -7,8 +7,9 @@ interface Question {
 }
 
 /**
- * Asks the server about other connections, over one connection that is open only while there are questions. When a table
- * is locked, all connections of a replica wait at once, and a connection for each question would double their number.
+ * Asks the server about other connections, over one connection that is open only while there are questions. When a
+ * table is locked, all connections of a replica wait at once. Opening a connection for each question would then double
+ * the number of connections.
  */
 export class SideConnection {
   private readonly questions: Question[] = [];
@@ -19,7 +20,7 @@ export class SideConnection {
     private readonly timeoutMs: number,
   ) {}
 
-  /** A failure of the connection or of one question fails all questions that wait. */
+  /** Queues a question. If the connection or any question fails, all waiting questions fail. */
   ask<Result>(work: (query: Query) => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       this.questions.push({ answer: async (query) => resolve(await work(query)), fail: reject });

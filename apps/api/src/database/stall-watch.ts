@@ -1,7 +1,7 @@
 import type { Sql } from './pipelined-session.js';
 import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 
-/** The time before the first look at a packet, and between two looks. */
+/** How long a packet waits before the watch first asks the server about it, and the interval of further questions. */
 export const stallMs = 150;
 
 /** Runs statements over another connection than the watched one. */
@@ -13,16 +13,19 @@ export type SideRead = <Result>(work: (sql: Sql) => Promise<Result>) => Promise<
  * asks the server twice, and acts if the same statement is still running.
  */
 export class StallWatch {
-  /** Once it is set, the interruption may hit any later statement of the connection. */
+  /** True once the watch has sent an interruption, which may also hit any later statement of the connection. */
   hasInterrupted = false;
 
   constructor(private readonly read: SideRead) {}
 
-  /** Waits for the response to a packet. If a look fails, the server's lock timeout ends the wait. */
+  /**
+   * Waits for the response to a packet. If the watch cannot ask the server, the server's lock timeout ends the wait.
+   */
   async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
     let isWaiting = true;
     let lastSeen: string | null = null;
-    // A session sends nothing after an error, and the process list can need a second question.
+    // Each query gets its own session, because a session sends nothing after an error, and reading the process list can
+    // need a second query after the first has failed.
     const query = (statement: string, parameters?: unknown[]): Promise<unknown[]> =>
       this.read(async (sql) => (isWaiting ? sql.rows(statement, parameters) : []));
     const interrupt = async (sql: Sql): Promise<void> => {

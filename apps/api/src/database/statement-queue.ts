@@ -1,6 +1,6 @@
 import { countWithin } from '../shared/collections.js';
 
-/** Where the packets of a queue go. */
+/** The connection over which a {@link StatementQueue} sends its packets. */
 export interface PacketSender {
   /** Whether several statements may travel in one packet. */
   readonly isPipelined: boolean;
@@ -19,9 +19,9 @@ interface QueuedStatement {
   } | null;
 }
 
-/** Servers accept packets of 16 MiB by default; in a statement, a byte may become two. */
+/** The size limit of a packet. Servers accept 16 MiB by default, and escaping can double the size of a value. */
 const packetBytes = 1024 * 1024;
-/** Of a number, a time or a key. */
+/** The assumed size of a number, a time or a key. */
 const bytesOfShortValue = 30;
 
 const bytesOf = (parameter: unknown): number => {
@@ -55,8 +55,8 @@ export class StatementQueue {
   }
 
   /**
-   * Queues a statement that causes no packet by itself, and returns a function that waits for its response. That function
-   * sends the statement if it is still queued, so that nobody can wait for a packet that will never leave.
+   * Queues a statement without sending it, and returns a function that waits for its response. If the statement is
+   * still queued, that function sends it, so the caller never waits for a statement that nobody sends.
    */
   sendLazily(statement: string, parameters: readonly unknown[]): () => Promise<unknown> {
     let queued: QueuedStatement;
@@ -85,13 +85,13 @@ export class StatementQueue {
 
   /** Sends the statements that are still queued. */
   async flush(): Promise<void> {
-    // A statement that nobody awaits can still fail, and then no COMMIT may follow.
+    // Wait for the packet under way. Even a statement that nobody awaits can fail, and then no COMMIT may follow.
     if (this.isSending) await this.sent;
     while (this.queue.length > 0 && this.failure === null) await this.sendPacket(this.nextPacket());
     if (this.failure !== null) throw this.failure.error;
   }
 
-  /** Nothing is sent from now on. A statement that is awaited later gets this error. */
+  /** Stops all sending. A statement that is awaited later fails with this error. */
   abort(error: unknown): void {
     this.failure ??= { error };
   }

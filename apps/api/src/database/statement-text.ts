@@ -1,13 +1,16 @@
 import { sqlTime } from '../shared/time.js';
 
-/** From this length on, hexadecimal digits cost less than escaping. */
+/** From this length on, writing a text in hexadecimal is quicker than escaping it. */
 const longTextCharacters = 1_024;
 
 const hexadecimalForm = /^[0-9a-f]*$/;
 
-/** Bytes that the service has as hexadecimal digits, as a parameter. A Buffer would be decoded and encoded again. */
+/** A binary parameter that is already in hexadecimal digits. A Buffer would need decoding and then encoding again. */
 export class HexBytes {
-  /** Throws a TypeError for anything but pairs of lower-case digits, because a statement contains them as they are. */
+  /**
+   * Throws a TypeError unless `digits` are pairs of lower-case hexadecimal digits, because they enter the SQL
+   * unescaped.
+   */
   constructor(readonly digits: string) {
     if (digits.length % 2 !== 0 || !hexadecimalForm.test(digits))
       throw new TypeError('A statement has a key that is not hexadecimal.');
@@ -24,7 +27,7 @@ const textLiteral = (text: string): string => {
   return `_utf8mb4 X'${Buffer.from(text, 'utf8').toString('hex')}'`;
 };
 
-/** A list, or rows of a list: the elements in a row are in parentheses. */
+/** Writes a list as `a, b`, and a list of rows as `(a, b), (c, d)`. */
 const listLiteral = (values: readonly unknown[]): string => {
   let text = '';
   for (const value of values) {
@@ -56,9 +59,9 @@ const literal = (value: unknown): string => {
 };
 
 /**
- * A statement with its parameters in the place of each `?`: `a, b` for a list and `(a, b), (c, d)` for a list of rows.
- * The driver's own writer looks at each character of each parameter. The session's settings are those that
- * `prepareSession` makes: utf8mb4, UTC, and backslashes that escape.
+ * Replaces each `?` of a statement with its parameter. A list becomes `a, b`, and a list of rows `(a, b), (c, d)`. The
+ * driver's own formatter is slower, because it looks at each character of each parameter. The escaping relies on the
+ * settings of `prepareSession`: utf8mb4, UTC, and backslash escapes.
  */
 export const statementText = (statement: string, parameters: readonly unknown[] = []): string => {
   if (parameters.length === 0) return statement;

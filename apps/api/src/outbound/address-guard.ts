@@ -23,10 +23,10 @@ export type Resolver = (host: string) => Promise<readonly LookupAddress[]>;
 
 const systemResolver: Resolver = (host) => lookup(host, { all: true });
 
-/** Behind a proxy, a resolver may never respond for outside names. */
+/** The time limit for DNS behind a proxy, where the resolver may never respond for outside names. */
 const resolveBehindProxyMs = 1_000;
 
-/** The host of a URL as a resolver takes it. */
+/** The host of a URL, without the brackets of an IPv6 address. */
 export const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1');
 
 export const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
@@ -37,9 +37,14 @@ const refusalIn = (check: Promise<unknown>): Promise<string | null> =>
     (error: unknown) => (error instanceof AddressRefused ? error.message : null),
   );
 
-/** Decides which addresses pushes and alerts may reach. A caller connects only to an address that it returned. */
+/**
+ * Decides which addresses pushes and alerts may reach. Callers must connect only to addresses that the guard returns.
+ */
 export class AddressGuard {
-  /** A resolver that hangs holds one of Node's few threads for each call, so the calls for one host share theirs. */
+  /**
+   * The lookups under way. Calls for one host share a lookup, because each hanging lookup holds one of Node's few
+   * threads.
+   */
   private readonly resolving = new Map<string, Promise<readonly LookupAddress[]>>();
 
   /** `ownPort` returns the port that this replica listens on. */
@@ -66,8 +71,8 @@ export class AddressGuard {
   }
 
   /**
-   * A proxy chooses among the addresses of a host, so all must be allowed. A name that only the proxy can resolve must be
-   * listed itself. Throws {@link AddressRefused}.
+   * Checks a host that is reached through the proxy. The proxy may pick any address of the host, so all addresses must
+   * be allowed. A name that only the proxy can resolve must be listed by name. Throws {@link AddressRefused}.
    */
   async checkForProxy(host: string, port: number): Promise<void> {
     const rules = { allowed: this.config.pushAllow };
@@ -78,12 +83,12 @@ export class AddressGuard {
     if (refusal !== undefined) throw new AddressRefused(refusal);
   }
 
-  /** Why a host is refused; null if it is allowed, or cannot be resolved now. It opens no connection to the host. */
+  /** Why a host is refused. Null if the host is allowed or cannot be resolved. No connection to the host is opened. */
   refusalOf(host: string, port: number): Promise<string | null> {
     return refusalIn(this.addressesOf(host, port));
   }
 
-  /** The same for an HTTP address, which may go through the proxy. */
+  /** Like `refusalOf`, for an HTTP URL, which may go through the proxy. */
   refusalOfUrl(url: URL): Promise<string | null> {
     const [host, port] = [hostOf(url), portOf(url)];
     return this.proxyFor(host) === null

@@ -4,7 +4,10 @@ import type { AllowedEntry } from '../config/allowed-hosts.js';
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6;
 
-/** A port of Spool or its database. A local address stands for all addresses of this machine. */
+/**
+ * A port of Spool or its database, which requests must never reach. If one of `addresses` is local, the port is
+ * protected on all addresses of this machine.
+ */
 export interface OwnPort {
   readonly what: string;
   readonly port: number;
@@ -37,7 +40,7 @@ const metadataAddresses: ReadonlySet<string> = new Set([
 const translatedRange = ipaddr.parseCIDR('64:ff9b::/96');
 const compatibleRange = ipaddr.parseCIDR('::/96');
 
-/** An IPv6 address that carries an IPv4 address reaches that one. */
+/** Unwraps an IPv4 address that is embedded in an IPv6 address, because a connection would reach the IPv4 address. */
 const unmapped = (text: string): Address => {
   const address = ipaddr.process(text.replace(/%.*/, ''));
   if (address.kind() === 'ipv4' || address.range() === 'loopback') return address;
@@ -51,7 +54,7 @@ const matchesHost = (pattern: string, host: string): boolean =>
 export const isListedHost = ({ allowed }: Pick<AddressRules, 'allowed'>, host: string): boolean =>
   allowed.some((entry) => entry.kind === 'host' && matchesHost(entry.pattern, host.replace(/\.$/, '')));
 
-/** Whether any address of a host could be allowed. One that fails this is not even resolved. */
+/** Whether any address of a host could be allowed. If not, the host is refused without a DNS lookup. */
 export const mayBeAllowed = (rules: Pick<AddressRules, 'allowed'>, host: string): boolean =>
   isListedHost(rules, host) || rules.allowed.some(({ kind }) => kind === 'network');
 

@@ -1,4 +1,4 @@
-/** Sends the body of a request, and reads what comes of it. */
+/** Sends the body of a request, and reads the response. */
 import type { ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
 import { limits } from '@spool/contracts';
@@ -9,15 +9,17 @@ export interface Answer {
   readonly kind: 'answered';
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
-  /** The start of a long body. */
+  /** The body, or only its start if it is too long. */
   readonly body: Buffer;
   /** False where the body is too long to keep, or has not ended. */
   readonly isWhole: boolean;
-  /** False where the body was too slow, broke off, or had no end in sight. */
+  /** False if the body timed out, broke off, or exceeded the most that Spool reads. */
   readonly hasEnded: boolean;
 }
 
-/** A request without a response. After `timeout` and `broken`, the receiver may have it. No message holds a secret. */
+/**
+ * A request that got no response. After `timeout` and `broken`, the request may have arrived. `message` has no secret.
+ */
 export interface NoAnswer {
   readonly kind: 'refused' | 'unreachable' | 'timeout' | 'broken';
   readonly message: string;
@@ -27,9 +29,9 @@ export interface NoAnswer {
 
 export type PostResult = Answer | NoAnswer;
 
-/** A pretty-printed result is longer than its compact form. */
+/** Twice the limit of a result, because a pretty-printed result is longer than its compact form. */
 const keptBytes = 2 * limits.resultBytes;
-/** A socket takes a request of this size in one write, so a write that fails has sent none of it. */
+/** A socket accepts a request of this size in one write. So if that write fails, nothing of the request was sent. */
 const oneWriteBytes = 8 * 1024;
 
 const decoders: Readonly<Record<string, typeof gunzipSync>> = {
@@ -99,7 +101,7 @@ export const answerTo = (
     });
     sent.once('response', (received) => {
       response = received;
-      // The rest of a long body is read and dropped: its end tells that the handler has ended.
+      // The rest of a long body is read and dropped, because the end of the body shows that the handler has finished.
       received.on('data', (part: Buffer) => {
         if (bytes <= keptBytes) parts.push(part);
         bytes += part.length;

@@ -7,14 +7,17 @@ import { type AddressGuard, hostOf, portOf } from './address-guard.js';
 import { dial } from './dial.js';
 import { connectToProxy, openTunnel } from './proxy.js';
 
-/** Servers close idle connections after as little as two seconds, and a request that meets the close is lost. */
+/**
+ * How long an idle connection is kept. Servers close idle connections after as little as two seconds, and a request
+ * that is sent during the close is lost.
+ */
 const idleMs = 1_000;
-/** A server that keeps an idle connection for so long does not close each one after its response. */
+/** If a server leaves an idle connection open for this long, it is assumed to support keep-alive. */
 const trialMs = 100;
 const betweenTrialsMs = 10_000;
 const afterResetMs = 60_000;
 
-/** The option by which a request bounds the opening of its connection. */
+/** The request option that limits the time for opening a connection. */
 export interface ConnectOptions {
   readonly connectTimeoutMs?: number;
 }
@@ -28,9 +31,9 @@ export interface Lent {
 const nothing = (): void => undefined;
 
 /**
- * The connections to one origin. Each goes to an address that the guard has just allowed, or through the proxy. They are
- * reused only once the server has been seen to keep one open: a request that meets a close may have reached its handler,
- * and so costs an attempt.
+ * The connections to one origin. Each connection goes to an address that the guard has just allowed, or through the
+ * proxy. Connections are reused only after a trial has shown that the server keeps them open. A request on a connection
+ * that is being closed may have reached its handler, so it would cost the task an attempt.
  */
 export class Connections {
   readonly proxy: URL | null;
@@ -59,7 +62,7 @@ export class Connections {
     return { agent, release: () => void setTimeout(() => this.endTrial(agent), trialMs).unref() };
   }
 
-  /** A reused connection broke. */
+  /** Stops reusing connections for a while. Call it when a reused connection has broken. */
   stopReusing(): void {
     this.isReusing = false;
     this.nextTrialAtMs = performance.now() + afterResetMs;

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 
 const headStartMs = 250;
 
-/** The families take turns, so that an unusable one costs a single head start. */
+/** Alternates IPv4 and IPv6 addresses, so that an unusable family delays the connection by only one head start. */
 const inTurns = (addresses: readonly LookupAddress[]): LookupAddress[] => {
   const firstFamily = addresses[0]?.family;
   const preferred = addresses.filter(({ family }) => family === firstFamily);
@@ -15,8 +15,9 @@ const inTurns = (addresses: readonly LookupAddress[]): LookupAddress[] => {
 };
 
 /**
- * Each address has a head start before the next is tried beside it. Node's `autoSelectFamily` gives an address up
- * instead, and so never ends a slow handshake. Rejects with the errors of all addresses, or when the signal fires.
+ * Tries the addresses in order. Each attempt gets a head start, and keeps running when the next attempt begins. Node's
+ * `autoSelectFamily` aborts the earlier attempt instead, so a slow handshake would never finish. Rejects with the
+ * errors of all addresses, or when the signal fires.
  */
 export const dial = (
   addresses: readonly LookupAddress[],

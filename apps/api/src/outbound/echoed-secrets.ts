@@ -2,12 +2,15 @@
 import { unescape } from 'node:querystring';
 import { hideInJson, hideInText, isJson } from './hide-secrets.js';
 
-/** A shorter value is no secret, and hiding it would garble the text. A result is data, so it gets more care. */
+/**
+ * Shorter values are not hidden, because that would garble the text. The minimum is higher for a result, which is data
+ * that must not be damaged.
+ */
 const minLength = { error: 4, result: 8 } as const;
 /** A long secret is matched in parts, which keeps each pattern small. */
 const partLength = 200;
 
-/** An endpoint decodes `Basic …`, and can repeat the user or the password in it. */
+/** The user and password of a `Basic …` header. An endpoint decodes the header, so it can repeat them in clear text. */
 const basicCredentialsOf = (value: string): string[] => {
   const [, encoded = ''] = /^basic +(\S+)$/i.exec(value) ?? [];
   const text = Buffer.from(encoded, 'base64').toString();
@@ -15,7 +18,7 @@ const basicCredentialsOf = (value: string): string[] => {
   return colon < 0 ? [] : [text, text.slice(0, colon), text.slice(colon + 1)];
 };
 
-/** What a request to this address with these headers must not reveal. */
+/** The texts of a request's URL and headers that its response must not reveal. */
 export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
   const [user, password] = [unescape(url.username), unescape(url.password)];
   const credentials = user + password === '' ? [] : [`${user}:${password}`, user, password];
@@ -35,7 +38,7 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
   ];
 };
 
-/** A character as it is, or as URLs, HTML and JSON escape it. The pattern is for bytes read as Latin-1. */
+/** A pattern for a character, plain or escaped as in URLs, HTML and JSON. It matches bytes that are read as Latin-1. */
 const patternOf = (character: string): string => {
   if (/[a-z0-9]/i.test(character)) return character;
   const bytes = Buffer.from(character).toString('hex').match(/../g) ?? [];
@@ -63,7 +66,7 @@ const partsOf = (secret: string): string[] => {
 };
 
 export class EchoedSecrets {
-  /** The longest first, since one secret can contain another. */
+  /** Sorted with the longest secret first, because one secret can contain another. */
   private readonly patterns: readonly { readonly length: number; readonly pattern: RegExp }[];
 
   constructor(secrets: readonly string[]) {

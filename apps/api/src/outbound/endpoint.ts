@@ -11,18 +11,18 @@ import { proxyHeadersOf } from './proxy.js';
 export interface Post {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer;
-  /** For all of it: resolving, connecting, sending, and reading the response. */
+  /** The time limit for the whole request: resolving, connecting, sending, and reading the response. */
   readonly timeoutMs: number;
 }
 
 /** What an endpoint keeps secret, beside the credentials and the query of its URL. */
 export interface EndpointSecrets {
-  /** They are sent with every request. */
+  /** Headers that are sent with every request. */
   readonly headers?: Readonly<Record<string, string>>;
   readonly others?: readonly string[];
 }
 
-/** Posts JSON to one URL, over connections of its own. It follows no redirect, and no response shows its secrets. */
+/** Posts JSON to one URL over its own connections. It follows no redirect, and removes its secrets from responses. */
 export class Endpoint {
   private readonly url: URL;
   private readonly connections: Connections;
@@ -39,7 +39,7 @@ export class Endpoint {
     this.connections = new Connections(this.url, guard);
     const { proxy } = this.connections;
     const { protocol, origin, pathname, search } = this.url;
-    // Without TLS there is no tunnel: the proxy gets the request itself, with the whole address.
+    // Plain HTTP needs no tunnel. The proxy gets the request itself, with the full URL as its path.
     const isForwarded = proxy !== null && protocol === 'http:';
     this.path = `${isForwarded ? origin : ''}${pathname}${search}`;
     this.headers = { 'user-agent': 'Spool', ...headers, ...(isForwarded && proxyHeadersOf(proxy)) };
@@ -68,7 +68,7 @@ export class Endpoint {
     return body === result.body ? result : { ...result, body };
   }
 
-  /** Ends its connections, and the requests on them. */
+  /** Closes the connections, and aborts the requests on them. */
   close(): void {
     this.connections.close();
   }
@@ -97,7 +97,7 @@ export class Endpoint {
       path,
       auth: username === '' && password === '' ? null : `${unescape(username)}:${unescape(password)}`,
       agent,
-      // The request's own timer reports the timeout.
+      // One millisecond more, so that the request's own timer fires first and reports the timeout.
       connectTimeoutMs: timeoutMs + 1,
       headers: {
         ...this.headers,

@@ -1,7 +1,7 @@
 /** Hides secrets in a text, so that JSON stays JSON. The texts are UTF-8 read as Latin-1, as the patterns expect. */
 import { hiddenValue } from '@spool/contracts';
 
-/** A string, a number or a word of valid JSON. A key includes its colon. */
+/** Matches a string, a number or a word such as `true` in valid JSON. The match of a key includes its colon. */
 const tokens = /("[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+)(\s*:)?/g;
 
 const textOf = (token: string): string =>
@@ -18,7 +18,10 @@ export const isJson = (text: string): boolean => {
   }
 };
 
-/** Replaces tokens with strings; null keeps one. Keys stay distinct, since a result with a repeated key is refused. */
+/**
+ * Replaces each token with the string that `replace` returns, or keeps the token if it returns null. Replaced keys get
+ * numbers to stay distinct, because a result with a repeated key is refused.
+ */
 const replaceTokens = (json: string, replace: (token: string, at: number) => string | null): string => {
   const keys = new Set<string>();
   for (const [, token = '', colon] of json.matchAll(tokens)) if (colon !== undefined) keys.add(textOf(token));
@@ -40,12 +43,14 @@ const replaceTokens = (json: string, replace: (token: string, at: number) => str
 
 /** Replaces what the patterns match in any text. */
 export const hideInText = (text: string, patterns: readonly RegExp[]): string => {
-  // No text has this character in Latin-1, so no later pattern matches within a mark.
+  // U+FFFF is a placeholder that Latin-1 text cannot contain, so later patterns cannot match inside a replacement.
   const marked = patterns.reduce((rest, pattern) => rest.replace(pattern, '\uFFFF'), text);
   return marked.replaceAll(/\uFFFF+/g, hiddenValue);
 };
 
-/** A secret that spans several values, or begins or ends within an escape, takes the whole of each value with it. */
+/**
+ * Hides every value that a secret overlaps. This catches secrets that span values, or begin or end within an escape.
+ */
 const hideAcrossTokens = (json: string, patterns: readonly RegExp[]): string => {
   const isSecret = new Uint8Array(json.length);
   for (const pattern of patterns)
@@ -56,7 +61,7 @@ const hideAcrossTokens = (json: string, patterns: readonly RegExp[]): string => 
   );
 };
 
-/** A number with a secret in it becomes a string. Every other value keeps its spelling. */
+/** Hides secrets in JSON. A number that contains a secret becomes a string. Values without a secret stay as written. */
 export const hideInJson = (json: string, patterns: readonly RegExp[]): string => {
   const hasPlainSecret = patterns.some((pattern) => json.search(pattern) >= 0);
   if (!hasPlainSecret && !json.includes('\\')) return json;

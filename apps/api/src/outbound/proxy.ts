@@ -1,4 +1,4 @@
-/** Reaches a host through the proxy of `SPOOL_PUSH_PROXY`. No message holds its credentials. */
+/** Reaches a host through the proxy of `SPOOL_PUSH_PROXY`. Error messages never contain the proxy's credentials. */
 import { request } from 'node:http';
 import { isIP, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
@@ -35,7 +35,7 @@ export const connectToProxy = async (
   }
 };
 
-/** Asks the proxy for a tunnel. It gets the host's name, since proxies allow and resolve names themselves. */
+/** Asks the proxy for a tunnel. The proxy gets the host's name, because proxies filter and resolve names themselves. */
 export const openTunnel = (
   socket: Socket,
   { proxy, target }: { readonly proxy: URL; readonly target: URL },

@@ -1,7 +1,7 @@
 import type { QueuePush } from '@spool/contracts';
 
-/** The time for the report after the grace, within the lease. */
+/** The time that the lease leaves for storing the outcome, after the push's timeout and grace period. */
 const reportMs = 5_000;
 
-/** The lease that covers a delivery without a keepalive. */
+/** The duration of a lease that is long enough for a whole push without a keepalive. */
 export const leaseMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs + reportMs;

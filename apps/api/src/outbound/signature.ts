@@ -1,4 +1,4 @@
-/** Signs requests by Standard Webhooks. */
+/** Signs requests as the Standard Webhooks specification describes. */
 import { createHmac, randomBytes } from 'node:crypto';
 import { limits } from '@spool/contracts';
 import type { SigningSecrets } from '../store/encryption/secret-columns.js';
@@ -8,7 +8,7 @@ const secretBytes = 32;
 
 export const newSigningSecret = (): string => `${prefix}${randomBytes(secretBytes).toString('base64')}`;
 
-/** The secrets after a change. The present one signs too for a day, so that receivers have time to follow. */
+/** The secrets after a rotation. The old secret also signs for another day, so that receivers have time to switch. */
 export const rotated = (present: SigningSecrets, secret: string, nowMs: number): SigningSecrets =>
   secret === present.secret
     ? { secret, previous: present.previous }

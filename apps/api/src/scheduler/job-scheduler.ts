@@ -43,8 +43,9 @@ export interface Job {
 export const JOBS = Symbol('Jobs');
 
 /**
- * Adds the interval of each job to the SchedulerRegistry. `@Interval` does not suffice: the interval of `expire-leases` is
- * a setting, runs of a job must not overlap on a replica, a stop waits for the runs under way, and runs are measured.
+ * Runs each job at its interval, through Nest's SchedulerRegistry. `@Interval` is not enough, for four reasons. The
+ * interval of `expire-leases` is a setting, runs of a job must not overlap on a replica, a shutdown must wait for
+ * running jobs, and runs are measured.
  */
 @Injectable()
 export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationShutdown {
@@ -77,13 +78,13 @@ export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationSh
     }
   }
 
-  /** ScheduleModule clears the intervals of the registry. */
+  /** Waits for the running jobs. ScheduleModule clears the intervals itself. */
   async beforeApplicationShutdown(): Promise<void> {
     this.isStopping = true;
     await Promise.all(this.running.values());
   }
 
-  /** Starts a run, unless one is under way. A retired replica starts none, even while it drains. */
+  /** Starts a run, unless the job is running. A retired replica, which is too old for the schema, starts no job. */
   private start(job: Job): void {
     if (this.isStopping || this.shutdown.retiredBy !== null || this.running.has(job)) return;
     const run = this.runOnce(job).finally(() => {
@@ -93,7 +94,7 @@ export class JobScheduler implements OnApplicationBootstrap, BeforeApplicationSh
     this.running.set(job, run);
   }
 
-  /** Starts a run now, or after the one under way, which may have missed the new work. */
+  /** Starts a run at once. If the job is running, it runs again afterwards, because it may have missed the new work. */
   private startSoon(job: Job): void {
     if (this.running.has(job)) this.startAgain.add(job);
     else this.start(job);

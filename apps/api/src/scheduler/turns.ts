@@ -14,20 +14,26 @@ export const inTurns = <Item extends OfQueue>(items: Iterable<Item>): Item[] => 
   return rounds.flat();
 };
 
-/** Due items of all queues, which one index has in the order of their times. */
+/** The due items of a job, for all queues. They come from one index that is ordered by time. */
 export interface Backlog<Item> {
   readonly batchSize: number;
   find(end: 'earliest' | 'latest', limit: number): Promise<Item[]>;
   keyOf(item: Item): string;
-  /** Returns how many items it has done. It may leave items to another replica. */
+  /** Processes a batch, and returns how many items it has finished. It may leave items to another replica. */
   work(batch: Item[]): Promise<number>;
 }
 
 const mostFound = { earliest: 100_000, latest: 2_000 } as const;
-/** The work between two searches from the start takes this long, or twice as long as a search if that is more. */
+/**
+ * How long to work before the backlog is searched from its start again. If a search is slow, the work lasts twice as
+ * long as the search instead.
+ */
 const searchEveryMs = 300;
 
-/** Before each batch it reads the latest items, which finds those that have just become due for little cost. */
+/**
+ * Works through the found items until `endMs`. Before each batch it also reads the latest due items, which is a cheap
+ * way to find items that have just become due.
+ */
 const workUntil = async <Item extends OfQueue>(
   backlog: Backlog<Item>,
   found: readonly Item[],
@@ -46,7 +52,7 @@ const workUntil = async <Item extends OfQueue>(
   return done;
 };
 
-/** Works a backlog off in batches of which each queue has an equal share. An empty backlog costs one read. */
+/** Works through a backlog in batches, in which each queue has an equal share. An empty backlog costs one read. */
 export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item>): Promise<void> => {
   for (;;) {
     const startedAtMs = performance.now();
@@ -57,7 +63,7 @@ export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item
     }
     const nowMs = performance.now();
     const endMs = nowMs + Math.max(searchEveryMs, 2 * (nowMs - startedAtMs));
-    // What other replicas have locked would be found again at once.
+    // Stop if nothing was done. Other replicas have locked the items, and a new search would only find them again.
     if ((await workUntil(backlog, found, endMs)) === 0) return;
   }
 };
@@ -66,8 +72,9 @@ export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item
 export type Turn = () => Promise<boolean>;
 
 /**
- * Gives each piece of work a turn, round after round, until all are done. During a long run it calls `find` again at
- * the interval, and a turn replaces the one of the same key. Work that fails drops out, and its error is thrown at the end.
+ * Gives each piece of work one turn per round, until all are done. During a long run, `find` is called again every
+ * `intervalMs`, and its turns replace those with the same key. Work that fails gets no further turn, and the first
+ * error is thrown at the end. An outage of the database is thrown at once.
  */
 export const takeTurns = async <Key>(
   find: () => Promise<ReadonlyMap<Key, Turn>> | ReadonlyMap<Key, Turn>,

@@ -3,7 +3,7 @@
  * tables of docs/reference/metrics-and-traces.md from these declarations.
  */
 
-/** The metrics that each replica reads from the database. */
+/** The metrics of the whole installation, which each replica reads from the database. */
 export const metricsOfInstallation = {
   spool_queue_tasks: {
     type: 'gauge',

@@ -5,7 +5,9 @@ import { currentTraces } from './tracing.js';
 
 const messageCharacters = 1_000;
 
-/** An error in the log, without its other properties: a database error contains the parameters of its statement. */
+/**
+ * The fields of an error that are logged. Others are left out, because a database error has its statement's parameters.
+ */
 const errorFields = (error: unknown): unknown => {
   if (!(error instanceof Error)) return String(error).slice(0, messageCharacters);
   const code: unknown = Reflect.get(error, 'code');
@@ -18,7 +20,7 @@ const errorFields = (error: unknown): unknown => {
   };
 };
 
-/** The trace of a line; of merged calls, the first one's. */
+/** The trace ids for a log line. If the work serves several merged calls, these are the ids of the first call. */
 const traceFields = (): object => {
   const [current] = currentTraces();
   return current === undefined ? {} : { traceId: current.traceId, spanId: current.spanId };

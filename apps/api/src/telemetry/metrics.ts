@@ -24,7 +24,8 @@ export interface Sample<Label extends string> {
 }
 
 /**
- * The metrics of this replica, except those of queues. Features add their own, by a name in `declaredMetrics`. No metric waits for the database.
+ * The metrics of this replica, except those of queues. A feature adds its own metrics by their names in
+ * `declaredMetrics`. No metric here waits for the database.
  */
 @Injectable()
 export class Metrics implements DatabaseObserver {
@@ -37,7 +38,7 @@ export class Metrics implements DatabaseObserver {
 
   constructor() {
     for (const kind of transactionKinds) this.transactions.zero({ kind });
-    // Prometheus sees an increase only in a series that existed before it.
+    // Start each series at 0, because Prometheus sees an increase only in a series that already existed.
     for (const trouble of transientErrorKinds) {
       this.retries.inc({ trouble }, 0);
       this.givenUp.inc({ trouble }, 0);
@@ -82,7 +83,6 @@ export class Metrics implements DatabaseObserver {
     });
   }
 
-  /** Records the end of a request. */
   requestEnded(labels: { method: string; route: string; status: string }, seconds: number): void {
     this.requests.observe(labels, seconds);
   }

@@ -164,7 +164,7 @@ export class OpenTelemetry implements Tracing {
     try {
       return await work();
     } catch (error) {
-      // Without its message, which may contain parameters of a statement.
+      // Record only the error's name, because its message may contain parameters of a statement.
       span.setAttribute('error.type', error instanceof Error ? error.name : 'unknown');
       span.setStatus({ code: SpanStatusCode.ERROR });
       throw error;

@@ -6,7 +6,7 @@ import type { TransactionPurpose } from './transaction-kinds.js';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The catalogue's entry that this route serves. */
+    /** The route's declaration in `libs/contracts`. */
     spoolRoute?: Route;
   }
   interface FastifyRequest {
@@ -29,7 +29,7 @@ const scope = new AsyncLocalStorage<readonly TraceContext[]>();
 /** The spans of the current work: several for merged calls, none while tracing is off. */
 export const currentTraces = (): readonly TraceContext[] => scope.getStore() ?? none;
 
-/** Runs work in these spans. It costs nothing without spans. */
+/** Runs work with these spans as the current ones. Without spans, it skips the cost of AsyncLocalStorage. */
 export const inTraces = <Result>(traces: readonly TraceContext[], work: () => Result): Result =>
   traces.length === 0 && currentTraces().length === 0 ? work() : scope.run(traces, work);
 
@@ -41,7 +41,7 @@ export const readTraceparent = (text: string): TraceContext | null => {
   return isInvalid ? null : { traceId, spanId, traceFlags: Number.parseInt(flags, 16) & 1 };
 };
 
-/** A later version may have more fields, which a reader of version 00 drops. */
+/** Matches a `traceparent` of a version after 00. Such a version may have more fields, which Spool drops. */
 const laterVersion = /^(?!00|ff)[0-9a-f]{2}-([0-9a-f]{32}-[0-9a-f]{16})-([0-9a-f]{2})-[^,]*$/;
 
 /** The `traceparent` of a request; undefined without a valid one. */
@@ -86,7 +86,7 @@ export interface TaskStep {
   readonly threadId: string | null;
   readonly attempt: number;
   readonly fromMs: number;
-  /** Null for now. */
+  /** Null means the current time. */
   readonly toMs: number | null;
   /** The outcome of an attempt that ended. */
   readonly outcome?: 'completed' | 'retrying' | 'dead' | 'lapsed' | 'returned';
@@ -96,7 +96,7 @@ export interface TaskStep {
 export interface Tracing {
   readonly isOn: boolean;
   beginCall(call: TracedCall): CallSpan;
-  /** Runs a transaction in a span of the calls that it serves. */
+  /** Runs a transaction in its own span, which belongs to the spans of the calls that the transaction serves. */
   transaction<Result>(purpose: TransactionPurpose, work: () => Promise<Result>): Promise<Result>;
   /** Records the steps of tasks in a committed transaction. */
   recordSteps(steps: readonly TaskStep[]): void;
@@ -115,13 +115,13 @@ export const noTracing: Tracing = {
   close: () => Promise.resolve(),
 };
 
-/** Gives a task that has a trace the address of that trace, from the template of `SPOOL_TRACE_URL`. */
+/** Adds `traceUrl` to a task that has a trace, from the template in `SPOOL_TRACE_URL`. */
 export const withTraceUrl = (task: TaskDetail, template: string | null): TaskDetail =>
   template === null || task.traceId === undefined
     ? task
     : { ...task, traceUrl: template.replaceAll('{traceId}', task.traceId) };
 
-/** Gives tasks without a `traceparent` that of the request. An invalid one counts as absent. */
+/** Gives the request's `traceparent` to each task that has no valid `traceparent` of its own. */
 export const withTraceparent = (
   headers: IncomingHttpHeaders,
   tasks: readonly NewTask[],
@@ -198,7 +198,7 @@ const callOf = (request: FastifyRequest, reply: FastifyReply): TracedCall | null
 export const traceRequests = (server: FastifyInstance, tracing: Tracing): void => {
   server.decorateRequest('span', null);
   if (!tracing.isOn) return;
-  // After the body was read, since reading it does not keep the asynchronous context.
+  // Start the span after the body has been read, because reading the body loses the asynchronous context.
   server.addHook('preHandler', (request, reply, done) => {
     const call = callOf(request, reply);
     if (call === null) return done();

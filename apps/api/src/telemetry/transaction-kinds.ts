@@ -1,4 +1,4 @@
-/** The words in which metrics and traces report on the database. */
+/** The labels with which metrics and traces describe transactions and database errors. */
 
 /** The kinds of transactions, as metrics and traces name them. */
 export const transactionKinds = [
@@ -25,11 +25,14 @@ export const transactionKinds = [
 /** The purpose of a transaction. */
 export interface TransactionPurpose {
   readonly kind: (typeof transactionKinds)[number];
-  /** How many callers it serves. */
+  /** How many callers the transaction serves. */
   readonly callers?: number;
-  /** Whether its callers are tried one by one when it fails: then it waits out one lock timeout only. */
+  /**
+   * Whether each call is retried separately if the transaction fails. If so, a transaction for several callers gives up
+   * after its first lock timeout.
+   */
   readonly isTriedApart?: boolean;
-  /** Whether it ends with `TransactionStalled` where it would wait for a row for long. */
+  /** Whether the transaction is interrupted with `TransactionStalled` instead of waiting long for a row lock. */
   readonly isWatched?: boolean;
 }
 

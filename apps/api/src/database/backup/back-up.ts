@@ -5,7 +5,7 @@ import { restoreMark } from '../server/schema.js';
 import { type WholeTables, withWholeTables } from '../server/whole-tables.js';
 import { backupFormat, type BackupLine, writeBackupFile } from './backup-file.js';
 
-/** Every database has its own rows in these. */
+/** These tables are not copied, because each database keeps its own record of migrations and its own lock. */
 export const tablesOfMigrations: ReadonlySet<string> = new Set(['migrations', 'migration_lock']);
 
 async function* linesOf(tables: WholeTables, signal: AbortSignal): AsyncGenerator<BackupLine> {
@@ -17,7 +17,8 @@ async function* linesOf(tables: WholeTables, signal: AbortSignal): AsyncGenerato
     throw new Error('Spool has never run on this database.');
   const migrations = await tables.migrations();
   const copied = all.filter(({ table }) => !tablesOfMigrations.has(table));
-  // These counters are not part of the snapshot. Read after its start, they are above all of its ids.
+  // AUTO_INCREMENT counters are not part of the snapshot. They are read after the snapshot has begun, so they are above
+  // every id in it.
   const nextIds: Record<string, string> = {};
   for (const { table } of copied) {
     const id = await tables.nextId(table);
@@ -33,7 +34,9 @@ async function* linesOf(tables: WholeTables, signal: AbortSignal): AsyncGenerato
   }
 }
 
-/** Writes every table as of one instant, while replicas serve. The file gets its name only when it is complete. */
+/**
+ * Writes every table as of one instant, while replicas keep serving. The file gets its name only when it is complete.
+ */
 export const backUp = async (server: DatabaseServer, file: string, signal: AbortSignal): Promise<void> => {
   if (existsSync(file)) throw new Error(`${file} exists already: name a new file.`);
   const partial = `${file}.${process.pid}.partial`;

@@ -1,6 +1,6 @@
 /**
- * The file of a backup: gzipped lines of JSON. The first line is its head. Each table follows as one line with its
- * columns and one line per row. The last line marks the end, so a file that was cut off is noticed.
+ * A backup file consists of gzipped lines of JSON. The first line is the header. Each table follows as one line with
+ * its columns, and then one line per row. The last line marks the end, so that a truncated file is noticed.
  */
 import { createReadStream, createWriteStream } from 'node:fs';
 import { pipeline as connect, Readable } from 'node:stream';
@@ -25,7 +25,7 @@ const table = z.object({
 });
 export type BackupTable = z.infer<typeof table>;
 
-/** Each value is the server's text of it, or base64 in a binary column. */
+/** Each value is the text that the server returns, or base64 for a binary column. */
 const row = z.array(z.string().nullable());
 export type BackupRow = z.infer<typeof row>;
 
@@ -47,9 +47,9 @@ export const writeBackupFile = (file: string, lines: AsyncIterable<BackupLine>):
     createWriteStream(file, { flags: 'wx', mode: 0o600, flush: true }),
   );
 
-/** `readline` would also break at U+2028, which JSON does not escape. */
+/** Splits the file at line feeds. `readline` would also split at U+2028, which JSON does not escape. */
 async function* textLinesOf(file: string): AsyncGenerator<string> {
-  // The loop gets the error of either stream.
+  // The callback can ignore errors, because the loop below throws the error of either stream.
   const text = connect(createReadStream(file), createGunzip(), () => undefined).setEncoding('utf8');
   let rest = '';
   for await (const chunk of text) {
@@ -60,7 +60,7 @@ async function* textLinesOf(file: string): AsyncGenerator<string> {
   }
 }
 
-/** The lines of a file. Throws where it is damaged, at the latest after its last line. */
+/** Yields the lines of a backup file. Throws if the file is damaged, at the latest after the last line. */
 export async function* readBackupFile(file: string): AsyncGenerator<BackupLine> {
   let hasEnded = false;
   for await (const text of textLinesOf(file)) {
@@ -74,7 +74,7 @@ export async function* readBackupFile(file: string): AsyncGenerator<BackupLine> 
   if (!hasEnded) throw new Error('Its end is missing.');
 }
 
-/** Reads a whole file, and returns its head. Throws an error that names the file unless it is a complete backup. */
+/** Reads the whole file and returns its header. If the backup is incomplete, the error names the file. */
 export const verifyBackupFile = async (file: string): Promise<BackupHead> => {
   try {
     let first: BackupLine | undefined;

@@ -25,11 +25,11 @@ export interface Restored {
 
 const insertCharacters = 500_000;
 
-/** Each step has its own connection, since the server ends one that idles while migrations run. */
+/** Each step opens its own connection, because the server would close a connection that idles during the migrations. */
 const onTables = async <Result>(server: DatabaseServer, work: (tables: WholeTables) => Promise<Result>) =>
   await withWholeTables(await openConnection(server), work);
 
-/** Marks an empty database, or empties the one of a restore that did not finish. */
+/** Marks the database as being restored. It must be empty, or hold an unfinished restore, whose tables are dropped. */
 const begin = async (tables: WholeTables): Promise<void> => {
   const names = (await tables.list()).map(({ table }) => table).filter((name) => name !== 'migration_lock');
   if (names.length > 0 && !names.includes(restoreMark))
@@ -41,7 +41,7 @@ const begin = async (tables: WholeTables): Promise<void> => {
   for (const name of names) if (name !== restoreMark) await tables.drop(name);
 };
 
-/** The migrations make the tables, in the dialect of this server and as they were at the backup. */
+/** Runs the migrations that the backup had. That creates the backup's schema in the dialect of this server. */
 const createSchema = async (server: DatabaseServer, head: BackupHead): Promise<void> => {
   const applied = migrations.filter((migration) => head.migrations.includes(new migration().name));
   const dataSource = await connectDataSource({ ...server, poolSize: 2 }, applied);
@@ -94,8 +94,8 @@ const load = async (tables: WholeTables, file: string, head: BackupHead): Promis
 };
 
 /**
- * Loads a backup into an empty database, with the schema that it had. The file is checked before the first change. No
- * replica starts on the database until a restore has finished.
+ * Loads a backup into an empty database, with the schema that the backup had. The file is verified before the first
+ * change. Replicas refuse to start on the database until the restore has finished.
  */
 export const restore = async (server: DatabaseServer, file: string): Promise<Restored> => {
   const head = await verifyBackupFile(file);

@@ -34,7 +34,9 @@ const taskColumns = `
   restarted_from BIGINT NULL,
   dead_letter    TEXT NULL`;
 
-/** `ready_at` is set exactly for eligible tasks: tasks without a thread, and heads of threads with nobody IN_PROGRESS. */
+/**
+ * `ready_at` is set exactly for eligible tasks: tasks without a thread, and heads of threads with no task IN_PROGRESS.
+ */
 const createTasks = `
 CREATE TABLE IF NOT EXISTS tasks (
   id             BIGINT NOT NULL AUTO_INCREMENT,
@@ -45,7 +47,10 @@ CREATE TABLE IF NOT EXISTS tasks (
   KEY tasks_line (thread_key, scheduled_at, id)
 ) ${tableOptions}`;
 
-/** `front_task_id`: the IN_PROGRESS member, else the head. `scope_queue_id`: 0 for the whole installation. */
+/**
+ * `front_task_id` is the thread's IN_PROGRESS task, or else its head. `scope_queue_id` is 0 for a thread that spans all
+ * queues.
+ */
 const createThreads = `
 CREATE TABLE IF NOT EXISTS threads (
   thread_key      BINARY(16) NOT NULL,
@@ -60,7 +65,10 @@ CREATE TABLE IF NOT EXISTS threads (
   KEY threads_by_age (created_at, thread_key)
 ) ${tableOptions}`;
 
-/** `slot` is the lease key: the thread's key, or a free task's id. As the primary key it refuses a second lease (R1). */
+/**
+ * `slot` is the thread's key, or the task's id if it has no thread. As the primary key, it prevents a second lease
+ * (R1).
+ */
 const createLeases = `
 CREATE TABLE IF NOT EXISTS leases (
   slot       BINARY(16) NOT NULL,
@@ -142,7 +150,7 @@ CREATE TABLE IF NOT EXISTS transaction_marks (
   KEY transaction_marks_by_age (made_at)
 ) ${tableOptions}`;
 
-/** `slot` is the shard. Each queue has several, so that no row is hot; a count is the sum over the shards. */
+/** `slot` is the shard. Each queue has several shards, so that no row is hot. A count is the sum over the shards. */
 const createCounters = `
 CREATE TABLE IF NOT EXISTS counters (
   queue_id    INT UNSIGNED NOT NULL,
@@ -179,7 +187,7 @@ const tablesInOrder = [
   createWorkers,
 ];
 
-/** The tables of the queue itself. */
+/** Creates the tables of queues, tasks, threads and leases. */
 export class CreateQueueTables1764460800000 implements MigrationInterface {
   readonly name = 'CreateQueueTables1764460800000';
 
@@ -210,7 +218,7 @@ const keep = `INSERT IGNORE INTO ${kept} (name, next_id) VALUES (?, ?)`;
 const tableDefinitions = z.array(z.object({ 'Create Table': z.string() }));
 const keptIds = z.array(z.object({ name: z.enum(['tasks', 'leases']), next_id: z.string().regex(/^\d+$/) }));
 
-/** The table's definition has the exact value; information_schema may return a cached one. */
+/** Reads AUTO_INCREMENT from the table's definition, because information_schema may return a cached value. */
 const nextIdOf = async (runner: QueryRunner, table: string): Promise<string> => {
   const [definition] = tableDefinitions.parse(await runner.query(`SHOW CREATE TABLE ${table}`));
   return /AUTO_INCREMENT=(\d+)/.exec(definition?.['Create Table'] ?? '')?.[1] ?? '1';

@@ -26,7 +26,7 @@ CREATE TABLE IF NOT EXISTS operators (
   PRIMARY KEY (username)
 ) ${tableOptions}`;
 
-/** `expires_at` is the absolute end; a session also ends when it was not used for a while. */
+/** `expires_at` is the latest end of a session. A session also ends when it has not been used for a while. */
 const createSessions = `
 CREATE TABLE IF NOT EXISTS sessions (
   token_hash   BINARY(32) NOT NULL,
@@ -40,7 +40,6 @@ CREATE TABLE IF NOT EXISTS sessions (
 
 const tablesInOrder = [createApiKeys, createOperators, createSessions];
 
-/** Creates the tables of API keys, operators and their sessions. */
 export class CreateAccessTables1764460800001 implements MigrationInterface {
   readonly name = 'CreateAccessTables1764460800001';
 

@@ -3,7 +3,10 @@ import { z } from 'zod';
 
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
-/** The tasks of a queue that died of one error. `dead` and `threads` count the DLQ now; the times cover all deaths. */
+/**
+ * An error group is the tasks of a queue that died of the same error. `dead` and `threads` count what is still in the
+ * DLQ, but the times cover all deaths.
+ */
 const createErrorGroups = `
 CREATE TABLE IF NOT EXISTS error_groups (
   error_group    BINARY(8) NOT NULL,
@@ -23,7 +26,7 @@ CREATE TABLE IF NOT EXISTS error_groups (
   KEY error_groups_by_queue (queue_id, dead, last_seen_at, error_group)
 ) ${tableOptions}`;
 
-/** How many of a thread's dead tasks are in a group: a thread counts once. */
+/** The number of dead tasks for each group and thread, so that a group can count each thread once. */
 const createErrorGroupThreads = `
 CREATE TABLE IF NOT EXISTS error_group_threads (
   error_group BINARY(8) NOT NULL,
@@ -41,7 +44,10 @@ CREATE TABLE IF NOT EXISTS error_group_hours (
   KEY error_group_hours_by_age (hour_at)
 ) ${tableOptions}`;
 
-/** The journal of changes that are not folded yet: deaths (`step` 1), removals from the DLQ (-1), returns to it (2). */
+/**
+ * A journal of changes that are not yet added to the groups' counts. `step` is 1 for a death, -1 for a removal from the
+ * DLQ, and 2 for a return to the DLQ.
+ */
 const createErrorGroupChanges = `
 CREATE TABLE IF NOT EXISTS error_group_changes (
   task_id     BIGINT NOT NULL,
@@ -56,7 +62,7 @@ CREATE TABLE IF NOT EXISTS error_group_changes (
   PRIMARY KEY (task_id, died_at, step)
 ) ${tableOptions}`;
 
-/** One row, which each fold of the journal locks. */
+/** This table has one row. A replica locks it while it adds the journal to the groups' counts. */
 const createErrorGroupFolds = `
 CREATE TABLE IF NOT EXISTS error_group_folds (
   id TINYINT NOT NULL,
@@ -71,7 +77,7 @@ const tablesInOrder = [
   createErrorGroupFolds,
 ];
 
-/** Clears the fingerprints of the old kind. A scheduled job assigns a group to each dead task whose group is NULL. */
+/** Lets the existing groups of dead tasks be cleared. A job then assigns a group to each dead task that has none. */
 const allowNoGroup = 'ALTER TABLE dead_tasks MODIFY COLUMN error_group BINARY(8) NULL';
 const forgetSomeGroups = 'UPDATE dead_tasks SET error_group = NULL WHERE error_group IS NOT NULL LIMIT 5000';
 const rowsOfAnUpdate = z.object({ affectedRows: z.number() });

@@ -2,7 +2,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
-/** Versions of rare changes that no counter reflects, by kind and queue (0 for no queue). */
+/** Version numbers for rare changes that no counter reflects, by kind of change and queue (0 for no queue). */
 const createChangeMarks = `
 CREATE TABLE IF NOT EXISTS change_marks (
   kind     VARCHAR(20) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,

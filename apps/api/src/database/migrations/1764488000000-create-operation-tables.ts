@@ -44,7 +44,10 @@ CREATE TABLE IF NOT EXISTS operation_queues (
   PRIMARY KEY (operation_id, queue_id)
 ) ${tableOptions}`;
 
-/** One row for each covered task: `place` is its position; an undo restores `error_group` and `died_at`. */
+/**
+ * One row for each task that an operation covers. `place` is the task's position in the operation. An undo restores
+ * `error_group` and `died_at`.
+ */
 const createOperationTasks = `
 CREATE TABLE IF NOT EXISTS operation_tasks (
   operation_id BIGINT NOT NULL,
@@ -77,7 +80,7 @@ CREATE TABLE IF NOT EXISTS operation_counts (
 
 const tablesInOrder = [createOperations, createOperationQueues, createOperationTasks, createOperationCounts];
 
-/** Durable bulk work on the DLQ. */
+/** Creates the tables of bulk operations on the DLQ. */
 export class CreateOperationTables1764488000000 implements MigrationInterface {
   readonly name = 'CreateOperationTables1764488000000';
 

@@ -8,7 +8,9 @@ const histogram = (kind: string): string =>
     ', ',
   );
 
-/** One row a queue and bucket of time; queue 0 is all of them. `wait_n` and `run_n` are histograms of durations. */
+/**
+ * One row for each queue and time bucket. Queue 0 sums all queues. `wait_n` and `run_n` are histograms of durations.
+ */
 const createStatistics = `
 CREATE TABLE IF NOT EXISTS statistics (
   queue_id    INT UNSIGNED NOT NULL,
@@ -27,7 +29,7 @@ CREATE TABLE IF NOT EXISTS statistics (
   KEY statistics_by_age (width_s, bucket_at)
 ) ${tableOptions}`;
 
-/** Rates, latencies and depth over time. */
+/** Creates the table of rates, latencies and queue depths over time. */
 export class CreateStatistics1764488000000 implements MigrationInterface {
   readonly name = 'CreateStatistics1764488000000';
 

@@ -1,8 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * Operators get an id, queues, an enabled flag, and the issuer and subject of an identity provider, which replace the
- * password. A row that the previous version inserts gets the defaults: every queue, enabled.
+ * Operators get an id, queue patterns and an enabled flag. They also get an identity provider's issuer and subject,
+ * which can replace the password. An operator that an older replica inserts is enabled and has every queue.
  */
 const widenOperators = `
 ALTER TABLE operators
@@ -42,7 +42,7 @@ ALTER TABLE sessions
   DROP COLUMN user_agent,
   DROP COLUMN address`;
 
-/** The secret before the last rotation, until it ends. */
+/** Keeps a key's secret from before its last rotation, and the time until which that secret is valid. */
 const widenApiKeys = `
 ALTER TABLE api_keys
   ADD COLUMN previous_secret_hash BINARY(32) NULL,

@@ -27,7 +27,6 @@ CREATE TABLE IF NOT EXISTS audit_log (
   KEY audit_log_by_target (target, at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Creates the audit log. */
 export class CreateAuditLog1764600001000 implements MigrationInterface {
   readonly name = 'CreateAuditLog1764600001000';
 

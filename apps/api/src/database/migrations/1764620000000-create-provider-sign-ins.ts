@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `return_to` is a path of the console, as bytes: it may hold any text. */
+/** `return_to` is a path of the console. It is stored as bytes, because it may hold any text. */
 const createProviderSignIns = `
 CREATE TABLE IF NOT EXISTS provider_sign_ins (
   token_hash BINARY(32) NOT NULL,
@@ -13,7 +13,7 @@ CREATE TABLE IF NOT EXISTS provider_sign_ins (
   KEY provider_sign_ins_by_expiry (expires_at)
 ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`;
 
-/** Sign-ins at the identity provider that have begun. */
+/** Keeps the sign-ins that have begun at the identity provider and are not complete yet. */
 export class CreateProviderSignIns1764620000000 implements MigrationInterface {
   readonly name = 'CreateProviderSignIns1764620000000';
 

@@ -1,8 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * `floor` is the time of a migration. A replica whose newest migration is older must not serve. A migration raises the
- * floor before it removes something that older replicas need.
+ * The schema floor is the timestamp of a migration. A replica that does not know that migration must not serve. The
+ * floor is raised before a migration removes something that older replicas need, and when a feature that they would
+ * mishandle is first used.
  */
 const createSchemaFloor = `
 CREATE TABLE IF NOT EXISTS schema_floor (
@@ -11,7 +12,7 @@ CREATE TABLE IF NOT EXISTS schema_floor (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** No version was released before this migration, and older ones do not read the floor. */
+/** The floor starts at this migration. No release is older, and older builds do not read the floor. */
 const setFloor = 'INSERT IGNORE INTO schema_floor (id, floor) VALUES (1, 1764630000000)';
 
 /** Lets a replica check whether it may serve with a newer schema. */

@@ -3,7 +3,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const countDecisions = 'ALTER TABLE threads ADD COLUMN decisions BIGINT UNSIGNED NOT NULL DEFAULT 0';
 const forgetDecisions = 'ALTER TABLE threads DROP COLUMN decisions';
 
-/** Makes every decision about a thread change its row: two nodes of a cluster that decide at once then conflict. */
+/**
+ * Adds a counter that each decision about a thread increments. Two nodes of a cluster that decide at the same time then
+ * write the same row, so the cluster detects their conflict.
+ */
 export class CountThreadDecisions1764640000000 implements MigrationInterface {
   readonly name = 'CountThreadDecisions1764640000000';
 

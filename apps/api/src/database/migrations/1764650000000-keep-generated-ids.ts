@@ -6,7 +6,7 @@ ALTER TABLE transaction_marks
   ADD COLUMN id_step INT UNSIGNED NULL`;
 const dropIds = 'ALTER TABLE transaction_marks DROP COLUMN first_id, DROP COLUMN id_step';
 
-/** Keeps the ids that a transaction generated with its marker, for a caller whose response to the COMMIT was lost. */
+/** Stores a transaction's generated ids in its commit marker, in case the response to the COMMIT is lost. */
 export class KeepGeneratedIds1764650000000 implements MigrationInterface {
   readonly name = 'KeepGeneratedIds1764650000000';
 

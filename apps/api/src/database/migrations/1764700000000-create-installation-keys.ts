@@ -9,7 +9,7 @@ CREATE TABLE IF NOT EXISTS installation_keys (
 ) ENGINE=InnoDB DEFAULT CHARSET=ascii COLLATE=ascii_bin`;
 const insertCursorKey = "INSERT IGNORE INTO installation_keys (purpose, secret) VALUES ('cursor', ?)";
 
-/** Random keys that all replicas share. */
+/** Creates the table of random secret keys that all replicas share. */
 export class CreateInstallationKeys1764700000000 implements MigrationInterface {
   readonly name = 'CreateInstallationKeys1764700000000';
 

@@ -1,10 +1,13 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `digest` is the task id and a SHA-256 of the task's content. The id reveals a digest left by an earlier window. */
+/**
+ * `digest` is the task's id and a SHA-256 of its content. The id shows whether a digest is left over from an earlier
+ * task with the same dedup key.
+ */
 const addDigest = 'ALTER TABLE dedup_keys ADD COLUMN digest BINARY(40) NULL';
 const dropDigest = 'ALTER TABLE dedup_keys DROP COLUMN digest';
 
-/** Lets a repeated dedup key be compared with its first task. */
+/** Lets a task with a repeated dedup key be compared with the first task that had the key. */
 export class DigestDeduplicatedTasks1764700002000 implements MigrationInterface {
   readonly name = 'DigestDeduplicatedTasks1764700002000';
 

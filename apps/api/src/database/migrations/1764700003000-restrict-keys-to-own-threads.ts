@@ -3,7 +3,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const addRight = 'ALTER TABLE api_keys ADD COLUMN shares_threads TINYINT NOT NULL DEFAULT 1';
 const dropRight = 'ALTER TABLE api_keys DROP COLUMN shares_threads';
 
-/** Lets the right to enqueue into threads that span queues be withheld from a key. */
+/** Adds a flag that says whether an API key may enqueue into threads that span queues. */
 export class RestrictKeysToOwnThreads1764700003000 implements MigrationInterface {
   readonly name = 'RestrictKeysToOwnThreads1764700003000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** One row: its writer is the only one that creates an operation. */
+/** This table has one row, which serves as a lock for the creation of operations. */
 const createOperationCreations = `
 CREATE TABLE IF NOT EXISTS operation_creations (
   id    TINYINT NOT NULL,

@@ -3,8 +3,9 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
 /**
- * `tick_at` is the first undecided time, `run_at` when it is acted on: both are null while the schedule is paused and after
- * its last time. `runs` numbers the runs; the last two with a task are named.
+ * `tick_at` is the next scheduled time that has not been handled, and `run_at` is when Spool will handle it. Both are
+ * null while the schedule is paused, and after its last time. `runs` counts the runs. `last_task_id` and
+ * `previous_task_id` are the last two tasks that the schedule enqueued.
  */
 const createSchedules = `
 CREATE TABLE IF NOT EXISTS schedules (
@@ -30,7 +31,7 @@ CREATE TABLE IF NOT EXISTS schedules (
   KEY schedules_by_queue (queue_id, name)
 ) ${tableOptions}`;
 
-/** The primary key refuses a second run of a time. */
+/** The primary key prevents a second run for the same scheduled time. */
 const createRuns = `
 CREATE TABLE IF NOT EXISTS schedule_runs (
   schedule_id INT UNSIGNED NOT NULL,
@@ -44,7 +45,7 @@ CREATE TABLE IF NOT EXISTS schedule_runs (
 
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** Lets tasks be enqueued at times; a task carries the name of its schedule and the time that was due. */
+/** Creates schedules. A task that a schedule enqueues stores the schedule's name and the time that was due. */
 export class CreateSchedules1764720000000 implements MigrationInterface {
   readonly name = 'CreateSchedules1764720000000';
 

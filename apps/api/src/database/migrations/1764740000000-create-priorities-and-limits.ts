@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A limit key with parked tasks. None of them is before the position of the row. */
+/**
+ * A lane holds the parked tasks of one limit key: tasks that were set aside because their key was at its limit. The row
+ * has a position in the ready order, and no task of the lane comes before that position.
+ */
 const createLanes = `
 CREATE TABLE IF NOT EXISTS lanes (
   queue_id       INT UNSIGNED NOT NULL,
@@ -12,7 +15,7 @@ CREATE TABLE IF NOT EXISTS lanes (
   KEY lanes_by_position (queue_id, ready_priority, ready_at, id)
 ) ENGINE=InnoDB`;
 
-/** The empty key is the queue itself: its row is the lock of the queue's claims, and does not expire. */
+/** The row with the empty key stands for the whole queue. Claims lock that row, and it never expires. */
 const createRateBuckets = `
 CREATE TABLE IF NOT EXISTS rate_buckets (
   queue_id       INT UNSIGNED NOT NULL,
@@ -29,7 +32,7 @@ const addCarried =
   'ADD COLUMN priority TINYINT UNSIGNED NOT NULL DEFAULT 5, ADD COLUMN limit_key VARBINARY(255) NULL';
 const dropCarried = 'DROP COLUMN priority, DROP COLUMN limit_key';
 
-/** Each table changes with one statement, so `column` shows whether that has run. */
+/** Each table changes with one statement, so the presence of `column` shows whether the statement has run. */
 const alterations = [
   { table: 'dead_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
   { table: 'finished_tasks', column: 'limit_key', up: addCarried, down: dropCarried },
@@ -68,7 +71,7 @@ export class CreatePrioritiesAndLimits1764740000000 implements MigrationInterfac
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    // The version before refuses to change a configuration with settings that it does not know.
+    // The previous version refuses to change a configuration with settings that it does not know.
     await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.limits', '$.inheritPriority')
       WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.limits')`);
     for (const { table, column, down } of alterations)

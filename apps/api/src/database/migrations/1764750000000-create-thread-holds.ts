@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A hold outlives the row of its thread. `queue_id` is the queue under which it is listed, 0 for none. */
+/** A hold outlives the row of its thread. `queue_id` is the queue under which the hold is listed, or 0 for none. */
 const createThreadHolds = `
 CREATE TABLE IF NOT EXISTS thread_holds (
   thread_key     BINARY(16) NOT NULL,
@@ -30,7 +30,7 @@ export class CreateThreadHolds1764750000000 implements MigrationInterface {
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    // The version before refuses to change a configuration with settings that it does not know.
+    // The previous version refuses to change a configuration with settings that it does not know.
     await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.retryOrder', '$.onDeath')
       WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.onDeath')`);
     if (await runner.hasColumn('threads', 'pinned'))

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A task keeps its id from table to table, so its rows here stay until its last record is deleted. */
+/** A task keeps its id when it moves between tables, so its tags stay here until the task is deleted for good. */
 const createTaskTags = `
 CREATE TABLE IF NOT EXISTS task_tags (
   tag     VARBINARY(100) NOT NULL,

@@ -25,7 +25,7 @@ export class CreateBreakers1764751001000 implements MigrationInterface {
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    // The version before refuses to change a configuration with settings that it does not know.
+    // The previous version refuses to change a configuration with settings that it does not know.
     await runner.query(`UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.breaker')
       WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.breaker')`);
     for (const table of taskTables)

@@ -7,16 +7,16 @@ const columns = [
   { table: 'finished_tasks', column: 'pinned', type: 'TINYINT' },
 ];
 
-/** The version before cannot take the steps of the new actions. */
+/** The previous version cannot run the new actions, so their operations are ended. */
 const endNewOperations = `
 UPDATE operations SET state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   finished_at = COALESCE(finished_at, NOW(3)) WHERE action NOT IN ('restart', 'delete')`;
-/** It also refuses to change a configuration with settings that it does not know. */
+/** The previous version refuses to change a configuration with settings that it does not know. */
 const removeRetention = `
 UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.retention.cancelledMs')
 WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.retention.cancelledMs')`;
 
-/** Keeps the value that an operation sets, and the values that its undo brings back (ADR 40). */
+/** Keeps the value that an operation sets, and the previous values that an undo restores (ADR 40). */
 export class ExtendOperations1764752000000 implements MigrationInterface {
   readonly name = 'ExtendOperations1764752000000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `digest` stands for the caller and its key. `result` is encrypted, and null only before the first commit. */
+/** `digest` is a hash of the caller and its key. `result` is encrypted, and null only before the first commit. */
 const createIdempotencyKeys = `
 CREATE TABLE IF NOT EXISTS idempotency_keys (
   digest     BINARY(16) NOT NULL,

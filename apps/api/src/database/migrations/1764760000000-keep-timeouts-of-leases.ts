@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Keeps the timeout with which a lease was given. A lease without one renews by the timeout of its queue. */
+/** Keeps the timeout with which a lease was granted. If it is null, a keepalive uses the timeout of the queue. */
 export class KeepTimeoutsOfLeases1764760000000 implements MigrationInterface {
   readonly name = 'KeepTimeoutsOfLeases1764760000000';
 

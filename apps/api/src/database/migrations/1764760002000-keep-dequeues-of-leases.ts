@@ -1,6 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Keeps a digest of the id of the dequeue that gave a lease. It has no index, which every claim would pay for. */
+/**
+ * Keeps a digest of the id of the dequeue that granted a lease. An index on this column would slow down every claim.
+ */
 export class KeepDequeuesOfLeases1764760002000 implements MigrationInterface {
   readonly name = 'KeepDequeuesOfLeases1764760002000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The secrets of a push are here, so that the queue's configuration can be shown and audited as it is. */
+/** Push secrets have their own table, so that a queue's configuration can be shown and audited without redaction. */
 const createPushTargets = `
 CREATE TABLE IF NOT EXISTS push_targets (
   queue_id        INT UNSIGNED NOT NULL,
@@ -20,7 +20,7 @@ const removeSetting = `
   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.push')`;
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764770000000 WHERE floor = 1764771000000';
 
-/** The table of push delivery. The floor rises only with the first queue that uses it. */
+/** Creates the table for push delivery. The schema floor is raised only when a queue first uses push. */
 export class CreatePushTargets1764771000000 implements MigrationInterface {
   readonly name = 'CreatePushTargets1764771000000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A channel has one message on its way at a time, so the message is in its row. */
+/** A channel sends one message at a time, so the pending message is stored in the channel's row. */
 const createChannels = `
 CREATE TABLE IF NOT EXISTS alert_channels (
   name          VARCHAR(100) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
@@ -31,7 +31,7 @@ CREATE TABLE IF NOT EXISTS alert_silences (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** The tables of alerts. Older replicas send none and break no rule, so the floor stays. */
+/** Creates the tables of alerts. Older replicas just send no alerts, so the schema floor is not raised. */
 export class CreateAlerts1764772000000 implements MigrationInterface {
   readonly name = 'CreateAlerts1764772000000';
 

@@ -2,7 +2,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const columns = ['wait_sketch', 'run_sketch'];
 
-/** The durations of statistics in narrow bins. The histograms stay, because older replicas read and write them. */
+/** Adds sketches, which count durations in narrow bins. The histograms stay, because older replicas use them. */
 export class KeepSketchesOfDurations1764773000000 implements MigrationInterface {
   readonly name = 'KeepSketchesOfDurations1764773000000';
 

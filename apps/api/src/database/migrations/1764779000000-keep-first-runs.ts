@@ -1,11 +1,11 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The version before can neither show nor step the action `retry-now`, which is a way to reschedule. */
+/** The previous version can neither show nor run the action `retry-now`, so it becomes a finished `reschedule`. */
 const endRetries = `
 UPDATE operations SET action = 'reschedule', state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   finished_at = COALESCE(finished_at, NOW(3)) WHERE action = 'retry-now'`;
 
-/** The record of a restarted task keeps the token of its first run, for the task that continues it (R29). */
+/** Lets a restarted task's record keep the token of its first run, for the new task that continues it (R29). */
 export class KeepFirstRuns1764779000000 implements MigrationInterface {
   readonly name = 'KeepFirstRuns1764779000000';
 

@@ -9,7 +9,10 @@ CREATE TABLE IF NOT EXISTS recent_attempts (
   PRIMARY KEY (queue_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** How the latest attempts of each queue ended. Older replicas add nothing and break no rule, so the floor stays. */
+/**
+ * Keeps how the latest attempts of each queue ended. Older replicas just record nothing, so the schema floor is not
+ * raised.
+ */
 export class CreateRecentAttempts1764780000000 implements MigrationInterface {
   readonly name = 'CreateRecentAttempts1764780000000';
 

@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A task that was enqueued before this migration keeps the `webhook-id` that it may have been sent with. */
+/**
+ * Records the time of this migration. Tasks enqueued before it keep the short form of `webhook-id`, because they may
+ * already have been pushed with that id.
+ */
 export class MarkOlderWebhookIds1764781000000 implements MigrationInterface {
   readonly name = 'MarkOlderWebhookIds1764781000000';
 

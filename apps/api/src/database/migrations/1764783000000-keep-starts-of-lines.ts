@@ -12,8 +12,9 @@ CREATE TABLE IF NOT EXISTS slow_queues (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /**
- * What keeps reads quick under an old snapshot, and reports it. A decision of an older replica changes `decisions` alone,
- * which makes the start of that line void. So the floor stays.
+ * Adds `line_start`, the position from which a thread's tasks are read, so that reads stay quick while an old snapshot
+ * is open. `slow_queues` reports the queues whose reads are slow. An older replica changes `decisions` but not
+ * `line_decisions`, which invalidates `line_start`. So the schema floor is not raised.
  */
 export class KeepStartsOfLines1764783000000 implements MigrationInterface {
   readonly name = 'KeepStartsOfLines1764783000000';

@@ -10,7 +10,7 @@ CREATE TABLE IF NOT EXISTS expiry_checks (
 
 const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** The version before refuses to change a queue or a schedule with a setting that it does not know. */
+/** The previous version refuses to change a queue or a schedule with a setting that it does not know. */
 const removeSettings = [
   `UPDATE queues SET configuration = JSON_REMOVE(configuration, '$.ttlMs', '$.onExpiry')
    WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.ttlMs', '$.onExpiry')`,
@@ -19,7 +19,9 @@ const removeSettings = [
 ];
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764785000000 WHERE floor = 1764786000000';
 
-/** The expiry of tasks (E1 to E5). Its first use raises the floor. */
+/**
+ * Lets tasks expire (E1 to E5). The schema floor, which locks out older replicas, is raised when expiry is first used.
+ */
 export class CreateExpiryChecks1764786000000 implements MigrationInterface {
   readonly name = 'CreateExpiryChecks1764786000000';
 

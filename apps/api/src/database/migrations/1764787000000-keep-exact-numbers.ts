@@ -2,7 +2,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764786000000 WHERE floor = 1764787000000';
 
-/** Changes no table. The floor names a migration, and the first stored exact number raises it to this one (N6). */
+/**
+ * Changes no table. This migration exists so that the schema floor can be raised to its timestamp, which locks out
+ * older replicas. That happens when the first exact number is stored (N6).
+ */
 export class KeepExactNumbers1764787000000 implements MigrationInterface {
   readonly name = 'KeepExactNumbers1764787000000';
 

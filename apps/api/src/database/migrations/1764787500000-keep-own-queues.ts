@@ -4,7 +4,7 @@ const addPatterns =
   'ALTER TABLE operators ADD COLUMN own_queue_patterns VARCHAR(6000) CHARACTER SET ascii COLLATE ascii_bin NULL';
 const dropPatterns = 'ALTER TABLE operators DROP COLUMN own_queue_patterns';
 
-/** Keeps the queues that an administrator has set, while an operator's groups give other queues. */
+/** Remembers the queues that an administrator gave an operator, for as long as the operator's groups override them. */
 export class KeepOwnQueues1764787500000 implements MigrationInterface {
   readonly name = 'KeepOwnQueues1764787500000';
 

@@ -1,13 +1,16 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The version before can neither show nor step the action `erase`. A purge is the closest that it has. */
+/** The previous version can neither show nor run the action `erase`. Its closest action is `purge`. */
 const endErasures = `
 UPDATE operations SET action = 'purge', state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   parameters = NULL, finished_at = COALESCE(finished_at, NOW(3)), verified_at = COALESCE(verified_at, NOW(3))
 WHERE action = 'erase'`;
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764787000000 WHERE floor = 1764788000000';
 
-/** Changes no table. The floor names a migration, and the first erasure raises it to this one (R32). */
+/**
+ * Changes no table. This migration exists so that the schema floor can be raised to its timestamp, which locks out
+ * older replicas. That happens with the first erasure (R32).
+ */
 export class AllowErasures1764788000000 implements MigrationInterface {
   readonly name = 'AllowErasures1764788000000';
 

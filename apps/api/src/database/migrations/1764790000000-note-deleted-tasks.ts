@@ -17,7 +17,9 @@ const hasSampleIndex = async (runner: QueryRunner): Promise<boolean> => {
   return keys.some((key) => key.Key_name === 'error_groups_by_sample');
 };
 
-/** What keeps the text of a deleted task from being written again (R8). Older replicas ignore it. */
+/**
+ * Records deletions, so that the text of a deleted task is not written again (R8). Older replicas ignore the records.
+ */
 export class NoteDeletedTasks1764790000000 implements MigrationInterface {
   readonly name = 'NoteDeletedTasks1764790000000';
 

@@ -18,7 +18,10 @@ const columns = [
   ['alert_channels', 'told_newer_kinds', 'MEDIUMTEXT NULL'],
 ] as const;
 
-/** What the problems of workers, expiries and full queues need. Older replicas only count less, so the floor stays. */
+/**
+ * Adds the counts from which Spool detects failing workers, expired tasks and full queues. Older replicas just do not
+ * count, so the schema floor is not raised.
+ */
 export class CountAttemptsOfWorkers1764791000000 implements MigrationInterface {
   readonly name = 'CountAttemptsOfWorkers1764791000000';
 

@@ -8,7 +8,10 @@ CREATE TABLE IF NOT EXISTS suspect_holders (
   PRIMARY KEY (worker_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** What keeps suspects apart (R33). Older replicas hand them out like any task, so the floor stays. */
+/**
+ * Lets claims keep suspects apart, which are tasks that are suspected of crashing workers (R33). Older replicas hand
+ * them out like any other task, so the schema floor is not raised.
+ */
 export class SeparateSuspects1764792000000 implements MigrationInterface {
   readonly name = 'SeparateSuspects1764792000000';
 

@@ -8,7 +8,10 @@ CREATE TABLE IF NOT EXISTS shard_blocks (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Which replica counts in which block of shards. Older replicas draw a block at random, so the floor stays. */
+/**
+ * Records which replica uses which block of counter shards. Older replicas pick a block at random, so the schema floor
+ * is not raised.
+ */
 export class CreateShardBlocks1764793000000 implements MigrationInterface {
   readonly name = 'CreateShardBlocks1764793000000';
 

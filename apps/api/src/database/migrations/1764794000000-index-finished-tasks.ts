@@ -9,12 +9,13 @@ CREATE TABLE IF NOT EXISTS id_spans (
   earliest_join_at DATETIME(3) NULL,
   PRIMARY KEY (last_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
-/** A replica locks this span, which has no tasks, while it adds others. */
+/** This first span has no tasks. A replica locks its row while it adds further spans. */
 const insertFirstSpan = 'INSERT IGNORE INTO id_spans (last_id, first_id) VALUES (0, 0)';
 
 /**
- * Each has its own statement, so a discarded build loses less, and the sort needs less disk. On OceanBase they are local:
- * a global index would add partitions to every completion, to speed up reads that are rare.
+ * Each index is built by its own statement, so a discarded build loses less work, and the sort needs less disk. On
+ * OceanBase the indexes are local. A global index would make every completion write to more partitions, only to speed
+ * up rare reads.
  */
 const indexes = {
   finished_tasks_by_thread: 'finished_hour, thread_key, state, finished_at, id, queue_id',
@@ -29,8 +30,8 @@ const hasIndex = async (runner: QueryRunner, name: string): Promise<boolean> => 
 };
 
 /**
- * What finds finished tasks by thread, by queue and by time (ADR 53). Existing rows and those of older replicas have
- * the hour 0, where every read also looks, so the floor stays.
+ * Adds the indexes that find finished tasks by thread, by queue and by time (ADR 53). Existing rows and the rows of
+ * older replicas have `finished_hour` 0. Every read also searches that hour, so the schema floor is not raised.
  */
 export class IndexFinishedTasks1764794000000 implements MigrationInterface {
   readonly name = 'IndexFinishedTasks1764794000000';

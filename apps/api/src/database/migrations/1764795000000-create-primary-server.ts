@@ -13,7 +13,10 @@ CREATE TABLE IF NOT EXISTS primary_server (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** The server that Spool last wrote to. Older replicas write to any server, as they always have, so the floor stays. */
+/**
+ * Records the database server that Spool last wrote to. Older replicas ignore the record and write to any server, so
+ * the schema floor is not raised.
+ */
 export class CreatePrimaryServer1764795000000 implements MigrationInterface {
   readonly name = 'CreatePrimaryServer1764795000000';
 

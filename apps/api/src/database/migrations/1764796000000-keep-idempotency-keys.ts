@@ -2,7 +2,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** The key that a task keeps through restarts and forwards (R9). An older replica only drops it, so the floor stays. */
+/**
+ * Adds the idempotency key that a task keeps through restarts and forwards (R9). An older replica merely drops the key,
+ * so the schema floor is not raised.
+ */
 export class KeepIdempotencyKeys1764796000000 implements MigrationInterface {
   readonly name = 'KeepIdempotencyKeys1764796000000';
 

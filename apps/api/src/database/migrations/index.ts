@@ -59,7 +59,7 @@ import { CreatePrimaryServer1764795000000 } from './1764795000000-create-primary
 import { KeepIdempotencyKeys1764796000000 } from './1764796000000-keep-idempotency-keys.js';
 import { CreateOverrides1764797000000 } from './1764797000000-create-overrides.js';
 
-/** A migration's class. `name` ends with its time, and the database records it. */
+/** A migration's class. `name` ends with the migration's timestamp, and the database records that name. */
 export type Migration = new () => MigrationInterface & { readonly name: string };
 
 /** Every migration, in the order in which they run. */

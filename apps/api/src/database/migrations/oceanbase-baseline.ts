@@ -1,6 +1,6 @@
 /**
  * OceanBase refuses some statements of the early migrations, and would rebuild a table to partition it. So an empty
- * database gets their result at once. Later migrations run on it as on every server.
+ * database gets the resulting schema directly, which is called the baseline. Later migrations run as on every server.
  */
 import { randomBytes } from 'node:crypto';
 import type { QueryRunner } from 'typeorm';
@@ -10,13 +10,16 @@ import { partitionedBy, partitionKeys, tables } from './oceanbase-tables.js';
 
 const lastOfBaseline = 1_764_773_000_000;
 
-/** The migrations that the baseline stands for, as rows of their table. */
+/** The migrations that the baseline replaces, as rows for the table `migrations`. */
 export const baselineMigrations = migrations
   .map((migration) => new migration().name)
   .map((name) => [Number(name.slice(-13)), name] as const)
   .filter(([time]) => time <= lastOfBaseline);
 
-/** A restart skips the cached values of AUTO_INCREMENT. With the default of a million, an INT would run out. */
+/**
+ * A restart of the server skips the cached AUTO_INCREMENT values. With the default cache of a million, an INT would run
+ * out.
+ */
 const smallCache = 'AUTO_INCREMENT_CACHE_SIZE = 100';
 
 const createTable = (name: string, columns: string): string => {
@@ -40,7 +43,7 @@ const hasMigrations = async (runner: QueryRunner): Promise<boolean> => {
   return (await isAny("SHOW TABLES LIKE 'migrations'")) && (await isAny('SELECT id FROM migrations LIMIT 1'));
 };
 
-/** Ids and lease tokens must grow over the whole cluster. In the mode NOORDER each node counts for itself. */
+/** Ids and lease tokens must grow across the whole cluster. In the mode NOORDER, each node counts on its own. */
 const requireOrderedIds = async (runner: QueryRunner): Promise<void> => {
   for (const table of ['tasks', 'leases', 'operations', 'audit_log']) {
     const definition: unknown = await runner.query(`SHOW CREATE TABLE ${table}`);
@@ -52,8 +55,8 @@ const requireOrderedIds = async (runner: QueryRunner): Promise<void> => {
 };
 
 /**
- * Creates nothing in a database that has it. The migrations are recorded last, so it continues after an interruption.
- * Throws {@link UnsuitableServer} for tables whose ids would not grow.
+ * Creates the baseline, unless the database already has it. The migrations are recorded last, so an interrupted run is
+ * continued. Throws {@link UnsuitableServer} if a table's ids would not be ordered.
  */
 export const createBaseline = async (runner: QueryRunner): Promise<void> => {
   if (await hasMigrations(runner)) return await requireOrderedIds(runner);

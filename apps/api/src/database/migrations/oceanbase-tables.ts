@@ -1,4 +1,4 @@
-/** The tables of the baseline of OceanBase. As a released migration, they never change. */
+/** The tables of OceanBase's baseline (`oceanbase-baseline.ts`). Like a released migration, they must never change. */
 
 /** A cluster spreads the partitions of a table over its nodes. */
 const partitions = 16;
@@ -6,13 +6,13 @@ const partitions = 16;
 export const partitionedBy = (columns: string): string =>
   `PARTITION BY KEY (${columns}) PARTITIONS ${partitions}`;
 
-/** With a local index every dequeue, every step of a thread and every pruning would read all partitions. */
+/** Makes an index global. With a local index, dequeues, thread changes and pruning would read all partitions. */
 const globalBy = (column: string): string => `GLOBAL ${partitionedBy(column)}`;
 
 const histogram = (kind: string): string =>
   Array.from({ length: 16 }, (_, bucket) => `${kind}_${bucket} INT UNSIGNED NOT NULL`).join(', ');
 
-/** The tables that grow with the tasks, or that every transaction writes, by the columns that place a row. */
+/** The partition key of each table that grows with the tasks, or that every transaction writes. */
 export const partitionKeys: Readonly<Record<string, string>> = {
   counters: 'queue_id, slot',
   dead_tasks: 'id',

@@ -38,8 +38,8 @@ const generatedIdsOf = ({ first_id: first, id_step: step }: GeneratedRow): Gener
 });
 
 /**
- * The marker of a transaction: its row exists exactly if the transaction was committed. It also keeps the ids that the
- * transaction generated, because the response that names them may be lost.
+ * A row that a transaction inserts, so the row exists exactly if the transaction committed. The marker also stores the
+ * ids that the transaction generated, because the response with those ids may be lost.
  */
 export class CommitMarker {
   readonly value = randomBytes(16);
@@ -66,7 +66,7 @@ export class CommitMarker {
     };
   }
 
-  /** The response to an INSERT names its first id, and one row needs no step. */
+  /** A single row needs no SELECT for its id, because the response to the INSERT has the first generated id. */
   private insertOne(sql: Sql, statement: string, rows: readonly unknown[]): () => Promise<GeneratedIds> {
     const inserted = sql.changeAtEnd(statement, [rows]);
     sql.defer(insertMarkerWithIds, [this.value]);
@@ -90,16 +90,21 @@ export class CommitMarker {
 }
 
 /**
- * Finds out whether a transaction was committed. The check inserts the transaction's marker itself. That waits until
- * the transaction has ended; where the marker was missing, it also keeps the transaction from ever committing, on any
- * node. The check writes a second marker of its own, so that it can be repeated when its response is lost.
+ * Finds out whether a transaction committed, by trying to insert the same marker. The insert waits until the
+ * transaction has ended. A duplicate key means that the transaction committed. If the insert succeeds, the transaction
+ * can never commit, on any node.
+ *
+ * The check also inserts a marker of its own. If the check is repeated after a lost response, that second marker shows
+ * that the duplicate came from the check itself.
  */
 export class CommitMarkerCheck {
   private readonly own = new CommitMarker();
 
   constructor(private readonly marker: CommitMarker) {}
 
-  /** True: the transaction was committed, and its ids are recovered. False: it never will be. */
+  /**
+   * Returns true if the transaction committed, and recovers its generated ids. False means that it will never commit.
+   */
   async wasCommitted(connection: Pick<Connection, 'query'>): Promise<boolean> {
     if (!(await this.isMarked(connection))) return false;
     await this.marker.recoverIds(connection);
@@ -118,7 +123,7 @@ export class CommitMarkerCheck {
   }
 }
 
-/** Whether the database's clock is behind a time at which a transaction was committed. */
+/** Whether the database's clock has been set back, which shows as a marker with a time in the future. */
 export const hasClockSteppedBack = async (sql: Sql): Promise<boolean> =>
   (await sql.rows(selectFutureMarker)).length > 0;
 
@@ -126,6 +131,9 @@ export const hasClockSteppedBack = async (sql: Sql): Promise<boolean> =>
 export const pruneCommitMarkers = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteOldMarkers, [limit])).affectedRows;
 
-/** The same for the markers that have become old in the last 20 seconds. It passes none that were deleted before. */
+/**
+ * Like {@link pruneCommitMarkers}, but only for markers that expired in the last 20 seconds. This avoids scanning the
+ * index entries of markers that were deleted earlier.
+ */
 export const pruneJustOldMarkers = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteJustOldMarkers, [limit])).affectedRows;

@@ -1,4 +1,7 @@
-/** Callers may still hold ids and tokens that these tables issued after a backup, or on another server. */
+/**
+ * The tables whose ids or tokens callers hold. After a restore or a failover, their AUTO_INCREMENT is raised, because
+ * callers may still hold ids that the database has lost.
+ */
 export const tablesWithHeldIds: readonly string[] = [
   'operations',
   'alert_silences',

@@ -4,7 +4,7 @@ import { toOceanBase } from './oceanbase-dialect.js';
 
 export type ServerKind = 'mariadb' | 'mysql' | 'oceanbase';
 
-/** The kind of a server, by its version and the comment on it. OceanBase may be set to give the version of MySQL. */
+/** Detects the kind from a server's version and version comment. OceanBase can be set to report a MySQL version. */
 export const kindOfVersion = (version: string): ServerKind => {
   if (/oceanbase/i.test(version)) return 'oceanbase';
   return /mariadb/i.test(version) ? 'mariadb' : 'mysql';
@@ -13,19 +13,23 @@ export const kindOfVersion = (version: string): ServerKind => {
 type Values = Readonly<Record<string, string>>;
 
 interface Traits {
-  /** TypeORM's name for it. */
+  /** TypeORM's name for the driver. */
   readonly driver: 'mariadb' | 'mysql';
   /** Whether several statements may travel in one packet. */
   readonly isPipelined: boolean;
-  /** Whether an outer join with SKIP LOCKED returns nulls for a locked row. Otherwise it leaves out the joined row. */
+  /**
+   * Whether an outer join with SKIP LOCKED returns nulls for a locked row. If false, the whole result row is left out.
+   */
   readonly skipsToNulls: boolean;
   /** An expression whose value tells this server from its standbys. */
   readonly identity: string;
-  /** The settings of a session, beside those of every kind. A server that does not keep one is refused. */
+  /** The session settings that this kind needs in addition to the common ones. A server that ignores any is refused. */
   readonly values: Values;
-  /** Settings that are not checked, because a proxy may drop them without a change of any result. */
+  /** Session settings that are not verified, because results stay the same if a proxy drops them. */
   readonly preferences: Values;
-  /** A statement in its dialect. The text has no parameters yet, so it holds nothing that a caller sent. */
+  /**
+   * Translates a statement into this kind's dialect. Parameters are filled in later, so no caller's text is changed.
+   */
   readonly translate: (statement: string) => string;
 }
 
@@ -34,7 +38,7 @@ const lockWaitSeconds = 3;
 const microseconds = (seconds: number): string => String(seconds * 1_000_000);
 const unlimited = '18446744073709551615';
 
-/** In this order: a change of max_join_size also changes sql_big_selects. */
+/** The order matters, because setting max_join_size also changes sql_big_selects. */
 const valuesOfInnodb = {
   sql_select_limit: unlimited,
   max_join_size: unlimited,
@@ -51,14 +55,14 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     driver: 'mariadb',
     isPipelined: true,
     skipsToNulls: true,
-    // The first differs among the servers of a replication. The second is a hash of the network card's address and the port.
+    // server_id differs among servers that replicate each other. server_uid is a hash of the MAC address and the port.
     identity: "CONCAT(@@GLOBAL.server_id, ' ', @@GLOBAL.server_uid)",
     values: valuesOfInnodb,
     preferences: {
-      // Above this length, MariaDB converts a list of keys into a join.
+      // With a threshold, MariaDB would convert a long list of keys into a join.
       in_predicate_conversion_threshold: '0',
       max_statement_time: '0',
-      // An idle transaction holds the migration lock.
+      // The migration lock is held by an idle transaction, which must not time out.
       idle_transaction_timeout: '0',
       idle_write_transaction_timeout: '0',
       idle_readonly_transaction_timeout: '0',
@@ -73,25 +77,26 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     values: valuesOfInnodb,
     preferences: {
       max_execution_time: '0',
-      // Beyond this memory, a list of keys becomes a scan of the table, and locks it.
+      // With a memory limit, a long list of keys would become a table scan, which locks the whole table.
       range_optimizer_max_mem_size: '0',
     },
     translate: unchanged,
   },
   oceanbase: {
     driver: 'mysql',
-    // Only the first statement of a packet sleeps while it waits for a row. The others spin, and starve the server.
+    // On OceanBase, only the first statement of a packet sleeps while it waits for a row. Later statements spin, and
+    // starve the server.
     isPipelined: false,
     skipsToNulls: false,
-    // The ids of its connections hold for the whole cluster.
+    // OceanBase's connection ids are valid in the whole cluster, so its nodes need not be told apart.
     identity: "''",
     values: {
       sql_select_limit: '9223372036854775807',
       max_execution_time: '0',
       ob_trx_lock_timeout: microseconds(lockWaitSeconds),
-      // A statement that waits for a lost majority counts as running, so this is what ends it.
+      // If the cluster has lost its majority, a waiting statement still counts as running. Only this timeout ends it.
       ob_query_timeout: microseconds(120),
-      // A transaction holds the migration lock.
+      // The migration lock is held by a transaction, which must not time out.
       ob_trx_timeout: microseconds(86_400),
       // A weak read may come from a follower, and miss a lease.
       ob_read_consistency: "'STRONG'",
@@ -105,8 +110,10 @@ const all = (kind: DatabaseErrorKind, numbers: readonly number[]) =>
   numbers.map((number) => [number, kind] as const);
 
 /**
- * The errors of OceanBase that pass. MariaDB and MySQL use these numbers only for features that Spool does not. Only
- * a locked row proves that a COMMIT had no effect: 4012 also stands for an unknown outcome. So the commit marker decides.
+ * The transient errors of OceanBase. MariaDB and MySQL use these numbers only for features that Spool does not use.
+ *
+ * Among these errors, only the lock timeout proves that a COMMIT had no effect. 4012, for example, can also mean an
+ * unknown outcome. So after the other errors, the commit marker decides.
  */
 export const passingErrorsOfOceanBase: readonly (readonly [number, DatabaseErrorKind])[] = [
   // A timeout, a transaction that the server rolled back, or one whose outcome is unknown.

@@ -13,7 +13,10 @@ interface ConnectionRow {
 }
 
 const connectionColumns = 'p.id AS id, p.user AS user, p.host AS host';
-/** The migration lock has an old transaction too, and so has each replica that waits for it. */
+/**
+ * Excludes this connection, the holder of the migration lock and the replicas that wait for that lock. Their
+ * transactions are old too, but do not block the migration.
+ */
 const isStranger = `p.id NOT IN (CONNECTION_ID(), ?) AND COALESCE(p.info, '') NOT LIKE '%FROM migration_lock%'`;
 
 /** Needs PROCESS and the Performance Schema, which MariaDB has off by default. */
@@ -27,13 +30,16 @@ const selectHolders = `
   WHERE ${isStranger} AND l.object_schema = DATABASE() AND l.object_name = ? AND l.lock_status = 'GRANTED'
   HAVING age_s > 1 ORDER BY age_s DESC LIMIT 3`;
 
-/** Needs PROCESS. A connection can also use the table from another database, so those come last. */
+/** Needs the PROCESS privilege. Connections to other databases can use the table too, so they are listed, but last. */
 const selectTransactions = `
   SELECT /* scan: the open transactions */ ${connectionColumns}, ${transactionAgeSeconds} AS age_s
   FROM information_schema.innodb_trx JOIN information_schema.processlist p ON p.id = trx_mysql_thread_id
   WHERE ${isStranger} AND ${transactionAgeSeconds} > 1 ORDER BY p.db <=> DATABASE() DESC, trx_started LIMIT 3`;
 
-/** Every user sees its own connections. Those of a replica never idle beyond their wait_timeout. */
+/**
+ * Needs no privilege, because every user sees its own connections. A connection that has idled beyond Spool's
+ * wait_timeout cannot be a replica's.
+ */
 const selectConnections = `
   SELECT /* scan: the connections */ ${connectionColumns}, p.time AS age_s FROM information_schema.processlist p
   WHERE ${isStranger} AND p.db = DATABASE() AND p.time > IF(p.command = 'Sleep', ${waitTimeoutSeconds}, 1)
@@ -43,7 +49,7 @@ const selectAltering = `
   SELECT /* scan: the connections */ ${connectionColumns}, p.time AS age_s FROM information_schema.processlist p
   WHERE p.db = DATABASE() AND p.info LIKE 'ALTER TABLE %'`;
 
-/** Empty if there are none, and null if the server refuses the question. */
+/** Lists the connections as text. Returns an empty text if there are none, and null if the server refuses the query. */
 const listOf = async (response: Promise<unknown>): Promise<string | null> => {
   try {
     return ((await response) as ConnectionRow[])
@@ -76,7 +82,7 @@ export const describeBlockers = async (
   );
 };
 
-/** MariaDB and MySQL go on with the statement of a client that has gone. */
+/** Finds a running ALTER TABLE. MariaDB and MySQL continue a statement even after its client has gone. */
 export const findRunningChange = async (query: Query): Promise<string | null> => {
   const altering = readProcessList<ConnectionRow>(query(selectAltering), query, (processes) =>
     processes
@@ -86,7 +92,7 @@ export const findRunningChange = async (query: Query): Promise<string | null> =>
   return (await listOf(altering)) || null;
 };
 
-/** OceanBase lists an index while it builds it, and also while it removes what an interrupted build has left. */
+/** Finds an index that OceanBase is still building, or is still removing after an interrupted build. */
 export const findUnfinishedIndex = async (query: Query): Promise<string | null> => {
   for (const row of (await query('SHOW TABLES')) as object[]) {
     const table = String(Object.values(row)[0]);

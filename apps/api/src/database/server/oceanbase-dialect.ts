@@ -3,16 +3,19 @@ const forcedTables =
 const blockStarts = /\bSELECT\b|^\s*(?:UPDATE|DELETE)\b/g;
 
 /**
- * By this comment a statement asks for `USE_DAS`. It promises that neither its plan nor its caller relies on the order
- * in which rows arrive: it has no ORDER BY, GROUP BY, DISTINCT, MIN, MAX or subquery, and every join is a forced one.
- * A statement that does not ask is only slower.
+ * A statement with this SQL comment gets the hint `USE_DAS`. Use the comment only if neither the plan nor the caller
+ * relies on the order of rows. So the statement must have no ORDER BY, GROUP BY, DISTINCT, MIN, MAX or subquery, and
+ * every join must be forced. A statement without the comment is only slower.
  */
 const anyOrder = '/* any order */';
 
 /**
- * OceanBase may join by hashing a whole table, and keep that plan while the table grows: `USE_NL` looks each row up.
- * It also starts parallel workers for a few keys in several partitions, which costs five times as much as `USE_DAS`.
- * But it reuses such a plan of one partition for several, whose rows then arrive out of order.
+ * Adds two optimizer hints. `USE_NL` makes a join look up each row. Without it, OceanBase may hash a whole table, and
+ * keep that plan while the table grows.
+ *
+ * `USE_DAS` keeps OceanBase from starting parallel workers for a few keys in several partitions, which costs five times
+ * as much. That hint needs `anyOrder`, because OceanBase reuses a plan for one partition on several partitions, and
+ * their rows then arrive out of order.
  */
 const withHints = (statement: string): string => {
   const isOrderless = statement.includes(anyOrder);
@@ -20,7 +23,7 @@ const withHints = (statement: string): string => {
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
   ]);
-  // A block ignores the hints for the tables of other blocks.
+  // Every query block gets all hints, because a block ignores the hints for the tables of other blocks.
   return hints.length === 0
     ? statement
     : statement.replaceAll(blockStarts, `$& /*+ ${[...new Set(hints)].join(' ')} */`);
@@ -28,8 +31,8 @@ const withHints = (statement: string): string => {
 
 export const toOceanBase = (statement: string): string =>
   withHints(statement)
-    // seekdb has no character set ascii.
+    // seekdb, a variant of OceanBase, lacks the character set ascii.
     .replaceAll('CHARACTER SET ascii', 'CHARACTER SET utf8mb4')
     .replaceAll('ascii_bin', 'utf8mb4_bin')
-    // The number of an interval has 32 bits, which are 36 minutes of microseconds.
+    // OceanBase keeps an interval's number in 32 bits, so an interval in microseconds overflows after 36 minutes.
     .replaceAll('INTERVAL ? MICROSECOND', 'INTERVAL ? * 0.000001 SECOND');

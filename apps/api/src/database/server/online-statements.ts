@@ -8,17 +8,21 @@ import type { Query } from './process-list.js';
 import type { ServerType } from './settings.js';
 
 /**
- * While a statement waits to have a table to itself, every later statement on that table waits behind it. The limit is
- * the server's, so it also holds after this process is killed. MySQL has no shorter one.
+ * While a statement waits for an exclusive table lock, every later statement on that table waits behind it. So the wait
+ * is limited to one second, the shortest limit that MySQL has. The server enforces the limit, so it also holds after
+ * this process is killed.
  */
 const waitBriefly = 'SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout = 1';
 
-/** Calls that waited behind the statement get this time to end, so that they are not named as being in its way. */
+/** Calls that queued behind the statement get this long to finish, so that they are not reported as its blockers. */
 const settleMs = 1_000;
-/** Leaves the table to the traffic for nine tenths of a long blockage, and stays below the session's wait_timeout. */
+/**
+ * During a long blockage, this pause leaves the table to normal traffic for nine tenths of the time. It must stay below
+ * the session's wait_timeout.
+ */
 const longestPauseMs = 10_000;
 
-/** Random, so that the attempts do not keep meeting a periodic reader. */
+/** The pause has jitter, so that the attempts do not keep colliding with a periodic reader. */
 const pauseMsAfter = (attempt: number): number =>
   Math.min(1_000 * 2 ** attempt, longestPauseMs) * (0.8 + 0.2 * Math.random());
 
@@ -30,7 +34,10 @@ const tableOf = (statement: string): string =>
 
 const summaryOf = (statement: string): string => statement.replaceAll(/\s+/g, ' ').replace(/(?: \(|,).*/, '');
 
-/** A ConfigError ends a start. Another attempt would repeat the whole build, only to run out of room again. */
+/**
+ * Turns a lack of space into a ConfigError, which ends the start. A retry would repeat the whole build, only to run out
+ * of space again.
+ */
 const withAdvice = (error: unknown, statement: string): unknown => {
   const isLogFull = errorNumberOf(error) === onlineLogTooBig;
   if (!isLogFull && errorKindOf(error) !== 'cannot-write') return error;
@@ -43,7 +50,7 @@ const withAdvice = (error: unknown, statement: string): unknown => {
   );
 };
 
-/** Who runs migrations. */
+/** What migrations need to know about the process that runs them. */
 export interface MigrationContext {
   readonly log: MigrationLog;
   /** The connection that holds the migration lock. */
@@ -59,12 +66,12 @@ export class OnlineStatements {
   ) {}
 
   static async open(query: Query, server: ServerType, context: MigrationContext): Promise<OnlineStatements> {
-    // OceanBase waits for older transactions without holding up newer ones.
+    // OceanBase needs no limit, because it waits for older transactions without blocking newer ones.
     if (server.kind !== 'oceanbase') await query(waitBriefly);
     return new OnlineStatements(query, server, context);
   }
 
-  /** `send` sends a form of the statement, and may be called several times. */
+  /** Runs a statement. `send` may be called several times, for retries and with different ALGORITHM clauses. */
   async run<Result>(statement: string, send: (text: string) => Promise<Result>): Promise<Result> {
     const text = statement.trim();
     const runWith = (clause: string) => this.retryWhileBlocked(text, () => send(`${text}${clause}`));
@@ -76,7 +83,10 @@ export class OnlineStatements {
     }
   }
 
-  /** Left to itself, a server that cannot change a table online copies it under a lock, and does not say so. */
+  /**
+   * Tries the algorithms from the least to the most blocking. Without an explicit algorithm, a server that cannot
+   * change a table online silently copies the table under a lock.
+   */
   private async alter<Result>(
     statement: string,
     runWith: (clause: string) => Promise<Result>,
@@ -90,7 +100,8 @@ export class OnlineStatements {
     try {
       return await runWith(', ALGORITHM=INSTANT');
     } catch (error) {
-      // Each limit of instant changes has its own error, which differs between versions. Any other refusal recurs below.
+      // The errors for "this cannot be instant" differ between causes and versions, so any refusal leads to the next
+      // algorithm. A refusal for another reason is thrown again there.
       if (errorKindOf(error) !== 'refused') throw error;
     }
     try {
@@ -105,7 +116,10 @@ export class OnlineStatements {
     }
   }
 
-  /** A build needs the table to itself again at its end. If that wait times out, the server discards the build. */
+  /**
+   * Retries a statement until it gets its table lock. An index build needs the exclusive lock again at its end, and the
+   * server discards the build if that wait times out.
+   */
   private async retryWhileBlocked<Result>(statement: string, send: () => Promise<Result>): Promise<Result> {
     const { log, lockConnectionId } = this.context;
     const summary = summaryOf(statement);

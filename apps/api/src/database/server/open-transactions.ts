@@ -3,7 +3,7 @@ import type { Database } from '../database.js';
 import type { Sql } from '../pipelined-session.js';
 
 export interface OpenTransaction {
-  /** As `SHOW PROCESSLIST` and `KILL` name it. */
+  /** The id that `SHOW PROCESSLIST` shows and `KILL` takes. */
   readonly connectionId: number;
   readonly startedAtMs: number;
 }
@@ -22,7 +22,10 @@ interface OldestRow {
   age_s: string | number;
 }
 
-/** Only the attempt tells whether a session may ask: it keeps the global privileges that it had when it connected. */
+/**
+ * Returns no rows if the session lacks the privilege. Only trying tells, because a session keeps the global privileges
+ * that it had when it connected.
+ */
 const readOldest = async (sql: Sql): Promise<OldestRow[]> => {
   try {
     return await sql.rows<OldestRow>(selectOldest);
@@ -32,7 +35,9 @@ const readOldest = async (sql: Sql): Promise<OldestRow[]> => {
   }
 };
 
-/** The transaction that has been open for the longest time; null if none is old, or without the PROCESS privilege. */
+/**
+ * The oldest open transaction. Null if it is younger than `shortestAgeMs`, or if the user lacks the PROCESS privilege.
+ */
 export const findOldestTransaction = async (
   database: Database,
   nowMs: number,

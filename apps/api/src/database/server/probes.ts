@@ -1,4 +1,7 @@
-/** Tries what Spool depends on. A version proves nothing: a fork may have a fix, and a proxy may spoil a statement. */
+/**
+ * Tests the server features that Spool depends on. The version alone proves nothing, because a fork may have a fix and
+ * a proxy may break a statement.
+ */
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { DataSource } from 'typeorm';
 import { type DatabaseServer, dataSourceOptions } from '../data-source.js';
@@ -13,7 +16,7 @@ const identityOf = (rows: unknown): ServerIdentity => {
   return { version: row?.version ?? '', details: `${row?.named} ${row?.comment}` };
 };
 
-/** Reads over a connection without the settings of a session, which an unfit server may refuse. */
+/** Reads the server's version without Spool's session settings, which an unsupported server may refuse. */
 const readIdentityUnprepared = async (server: DatabaseServer): Promise<ServerIdentity> => {
   const options = dataSourceOptions({ kind: 'mysql', isClustered: false }, { ...server, poolSize: 1 });
   const dataSource = await new DataSource({ ...options, entities: [] }).initialize();
@@ -25,8 +28,8 @@ const readIdentityUnprepared = async (server: DatabaseServer): Promise<ServerIde
 };
 
 /**
- * Runs work that connects to a server. Where an unfit server refuses it, that is the error: the setting or statement
- * that happened to fail first would send the operator the wrong way.
+ * Runs work that connects to a server. If the work is refused and the server is unsupported, the error names the
+ * product or version. The setting or statement that happened to fail first would mislead the operator.
  */
 export const namingUnfitServer = async <Result>(
   server: DatabaseServer,
@@ -44,14 +47,14 @@ export const namingUnfitServer = async <Result>(
   }
 };
 
-/** A derived table as `store/sql/key-lists.ts` writes them, with a column of each type. */
+/** A derived table like those of `store/sql/key-lists.ts`, with one column of each type. */
 const selectGiven = `
   SELECT CONCAT(j.id) AS id, j.hex, j.words, CONCAT(j.due) AS due
   FROM (SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (
     id BIGINT PATH '$.id', hex CHAR(32) CHARACTER SET ascii PATH '$.hex',
     words TEXT CHARACTER SET utf8mb4 PATH '$.words', due DATETIME(3) PATH '$.due')) AS given) j`;
 
-/** No float holds the id. */
+/** The id is above 2^53, so a server that reads it as a float changes it. */
 const values = {
   id: '9007199254740993',
   hex: '00ff',
@@ -60,7 +63,7 @@ const values = {
 };
 const nulls = { id: null, hex: null, words: null, due: null };
 
-/** What is wrong with the server's JSON_TABLE; null where nothing is. */
+/** Describes what is wrong with the server's JSON_TABLE, or returns null if it works. */
 const faultOfJsonTable = async (
   connection: Connection,
   { version, details }: ServerIdentity,
@@ -77,7 +80,7 @@ const faultOfJsonTable = async (
   }
 };
 
-/** Runs the probes that need no table, and returns what the server says of itself. Throws where it is unfit. */
+/** Runs the probes that need no table, and returns the server's version. Throws if the server is unsupported. */
 export const probeServer = async (connection: Connection): Promise<ServerIdentity> => {
   const identity = identityOf((await connection.query(selectIdentity))[0]);
   requireFitProduct(identity);

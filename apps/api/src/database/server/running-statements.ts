@@ -3,7 +3,10 @@ import type { Sql } from '../pipelined-session.js';
 import { type ServerKind, traitsOf } from './kinds.js';
 import { type Query, readProcessList } from './process-list.js';
 
-/** A connection's id means something only on the server that gave it. On any other, it may be a stranger's. */
+/**
+ * Identifies a session. It includes the server, because on another server the same id may be somebody else's
+ * connection.
+ */
 export interface SessionId {
   readonly id: string;
   readonly server: string;
@@ -17,7 +20,7 @@ interface ProcessRow {
   readonly is_commit: number | string | null;
 }
 
-/** A restarted server gives out its ids again, so the database must match too. */
+/** A restarted server reuses connection ids, so the database name must match too. */
 const selectProcess = (kind: ServerKind): string => `
   SELECT command AS command, CRC32(info) AS digest, state AS state, info = 'COMMIT' AS is_commit
   FROM information_schema.processlist WHERE id = ? AND db = DATABASE() AND ${traitsOf[kind].identity} = ?`;
@@ -46,14 +49,14 @@ const readProcess = async (
   return row;
 };
 
-/** The server waits for a statement of this connection. */
+/** The command that the process list shows for a connection that runs no statement. */
 const idleCommand = 'Sleep';
 
-/** Whether the server is running a statement of the session; read over another connection. */
+/** Whether the server is running a statement of the session. `query` must use another connection. */
 export const isRunningStatement = async (query: Query, session: SessionId): Promise<boolean> =>
   ((await readProcess(query, session))?.command ?? idleCommand) !== idleCommand;
 
-/** The server names the waits for a table, a backup or the disk, but not those for a row. */
+/** The process list shows such a state during a wait for a table, a backup or the disk, but not for a row. */
 const namedWait = /^waiting for/i;
 
 /** A digest of the statement that a connection is running, if that statement may be waiting for a row. */
@@ -64,8 +67,9 @@ export const readRunningStatement = async (query: Query, session: SessionId): Pr
 };
 
 /**
- * Every user may end its own connections and their statements. On another server the id becomes 0, which no connection
- * has. The expression also gets past ProxySQL, which takes a plain number for one of its own sessions.
+ * Builds a KILL, which needs no privilege for the user's own connections. If the statement reaches another server, the
+ * IF yields the id 0, which no connection has. The IF also gets past ProxySQL, which would take a plain number for the
+ * id of one of its own sessions.
  */
 const killOf = (what: 'QUERY' | 'CONNECTION', { id, server, kind }: SessionId): [string, unknown[]] =>
   kind === 'oceanbase'
@@ -79,13 +83,14 @@ export const interruptStatement = async (sql: Sql, session: SessionId): Promise<
 /** A wait for a table, or for the lock of a backup. */
 const waitForLock = /^waiting for .*(lock|flush)/i;
 
-/** MariaDB would show the changes of an interrupted commit to others, although no standby has them. */
+/** A commit must not be killed. MariaDB would show its changes to other sessions, although no standby has them. */
 const isCommitting = ({ is_commit, state }: ProcessRow): boolean =>
   Number(is_commit) === 1 || /semi-sync/i.test(state ?? '');
 
 /**
- * Ends a session whose client has given up. MySQL would keep its thread for as long as it waits for a table. Once the
- * client is disconnected, a restarted server may have given the id to another session, so only such a wait is ended.
+ * Kills a session whose client has given up, because MySQL would keep its thread for as long as it waits for a table.
+ * If the client is already disconnected, the server may have restarted and given the id to another session. In that
+ * case the session is killed only if it waits for such a lock.
  */
 export const endAbandonedSession = async (
   query: Query,

@@ -17,7 +17,7 @@ export interface Schema {
   readonly missing: readonly string[];
   /** Migrations of newer versions. */
   readonly newer: readonly string[];
-  /** A newer migration removed something that this version needs: it must not serve. */
+  /** True if a newer migration or feature has raised the schema floor above this version, which then must not serve. */
   readonly isTooNew: boolean;
 }
 
@@ -28,7 +28,7 @@ const selectFloor = 'SELECT floor FROM schema_floor WHERE id = 1';
 
 const known = migrations.map((migration) => new migration().name);
 
-/** A migration's name ends with its time. */
+/** A migration's name ends with its timestamp. */
 const timeOf = (name: string): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
 const newestKnown = Math.max(...known.map(timeOf));
 
@@ -42,7 +42,10 @@ const readFloor = async (sql: Sql): Promise<number> => {
   return Number(row?.floor ?? 0);
 };
 
-/** Whether this version must not serve any more, for a database that has its migrations. */
+/**
+ * Whether this version is too old to serve. The schema floor is the timestamp of a migration that every replica must
+ * know. The table `schema_floor` must exist.
+ */
 export const isBelowFloor = async (sql: Sql): Promise<boolean> => (await readFloor(sql)) > newestKnown;
 
 /** Reads which migrations the database has, and whether this version may serve with it. */
@@ -59,7 +62,7 @@ export const readSchema = async (sql: Sql): Promise<Schema> => {
   };
 };
 
-/** This table exists from the first change of a restore to its last. */
+/** The name of a table that exists only while a restore is unfinished. */
 export const restoreMark = 'unfinished_restore';
 
 export const hasUnfinishedRestore = async (sql: Sql): Promise<boolean> =>
@@ -81,7 +84,10 @@ const retryDelayMs = 100;
 const noSuchTable = 1146;
 const maxLooksForTable = 100;
 
-/** OceanBase may not show a table yet that another replica has just created, although it says that it exists. */
+/**
+ * Retries while the table is missing. OceanBase may report that a table which another replica has just created exists,
+ * and still fail to read it.
+ */
 const insertMissingRow = async (connection: Connection): Promise<void> => {
   for (let look = 1; ; look += 1) {
     try {
@@ -98,7 +104,9 @@ const insertMissingRow = async (connection: Connection): Promise<void> => {
 /** A syntax error, and a feature that is not supported. */
 const unknownClauses = new Set<number | null>([1064, 1235]);
 
-/** A free row is locked with SKIP LOCKED, as a claim locks tasks, so that the probe of the lock covers that clause. */
+/**
+ * The first try uses SKIP LOCKED, as a claim does, so that `MigrationLock.probe` tests a lock taken with that clause.
+ */
 const waitForLock = async (connection: Connection, identity: ServerIdentity): Promise<void> => {
   for (;;) {
     try {
@@ -117,8 +125,8 @@ const waitForLock = async (connection: Connection, identity: ServerIdentity): Pr
 };
 
 /**
- * Keeps other replicas from migrating at the same time: a row lock on a connection of its own. A killed replica loses
- * it at once, a stalled one within the session's wait_timeout.
+ * Keeps other replicas from migrating at the same time. It is a row lock on a connection of its own. A killed replica
+ * loses the lock at once, and a frozen replica loses it after the session's wait_timeout.
  */
 export class MigrationLock {
   private readonly keepAlive: NodeJS.Timeout;
@@ -134,7 +142,9 @@ export class MigrationLock {
     );
   }
 
-  /** Waits for the lock, however long another replica migrates. Throws where the server or a setting of it is unfit. */
+  /**
+   * Waits for the lock, however long another replica migrates. Throws if the server or its settings are unsupported.
+   */
   static async acquire(server: DatabaseServer, log = silentLog): Promise<MigrationLock> {
     const connection = await namingUnfitServer(server, () => openConnection(server));
     try {
@@ -154,8 +164,8 @@ export class MigrationLock {
   }
 
   /**
-   * Throws unless another connection skips the locked row. Some servers that speak MySQL's protocol ignore row locks,
-   * or only those of SKIP LOCKED, and would hand out a task twice (R1).
+   * Throws unless another connection skips the locked row. Some MySQL-compatible servers ignore row locks, or take none
+   * with SKIP LOCKED. They would hand out a task twice (R1).
    */
   async probe(other: Sql): Promise<void> {
     const rows = await other.rows(lockRowUnlessLocked).catch((error: unknown) => {
@@ -163,7 +173,8 @@ export class MigrationLock {
       throw refusalOf(this.identity, 'waits for a locked row despite SKIP LOCKED');
     });
     if (rows.length === 0) return;
-    // A lock that went with its connection, or with a transaction that a cluster aborted, fails here and is retried.
+    // The lock may just have been lost, with its connection or with a transaction that a cluster aborted. Then this
+    // statement fails, and the start is retried instead of blaming the server.
     await this.connection.query(anyStatement);
     throw refusalOf(this.identity, 'hands out a row that another connection has locked');
   }
@@ -176,7 +187,7 @@ export class MigrationLock {
 
 const selectCursorKey = "SELECT secret FROM installation_keys WHERE purpose = 'cursor'";
 
-/** The key of the cursors of lists, which a migration has made. */
+/** Reads the secret key for the cursors of paged lists. A migration has generated the key. */
 export const readCursorKey = async (sql: Sql): Promise<Buffer> => {
   const [row] = await sql.rows<{ secret: Buffer }>(selectCursorKey);
   if (row === undefined) throw new Error('The table installation_keys has no key for cursors.');

@@ -29,25 +29,26 @@ export const readServerType = async (connection: Connection): Promise<ServerType
 };
 
 /*
- * The settings of a server that change what a statement does or returns: those that each session sets for itself, those
- * that a session may not set, which are checked, and those that make no difference.
+ * Each session sets the server settings that change what a statement does or returns. The settings that a session
+ * cannot change are checked at the start. A read-only server, a full disk and a missing privilege are not checked,
+ * because the first write reports them.
  *
- * No difference, because the statements do not depend on it:
- * - default character sets and collations of the server and the database: every column, also of JSON_TABLE, names its
- *   own; connections name theirs
- * - lower_case_table_names: all names are in lower case. sql_quote_show_create, lc_messages: no name or message is parsed
+ * These settings need neither, because Spool's statements do not depend on them:
+ * - The default character sets and collations: every connection and every column, also of JSON_TABLE, names its own.
+ * - lower_case_table_names: all names are in lower case.
+ * - sql_quote_show_create, lc_messages: no quoted name or translated message is parsed.
  * - foreign_key_checks, check_constraint_checks, explicit_defaults_for_timestamp, default_week_format, event_scheduler,
- *   max_recursive_iterations, sql_if_exists, old_mode: the schema and the statements have nothing that they concern
- * - div_precision_increment: every quotient is a whole number
- * - sql_require_primary_key, innodb_force_primary_key: every table has a primary key
- * - auto_increment_increment and auto_increment_offset: read with every insert. innodb_autoinc_lock_mode: inserts whose
- *   ids are used name all their rows, so their ids are consecutive in every mode
- * - innodb_rollback_on_timeout: a transaction is rolled back whole after every failure. innodb_deadlock_detect: a
- *   deadlock ends by lock timeout. innodb_snapshot_isolation: its error counts as a deadlock
- * - optimizer_switch, statistics, buffer sizes, query_cache_type: the same rows, sooner or later
- * - innodb_flush_log_at_trx_commit, sync_binlog, innodb_doublewrite: what a crash of the server loses. The operator's choice
- *
- * Found by the write that fails: read_only, super_read_only, innodb_read_only, a full disk, a missing right.
+ *   max_recursive_iterations, sql_if_exists, old_mode: Spool uses none of the features that they affect.
+ * - div_precision_increment: every quotient is a whole number.
+ * - sql_require_primary_key, innodb_force_primary_key: every table has a primary key.
+ * - auto_increment_increment, auto_increment_offset: each insert reads its first id and the step.
+ * - innodb_autoinc_lock_mode: an insert whose ids are used lists all its rows, so the ids are consecutive in any mode.
+ * - innodb_rollback_on_timeout: Spool rolls the whole transaction back after every failure.
+ * - innodb_deadlock_detect: without it, the lock timeout ends a deadlock.
+ * - innodb_snapshot_isolation: its error is handled like a deadlock.
+ * - optimizer_switch, statistics, buffer sizes, query_cache_type: they change the speed, but not the rows.
+ * - innodb_flush_log_at_trx_commit, sync_binlog, innodb_doublewrite: they decide what a crash of the server loses,
+ *   which is the operator's choice.
  */
 
 /** The server ends a stalled replica's connection, and with it its locks, after this time. */
@@ -55,13 +56,15 @@ export const waitTimeoutSeconds = 20;
 /** How long one statement waits for a table. Migrations have their own limit (`online-statements.ts`). */
 const tableWaitTimeoutSeconds = 86_400;
 
-/** `utf8mb4_bin` as the tables have it. */
+/** The connection uses the same collation as the tables. */
 const names = "SET NAMES 'utf8mb4' COLLATE 'utf8mb4_bin'";
 const transactions = 'SET SESSION TRANSACTION READ WRITE, ISOLATION LEVEL READ COMMITTED';
-/** Without it a node would grant a lease although it has yet to apply one that another node committed. */
+/**
+ * Without this setting, a Galera node could grant a lease before it has applied a lease that another node committed.
+ */
 const waitForCluster = 'SET SESSION wsrep_sync_wait = 1';
 
-/** Set by {@link names}. */
+/** The statement {@link names} sets these values, so they are only verified. */
 const characterSets = {
   character_set_client: "'utf8mb4'",
   character_set_connection: "'utf8mb4'",
@@ -73,7 +76,7 @@ const values = {
   autocommit: '1',
   completion_type: "'NO_CHAIN'",
   time_zone: "'+00:00'",
-  // As the server lists them.
+  // The modes are in the order in which the server lists them, because the value is compared as text.
   sql_mode: "'STRICT_ALL_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION'",
   sql_auto_is_null: '0',
   sql_safe_updates: '0',
@@ -81,7 +84,7 @@ const values = {
   group_concat_max_len: '1048576',
   // TypeORM creates the table of migrations without naming an engine.
   default_storage_engine: "'InnoDB'",
-  // Off, InnoDB may store a second row under a unique key.
+  // With this check off, InnoDB may store a second row under a unique key.
   unique_checks: '1',
   lock_wait_timeout: String(tableWaitTimeoutSeconds),
   wait_timeout: String(waitTimeoutSeconds),
@@ -98,13 +101,14 @@ const assignments = (settings: Readonly<Record<string, string>>): string =>
 const noTimeLimit = '/*!50708 , max_execution_time = 0 */ /*M! , max_statement_time = 0 */';
 
 /**
- * Begins a transaction for a few reads on a session that is not prepared, on any kind of server. The server ends a wait
- * for a table before the client gives up, because it might otherwise keep the thread of a client that has left.
+ * Begins a transaction for a few reads on an unprepared session, on any kind of server. The short lock_wait_timeout
+ * makes the server end a wait for a table before the client gives up. Otherwise the server might keep the thread of a
+ * client that has left.
  */
 export const beginningOfBriefRead: readonly string[] = [
   `SET SESSION ${assignments({
     lock_wait_timeout: '1',
-    // A transaction whose client has vanished would keep others from changing the tables that it has read.
+    // If the client vanishes, its open transaction would block changes to the tables that it has read.
     wait_timeout: values.wait_timeout,
     sql_mode: values.sql_mode,
     time_zone: values.time_zone,
@@ -119,7 +123,10 @@ export const beginningOfBriefRead: readonly string[] = [
 const minPacketBytes = 16 * 1024 * 1024;
 const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
 
-/** The id comes from the server, because a proxy has ids of its own in the handshake. */
+/**
+ * Selects the settings that did not take effect, and the session's id. The id is read with a statement, because a proxy
+ * puts its own ids into the handshake.
+ */
 const selectDifferences = (kind: ServerKind, wanted: Readonly<Record<string, string>>): string => {
   const differing = Object.entries(wanted).map(
     ([name, value]) => `IF(@@SESSION.${name} = ${value}, NULL, '${name}')`,
@@ -141,13 +148,13 @@ const sessionStatements = ({ kind, isClustered }: ServerType): readonly string[]
 };
 
 /**
- * Prepares a new session, so that its statements mean the same on every server, and returns the server's id of it.
- * `query` runs a statement and returns its rows; the statements are sent in one turn. Throws {@link UnsuitableServer},
- * which names the setting, where one does not hold.
+ * Sets up a new session, so that statements mean the same on every server, and returns the session's id. `query` runs a
+ * statement and returns its rows. All statements are issued at once, so they can share a packet. Throws
+ * {@link UnsuitableServer} with the setting's name if a setting does not take effect.
  */
 export const prepareSession = async (query: Query, type: ServerType): Promise<SessionId> => {
   const responses = await Promise.all(sessionStatements(type).map(query));
-  // The response to the SELECT above.
+  // The last response is that of `selectDifferences`.
   const [row] = responses.at(-1) as {
     differing: string;
     packet_bytes: number | string;
@@ -163,7 +170,7 @@ export const prepareSession = async (query: Query, type: ServerType): Promise<Se
   return { id: String(row.id), server: row.server, kind: type.kind };
 };
 
-/** A setting that a session may not set, and that must have a certain value. */
+/** A server setting that must have a certain value, and that a session cannot change. */
 interface Requirement {
   readonly setting: string;
   readonly isMet: (value: string, all: ReadonlyMap<string, string>) => boolean;
@@ -190,7 +197,7 @@ const requirements: readonly Requirement[] = [
 
 const selectRequired = `SHOW GLOBAL VARIABLES WHERE variable_name IN (${['log_bin', ...requirements.map(({ setting }) => setting)].map((name) => `'${name}'`).join(', ')})`;
 
-/** Throws {@link UnsuitableServer}, which names the setting, where sessions of the server cannot work from now on. */
+/** Throws {@link UnsuitableServer} with the setting's name if a global setting would keep new sessions from working. */
 export const requireSuitableServer = async (
   query: (statement: string) => Promise<unknown>,
 ): Promise<void> => {

@@ -1,20 +1,23 @@
-/** The products and versions that Spool runs on, and the words in which it refuses others. */
+/** The products and versions that Spool runs on, and the messages with which it refuses others. */
 import { UnsuitableServer } from '../database-error.js';
 import { kindOfVersion, type ServerKind } from './kinds.js';
 
-/** What a server says of itself. */
+/** The version that a server reports. */
 export interface ServerIdentity {
   /** `VERSION()`. */
   readonly version: string;
-  /** Vitess may leave `VERSION()` to the MySQL behind it, and TiDB lets its operator change it. */
+  /**
+   * `@@version` and `@@version_comment`. `VERSION()` alone can hide the product: Vitess may pass it on to the MySQL
+   * behind it, and TiDB lets its operator change it.
+   */
   readonly details: string;
 }
 
-/** The first release of each line whose JSON_TABLE returns what it is given. Later lines all do. */
+/** The first version of each release series in which JSON_TABLE works correctly. All later series work too. */
 const firstFitVersions: Readonly<Record<ServerKind, readonly string[]>> = {
-  // Earlier ones keep the escapes of a text (MDEV-27412).
+  // Earlier versions do not unescape JSON strings (MDEV-27412).
   mariadb: ['10.6.20', '10.11.10', '11.2.6', '11.4.4', '11.6.2', '11.7.1'],
-  // Earlier ones turn a JSON null into the text "null".
+  // Earlier versions turn a JSON null into the text "null".
   mysql: ['8.0.21'],
   oceanbase: [],
 };
@@ -33,11 +36,14 @@ const compareVersions = (left: string, right: string): number =>
 
 const lineOf = (version: string): string => version.split('.', 2).join('.');
 
-/** OceanBase begins with the version of MySQL that it imitates, and a proxy before MariaDB may begin with 5.5.5. */
+/**
+ * Extracts the version number. OceanBase's text begins with the MySQL version that it imitates, and a proxy in front of
+ * MariaDB may put 5.5.5 first.
+ */
 const numberOf = (version: string): string =>
   /\d+(\.\d+)+/.exec(version.replace(/^.*oceanbase|^5\.5\.5-/i, ''))?.[0] ?? version;
 
-/** The nearest version that Spool runs on; null where the server has one. */
+/** The nearest supported version to upgrade to, or null if the server's version is supported. */
 const upgradeOf = ({ version }: ServerIdentity): string | null => {
   const number = numberOf(version);
   const nearest = firstFitVersions[kindOfVersion(version)].find(
@@ -46,7 +52,7 @@ const upgradeOf = ({ version }: ServerIdentity): string | null => {
   return nearest !== undefined && compareVersions(number, nearest) < 0 ? nearest : null;
 };
 
-/** The refusal of a server that has shown a fault, which is worded to follow the server's name. */
+/** The error for a server that failed a probe. `fault` continues a sentence that begins with the server's name. */
 export const refusalOf = (identity: ServerIdentity, fault: string): UnsuitableServer => {
   const product = productNames[kindOfVersion(identity.version)];
   const upgrade = upgradeOf(identity);

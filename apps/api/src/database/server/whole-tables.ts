@@ -37,7 +37,10 @@ export class WholeTables {
     return (await this.rows('SELECT name FROM migrations ORDER BY id')).map(({ name }) => String(name));
   }
 
-  /** Null for a table that has generated no id. MySQL's information_schema would give a value up to a day old. */
+  /**
+   * The table's AUTO_INCREMENT, or null if it has generated no id. MySQL's information_schema could be a day out of
+   * date.
+   */
   async nextId(table: string): Promise<string | null> {
     const [row] = await this.rows(`SHOW CREATE TABLE ${quoted(table)}`);
     return /\bAUTO_INCREMENT ?= ?(\d+)/.exec(String(row?.['Create Table']))?.[1] ?? null;
@@ -47,16 +50,16 @@ export class WholeTables {
     await this.connection.query(`ALTER TABLE ${quoted(table)} AUTO_INCREMENT = ${id}`);
   }
 
-  /** Streams the rows of a table, no faster than they are taken. */
+  /** Streams the rows of a table, no faster than the caller consumes them. */
   read({ table, columns }: BackupTable): AsyncIterable<BackupRow> {
     const binary = new Set(columns.filter(({ isBinary }) => isBinary).map(({ name }) => name));
     const typeCast: TypeCast = (field) =>
       field.buffer()?.toString(binary.has(field.name) ? 'base64' : 'utf8') ?? null;
     const sql = `SELECT ${columns.map(({ name }) => quoted(name)).join(', ')} FROM ${quoted(table)}`;
-    // Only the driver's connection with callbacks streams, and its types omit the way to it.
+    // Only the driver's callback connection can stream, and the promise connection's types do not expose it.
     const streaming = Reflect.get(this.connection, 'connection') as DriverConnection;
     const rows = streaming.query({ sql, rowsAsArray: true, typeCast }).stream();
-    // The driver tells only the connection of its loss, and the stream would wait for ever.
+    // The driver reports a lost connection only on the connection, so the stream would wait for ever.
     const fail = (error: Error): void => void rows.destroy(error);
     streaming.once('error', fail);
     return rows.once('close', () => streaming.off('error', fail));
