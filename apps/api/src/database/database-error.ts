@@ -1,8 +1,8 @@
 import { QueryFailedError } from 'typeorm';
 import { SpoolError } from '../shared/spool-error.js';
 import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
-import { kindOfPassingError } from './passing-errors.js';
-import { passingErrorsOfOceanBase } from './server/kinds.js';
+import { kindOfTransientError } from './transient-errors.js';
+import { transientErrorsOfOceanBase } from './server/kinds.js';
 
 /** A connection got no response, and the server is not running any statement for it. So no response will come. */
 export class ConnectionSilent extends Error {
@@ -93,7 +93,7 @@ const all = <Key>(keys: readonly Key[], kind: DatabaseErrorKind) => keys.map((ke
 
 /**
  * Any other error of the server is permanent, so the same statement would fail again. The exceptions are in
- * `passing-errors.ts`.
+ * `transient-errors.ts`.
  */
 const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all(deadlocks, 'deadlock'),
@@ -104,7 +104,7 @@ const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all([...busyServers, ...refusedConnections], 'unreachable'),
   ...all(readOnlyServers, 'read-only'),
   ...all(failedWrites, 'cannot-write'),
-  ...passingErrorsOfOceanBase,
+  ...transientErrorsOfOceanBase,
 ]);
 
 /** OceanBase reports 1133 on the open connections of a removed user. */
@@ -196,7 +196,7 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
     kindByNumber.get(driverPropertyOf(error, 'errno')) ?? kindByCode.get(driverPropertyOf(error, 'code'));
   if (kind !== undefined) return kind;
   const number = errorNumberOf(error);
-  if (number !== null) return kindOfPassingError(number, driverMessageOf(error)) ?? 'refused';
+  if (number !== null) return kindOfTransientError(number, driverMessageOf(error)) ?? 'refused';
   return lostConnectionText.test(driverMessageOf(error)) ? 'connection-lost' : 'other';
 };
 

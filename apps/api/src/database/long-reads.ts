@@ -3,7 +3,7 @@ import { limits } from '@spool/contracts';
 import { unavailable } from '../shared/spool-error.js';
 import { Database, UrgentDatabase } from './database.js';
 import type { Sql } from './pipelined-session.js';
-import { type PlaceRequest, ReadLimiter } from './read-limiter.js';
+import { type ReadRequest, ReadLimiter } from './read-limiter.js';
 import { ReadEnded, ReadWatch } from './read-watch.js';
 
 type Work<Result> = (sql: Sql) => Promise<Result>;
@@ -16,7 +16,7 @@ export interface Reads {
   write<Result>(work: Work<Result>): Promise<Result>;
 }
 
-export interface ReadingCall extends Pick<PlaceRequest, 'line' | 'queue'> {
+export interface ReadingCall extends Pick<ReadRequest, 'line' | 'queue'> {
   /** Fires when the caller has left, or has closed its sending side. */
   readonly left: AbortSignal;
 }
@@ -58,52 +58,52 @@ export class LongReads {
 
   private async run<Result>(call: ReadingCall, endsWithCaller: boolean, run: Run<Result>): Promise<Result> {
     for (let isLong = false; ; isLong = true) {
-      const place = await this.waitForPlace(call, isLong);
+      const request = await this.waitForTurn(call, isLong);
       try {
-        return await this.runInPlace(place, endsWithCaller ? call.left : null, run);
+        return await this.runInTurn(request, endsWithCaller ? call.left : null, run);
       } catch (error) {
         if (!(error instanceof ReadEnded)) throw error;
         if (call.left.aborted) throw callerLeft();
       } finally {
-        this.limiter.release(place);
+        this.limiter.release(request);
       }
     }
   }
 
-  private waitForPlace({ line, queue, left }: ReadingCall, isLong: boolean): Promise<PlaceRequest> {
+  private waitForTurn({ line, queue, left }: ReadingCall, isLong: boolean): Promise<ReadRequest> {
     return new Promise((resolve, reject) => {
       const leave = (): void => {
-        this.limiter.release(place);
+        this.limiter.release(request);
         reject(callerLeft());
       };
       const begin = (): void => {
         left.removeEventListener('abort', leave);
-        resolve(place);
+        resolve(request);
       };
-      const place: PlaceRequest = { line, queue, isLong, begin };
+      const request: ReadRequest = { line, queue, isLong, begin };
       left.addEventListener('abort', leave, { once: true });
-      this.limiter.request(place);
-      if (left.aborted && !this.limiter.isRunning(place)) leave();
+      this.limiter.request(request);
+      if (left.aborted && !this.limiter.isRunning(request)) leave();
     });
   }
 
   /** A short read is always finished, because a caller that has closed its sending side may still want the response. */
-  private async runInPlace<Result>(
-    place: PlaceRequest,
+  private async runInTurn<Result>(
+    request: ReadRequest,
     left: AbortSignal | null,
     run: Run<Result>,
   ): Promise<Result> {
     let timer: NodeJS.Timeout | undefined;
     const end = (): void => watch.end();
     const becomeLong = (): void => {
-      if (left?.aborted !== true && (place.isLong || this.limiter.prolong(place)))
+      if (left?.aborted !== true && (request.isLong || this.limiter.prolong(request)))
         left?.addEventListener('abort', end);
       else end();
     };
     // The timer starts with the first packet, because a wait for a connection does not make a read long.
     const watch = new ReadWatch(
       (work) => this.urgent.read(work),
-      () => (timer ??= setTimeout(becomeLong, place.isLong ? 0 : limits.shortReadMs)),
+      () => (timer ??= setTimeout(becomeLong, request.isLong ? 0 : limits.shortReadMs)),
     );
     try {
       return await run(watch);

@@ -105,7 +105,7 @@ const rootOf = (error: unknown): unknown =>
   error instanceof SpoolError && error.cause !== undefined ? rootOf(error.cause) : error;
 
 /** Whether an error is transient, so that a retry may succeed. */
-const isPassing = (error: unknown): boolean => {
+const isTransient = (error: unknown): boolean => {
   if (error instanceof ConfigError || isConnectionRefused(error)) return false;
   return (
     error instanceof DatabaseUnavailable || transientErrorKinds.some((kind) => kind === errorKindOf(error))
@@ -160,7 +160,7 @@ export const whenDatabaseWorks = async <Result>(
       const error = rootOf(thrown);
       const nowMs = performance.now();
       if (failingSinceMs === null || nowMs - startedMs > waitMs) failingSinceMs = nowMs;
-      if (!isPassing(error) || nowMs - failingSinceMs >= waitMs) throw unusable(error);
+      if (!isTransient(error) || nowMs - failingSinceMs >= waitMs) throw unusable(error);
       const reason = describe(error);
       if (reason !== reported) onWait(reason);
       reported = reason;

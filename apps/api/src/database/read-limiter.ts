@@ -1,5 +1,5 @@
 /** A read that asks for its turn to use a connection. */
-export interface PlaceRequest {
+export interface ReadRequest {
   /** Short reads with the same `line` wait in order, and the different lines take turns. */
   readonly line: string;
   /** The queue that is read. Null if the read covers several queues, or if its queue is unknown. */
@@ -9,43 +9,44 @@ export interface PlaceRequest {
 }
 
 /** Long reads leave this many connections to short reads, if the pool is large enough. */
-const shortPlaces = 2;
+const reservedForShortReads = 2;
 
 /**
  * Limits reads to half of a pool's connections. Each queue may have one long read at a time. All reads without a queue
  * together may also have one.
  */
 export class ReadLimiter {
-  private readonly places: number;
-  private readonly running = new Set<PlaceRequest>();
-  private readonly long = new Map<string | null, PlaceRequest>();
-  private readonly waitingLong = new Set<PlaceRequest>();
-  private readonly lines = new Map<string, Set<PlaceRequest>>();
+  private readonly maxRunning: number;
+  private readonly running = new Set<ReadRequest>();
+  private readonly long = new Map<string | null, ReadRequest>();
+  private readonly waitingLong = new Set<ReadRequest>();
+  private readonly lines = new Map<string, Set<ReadRequest>>();
 
   constructor(poolSize: number) {
-    this.places = Math.max(1, Math.floor(poolSize / 2));
+    this.maxRunning = Math.max(1, Math.floor(poolSize / 2));
   }
 
   /** Calls `begin` when the read may run, which may be at once. */
-  request(read: PlaceRequest): void {
+  request(read: ReadRequest): void {
     if (read.isLong) this.waitingLong.add(read);
     else this.lines.set(read.line, (this.lines.get(read.line) ?? new Set()).add(read));
     this.fill();
   }
 
-  isRunning(read: PlaceRequest): boolean {
+  isRunning(read: ReadRequest): boolean {
     return this.running.has(read);
   }
 
   /** Counts a read as long. Returns false if the limits allow no further long read. */
-  prolong(read: PlaceRequest): boolean {
-    if (this.long.has(read.queue) || this.long.size >= Math.max(1, this.places - shortPlaces)) return false;
+  prolong(read: ReadRequest): boolean {
+    if (this.long.has(read.queue) || this.long.size >= Math.max(1, this.maxRunning - reservedForShortReads))
+      return false;
     this.long.set(read.queue, read);
     return true;
   }
 
   /** Removes a running or waiting read, and starts the next reads. */
-  release(read: PlaceRequest): void {
+  release(read: ReadRequest): void {
     this.running.delete(read);
     this.waitingLong.delete(read);
     if (this.long.get(read.queue) === read) this.long.delete(read.queue);
@@ -55,7 +56,7 @@ export class ReadLimiter {
   }
 
   private fill(): void {
-    while (this.running.size < this.places) {
+    while (this.running.size < this.maxRunning) {
       const next = this.takeLong() ?? this.takeShort();
       if (next === undefined) return;
       this.running.add(next);
@@ -63,14 +64,14 @@ export class ReadLimiter {
     }
   }
 
-  private takeLong(): PlaceRequest | undefined {
+  private takeLong(): ReadRequest | undefined {
     const next = [...this.waitingLong].find((read) => this.prolong(read));
     if (next !== undefined) this.waitingLong.delete(next);
     return next;
   }
 
-  private takeShort(): PlaceRequest | undefined {
-    const [line = new Set<PlaceRequest>()] = this.lines.values();
+  private takeShort(): ReadRequest | undefined {
+    const [line = new Set<ReadRequest>()] = this.lines.values();
     const [next] = line;
     if (next === undefined) return undefined;
     line.delete(next);

@@ -115,7 +115,7 @@ const all = (kind: DatabaseErrorKind, numbers: readonly number[]) =>
  * Among these errors, only the lock timeout proves that a COMMIT had no effect. 4012, for example, can also mean an
  * unknown outcome. So after the other errors, the commit marker decides.
  */
-export const passingErrorsOfOceanBase: readonly (readonly [number, DatabaseErrorKind])[] = [
+export const transientErrorsOfOceanBase: readonly (readonly [number, DatabaseErrorKind])[] = [
   // A timeout, a transaction that the server rolled back, or one whose outcome is unknown.
   ...all('interrupted', [4012, 4081, 4746, 6002, 6204, 6222, 6233]),
   // The leader of a partition, or the schema, has changed.

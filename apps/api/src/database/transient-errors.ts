@@ -33,7 +33,7 @@ const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
 const lastingText = /unsupported|not (yet )?support|not implemented|syntax error|InvalidArgument|VT03\d{3}/i;
 
 /** The kind of a transient error of a proxy or a managed database. Undefined for any other error. */
-export const kindOfPassingError = (number: number, message: string): DatabaseErrorKind | undefined => {
+export const kindOfTransientError = (number: number, message: string): DatabaseErrorKind | undefined => {
   // Aurora, RDS Proxy and Vitess report a failover or a restart as the "unknown error" 1105, with many messages.
   if (number === 1105) return lastingText.test(message) ? undefined : 'connection-lost';
   // MaxScale has no server for a new connection. From a server, 1815 is an internal error.
