@@ -15,7 +15,7 @@ declare module 'fastify' {
   }
 }
 
-/** The identity of a span, for spans that belong to it or link to it. */
+/** Identifies a span, so that other spans can name it as their parent or link to it. */
 export interface TraceContext {
   readonly traceId: string;
   readonly spanId: string;
@@ -77,7 +77,7 @@ export interface CallSpan {
   end(status: number): void;
 }
 
-/** A step of a task, recorded in the trace in which it was enqueued. */
+/** A task's wait or outcome. It is recorded in the trace of the call that enqueued the task. */
 export interface TaskStep {
   readonly kind: 'wait' | 'complete' | 'fail' | 'release';
   readonly traceparent: string;
