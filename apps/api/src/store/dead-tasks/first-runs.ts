@@ -86,8 +86,8 @@ const searchedByEach = ([select, parameters]: Prepared, others: readonly string[
 ];
 
 /**
- * Turns a select of dead tasks with {@link firstRunColumns} into one of `id`, `thread_key`, the columns in `others` and
- * `first_token`. Its work grows with the number of tasks plus that of attempts, and not with their product.
+ * Turns a select of dead tasks with {@link firstRunColumns} into a select of `id`, `thread_key`, the columns in
+ * `others` and `first_token`. The work grows with the sum of tasks and attempts, and not with their product.
  */
 export const withFirstTokens = async (
   sql: Sql,

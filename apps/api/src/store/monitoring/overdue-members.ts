@@ -21,7 +21,7 @@ export interface MemberRow {
  * of following the index.
  */
 const isWaiting = "(ready_at IS NULL OR ready_at = '1000-01-01')";
-/** Its parameters are the queue's id and, for each priority, the id after which it begins. */
+/** The waiting tasks of a queue. The parameters are the queue's id and, for each priority, the id to begin after. */
 const fromWaitingAfter = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = '' AND ${isWaiting}
   AND (${priorities.map((one) => `ready_priority = ${one} AND id > ?`).join(' OR ')}) ORDER BY ${positionColumns}`;
 /**

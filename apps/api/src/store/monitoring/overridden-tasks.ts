@@ -22,7 +22,7 @@ export interface KeyRestriction {
 /** How the ready tasks of a queue divide into those that overrides keep waiting, and the others. */
 export interface OverriddenTasks {
   readonly count: number;
-  /** For each key that is known to have such tasks, the time since which its first task has waited. */
+  /** For each key whose override is known to keep tasks waiting, the time since which its first task has waited. */
   readonly sinceMsByKey: ReadonlyMap<string, number>;
   /** Since when the oldest of the other ready tasks has waited; Infinity if none was found. */
   readonly othersSinceMs: number;

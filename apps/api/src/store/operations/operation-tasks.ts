@@ -337,7 +337,7 @@ const clearTexts = `
   STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
   SET o.thread_id = NULL, o.thread_key = NULL, o.previous = NULL`;
 
-/** Those of these tasks that are pending in an operation. */
+/** The given tasks that are pending in an operation. */
 export const findPendingTasks = async (
   sql: Sql,
   operationId: string,

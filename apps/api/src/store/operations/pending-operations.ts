@@ -12,7 +12,7 @@ const withOperation = `operation_tasks p FORCE INDEX (operation_tasks_by_task)
 const isPending = `p.task_id = t.id AND p.outcome = ${outcomeNumber.pending}
   AND w.state IN ('running', 'canary', 'paused') AND w.action IN ('restart', '${restartByGroup}', 'delete')`;
 
-/** Whether a dead task `t` is pending in such an operation. */
+/** Whether a dead task `t` is pending in a restart or a deletion that has not ended. */
 export const isDeadTaskTaken = `EXISTS (SELECT 1 FROM ${withOperation} WHERE ${isPending})`;
 
 const maxNamed = 10;

@@ -16,7 +16,7 @@ export interface SelectedThread {
   readonly count: number;
 }
 
-/** A dead task of such a thread. */
+/** A dead task of a {@link SelectedThread}. */
 export interface SelectedTask {
   readonly threadKey: string;
   readonly id: string;

@@ -121,7 +121,7 @@ export const readQueuesNow = async (
   };
 };
 
-/** Those of these queues that the caller may read, by id. */
+/** The given queues that the caller may read, by id. */
 export const readVisibleQueues = async (
   sql: Sql,
   ids: Iterable<number>,

@@ -46,10 +46,10 @@ const finding =
     return new Set(rows.map((row) => row.task_id));
   };
 
-/** Those of these tasks that were deleted lately. */
+/** The given tasks that were deleted lately. */
 export const findDeleted = finding(selectDeleted);
 
-/** Those of these tasks that exist in no state, whatever has removed them. */
+/** The given tasks that exist in no state, whatever has removed them. */
 export const findGone = finding(selectGone);
 
 export const hasDeletedSince = async (sql: Sql, queueId: number, sinceMs: number): Promise<boolean> =>

@@ -17,7 +17,7 @@ const selectAnyDead = (count: number): string => `
   SELECT 1 FROM dead_tasks FORCE INDEX (dead_tasks_by_queue)
   WHERE ${anyOf('queue_id = ? AND died_at < ?', count)} LIMIT 1`;
 
-/** Whether any such task exists, with one statement per table. */
+/** Whether any task matches one of the ranges. It takes one statement per table. */
 export const hasAnyEnded = async (sql: Sql, ranges: readonly EndedBefore[]): Promise<boolean> => {
   const finished: unknown[][] = [];
   const dead: unknown[][] = [];

@@ -9,7 +9,7 @@ import { taskTables } from '../tasks/task-views.js';
 
 /** The ids that tasks of some time can have. */
 export interface IdRanges {
-  /** From the first to the last span with such a task. Null if no span has one. */
+  /** The ids from the first to the last span that overlaps the time range. Null if no span overlaps it. */
   readonly spanned: readonly [firstId: bigint, lastId: bigint] | null;
   /** The tasks above this id are in no span yet. */
   readonly lastSpannedId: bigint;

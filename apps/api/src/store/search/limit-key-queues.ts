@@ -35,7 +35,7 @@ const searchLiveTasks = async (sql: Sql, key: Buffer): Promise<StepRow[]> => {
   return rows;
 };
 
-/** Those of these queues in which the key has an override or a live task. */
+/** The given queues in which the key has an override or a live task. */
 export const findQueuesOfLimitKey = async (
   sql: Sql,
   limitKey: string,

@@ -207,7 +207,7 @@ export const lockExpiredFinished = async (
   );
 };
 
-/** The first entry of each queue in the index, and a lookup of the queue. */
+/** Finds deleted queues by reading only the first index entry of each queue, and then looking the queue up. */
 const selectDeletedQueues = `
   SELECT f.queue_id FROM (SELECT DISTINCT queue_id FROM finished_tasks) f
   LEFT JOIN queues q ON q.id = f.queue_id WHERE q.id IS NULL`;

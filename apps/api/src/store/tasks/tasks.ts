@@ -24,11 +24,11 @@ export const carriedColumns = [
   ...attributeColumns,
 ];
 
-/** These columns for a SELECT from the table of that alias. */
+/** {@link carriedColumns} for a SELECT from the table with this alias. */
 export const carriedFrom = (alias: string): string =>
   carriedColumns.map((name) => `${alias}.${name}`).join(', ');
 
-/** These columns for an INSERT. */
+/** {@link carriedColumns} for an INSERT. */
 export const carriedInto = carriedColumns.join(', ');
 
 /**
