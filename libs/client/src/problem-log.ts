@@ -27,7 +27,7 @@ const lineOf = (error: unknown, causes = maxCauses): string => {
 
 /** Logs the start and the end of a problem, and a reminder once a minute, however many attempts fail meanwhile. */
 export class ProblemLog {
-  #problem: { readonly startedAtMs: number; loggedAtMs: number } | null = null;
+  #problem: { readonly startedAtMs: number; loggedAtMs: number; isFromRequest: boolean } | null = null;
   #recentStartsMs: number[] = [];
 
   /** `subject` begins each line, as in "The worker of queue mail". Each line has the `fields`. */
@@ -41,11 +41,16 @@ export class ProblemLog {
   noteFailure(error: unknown, during: string): void {
     const nowMs = performance.now();
     const problem = this.#problem;
-    if (problem === null) {
+    // A relay can fail at its database or at Spool. When one of them recovers, the log must name the other.
+    if (problem === null || problem.isFromRequest !== isFromRequest(error)) {
       this.#recentStartsMs = this.#recentStartsMs.filter((atMs) => nowMs - atMs < minuteMs);
       if (this.#recentStartsMs.length >= startsPerMinute) return;
       this.#recentStartsMs.push(nowMs);
-      this.#problem = { startedAtMs: nowMs, loggedAtMs: nowMs };
+      this.#problem = {
+        startedAtMs: problem?.startedAtMs ?? nowMs,
+        loggedAtMs: nowMs,
+        isFromRequest: isFromRequest(error),
+      };
       this.#logFailure(`failed while ${during}, and keeps trying`, error);
     } else if (nowMs - problem.loggedAtMs >= minuteMs) {
       problem.loggedAtMs = nowMs;
