@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { until } from '@spool/test-bed/support/eventually.js';
-import { repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
+import { idsOf, repeat, TaskCalls } from '@spool/test-bed/support/task-calls.js';
 import type { Locator, Page } from 'playwright-core';
 import { rowsOf, rowWith, setUpConsole } from './support/console.js';
 import { expectCount, expectShown, expectSoundPage, expectText } from './support/page-checks.js';
@@ -128,15 +128,15 @@ describe('an error that wraps another one', () => {
   it('has its usual name on the page of a thread, while it waits for a retry and after it has ended', async () => {
     const calls = new TaskCalls(stage.spool.call);
     const queue = await calls.makeQueue({ backoff: { type: 'fixed', initialMs: 600_000 } });
-    const { id } = await calls.enqueue(queue, { threadId: 'wrapped' });
-    await calls.fail([await calls.takeOne(queue)], { error: python });
-    for (const isCancelled of [false, true]) {
-      if (isCancelled) await stage.client.tasks.cancel(id);
-      const page = await stage.open('/threads/line?threadId=wrapped');
-      await expectShown(page.getByRole('table').getByText('ValueError').first());
-      await expectCount(page.getByRole('main').getByText(wrappers), 0);
+    for (const retryable of [true, false]) {
+      const threadId = `wrapped-${retryable}`;
+      const ids = idsOf(await calls.enqueueBatch(queue, repeat(2, { threadId })));
+      for (const _ of ids) await calls.fail([await calls.takeOne(queue)], { error: python, retryable });
+      const table = (await stage.open(`/threads/line?threadId=${threadId}`)).getByRole('table').last();
+      await expectShown(table.getByText('ValueError').first());
+      await expectCount(table.getByText(wrappers), 0);
+      await calls.delete(ids);
     }
-    await calls.delete([id]);
     await calls.call('DELETE', `/v1/queues/${queue}`);
   });
 });

@@ -409,6 +409,8 @@ export const makeListFixtures = async (tasks: TaskCalls): Promise<void> => {
     for (const _ of ['once', 'twice']) await tasks.call('POST', `/v1/schedules/${name}/trigger`);
   }
   for (const threadId of ['ledger-1', 'ledger-2']) await tasks.command(threadId, 'hold', { reason: 'audit' });
+  for (const limitKey of ['initech', 'globex'])
+    await tasks.call('POST', '/v1/queues/orders/overrides/pause', { limitKey });
   await tasks.call('POST', '/v1/api-keys', { name: 'another', scopes: ['read'] });
 };
 

@@ -215,7 +215,9 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     required: byThread,
     query: { ...byThread, queue: 'orders', taskId: '1' },
   },
-  listThreadHolds: { query: { ...byQueue, ...byThread, group: '0123456789abcdef', ...paged } },
+  listThreadHolds: {
+    query: { ...byQueue, ...byThread, group: '0123456789abcdef', sort: 'deaths-first', ...paged },
+  },
   holdThread: { params: byThread, query: byQueue, body: { reason: 'audit', until: span.to } },
   holdThreadByBody: { query: byQueue, body: { ...byThread, reason: 'audit', until: span.to } },
   releaseThread: { params: byThread, query: byQueue, body: { reason: 'audited' } },
@@ -349,7 +351,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
     body: { queue: 'orders*', kind: 'dead-tasks', durationMs: 1_000, reason: 'repairs' },
   },
   deleteAlertSilence: { params: { id: '999999' } },
-  listWorkers: { query: { queue: 'orders', ...paged } },
+  listWorkers: { query: { queue: 'orders', name: 'worker', ...paged } },
   getStatistics: {
     // A recent span: hours since January exceed the limit of points.
     query: { queue: 'orders', from: aDayAgo, to: anHourAgo, step: '1h' },
@@ -506,7 +508,7 @@ const oneItem = ({ id, leaseToken }: { id: string; leaseToken: string }, fields:
 const withOverride = async (given, action: string, more: object) => {
   const queue = await given.queue();
   await given.tasks.call('POST', `/v1/queues/${queue}/overrides/${action}`, { limitKey: 'acme', ...more });
-  return { params: { queue } };
+  return { params: { queue }, body: { limitKey: 'acme' } };
 };
 
 /** One for each changing route, which `routes.spec.ts` checks. */
@@ -518,9 +520,12 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
   purgeQueue: async (given) => ({ params: { queue: await given.queue() } }),
   openBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
   closeBreaker: async ({ tasks }) => ({ params: { queue: await tasks.makeQueue({ breaker: {} }) } }),
-  pauseLimitKey: async (given) => ({ params: { queue: await given.queue() } }),
+  pauseLimitKey: async (given) => ({ params: { queue: await given.queue() }, body: { limitKey: 'acme' } }),
   resumeLimitKey: (given) => withOverride(given, 'pause', {}),
-  setKeyLimits: async (given) => ({ params: { queue: await given.queue() } }),
+  setKeyLimits: async (given) => ({
+    params: { queue: await given.queue() },
+    body: { limitKey: 'acme', maxInProgress: 1 },
+  }),
   removeKeyLimits: (given) => withOverride(given, 'set-limits', { maxInProgress: 1 }),
   rotatePushSecret: async (given) => ({ params: { queue: await given.pushQueue() } }),
   testPush: async (given) => ({ params: { queue: await given.pushQueue() } }),

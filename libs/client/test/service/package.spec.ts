@@ -92,8 +92,9 @@ const comparable = (responses: unknown[]): unknown => {
     if (name.endsWith('At')) return typeof value;
     // The value includes the time that the call took.
     if (name === 'leaseMs') return Math.round(Number(value) / 10_000);
-    if (idName.test(name) && !ids.includes(value)) ids.push(value);
-    return idName.test(name) ? ids.indexOf(value) : value;
+    const isId = idName.test(name) || name === 'idempotencyKey';
+    if (isId && !ids.includes(value)) ids.push(value);
+    return isId ? ids.indexOf(value) : value;
   });
   return JSON.parse(text);
 };
