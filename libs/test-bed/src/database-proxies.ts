@@ -92,6 +92,8 @@ const starts = /^\s*START TRANSACTION/i;
 /** A packet may hold several statements; these two end one. */
 const ends = /(^|;\s*)(COMMIT|ROLLBACK)\s*$/i;
 const startsReading = /START TRANSACTION.*READ ONLY/i;
+/** The service checks the server of each new connection in a transaction, which is not the one that a test means. */
+const checksServer = / AS read_only, /;
 const commits = /(^|;\s*)COMMIT\s*$/i;
 
 /** A proxy between the service and its database that cuts a connection before or after a chosen statement. */
@@ -199,6 +201,7 @@ export class StatementProxy {
   }
 
   private count(connection: CountedConnection, statement: string): void {
+    if (starts.test(statement) && checksServer.test(statement)) return;
     if (starts.test(statement)) connection.isReadOnly = startsReading.test(statement);
     if (starts.test(statement)) connection.statements = 1;
     else if (connection.statements > 0) connection.statements += 1;
