@@ -84,6 +84,7 @@ interface CountedConnection {
   /** The number of statements in the open transaction; 0 outside a transaction. */
   statements: number;
   isReadOnly: boolean;
+  isBrief: boolean;
   /** Whether the next response is dropped. */
   dropsResponse: boolean;
 }
@@ -94,6 +95,8 @@ const ends = /(^|;\s*)(COMMIT|ROLLBACK)\s*$/i;
 const startsReading = /START TRANSACTION.*READ ONLY/i;
 /** The service checks the server of each new connection in a transaction, which is not the one that a test means. */
 const checksServer = / AS read_only, /;
+/** Nor does a test mean the brief connections over which the service ends or checks its other connections. */
+const isBrief = /^SET SESSION lock_wait_timeout = 1, wait_timeout/;
 const commits = /(^|;\s*)COMMIT\s*$/i;
 
 /** A proxy between the service and its database that cuts a connection before or after a chosen statement. */
@@ -169,6 +172,7 @@ export class StatementProxy {
       toServer,
       statements: 0,
       isReadOnly: false,
+      isBrief: false,
       dropsResponse: false,
     };
     this.connections.add(connection);
@@ -201,7 +205,8 @@ export class StatementProxy {
   }
 
   private count(connection: CountedConnection, statement: string): void {
-    if (starts.test(statement) && checksServer.test(statement)) return;
+    connection.isBrief ||= isBrief.test(statement);
+    if (connection.isBrief || (starts.test(statement) && checksServer.test(statement))) return;
     if (starts.test(statement)) connection.isReadOnly = startsReading.test(statement);
     if (starts.test(statement)) connection.statements = 1;
     else if (connection.statements > 0) connection.statements += 1;

@@ -3,8 +3,6 @@ import { describe, expect, it } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { until } from '@spool/test-bed/support/eventually.js';
 import { hourMs, idsOf, repeat, setUpReplicas, untilWaiting } from '@spool/test-bed/support/task-calls.js';
-import { LongPollQueues } from '../../../src/core/claim/long-poll-queues.js';
-import { TypeFilter } from '../../../src/core/transaction/type-scans.js';
 import { EndWaiters } from '../../../src/features/tasks/task-wait.service.js';
 
 const { spool, here, elsewhere } = setUpReplicas();
@@ -63,10 +61,7 @@ describe('A waiting dequeue', () => {
     await here.enqueueBatch(queue, repeat(2, { type: 'report' }));
     const dequeue = { workerId: 'reporter', types: ['report'] };
     const { id, leaseToken } = await here.takeOne(queue, dequeue);
-    await elsewhere.enqueueBatch(queue, repeat(2, { type: 'mail' }));
-    await until('a rival', () =>
-      spool.application.app.get(LongPollQueues).hasRivals(queue, new TypeFilter(['report'])),
-    );
+    await elsewhere.enqueueBatch(queue, repeat(2, { type: 'mail', priority: 0 }));
     expect((await here.exchange(queue, { complete: [{ id, leaseToken }], dequeue })).tasks).toEqual([]);
     expect(await poll).toMatchObject([{ type: 'mail' }]);
   });
