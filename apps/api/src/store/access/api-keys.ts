@@ -23,7 +23,8 @@ export class ApiKeyRecord {
   @Column('varchar') declare readonly name: string;
   @Column('binary', { name: 'secret_hash' }) declare readonly secretHash: Buffer;
   /**
-   * The hash of the secret before the last rotation. Null once that secret has ended, by the database's clock (R15).
+   * The hash of the secret that the last rotation replaced. Null once that secret has expired by the database's clock
+   * (R15).
    */
   @VirtualColumn('binary', { query: whileCurrent('previous_secret_hash') })
   declare readonly previousSecretHash: Buffer | null;
@@ -32,7 +33,7 @@ export class ApiKeyRecord {
   @JsonColumn('scopes', (json) => storedScopes.parse(json)) declare readonly scopes: readonly Permission[];
   @JsonColumn('queue_patterns', (json) => storedPatterns.parse(json))
   declare readonly queuePatterns: readonly string[];
-  /** Whether its tasks may be members of threads that span queues. */
+  /** Whether tasks enqueued with this key may belong to threads that span queues. */
   @FlagColumn('shares_threads') declare readonly sharesThreads: boolean;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('expires_at') declare readonly expiresAtMs: number | null;
@@ -46,7 +47,7 @@ export type NewApiKeyRecord = Pick<
   'id' | 'name' | 'secretHash' | 'scopes' | 'queuePatterns' | 'sharesThreads' | 'expiresAtMs'
 >;
 
-/** The position after which a page of keys begins: the last key of the page before. */
+/** A pagination cursor: the last key of the previous page. */
 export type ApiKeyPosition = Pick<ApiKeyRecord, 'createdAtMs' | 'id'>;
 
 const rotate = `
@@ -57,11 +58,11 @@ const updateLastUsed = `
   UPDATE api_keys SET last_used_at = NOW(3)
   WHERE id = ? AND (last_used_at IS NULL OR last_used_at < NOW(3) - INTERVAL 60 SECOND)`;
 
-/** An API key by its id, expired or not; null for none. */
+/** Finds an API key by id, even if the key has expired. Returns null if there is no such key. */
 export const findApiKey = ({ manager }: Sql, id: string): Promise<ApiKeyRecord | null> =>
   manager.findOneBy(ApiKeyRecord, { id });
 
-/** API keys by their ids, expired or not; without those that do not exist. */
+/** Returns a map from id to API key, including expired keys. Unknown ids are left out. */
 export const findApiKeys = async (
   { manager }: Sql,
   ids: readonly string[],
@@ -70,11 +71,11 @@ export const findApiKeys = async (
   return new Map(keys.map((key) => [key.id, key]));
 };
 
-/** An API key by its id, locked for a change; null for none. */
+/** Reads an API key and locks its row. Returns null if there is no such key. */
 export const lockApiKey = ({ manager }: Sql, id: string): Promise<ApiKeyRecord | null> =>
   manager.findOne(ApiKeyRecord, { where: { id }, lock: { mode: 'pessimistic_write' } });
 
-/** API keys, newest first, from after a position. */
+/** Lists a page of API keys, newest first, starting after the cursor `after`. */
 export const listApiKeys = (
   { manager }: Sql,
   after: ApiKeyPosition | null,
@@ -92,12 +93,12 @@ export const listApiKeys = (
     take: limit,
   });
 
-/** Stores a key, created now. */
+/** Inserts a key, with the database's current time as its creation time. */
 export const insertApiKey = async ({ manager }: Sql, key: NewApiKeyRecord): Promise<void> => {
   await manager.insert(ApiKeyRecord, { ...key, createdAtMs: databaseTime });
 };
 
-/** Gives a key a new secret. The current secret ends after `overlapMs`; an older one ends at once. */
+/** Rotates a key's secret. The replaced secret stays valid for `overlapMs`, and any older secret expires at once. */
 export const storeNewSecret = async (
   sql: Sql,
   id: string,

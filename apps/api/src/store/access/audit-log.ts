@@ -44,14 +44,14 @@ export interface AuditRecord extends Omit<AuditRow, 'actorType' | 'actorId' | 'a
   readonly target: AuditTarget;
 }
 
-/** A change to record: plain data in the words of the API, without payloads and secrets. */
+/** A change to record in the audit log. It uses the API's field names, and contains no payloads or secrets. */
 export interface AuditedAction extends Partial<
   Pick<AuditRow, 'action' | 'queue' | 'reason' | 'before' | 'after'>
 > {
   readonly target: AuditTarget;
 }
 
-/** Which entries to read; `before` is the last entry of the page before. */
+/** The filters for reading the audit log. `before` is the cursor: the last entry of the previous page. */
 export interface AuditSelection {
   /** A caller's name, for example `operator:ann`. */
   readonly actor?: string | undefined;
@@ -127,7 +127,8 @@ export interface AuditedTaskAction extends Pick<AuditedAction, 'reason' | 'befor
 }
 
 /**
- * Records a change of tasks as one entry, with their number and the first hundred ids. Writes nothing without tasks.
+ * Writes one audit entry for a change to several tasks, with the task count and the first 100 ids. Does nothing if
+ * `ids` is empty.
  */
 export const recordAuditOfTasks = (
   sql: Sql,
@@ -166,7 +167,7 @@ const conditionsOf = ({ actor, action, target, from, to, before }: AuditSelectio
   return conditions;
 };
 
-/** Reads entries, newest first, along the index of the narrowest filter; the other filters are checked on the way. */
+/** Reads the audit entries that match all filters, newest first. Uses the index of the most selective filter. */
 export const selectAudit = async (sql: Sql, selection: AuditSelection): Promise<AuditRecord[]> => {
   const conditions = conditionsOf(selection);
   const rows = await sql.rows<Record<string, unknown>>(
@@ -187,8 +188,9 @@ const mayMentionTasks = [
 ].join(' UNION ALL ');
 
 /**
- * Reads the entries that name a task without having it as their target: calls on several tasks, and the end of the hold
- * that its death caused. No index has these ids, so only the latest entries of each kind are searched.
+ * Finds audit entries that mention a task but have another target. These are calls that changed several tasks, and
+ * calls that ended a hold caused by the task's death. The mentioned ids are not indexed, so only the latest entries of
+ * each kind are searched.
  */
 export const selectAuditMentions = async (
   sql: Sql,
@@ -226,7 +228,7 @@ export const findKeysNamed = async (sql: Sql, names: readonly string[], most: nu
   return [...present, ...targets].flatMap(({ id }) => id ?? []).slice(0, most);
 };
 
-/** The part of an entry that tells whom it concerns. */
+/** The fields of an audit entry that say what was changed and when, without the details. */
 export type AuditHead = Pick<AuditRecord, 'id' | 'atMs' | 'action' | 'target' | 'queue'>;
 
 /** Reads the {@link AuditHead} of each entry, newest first. */
@@ -249,7 +251,7 @@ export const selectAuditHeads = async (
   }));
 };
 
-/** Reads the entries that exist, in the order of the ids here. */
+/** Reads audit entries in the order of `ids`. Unknown ids are left out. */
 export const readAudit = async (sql: Sql, ids: readonly string[]): Promise<AuditRecord[]> => {
   if (ids.length === 0) return [];
   const rows = await sql.rows<Record<string, unknown>>(
@@ -260,6 +262,6 @@ export const readAudit = async (sql: Sql, ids: readonly string[]): Promise<Audit
   return ids.flatMap((id) => byId.get(id) ?? []);
 };
 
-/** Deletes entries older than so many days; returns how many. */
+/** Deletes up to `limit` audit entries older than `days` days, and returns the number deleted. */
 export const pruneAudit = async (sql: Sql, days: number, limit: number): Promise<number> =>
   (await sql.change(deleteOld, [days, limit])).affectedRows;

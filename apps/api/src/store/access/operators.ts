@@ -21,20 +21,20 @@ export class OperatorRecord {
   @JsonColumn('queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly queuePatterns: readonly string[];
   /**
-   * The queue patterns that were set by hand, or every queue. This is null unless the operator's groups at the identity
-   * provider have replaced those patterns in `queuePatterns`.
+   * The manually set queue patterns (all queues by default), saved here while the operator's groups at the identity
+   * provider determine `queuePatterns`. Null otherwise.
    */
   @JsonColumn('own_queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly ownQueuePatterns: readonly string[] | null;
   @FlagColumn('enabled') declare readonly isEnabled: boolean;
-  /** Null for an operator of OpenID Connect. */
+  /** Null for an operator who signs in with OpenID Connect. */
   @Column('varchar', { name: 'password_hash' }) declare readonly passwordHash: string | null;
   /** Issuer and subject of OpenID Connect; null for a local account. */
   @BytesTextColumn('issuer') declare readonly issuer: string | null;
   @BytesTextColumn('subject') declare readonly subject: string | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('last_signed_in_at') declare readonly lastSignedInAtMs: number | null;
-  /** Null while the operator has its first password. */
+  /** Null if the password has never been changed. */
   @TimeColumn('password_changed_at') declare readonly passwordChangedAtMs: number | null;
 }
 
@@ -44,25 +44,25 @@ export interface Identity {
   readonly subject: string;
 }
 
-/** An operator to store: enabled, never signed in. */
+/** The fields needed to create an operator. A new operator is enabled and has never signed in. */
 export type NewOperatorRecord = Pick<OperatorRecord, 'username' | 'role' | 'queuePatterns' | 'passwordHash'> &
   Partial<Identity>;
 
-/** An operator by name, compared byte by byte; null for none. */
+/** Finds an operator by username, which must match byte for byte. Returns null if there is no match. */
 export const findOperator = ({ manager }: Sql, username: string): Promise<OperatorRecord | null> =>
   manager.findOneBy(OperatorRecord, { username });
 
-/** An operator by its id; null for none. */
+/** Finds an operator by id. Returns null if there is no such operator. */
 export const findOperatorById = ({ manager }: Sql, id: string): Promise<OperatorRecord | null> =>
   manager.findOneBy(OperatorRecord, { id });
 
-/** The operator of an identity; null for none. */
+/** Finds an operator by OpenID Connect issuer and subject. Returns null if there is no match. */
 export const findOperatorByIdentity = (
   { manager }: Sql,
   { issuer, subject }: Identity,
 ): Promise<OperatorRecord | null> => manager.findOneBy(OperatorRecord, { issuer, subject });
 
-/** Operators by name, from after one. */
+/** Lists a page of operators sorted by username, starting after `afterUsername`. */
 export const listOperators = (
   { manager }: Sql,
   afterUsername: string,
@@ -85,7 +85,7 @@ export const lockOperators = ({ manager }: Sql): Promise<OperatorRecord[]> =>
 /** Whether there is any operator: a new installation has none. */
 export const hasOperators = ({ manager }: Sql): Promise<boolean> => manager.exists(OperatorRecord);
 
-/** Stores an operator, created now; returns its id. A name that is taken raises the database's duplicate-key error. */
+/** Inserts an operator and returns the new id. Throws the database's duplicate-key error if the username is taken. */
 export const insertOperator = async ({ manager }: Sql, operator: NewOperatorRecord): Promise<string> => {
   const inserted = await manager.insert(OperatorRecord, { ...operator, createdAtMs: databaseTime });
   const { insertId } = inserted.raw as { readonly insertId: number };
@@ -104,12 +104,12 @@ export const storeRights = async (
   );
 };
 
-/** Stores an operator's new password, changed now. */
+/** Stores an operator's new password hash, and records the time of the change. */
 export const storePassword = async ({ manager }: Sql, id: string, passwordHash: string): Promise<void> => {
   await manager.update(OperatorRecord, { id }, { passwordHash, passwordChangedAtMs: databaseTime });
 };
 
-/** Locks an operator; false if it was disabled or its password changed since it was read. */
+/** Locks an operator's row. Returns false if the operator is now disabled or has a different password. */
 export const lockUnchanged = async (
   { manager }: Sql,
   { id, passwordHash }: Pick<OperatorRecord, 'id' | 'passwordHash'>,

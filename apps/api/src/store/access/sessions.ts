@@ -27,11 +27,11 @@ export class OwnSessionRecord {
   @BytesTextColumn('user_agent') declare readonly userAgent: string | null;
 }
 
-/** A session that has not ended, with its operator as it is today. */
+/** An active session, with the operator's current record. */
 export interface SessionRecord {
   readonly operator: OperatorRecord;
   readonly expiresAtMs: number;
-  /** Whether its last use was noted more than a minute ago. */
+  /** Whether the session's `last_used_at` is more than a minute old. */
   readonly isStale: boolean;
 }
 
@@ -73,7 +73,7 @@ const deleteById = `DELETE s FROM sessions s WHERE s.username = ? AND ${isLive} 
 const deleteExpired = 'DELETE FROM sessions WHERE expires_at <= NOW(3) ORDER BY expires_at LIMIT 100';
 const noToken = Buffer.alloc(32);
 
-/** The id of a session: a part of its token's hash, which gives no access. */
+/** Derives a session's id from the start of its token's hash. The id cannot be used to authenticate. */
 export const sessionIdOf = (tokenHash: Buffer): string => tokenHash.subarray(0, idBytes).toString('hex');
 
 /**
@@ -100,13 +100,13 @@ export const findSessions = async (
   );
 };
 
-/** The session of a token's hash; null where {@link findSessions} finds none. */
+/** Like {@link findSessions}, but for one token hash. Returns null if there is no active session. */
 export const findSession = async (sql: Sql, tokenHash: Buffer): Promise<SessionRecord | null> => {
   const hash = tokenHash.toString('hex');
   return (await findSessions(sql, [hash])).get(hash) ?? null;
 };
 
-/** An operator's sessions that have not ended, newest first, from after a position. */
+/** Lists a page of an operator's active sessions, newest first, starting after the cursor `after`. */
 export const listSessions = async (
   sql: Sql,
   username: string,
@@ -139,12 +139,12 @@ export const findSealedIdToken = async (sql: Sql, tokenHash: Buffer): Promise<Bu
   return row?.id_token ?? null;
 };
 
-/** Prolongs a session's idle time. */
+/** Resets a session's idle timeout. */
 export const touchSession = async ({ manager }: Sql, tokenHash: Buffer): Promise<void> => {
   await manager.update(OwnSessionRecord, { tokenHash }, { lastUsedAtMs: databaseTime });
 };
 
-/** Gives a session another token, so that the old one ends on every replica; false if there is none. */
+/** Replaces a session's token, so every replica refuses the old token. Returns false if there is no such session. */
 export const replaceToken = async (
   { manager }: Sql,
   tokenHash: Buffer,
@@ -152,15 +152,15 @@ export const replaceToken = async (
 ): Promise<boolean> =>
   (await manager.update(OwnSessionRecord, { tokenHash }, { tokenHash: newTokenHash })).affected === 1;
 
-/** Ends a session on every replica; false if there is none. */
+/** Ends a session on every replica. Returns false if there is no such session. */
 export const deleteSession = async ({ manager }: Sql, tokenHash: Buffer): Promise<boolean> =>
   (await manager.delete(OwnSessionRecord, { tokenHash })).affected === 1;
 
-/** Ends one of an operator's sessions by its id; false if there is none. */
+/** Ends one of an operator's sessions. Returns false if the operator has no active session with this id. */
 export const deleteSessionById = async (sql: Sql, username: string, id: string): Promise<boolean> =>
   (await sql.change(deleteById, [Buffer.from(username, 'utf8'), id])).affectedRows > 0;
 
-/** Ends an operator's sessions on every replica, all but one if it is given; returns how many. */
+/** Ends all of an operator's sessions on every replica, except `exceptTokenHash`. Returns the number ended. */
 export const deleteSessionsOf = async (
   { manager }: Sql,
   username: string,

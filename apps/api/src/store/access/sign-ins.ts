@@ -23,7 +23,10 @@ const deleteAttempts = 'DELETE FROM sign_in_attempts WHERE subject = ?';
 const takeBack = 'UPDATE sign_in_attempts SET attempts = attempts - 1 WHERE subject IN (?) AND attempts > 0';
 const deleteOld = `DELETE FROM sign_in_attempts WHERE ${isOver} ORDER BY began_at LIMIT ?`;
 
-/** Counts an attempt of each subject (a SHA-256 in hexadecimal) in windows of 15 minutes; returns the counts. */
+/**
+ * Adds one sign-in attempt to each subject's 15-minute window, and returns the new counts. Each subject is given as a
+ * SHA-256 hash in hexadecimal.
+ */
 export const countAttempts = async (
   sql: Sql,
   subjects: readonly string[],
@@ -47,12 +50,12 @@ export const forgetAttempts = async (sql: Sql, subject: string): Promise<void> =
   await sql.change(deleteAttempts, keyValues([subject]));
 };
 
-/** Takes one attempt of each subject back. */
+/** Subtracts one from each subject's count of sign-in attempts. */
 export const takeBackAttempt = async (sql: Sql, subjects: readonly string[]): Promise<void> => {
   await sql.change(takeBack, [keyValues(subjects)]);
 };
 
-/** Deletes attempts whose window is over; returns how many subjects. */
+/** Deletes up to `limit` attempt counters whose window has ended, and returns the number deleted. */
 export const pruneSignInAttempts = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteOld, [limit])).affectedRows;
 
@@ -68,7 +71,7 @@ const deleteUnseen = `
 export const isKnownAddress = async (sql: Sql, subject: string): Promise<boolean> =>
   (await sql.rows(selectKnown, keyValues([subject]))).length > 0;
 
-/** Notes a right password from a subject, an operator at an address. */
+/** Records that an operator gave the correct password from an address. `subject` identifies that pair. */
 export const noteKnownAddress = async (sql: Sql, subject: string): Promise<void> => {
   await sql.change(upsertKnown, keyValues([subject]));
 };
@@ -80,14 +83,17 @@ export const pruneKnownAddresses = async (sql: Sql, limit: number): Promise<numb
 /** How long an operator may take to sign in at the identity provider. */
 export const providerSignInSeconds = 600;
 
-/** A pending sign-in at the identity provider: the values that its response must match, and the page to return to. */
+/**
+ * A sign-in in progress at the identity provider. Holds the values for verifying the provider's response, and the page
+ * to return to.
+ */
 @Entity('provider_sign_ins')
 export class PendingSignIn {
   @PrimaryColumn('binary', { name: 'token_hash' }) declare readonly tokenHash: Buffer;
   @Column('varchar') declare readonly state: string;
   @Column('varchar') declare readonly nonce: string;
   @Column('varchar') declare readonly verifier: string;
-  /** A path of the console. */
+  /** The console page to open after the sign-in. */
   @BytesTextColumn('return_to') declare readonly returnTo: string;
   @Column('datetime', { name: 'expires_at', precision: 3 }) declare readonly expiresAt: Date;
 }

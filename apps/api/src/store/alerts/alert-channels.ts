@@ -14,7 +14,7 @@ import { msOrNull } from '../sql/column-values.js';
 /** The part of a channel that may be shown and audited. */
 export type ChannelSettings = Pick<AlertChannel, 'type' | 'minSeverity' | 'queues' | 'from' | 'to'>;
 
-/** What it takes to send to a channel. */
+/** Everything needed to send a message to a channel. */
 export interface ChannelTarget extends SigningSecrets {
   readonly name: string;
   readonly settings: ChannelSettings;
@@ -24,17 +24,17 @@ export interface ChannelTarget extends SigningSecrets {
 export interface ChannelRecord extends Pick<ChannelTarget, 'name' | 'settings'> {
   /** The channel's secrets as they are stored, which may be encrypted. */
   readonly stored: SigningRow & { readonly url: string };
-  /** The time of the facts about problems that the channel was last checked against. */
+  /** The timestamp of the problem data that the channel's last check used. */
   readonly checkedAtMs: number | null;
   /** The message that is waiting to be delivered, if any. */
   readonly messageId: string | null;
   readonly attempts: number;
-  /** Whether that message waits neither for its backoff nor for another replica. */
+  /** Whether a pending message can be sent now: its backoff has passed, and no replica has leased it. */
   readonly isDue: boolean;
   readonly lastSentAtMs: number | null;
   readonly error: string | null;
   readonly failingSinceMs: number | null;
-  /** The database's time of the read. */
+  /** The database's time when the row was read. */
   readonly nowMs: number;
 }
 
@@ -126,17 +126,17 @@ export const lockAlertLimits = (sql: Sql): Promise<unknown> => sql.rows(lockSing
 
 const rowName = (name: string): string => `alert_channels/${name}`;
 
-/** Throws `UnreadableSecret`. */
+/** Returns the channel's URL in plain text. Throws `UnreadableSecret` if the keyring cannot decrypt it. */
 export const urlOf = (keyring: Keyring, { name, stored }: ChannelRecord): string =>
   new RowSecrets(keyring, rowName(name)).open('url', stored.url);
 
-/** Throws `UnreadableSecret`. */
+/** Returns the channel's signing secrets. Throws `UnreadableSecret` if the keyring cannot decrypt them. */
 export const signingSecretsOf = (keyring: Keyring, { name, stored }: ChannelRecord): SigningSecrets =>
   new RowSecrets(keyring, rowName(name)).openSigning(stored);
 
 /**
- * Creates or updates a channel. An existing channel keeps its secret and the record of what it was told, and its
- * pending message is tried again at once. The caller must hold {@link lockAlertLimits}.
+ * Creates or updates a channel. An existing channel keeps its secret and its record of reported problems, and its
+ * pending message is retried at once. The caller must hold {@link lockAlertLimits}.
  */
 export const storeChannel = (
   sql: Sql,
@@ -185,7 +185,7 @@ export const convertChannelSecrets = async (sql: Sql, keyring: Keyring, name: st
 
 export const deleteChannel = (sql: Sql, name: string): void => sql.defer(deleteOne, [name]);
 
-/** What a channel was told, as JSON; null before its first check. */
+/** The problems already reported to a channel, as JSON. The fields are null until the channel's first check. */
 export interface StoredChannelState {
   readonly told: string | null;
   readonly newerKinds: string | null;
@@ -211,7 +211,7 @@ export const storeMessage = (sql: Sql, name: string, id: string, message: string
 export const readMessage = async (sql: Sql, name: string): Promise<string | null> =>
   (await sql.rows<{ message: string | null }>(selectMessage, [name]))[0]?.message ?? null;
 
-/** Changes the text of a message, unless the channel has gone on to another one. */
+/** Changes the text of the pending message. Does nothing if `messageId` is no longer the pending message. */
 export const rewriteMessage = (sql: Sql, { name, messageId }: ChannelRecord, message: string): void =>
   sql.defer(updateText, [message, name, messageId]);
 
@@ -243,7 +243,7 @@ export const settleMessage = (
 export const storeFailure = (sql: Sql, name: string, error: string | null): void =>
   sql.defer(updateError, [error, Number(error !== null), name]);
 
-/** Ends the backoff of a channel. Its failure ends too, unless a message is still waiting to arrive. */
+/** Ends a channel's backoff. Also clears the channel's error, unless a message is still undelivered. */
 export const storeWorking = (sql: Sql, name: string): void => sql.defer(updateWorking, [name]);
 
 export interface ChannelFailure {

@@ -19,7 +19,7 @@ export class SilenceRecord {
 const ending = (comparison: '>' | '<=') =>
   Raw((column) => `/* scan: the few silences */ ${column} ${comparison} NOW(3)`);
 
-/** The silences in force, the first to end first. */
+/** Lists the active silences, sorted by end time. */
 export const listSilences = ({ manager }: Sql): Promise<SilenceRecord[]> =>
   manager.find(SilenceRecord, { where: { untilMs: ending('>') }, order: { untilMs: 'ASC', id: 'ASC' } });
 

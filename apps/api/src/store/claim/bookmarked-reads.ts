@@ -41,7 +41,7 @@ const selectWaitAtBookmark = `
     ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, ${revisionColumn}
   FROM queues q WHERE q.id = ?`;
 
-/** How long the server takes for the read of a claim that has no bookmark. */
+/** Measures how long the database takes to read a queue's first ready tasks without a bookmark, in milliseconds. */
 export const timeReadFromStart = async (sql: Sql, queueId: number): Promise<number> =>
   (await timed(sql, () => findReady(sql, { queueId, after: firstPosition, entries: timedEntries }))).tookMs;
 
@@ -84,7 +84,7 @@ export const pollQueues = async (
   return new Map([...waits, ...rows.flat().map((row) => [row.queue_id, waitOf(row)] as const)]);
 };
 
-/** Reads the types in a step of the main lane, from the queue's bookmark if it has one. */
+/** Reads the task types in one step of the main lane. Starts at the queue's bookmark if there is one. */
 export const pollTypes = (database: Database, bookmarks: Bookmarks, step: ReadyStep): Promise<SeenTypes> => {
   const bookmark = bookmarks.of(step.queueId);
   return bookmark === undefined

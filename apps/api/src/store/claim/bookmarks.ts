@@ -9,7 +9,7 @@
 import { type Bookmark, indexStart } from './ready-index.js';
 import type { ReadyNotices } from './ready-notices.js';
 
-/** A task that another replica makes eligible before a bookmark is found within this time. */
+/** The longest delay in finding a task that another replica has added to the index before this replica's bookmark. */
 export const maxDelayMs = 5_000;
 /** A bookmark stays this far behind the clock, because a transaction reads the clock before it commits. */
 const openCommitMs = 250;
@@ -25,34 +25,40 @@ const nothing: Bookmark = indexStart.map(() => Infinity);
  */
 export class QueueBookmark {
   private place = indexStart;
-  /** The earliest tasks that were noticed since the last look. A look that is under way may have missed them. */
+  /** The earliest times passed to `notice` since the last look. A look in progress may have missed those tasks. */
   private noticed = nothing;
   private trustedUntilMs = 0;
 
-  /** Where reads begin. Without a recent sweep they begin at the start, so that no earlier task waits too long. */
+  /**
+   * Returns where reads should begin. If there was no recent sweep, that is the start of the index, so that tasks
+   * before the bookmark do not wait too long.
+   */
   at(nowMs: number): Bookmark {
     return nowMs < this.trustedUntilMs ? this.place : indexStart;
   }
 
-  /** Moves the bookmark back for tasks that are eligible from these times. There is one time for each priority. */
+  /** Moves the bookmark back to include newly eligible tasks. `earliestMs` has their earliest time per priority. */
   notice(earliestMs: Bookmark): void {
     this.place = earlierOf(this.place, earliestMs);
     this.noticed = earlierOf(this.noticed, earliestMs);
   }
 
-  /** Ends a sweep: a read from the start of the index, which found these first tasks. */
+  /** Records a sweep, which is a read from the start of the index. `firstMs` has the first due time per priority. */
   swept(firstMs: Bookmark, startedAtMs: number): void {
     this.notice(firstMs);
     this.trustedUntilMs = startedAtMs + maxDelayMs;
   }
 
-  /** Ends a look from the bookmark, and moves up to the first tasks that it found. */
+  /** Records a read that began at the bookmark, and advances the bookmark to the first tasks that the read found. */
   moveUp(firstMs: Bookmark, databaseNowMs: number): void {
     this.place = earlierOf(firstMs, this.noticed).map((atMs) => Math.min(atMs, databaseNowMs - openCommitMs));
     this.stay();
   }
 
-  /** Ends a quick look without moving the bookmark. The further back it stays, the fewer tasks need a sweep. */
+  /**
+   * Records a read that was fast enough to leave the bookmark in place. With an earlier bookmark, fewer new tasks land
+   * before it and have to wait for a sweep.
+   */
   stay(): void {
     this.noticed = nothing;
   }
@@ -60,15 +66,18 @@ export class QueueBookmark {
 
 const maxUsedQueues = 10_000;
 
-/** The bookmarks of this replica. Only queues whose reads from the start are slow have one. */
+/** This replica's bookmarks. A queue has a bookmark only if reading from the start of its index is slow. */
 export class Bookmarks {
   readonly byQueue = new Map<number, QueueBookmark>();
-  /** The time that work on each queue has taken since its reads were last timed. */
+  /** Map from queue id to the time spent on that queue since its read speed was last measured. */
   readonly usedMs = new Map<number, number>();
   /** How many reads have begun at a bookmark. */
   reads = 0;
 
-  /** Whether the database is keeping many deleted index entries. If one queue shows that, it affects all indexes. */
+  /**
+   * Whether the database is behind in purging deleted index entries. One bookmarked queue is enough evidence, because a
+   * late purge affects all indexes.
+   */
   get isPurgeBehind(): boolean {
     return this.byQueue.size > 0;
   }

@@ -14,7 +14,7 @@ const refundById = `
   UPDATE tasks t FORCE INDEX (PRIMARY)
   SET t.max_attempts = t.max_attempts + 1, t.refunded_attempts = t.refunded_attempts + 1 WHERE t.id IN (?)`;
 
-/** The breaker of a queue at a moment of the database's time. */
+/** A queue's breaker, with the database's time when it was read. */
 export interface BreakerNow {
   readonly policy: BreakerPolicy;
   readonly breaker: Breaker;
@@ -24,13 +24,13 @@ export interface BreakerNow {
 /** Whether a queue is configured with a breaker. */
 export const hasBreaker = ({ configuration }: QueueRecord): boolean => configuration.breaker !== null;
 
-/** Locks the breakers of those queues that have one, by queue id, until the transaction ends. */
+/** Locks the queues' breakers in order of queue id, until the transaction ends. Skips queues without a breaker. */
 export const lockBreakers = (sql: Sql, queues: readonly QueueRecord[]): void => {
   const ids = [...new Set(queues.filter(hasBreaker).map(({ id }) => id))].sort((left, right) => left - right);
   if (ids.length > 0) sql.defer(lockByQueues, [ids.map((id) => [id])]);
 };
 
-/** The breakers of those queues that have one, by queue id. Other queues cost no statement. */
+/** Returns a map from queue id to breaker. Runs no statement if none of the queues has a breaker. */
 export const readBreakers = async (
   sql: Sql,
   queues: readonly QueueRecord[],
@@ -43,7 +43,7 @@ export const readBreakers = async (
     sql.rows<{ queue_id: number; state: string | null }>(selectByQueues, [configured.map(({ id }) => id)]),
     readClock(sql),
   ]);
-  // This service wrote each state from the engine's own type.
+  // The cast is safe, because this service wrote the JSON from the same type.
   const stored = new Map(
     rows.map((row) => [row.queue_id, JSON.parse(row.state ?? 'null') as Breaker | null]),
   );

@@ -23,18 +23,19 @@ const updateWaits = `
   SET n.wait_rate = IF(j.ms = 0, '', ?), n.wait_until_ms = j.ms`;
 const clearWait = "UPDATE lanes SET wait_rate = '', wait_until_ms = 0 WHERE queue_id = ? AND lane = ?";
 
-/** The most waits of lanes that a transaction writes for one queue. Later claims write the rest. */
+/** A transaction stores wait times for at most this many lanes per queue. Later claims store the rest. */
 const maxWaits = 2_000;
 const longestWaitMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** New waits by limit key, and the queue record from whose settings and overrides they were computed. */
+/** The new wait time of each limit key, and the queue record that the times were computed from. */
 interface Waits {
   readonly queue: QueueRecord;
   readonly untilMs: Map<string, number>;
 }
 
 /**
- * The lanes whose first task or wait a transaction may have changed. The transaction locks them together at its end.
+ * Collects the lanes whose first task or wait time may have changed in a transaction. The transaction locks and updates
+ * all these lanes at its end.
  */
 export class ChangedLanes {
   private readonly byQueue = new Map<number, Set<string>>();
@@ -48,7 +49,7 @@ export class ChangedLanes {
     this.byQueue.set(queueId, (this.byQueue.get(queueId) ?? new Set<string>()).add(limitKey));
   }
 
-  /** Notes the time before which no task of a lane can start, or null to end its wait. */
+  /** Records that no task in a lane can start before `untilMs`. Null clears the lane's wait. */
   setWait(queue: QueueRecord, limitKey: string, untilMs: number | null): void {
     const waits = this.waits.get(queue.id) ?? { queue, untilMs: new Map<string, number>() };
     this.waits.set(queue.id, waits);
@@ -96,10 +97,12 @@ export class ChangedLanes {
 }
 
 /**
- * Stores the waits of lanes. A wait only saves work, so a lane that another transaction has locked is skipped.
+ * Stores the lanes' wait times. Wait times are only an optimization, so lanes locked by another transaction are
+ * skipped.
  *
- * The queue is read after the locks, to detect a changed override. Either that read shows the change, or the change has
- * yet to lock its lane and will then end the wait itself.
+ * A concurrent change to an override can make a wait time wrong, so the queue is read again after the lanes are locked.
+ * If that read does not show the change, the other transaction has not locked the lane yet, and will clear the wait
+ * when it does.
  */
 const storeWaits = async (sql: Sql, { queue, untilMs }: Waits): Promise<void> => {
   const listOf = (lanes: readonly Buffer[]): string =>

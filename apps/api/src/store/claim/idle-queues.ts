@@ -1,4 +1,4 @@
-/** Reads that cover many queues at once, to find those in which a waiting caller has nothing to get. */
+/** Queries that check many queues at once, to find the queues that have no task for their waiting callers. */
 import type { Sql } from '../../database/pipelined-session.js';
 import type { QueueWait } from './ready-index.js';
 import { revisionColumn } from '../queues/queues.js';
@@ -30,10 +30,13 @@ const selectAnyLane = '(SELECT queue_id FROM lanes FORCE INDEX (PRIMARY) WHERE q
 const readDigest = async (sql: Sql, statement: string): Promise<string> =>
   String((await sql.rows<{ digest: string | number | null }>(statement))[0]?.digest);
 
-/** A text that changes when any replica commits a transaction. */
+/** Returns a digest that changes whenever any replica commits a transaction. */
 export const readCommitsDigest = (sql: Sql): Promise<string> => readDigest(sql, selectCommitsDigest);
 
-/** A text that changes when a queue is created, configured, paused, resumed or deleted, and with its overrides. */
+/**
+ * Returns a digest that changes when a queue is created, configured, paused, resumed or deleted, or when a queue's
+ * overrides change.
+ */
 const readQueuesDigest = (sql: Sql): Promise<string> => readDigest(sql, selectQueuesDigest);
 
 export interface QueueStates {
@@ -83,7 +86,7 @@ export interface Scanned {
    * main lane is due. The map is null if the queues have too many entries to read them all.
    */
   readonly waitsMs: Map<number, number> | null;
-  /** As in {@link QueueStates}. */
+  /** The digest of all queues' settings and states, comparable with the digest in {@link QueueStates}. */
   readonly digest: string;
 }
 

@@ -25,21 +25,23 @@ import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
 /*
- * A ready task with a limit key can be parked: it moves from the main lane of the ready index to the lane of its key, where
- * a claim passes all tasks of a saturated key at once (L3, ADR 37). It stays ready and keeps its position.
+ * A claim can park a ready task that has a limit key. Parking moves the task from the main lane of the ready index to
+ * the lane of its key, so that later claims can skip all tasks of a saturated key at once (L3, ADR 37). A parked task
+ * stays ready and keeps its position.
  *
- * A row of `lanes` has a position that no task of its lane is before. A task may therefore leave a lane unannounced, but
- * the transaction that parks one must add the lane to its `ChangedLanes`.
+ * Each row of `lanes` stores a lower bound for the positions of the lane's tasks. Removing a task from a lane therefore
+ * needs no update of that row, but a transaction that parks a task must add the lane to its `ChangedLanes`.
  *
- * A lane whose key is paused or far from its next token has a wait: a time before which none of its tasks can start.
- * Claims do not read such lanes. A wait names the `perKey` rate for which it was computed, and counts only for that rate.
- * A raised rate therefore applies at once (L6), even if a replica of 0.6.0 raises it, which knows no waits.
+ * If a key is paused or far from its next token, its lane has a wait: a time before which none of its tasks can start.
+ * Claims do not read waiting lanes. A wait is stored with the `perKey` rate it was computed from, and is ignored once
+ * that rate changes. A raised rate therefore applies at once (L6), even if the replica that raises it runs 0.6.0, which
+ * does not know about waits.
  */
 
 /** The lane of a limit key. */
 export interface Lane extends ReadyPosition {
   readonly limitKey: string;
-  /** Set if the row still has a wait that no longer counts. */
+  /** True if the lane's row still stores a wait that has expired, or was computed for another rate. */
   readonly hasEndedWait?: boolean;
 }
 
@@ -59,7 +61,10 @@ export const waitRateOf = ({ configuration }: QueueRecord): string => {
 const selectLanes = (index: string, condition: string): string => `
   (SELECT ? AS part, lane, ${positionColumns}, wait_until_ms FROM lanes FORCE INDEX (${index})
     WHERE ${condition} AND queue_id = ? AND ${isAfterPosition} ORDER BY ${positionColumns} LIMIT ?)`;
-/** The condition for a lane whose wait no longer counts. All three parameters are the queue's present `wait_rate`. */
+/**
+ * Matches a lane whose wait has expired, or was computed for another rate. All three parameters are the queue's current
+ * `wait_rate`.
+ */
 const hasEndedWait = `(wait_rate > '' AND wait_rate < ? OR wait_rate > ?
   OR wait_rate = ? AND wait_until_ms <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01', NOW(3)) DIV 1000)`;
 const selectAllLanes = selectLanes('lanes_by_position', 'TRUE');
@@ -82,14 +87,14 @@ const deleteLanesOfQueue = 'DELETE /* scan: the lanes of a deleted queue */ FROM
 
 /** The parked tasks of a queue; its parameter is the queue's id. */
 export const fromParked = "FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane > ''";
-/** The condition for a parked task `t` that no claim finds: the row of its lane is missing or positioned behind it. */
+/** Matches a parked task `t` that claims cannot find, because its row in `lanes` is missing or points past it. */
 export const isOutsideItsLane = `t.lane <> '' AND t.ready_at IS NOT NULL AND NOT EXISTS (
   SELECT 1 FROM lanes n FORCE INDEX (PRIMARY) WHERE n.queue_id = t.queue_id AND n.lane = t.lane
   AND (n.ready_priority, n.ready_at, n.id) <= (t.ready_priority, t.ready_at, t.id))`;
 
 /**
- * The condition for the lanes that can hold tasks which are not due. A task is due when it is parked, so this is only
- * the main lane unless the database's clock has stepped back (R15).
+ * Returns a condition for the lanes that may contain tasks that are not yet due. Only due tasks are parked, so normally
+ * just the main lane matches. All lanes match if the database's clock has stepped back (R15).
  */
 export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
   (await hasClockSteppedBack(sql))
@@ -98,12 +103,12 @@ export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
 
 const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 
-/** With a `waitRate`, the step leaves out the lanes that wait. */
+/** A page of a queue's lanes. If `waitRate` is set, lanes that are still waiting under that rate are left out. */
 export interface LaneStep extends ReadyStep {
   readonly waitRate?: string;
 }
 
-/** For each step, the lanes of its queue after its position, in order. */
+/** Reads one page of lanes per step. Each page has the lanes after the step's position, sorted by position. */
 export const findLanes = async (sql: Sql, steps: readonly LaneStep[]): Promise<Lane[][]> => {
   const [ofAll, ofUnwaiting]: [unknown[][], unknown[][]] = [[], []];
   for (const [part, step] of steps.entries()) {
@@ -125,7 +130,7 @@ export const findLanes = async (sql: Sql, steps: readonly LaneStep[]): Promise<L
   );
 };
 
-/** The keys of up to `limit` lanes whose waits no longer count, in no order. */
+/** Returns the keys of up to `limit` lanes whose stored wait has expired or is for another rate, unsorted. */
 export const findEndedWaits = async (sql: Sql, queue: QueueRecord, limit: number): Promise<string[]> => {
   const rate = waitRateOf(queue);
   const rows = await sql.rows<{ lane: Buffer }>(selectEndedWaits, [rate, rate, rate, queue.id, limit]);
@@ -139,7 +144,7 @@ export interface LaneRead {
   readonly from?: ReadyPosition;
 }
 
-/** The first tasks of each of these lanes, in no order. With a filter, only the tasks that match it count. */
+/** Reads the first parked tasks of each lane, skipping tasks that do not match `filter`. The result is unsorted. */
 export const findParked = async (
   sql: Sql,
   queueId: number,
@@ -166,7 +171,7 @@ export const findParked = async (
   return rows.map((row) => ({ payloadBytes: row.payload_bytes, ...laneOf(row) }));
 };
 
-/** Whether a queue has more than so many parked tasks. */
+/** Whether a queue has more than `count` parked tasks. */
 export const hasMoreParked = async (sql: Sql, queueId: number, count: number): Promise<boolean> =>
   (await sql.rows(`SELECT 1 ${fromParked} LIMIT 1 OFFSET ?`, [queueId, count])).length > 0;
 
@@ -175,7 +180,7 @@ export interface KeyedEntry {
   readonly limitKey: string;
 }
 
-/** The tasks with a limit key in a step of the main lane. */
+/** Reads one step of the main lane, and returns the tasks that have a limit key. */
 export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<KeyedEntry[]> =>
   (await readStep<{ id: string; limit_key: Buffer }>(sql, step, selectKeyed(step), stepValues(step))).map(
     (row) => ({ id: row.id, limitKey: row.limit_key.toString('utf8') }),

@@ -4,7 +4,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 import type { QueueRecord } from '../queues/queues.js';
 import { hasBreaker, lockBreakers } from './breakers.js';
 
-/** Counting `claims` changes the row, so that claims on two nodes of a Galera cluster conflict (ADR 34). */
+/**
+ * The statement increments `claims` so that the row really changes. That makes concurrent claims on two Galera nodes
+ * conflict (ADR 34).
+ */
 const lockQueueBuckets = (count: number): string => `
   INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at)
   VALUES ${Array<string>(count).fill("(?, '', 0, NOW(3))").join(', ')} ON DUPLICATE KEY UPDATE claims = claims + 1`;
@@ -21,8 +24,8 @@ const sortedIds = (queues: readonly QueueRecord[]): number[] =>
   queues.map(({ id }) => id).sort((left, right) => left - right);
 
 /**
- * Every other claim of these queues waits until this transaction ends (L1, B2). All transactions lock breakers first, and
- * each table by queue id, so these locks cause no deadlock.
+ * Locks the queues' limits, so that other claims on these queues wait until this transaction ends (L1, B2). To avoid
+ * deadlocks, every transaction locks breakers before buckets, each in order of queue id.
  */
 export const lockLimits = (sql: Sql, queues: readonly QueueRecord[]): void => {
   lockBreakers(sql, queues);
@@ -39,13 +42,13 @@ const findBusyRows = async (sql: Sql, select: string, ids: readonly number[]): P
   if (ids.length === 0) return [];
   const locked = await sql.rows<TurnsRow>(`${select} FOR UPDATE SKIP LOCKED`, [ids]);
   const missed = ids.filter((id) => !locked.some((row) => row.queue_id === id));
-  // SKIP LOCKED does not tell a locked row from one that no claim has created yet.
+  // A row missing from the result is either locked or not created yet. A plain read tells the two cases apart.
   return missed.length === 0 ? [] : await sql.rows<TurnsRow>(select, [missed]);
 };
 
 /**
- * Locks the rows that are free, without waiting. Returns the queues whose rows another transaction has locked, by id.
- * Each has a counter that grows whenever a holder of its lock commits.
+ * Tries to lock the queues' limits without waiting, and returns the queues that another transaction has locked. The
+ * result maps each queue id to a counter that grows whenever a holder of the lock commits.
  */
 export const findBusyLimits = async (
   sql: Sql,

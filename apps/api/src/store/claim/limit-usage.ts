@@ -19,7 +19,7 @@ const countLeasesByKey = `
 const selectHoldersOfQueue = `SELECT task_id, worker_id, expires_at ${fromLeases} LIMIT ?`;
 const selectHoldersOfKey = `SELECT task_id, worker_id, expires_at ${fromLeases} AND limit_key = ? LIMIT ?`;
 
-/** For each queue, the number of leases by limit key, and of the {@link wholeQueue}. */
+/** Counts each queue's leases per limit key. The entry {@link wholeQueue} has the queue's total. */
 export const countLeases = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -45,7 +45,7 @@ export interface SlotHolder {
   readonly expiresAtMs: number;
 }
 
-/** Up to `count` tasks that have slots of a key or of the {@link wholeQueue}. */
+/** Finds up to `count` running tasks with a limit key. Pass {@link wholeQueue} to search the whole queue. */
 export const findSlotHolders = async (
   sql: Sql,
   queueId: number,
@@ -103,7 +103,7 @@ export interface StoredBucket extends Bucket {
   readonly fullAtMs: number;
 }
 
-/** Writes token buckets under the lock of their queue's limits. The bucket of a key expires when it is full. */
+/** Writes token buckets. The caller must have locked the queues' limits. A key's bucket expires once it is full. */
 export const storeBuckets = (sql: Sql, buckets: readonly StoredBucket[]): void => {
   const rows = buckets
     .map((bucket) => ({ bytes: Buffer.from(bucket.limitKey, 'utf8'), ...bucket }))
@@ -115,7 +115,7 @@ export const storeBuckets = (sql: Sql, buckets: readonly StoredBucket[]): void =
   if (rows.length > 0) sql.defer(upsertBuckets, [rows]);
 };
 
-/** Deletes up to `limit` full buckets of keys; returns how many. */
+/** Deletes up to `limit` per-key buckets that have refilled completely, and returns the number deleted. */
 export const pruneBuckets = pruningByExpiry('rate_buckets', 'limit_key');
 
 /** Deletes the bucket of a deleted queue. */

@@ -26,9 +26,7 @@ export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
 export const inMainLane = `lane = '' AND ${everyPriority}`;
 /** The range of `ready_at` for ready tasks. Without the lower bound, a read would begin at the waiting tasks (NULL). */
 export const isDue = "ready_at >= '1000-01-01' AND ready_at <= NOW(3)";
-/**
- * Like {@link isDue}, but includes the tasks that are due within a time. The parameter is that time in microseconds.
- */
+/** Like {@link isDue}, but also matches tasks that are due soon. The parameter says how soon, in microseconds. */
 export const isDueSoon = "ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND";
 /**
  * The condition for entries at or after a {@link Bookmark}, whose times are the parameters. `id > 0` leaves out
@@ -42,7 +40,7 @@ export const isAfterPosition =
   '(ready_priority > ? OR ready_priority = ? AND ready_at >= ? AND (ready_at > ? OR ready_at = ? AND id > ?))';
 /** The tasks of a queue's main lane; its parameter is the queue's id. */
 export const fromMainLane = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND ${inMainLane}`;
-/** The first ready tasks of the main lane; its parameters are the queue's id and their number. */
+/** The first ready tasks of the main lane. The parameters are the queue's id and the row limit. */
 export const fromFirstReady = `${fromMainLane} AND ${isDue} ORDER BY ${positionColumns} LIMIT ?`;
 /** The ready tasks of the main lane after a position, in order; its parameters are the queue's id and the position. */
 export const fromReadyAfter = `${fromMainLane} AND ${isDue} AND ${isAfterPosition} ORDER BY ${positionColumns}`;
@@ -52,12 +50,15 @@ const fromBookmarkAfter = `${fromMainLane} AND ${isDue} AND ${isAtBookmark} AND 
 /** For each priority, the time at which a read of the main lane begins (see `bookmarks.ts`). */
 export type Bookmark = readonly number[];
 
-/** The bookmark that leaves out nothing. */
+/** A bookmark at the very start of the index, which skips no task. */
 export const indexStart: Bookmark = priorities.map(() => 0);
 
 const endsOfMainLane = priorities.map((priority) => ({ lane: '', priority }));
 
-/** Reads the main lane with a stopper behind the due tasks of each priority. */
+/**
+ * Runs `read` with a stopper after each priority's due tasks in the main lane. A stopper is a temporary row that ends
+ * an index scan (see `leases/stoppers.ts`).
+ */
 export const stoppedAtEnds = <Result>(
   sql: Sql,
   queueId: number,
@@ -104,9 +105,9 @@ interface EntryRow extends PositionRow {
 }
 
 /**
- * Selects one step of a walk along the ready index: a fixed number of entries, of any type. An outer condition filters
- * them by type, so no statement reads without a bound. `stepEnd` reads the step's last entry in the same snapshot, and
- * the next step begins there.
+ * Selects one step (page) of the ready index: a fixed number of entries, whatever their task type. The caller filters
+ * by type in an outer query, which keeps the scan bounded. `stepEnd` reads the step's last entry in the same snapshot,
+ * and the next step begins after that entry.
  */
 export const stepEntries = (step: ReadyStep): string =>
   `SELECT ${positionColumns}, payload_bytes, type, lapses, limit_key ${fromStep(step)} LIMIT ?`;
@@ -124,7 +125,7 @@ const selectWait = `
     ORDER BY ${positionColumns} LIMIT 1)) / 1000 AS wait_ms, q.had_limits, q.paused, ${revisionColumn}
   FROM queues q WHERE q.id = ?`;
 
-/** A step of a walk along the main lane of a queue: up to `entries` ready tasks after a position. */
+/** A step is one page of a queue's main lane: up to `entries` ready tasks after the position `after`. */
 export interface ReadyStep {
   readonly queueId: number;
   readonly after: ReadyPosition;
@@ -161,7 +162,7 @@ export const entriesOf = (step: ReadyStep, [columns, values]: Prepared = ['', []
         [...values, ...stepValues(step)],
       ];
 
-/** The entries of a step, in order; without a lock. */
+/** Reads a step's entries in index order, without locking them. */
 export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
   (await readStep<EntryRow>(sql, step, ...entriesOf(step))).map((row) => ({
     rank: rankOf(row.ready_priority, row.ready_at.getTime()),
@@ -226,14 +227,14 @@ export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTyp
   return { types, lastRank, end };
 };
 
-/** Counts an attempt of these tasks, and removes them from the ready index. */
+/** Increments each task's attempt count, and removes the tasks from the ready index. */
 export const markClaimed = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markClaimedById, [idValues(ids)]);
 };
 
-/** When the callers that wait in a queue may find a task. */
+/** The result of polling a queue: how soon its waiting callers may get a task. */
 export interface QueueWait {
-  /** The time until a task of the main lane is due: 0 when one is, Infinity when none is soon. */
+  /** The time until a task in the main lane is due. 0 if a task is due now, and Infinity if none is due soon. */
   readonly waitMs: number;
   readonly hasHadLimits: boolean;
   readonly isPaused: boolean;
@@ -255,7 +256,7 @@ export const waitOf = (row: WaitRow): QueueWait => ({
   revision: Number(row.revision),
 });
 
-/** Looks `aheadMs` into the main lanes of queues. A deleted queue is missing. */
+/** Checks each queue's main lane for a task that is due within `aheadMs`. The result leaves out deleted queues. */
 export const readWaits = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -269,7 +270,7 @@ export const readWaits = async (
   return new Map(rows.map((row) => [row.queue_id, waitOf(row)]));
 };
 
-/** The main lane's tasks `t` of one priority; its parameters are the queue's id and the priority. */
+/** Matches the tasks `t` with one priority in the main lane. The parameters are the queue's id and the priority. */
 export const ofPriority = "WHERE t.queue_id = ? AND t.lane = '' AND t.ready_priority = ?";
 const selectNotDue = `
   (SELECT t.id FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority} AND t.ready_at > NOW(3)
@@ -279,7 +280,10 @@ const selectWaiting = `
     LEFT JOIN leases l FORCE INDEX (PRIMARY) ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id
     ${ofPriority} AND t.ready_at IS NULL AND l.slot IS NULL LIMIT ?)`;
 
-/** Of each priority of a queue, the first `limit` tasks that are not due, and as many that wait in their threads. */
+/**
+ * Finds the ids of tasks that are not ready. For each priority, returns up to `limit` tasks that are not due yet, and
+ * up to `limit` tasks that wait for their threads.
+ */
 export const findNotReady = async (sql: Sql, queueId: number, limit: number): Promise<string[]> => {
   const parameters = priorities.map((priority) => [queueId, priority, limit]);
   const found = await Promise.all(

@@ -1,7 +1,7 @@
 import { splitRank } from '@spool/thread-engine';
 import { priorities } from './ready-index.js';
 
-/** Undefined where the transaction has not read the task's type. */
+/** A task's type, or undefined if the transaction has not read the type. */
 type NoticedType = string | null | undefined;
 
 /** The types of the tasks that became eligible, each with the rank of its first task. */
@@ -12,7 +12,7 @@ export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
 
 /** The tasks that a transaction has added to the ready index, and has not claimed itself. */
 export class ReadyNotices {
-  /** For each queue, the types of its tasks by rank. The key is not the id, because a new task has no id yet. */
+  /** Map from queue id to rank to task types. Tasks are keyed by rank because a new task has no id yet. */
   private readonly byQueue = new Map<number, Map<number, NoticedType[]>>();
 
   get queueIds(): Iterable<number> {
@@ -50,7 +50,7 @@ export class ReadyNotices {
     return firstRanks;
   }
 
-  /** For each priority, the earliest time of a task in a queue; Infinity for none. */
+  /** Returns, per priority, the earliest time among the tasks added to a queue, or Infinity if none was added. */
   earliestIn(queueId: number): readonly number[] {
     const earliestMs = priorities.map(() => Infinity);
     for (const rank of this.byQueue.get(queueId)?.keys() ?? []) {

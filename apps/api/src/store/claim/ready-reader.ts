@@ -121,7 +121,10 @@ export class ReadyReader {
     return this.add(this.overrides, keys);
   }
 
-  /** A queue and the clock, as they were after the last lock of the queue's tasks; undefined if the queue was gone. */
+  /**
+   * Returns the queue and the database's time, as read after this reader last locked tasks in the queue. `queue` is
+   * undefined if the queue has been deleted.
+   */
   async queueAfterLocks(queueId: number): Promise<{ queue: QueueRecord | undefined; nowMs: number }> {
     const { queues, nowMs } = await (this.queuesAfterLocks.get(queueId) ??
       readQueuesNow(this.sql, [queueId]));
@@ -147,7 +150,7 @@ export class ReadyReader {
     batch: Batch<Request, Result>,
     request: Request,
   ): Promise<Result> {
-    // A tick that a microtask schedules runs after all other microtasks, so every queue has made its request by then.
+    // `nextTick` inside a microtask runs after all other microtasks. By then, every queue has added its request.
     if (!this.isScheduled) queueMicrotask(() => process.nextTick(() => this.send()));
     this.isScheduled = true;
     return batch.add(request);
@@ -159,8 +162,7 @@ export class ReadyReader {
     const queueIds = ofTasks.flatMap((batch) => batch.queueIds);
     for (const batch of [...ofTasks, this.lanes, this.buckets, this.overrides]) void batch.send(this.sql);
     if (queueIds.length === 0) return;
-    // The claim needs its queue as it is after its last lock. Any lock may be the last, so each packet reads the
-    // queues.
+    // A claim must read its queue after taking its last lock. Any lock may be the last, so read the queues every time.
     const reading = readQueuesNow(this.sql, queueIds);
     reading.catch(() => undefined);
     for (const id of queueIds) this.queuesAfterLocks.set(id, reading);

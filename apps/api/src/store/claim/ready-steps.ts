@@ -1,6 +1,6 @@
 /**
- * The statements by which claims scan and lock the ready index. One statement takes the steps of many queues, each as a
- * numbered part of a union.
+ * The statements that claims use to scan and lock the ready index. One statement serves many queues: it is a UNION with
+ * one numbered part for each queue's step.
  */
 import { limits } from '@spool/contracts';
 import { comparePositions, rankOf, type ReadyPosition } from '@spool/thread-engine';
@@ -89,7 +89,7 @@ export interface SearchStep extends ReadyStep {
 
 export interface Searched {
   readonly found: ReadyEntry[];
-  /** The last entry of the step, or null when the lane ends in it. */
+  /** The last entry of the step, or null if the step reached the end of the lane. */
   readonly end: ReadyPosition | null;
 }
 
@@ -114,7 +114,7 @@ const unionOf = (selects: readonly Prepared[]): Prepared => [
   selects.flatMap(([, values]) => values),
 ];
 
-/** Reads steps without a lock. */
+/** Finds the entries that match each step's filter, without locking them. */
 export const searchSteps = async (sql: Sql, steps: readonly SearchStep[]): Promise<Searched[]> => {
   const searched = await rowsOfSteps<SearchStep, SearchRow>(sql, steps, (batch) =>
     unionOf(batch.map(searchOf)),
@@ -130,7 +130,7 @@ export const searchSteps = async (sql: Sql, steps: readonly SearchStep[]): Promi
   });
 };
 
-/** Some tasks that were read in the ready index of a queue. */
+/** The ids of tasks found in one queue's ready index. */
 export interface ReadyIds {
   readonly queueId: number;
   readonly ids: readonly string[];
@@ -148,7 +148,7 @@ export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): P
   );
 };
 
-/** A step whose tasks are locked as it is read. */
+/** A step that reads tasks and locks them in the same statement. */
 export interface LockStep extends ReadyStep {
   /** Tasks are locked only while their total size in a response stays within this many bytes. */
   readonly maxBytes: number;
@@ -189,7 +189,10 @@ type StepRow = PartRow & { entry_id: string; entry_priority: number; entry_at: D
     | { id: null }
   );
 
-/** Reads the entries of steps without bookmarks, and locks their tasks, except those that another transaction has locked. */
+/**
+ * Reads each step's entries and locks their tasks, skipping tasks that another transaction has locked. The steps must
+ * not have bookmarks.
+ */
 export const lockSteps = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
   const found = await rowsOfSteps<LockStep, StepRow>(sql, steps, lockOf);
   return found.map((rows) => ({

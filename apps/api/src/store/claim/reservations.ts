@@ -13,16 +13,19 @@ import { selectEach } from '../sql/statements.js';
 import { liveColumns, type LiveTask, liveTaskOf, type LiveTaskRow } from '../tasks/tasks.js';
 import { readThreads, type ThreadRecord } from '../threads/threads.js';
 
-/** The first `limit` members of a thread besides the one in progress. */
+/** A search for the first `limit` members of a thread, excluding the running member. */
 export interface OthersSearch {
   readonly threadKey: string;
   readonly runningId: string;
-  /** The running member's time, if that member is known to be the first. The read then begins after deleted entries. */
+  /**
+   * The running member's scheduled time, if it is known to be the thread's earliest. Starting the read there skips
+   * deleted index entries.
+   */
   readonly fromMs: number | null;
   readonly limit: number;
 }
 
-/** A member behind the task of a lease, without its payload. */
+/** A member that waits behind its thread's leased task. The payload is not loaded. */
 export interface OtherMember extends ReservableMember {
   readonly payloadBytes: number;
 }
@@ -71,13 +74,13 @@ export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): P
     }),
   );
   const byPlace = groupBy(rows, ({ place }) => Number(place));
-  // A union promises no order.
+  // UNION does not guarantee the order of rows.
   return searches.map((_, place) => (byPlace.get(place) ?? []).map(otherOf).sort(compareMembers));
 };
 
 /**
- * Narrows searches with what the rows of their threads say, so that they avoid the deleted index entries that an old
- * snapshot keeps. A search then begins at the thread's `lineStartMs`, and ends at the thread's last member.
+ * Narrows each search to start at the thread's `lineStartMs` and stop at the thread's last member. The search then
+ * avoids the deleted index entries that an old snapshot keeps alive.
  */
 const withinLines = (
   searches: readonly OthersSearch[],
@@ -93,7 +96,10 @@ const withinLines = (
     };
   });
 
-/** Finds the members of each search, and reads the threads. With `isPurgeBehind` it reads the threads first. */
+/**
+ * Runs the searches and reads their threads. If `isPurgeBehind` is set, the threads are read first and used to narrow
+ * the searches.
+ */
 export const findOthersWithThreads = async (
   sql: Sql,
   searches: readonly OthersSearch[],
@@ -114,7 +120,7 @@ const lockById = `
   SELECT /* any order */ ${liveColumns}, t.payload FROM tasks t FORCE INDEX (PRIMARY)
   WHERE t.id IN (?) FOR UPDATE SKIP LOCKED`;
 
-/** Locks those of these members that no other transaction is changing, and reads them whole. */
+/** Locks members and reads them with their payloads. Skips members that another transaction has locked. */
 export const lockToReserve = async (
   sql: Sql,
   ids: readonly string[],
@@ -129,7 +135,10 @@ const markById = `
   UPDATE tasks t FORCE INDEX (PRIMARY) SET t.possibly_run = 1, t.lapses = LEAST(t.lapses + 1, ${isolatedLapses})
   WHERE t.id IN (?)`;
 
-/** Marks members of locked threads as possibly run (A6), and counts their lapse as `lapsesAfter` does (R33). */
+/**
+ * Marks members as possibly run (A6), and increments their lapse counts as `lapsesAfter` does (R33). The caller must
+ * have locked their threads.
+ */
 export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };

@@ -1,18 +1,20 @@
 /*
- * The holder of a suspect is its worker, or its queue if Spool pushes it (R33). A row of `suspect_holders` is the lock of a
- * holder, and names the last suspect that it got. A holder gets no suspect after an isolated one, so the row names that one
- * while it runs. Nothing removes the name when the lease ends, so the end of a lease costs nothing: a reader checks the
- * name against the task and its lease.
+ * A suspect is a task that may be crashing its workers (R33). Its holder is the worker that runs it, or the queue if
+ * Spool pushes the task. A holder's row in `suspect_holders` serves as a lock, and stores the id of the last suspect
+ * that the holder received. While a holder runs an isolated suspect it receives no other, so the row keeps that id.
+ *
+ * The id is not cleared when the lease ends, which saves a write. Readers check whether the task is still leased
+ * instead.
  */
 import { isolatedLapses, suspectLapses, type SuspectRoom } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { leaseKeyOfTask } from '../leases/leases.js';
 import { rowTable, sortedBytes } from '../sql/key-lists.js';
 
-/** The start of the worker id under which a replica pushes. */
+/** The prefix of the worker id that a replica uses for pushed tasks. */
 export const pushWorkerPrefix = 'push:';
 
-/** All replicas push the tasks of a queue to one endpoint, so together they are one holder. */
+/** The holder id for a push queue. All replicas push to the same endpoint, so they count as one holder. */
 export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${queueId}`;
 
 const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
@@ -58,8 +60,8 @@ export const storeLapses = (
 };
 
 /**
- * Which suspects each holder may still get, judged only by its last suspect. A holder with the result `any` may still
- * be running an earlier suspect.
+ * Returns which kinds of suspect each holder may receive. Only the holder's last suspect is checked, so a holder
+ * reported as `any` may still be running an earlier suspect.
  */
 const readHolders = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
   const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
@@ -79,9 +81,10 @@ const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<st
 };
 
 /**
- * Returns which suspects each holder may get, checked only as far as `needed`. A holder that may get any stays locked
- * until this transaction ends, so no other claim gives it a suspect. The first read takes no lock, because workers that
- * hold an isolated suspect keep calling.
+ * Returns which kinds of suspect each holder may receive. The costlier check for `any` runs only if `needed` is `any`.
+ *
+ * Holders that can take a suspect stay locked until this transaction ends, so that no other claim gives them one.
+ * Holders with an isolated suspect keep polling, so a first read filters them out without a lock.
  */
 export const lockHolders = async (
   sql: Sql,
@@ -100,7 +103,7 @@ export const lockHolders = async (
   return rooms;
 };
 
-/** Notes the last suspects of holders that {@link lockHolders} has locked. */
+/** Records the suspect that each holder has just received. Lock the holders with {@link lockHolders} first. */
 export const storeHolders = (
   sql: Sql,
   holders: readonly { readonly holder: string; readonly taskId: string }[],

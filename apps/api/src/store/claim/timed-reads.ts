@@ -16,8 +16,8 @@ const readPreciseClock = async (sql: Sql): Promise<number> => {
 };
 
 /**
- * `read` must send its statements at once, so that they share a packet with the two readings of the clock. Where
- * statements share no packet, nothing is timed and both times are 0.
+ * Times a read on the database server. `read` must send its statements immediately, so that they share a packet with
+ * the clock readings before and after. Without pipelining, nothing is measured and both times are 0.
  */
 export const timed = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Timed<Result>> => {
   if (!sql.isPipelined) return { result: await read(), tookMs: 0, nowMs: 0 };

@@ -25,13 +25,13 @@ const selectPassed = (isOfTypes: string): string => `
       AND (ready_priority < ? OR ready_priority = ? AND ready_at <= ?) ORDER BY ${positionColumns} LIMIT ?) r
     WHERE (${isOfTypes}) IS NOT TRUE)`;
 
-/** The latest yields of queues, by id. */
+/** Returns a map from queue id to the queue's latest yields. */
 export const readYields = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, Yield[]>> => {
   const rows =
     queueIds.length === 0
       ? []
       : await sql.rows<{ queue_id: number; yields: string | null }>(selectYields, [queueIds]);
-  // This service wrote each list from the engine's own type.
+  // The cast is safe, because this service wrote the JSON from the same type.
   return new Map(rows.map((row) => [row.queue_id, JSON.parse(row.yields ?? '[]') as Yield[]]));
 };
 
@@ -47,7 +47,7 @@ export interface PassedTask extends ReadyPosition {
 
 export interface PassedSearch {
   readonly queueId: number;
-  /** Limit keys, or the empty text for the main lane. */
+  /** The lanes to read. Each is a limit key, or the empty string for the main lane. */
   readonly lanes: readonly string[];
   /** The last task that the claim would take. */
   readonly last: ReadyPosition;

@@ -4,21 +4,21 @@ import { isOutsideItsLane } from '../claim/lanes.js';
 import { leaseKeyOfTask } from '../leases/leases.js';
 import { failureNumber, outcomeNumber as outcome } from '../operations/operation-tasks.js';
 
-/** The ids that the rows are compared with, and how the rows are read. */
+/** Options for {@link checkConsistency}: which tasks should exist, and how to page through the tables. */
 export interface ConsistencyCheckOptions {
-  /** Every id that the service has accepted, with the new ids of restarted and forwarded tasks. */
+  /** Every task id that the service has accepted, including the new ids of restarted and forwarded tasks. */
   readonly acceptedIds?: Iterable<string>;
   /** The accepted ids whose tasks were deleted, or are past their retention. */
   readonly deletedIds?: Iterable<string>;
-  /** About how many rows are read together; 20,000 by default. */
+  /** The approximate page size in rows. Defaults to 20,000. */
   readonly rowsAtOnce?: number;
-  /** Called after each page with the name of its walk and the number of its rows. */
+  /** Called after each page, with the name of the table walk and the page's row count. */
   readonly onPage?: (walk: string, rows: number) => void;
 }
 
 /**
- * Reads every row of an installation, as of one instant and without a lock, and returns the inconsistencies with the
- * semantics as sentences: the first twenty of each kind, none when all is consistent.
+ * Checks every row of an installation in one snapshot, without taking locks. Returns one sentence per inconsistency, up
+ * to 20 of each kind. An empty list means that the data is consistent.
  */
 export const checkConsistency = (
   database: Database,
@@ -65,7 +65,7 @@ interface Page {
   readonly rows: number;
 }
 
-/** The next page of a walk, of about so many rows; null after the last. */
+/** Finds the bounds of the next page, which has about `rowsAtOnce` rows. Returns null at the end of the table. */
 export const findPage = async (
   sql: Sql,
   { table, key }: Walk,
@@ -82,7 +82,7 @@ export const findPage = async (
     : { after, last: page.last, rows: Number(page.count) };
 };
 
-/** The sentences that a check finds in a page, or in whole tables. */
+/** Runs a check on one page, or on whole tables if `page` is null. Returns one sentence per inconsistency. */
 export const runCheck = async (
   sql: Sql,
   check: string,
@@ -102,7 +102,7 @@ const selectPlaces = `
   SELECT id, 'dead' AS place FROM dead_tasks WHERE id IN (?) UNION ALL
   SELECT id, 'finished' AS place FROM finished_tasks WHERE id IN (?)`;
 
-/** Every accepted task is in a table, unless it was deleted (R13). */
+/** Checks that every accepted task is still stored, and that no deleted task is (R13). */
 const findLostTasks = async (
   sql: Sql,
   { acceptedIds = [], deletedIds = [] }: ConsistencyCheckOptions,
@@ -124,7 +124,7 @@ const findLostTasks = async (
 
 /* Each check is a statement that returns inconsistencies as sentences, in a column of that name. */
 
-/** The rows of a page: after one key, up to another. Each use adds these two parameters to a check. */
+/** Restricts `column` to the current page. Each use adds two parameters to a check: the lower and upper bound. */
 const withinPage = (column: string): string => `${column} > ? AND ${column} <= ?`;
 
 /** Names a thread in a sentence, by its key. */
@@ -140,9 +140,9 @@ const held = '(SELECT DISTINCT task_id FROM leases)';
 const holders = `(
   SELECT t.thread_key, t.id FROM ${held} l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('t.thread_key')})`;
 
-/** The checks of each lease; a page is of lease keys. */
+/** Checks for each lease, paged by lease key. */
 const leaseChecks: readonly string[] = [
-  // Every lease holds a live task, under the key of its thread or its own.
+  // Every lease belongs to a live task. The lease key is the thread's key, or the task's own key if it has no thread.
   `SELECT CONCAT('The lease with token ', l.token, ' holds ', ${task('l.task_id')}, ', which is not live.') AS sentence
    FROM leases l WHERE ${withinPage('l.slot')} AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.id = l.task_id)`,
   `SELECT CONCAT('The lease of ', ${task('t.id')}, ' is in slot ', HEX(l.slot), ', which is not that of its thread or its own.')
@@ -167,7 +167,7 @@ const leaseChecks: readonly string[] = [
    WHERE ${withinPage('l.slot')} AND t.ready_at IS NOT NULL`,
 ];
 
-/** The checks of all leases together: there is one for each task in progress. */
+/** Checks across all leases: no task or thread may have more than one lease. */
 const leaseSumChecks: readonly string[] = [
   `SELECT CONCAT('There are ', COUNT(*), ' leases for ', ${task('l.task_id')}, '.') AS sentence
    FROM leases l GROUP BY l.task_id HAVING COUNT(*) > 1`,
@@ -183,16 +183,16 @@ const orderedMembers = `(
   FROM tasks t LEFT JOIN thread_holds o ON o.thread_key = t.thread_key
   LEFT JOIN threads p ON p.thread_key = t.thread_key AND p.front_task_id = t.id AND p.pinned = 1
   WHERE ${withinPage('t.thread_key')})`;
-/** The current member that a thread's row must name: the one in progress, else the earliest. */
+/** The expected `front_task_id` of each thread: the running member, or else the member in place 1. */
 const currentMembers = `(
   SELECT n.thread_key, COALESCE(MAX(CASE WHEN h.id IS NOT NULL THEN n.id END), MAX(CASE WHEN n.place = 1 THEN n.id END)) AS id
   FROM ${orderedMembers} n LEFT JOIN ${holders} h ON h.id = n.id GROUP BY n.thread_key)`;
 const sizes = `(
   SELECT t.thread_key, COUNT(*) AS count FROM tasks t WHERE ${withinPage('t.thread_key')} GROUP BY t.thread_key)`;
 
-/** The checks of each thread's members; a page is of thread keys, with all their members. */
+/** Checks for each thread's members. They are paged by thread key, so a thread is never split across pages. */
 const memberChecks: readonly string[] = [
-  // R2: where no member is in progress the head is eligible, and no other member.
+  // R2: if no member is in progress, the head is the only eligible member.
   `SELECT CONCAT('Nobody runs in ', ${thread('n.thread_key')}, ', but its head, ', ${task('n.id')}, ', is not offered.') AS sentence
    FROM ${orderedMembers} n LEFT JOIN ${holders} h ON h.thread_key = n.thread_key
    WHERE n.place = 1 AND n.ready_at IS NULL AND h.id IS NULL AND NOT n.is_held`,
@@ -212,7 +212,7 @@ const memberChecks: readonly string[] = [
    FROM ${sizes} s JOIN threads h ON h.thread_key = s.thread_key WHERE s.count <> h.size`,
 ];
 
-/** The checks of each thread's row; a page is of thread keys. */
+/** Checks for each row of `threads`, paged by thread key. */
 const threadChecks: readonly string[] = [
   // R10
   `SELECT CONCAT('Without a member: ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
@@ -232,7 +232,7 @@ const covered = (alias: string): string =>
 
 const restartedOnes = `${outcome.restarted}, ${outcome.passed}, ${outcome.failed_again}, ${outcome.removed}`;
 
-/** The checks of each task that an operation covers; a page is of operations. */
+/** Checks for each task that an operation covers, paged by operation id. */
 const coveredTaskChecks: readonly string[] = [
   `SELECT CONCAT('Restarted and awaited, but not live: ', ${covered('c')}, '.') AS sentence FROM operation_tasks c
    WHERE ${withinPage('c.operation_id')} AND c.outcome = ${outcome.restarted}
@@ -271,7 +271,7 @@ const progressChecks = Object.entries(progress).map(
    ON r.operation_id = o.id WHERE ${withinPage('o.id')} AND o.${column} <> COALESCE(r.count, 0)`,
 );
 
-/** The tasks that each kind of `operation_counts` counts. */
+/** Map from `operation_counts.kind` to the condition for the tasks that it counts. */
 const kinds = {
   1: `c.outcome = ${outcome.passed}`,
   2: `c.outcome = ${outcome.failed_again} AND c.new_group = c.error_group`,
@@ -295,10 +295,10 @@ const countChecks = Object.entries(kinds).map(
    WHERE ${withinPage('o.id')} AND COALESCE(s.count, 0) <> COALESCE(r.count, 0)`,
 );
 
-/** The checks of each operation; a page is of operations. */
+/** Checks for each operation, paged by id. */
 const operationChecks: readonly string[] = [...progressChecks, ...countChecks];
 
-/** The checks of all operations together. */
+/** Checks across all operations. */
 const operationSumChecks: readonly string[] = [
   `SELECT CONCAT('Restarted ', COUNT(*), ' times by operations: task ', c.task_id, '.') AS sentence FROM operation_tasks c
    WHERE c.outcome IN (${restartedOnes}) GROUP BY c.task_id HAVING COUNT(*) > 1`,
@@ -320,7 +320,7 @@ const joinChecks: readonly string[] = [
    WHERE j.state = 'open' AND j.wait_for_dead = 1 AND COALESCE(t.count, 0) <> COALESCE(c.in_dlq, 0)`,
 ];
 
-/** The checks of each live task; a page is of ids. */
+/** Checks for each live task, paged by id. */
 const taskChecks: readonly string[] = [
   // R2
   `SELECT CONCAT('Without a thread, in nobody''s hands, and not offered: ', ${task('t.id')}, '.') AS sentence
@@ -354,7 +354,7 @@ const taskChecks: readonly string[] = [
    FROM tasks t JOIN finished_tasks f ON f.id = t.id WHERE ${withinPage('t.id')}`,
 ];
 
-/** The checks of each dead task; a page is of ids. */
+/** Checks for each dead task, paged by id. */
 const deadTaskChecks: readonly string[] = [
   // R13
   `SELECT CONCAT('Both dead and finished: ', ${task('d.id')}, '.') AS sentence
@@ -365,14 +365,14 @@ const isGone = (id: string): string => `NOT EXISTS (SELECT 1 FROM tasks t WHERE 
    AND NOT EXISTS (SELECT 1 FROM dead_tasks d WHERE d.id = ${id})
    AND NOT EXISTS (SELECT 1 FROM finished_tasks f WHERE f.id = ${id})`;
 
-/** The checks of each failed attempt; a page is of task ids. */
+/** Checks for each failed attempt, paged by task id. */
 const failedAttemptChecks: readonly string[] = [
-  // R8: the history of a task goes with its last record.
+  // R8: a task's history is deleted together with the task.
   `SELECT CONCAT('The history remains of ', ${task('a.task_id')}, ', which is gone.') AS sentence
    FROM failed_attempts a WHERE ${withinPage('a.task_id')} AND ${isGone('a.task_id')}`,
 ];
 
-/** The checks of the index of tags; a page is of tags. */
+/** Checks for each row of `task_tags`, paged by tag. */
 const tagChecks: readonly string[] = [
   `SELECT CONCAT('A tag remains of ', ${task('g.task_id')}, ', which is gone.') AS sentence
    FROM task_tags g WHERE ${withinPage('g.tag')} AND ${isGone('g.task_id')}`,
@@ -396,7 +396,7 @@ const counterChecks = Object.entries(counted).map(
    WHERE COALESCE(r.count, 0) <> COALESCE(c.count, 0)`,
 );
 
-/** The counts of error groups, with the journal's changes, are the dead tasks. */
+/** Checks that each error group's stored count, plus its pending journal changes, equals its number of dead tasks. */
 const groupCheck = `
    SELECT CONCAT('Group ', HEX(k.error_group), ' has ', COALESCE(d.dead, 0), ' dead tasks in ', COALESCE(d.threads, 0),
      ' threads, but counts ', COALESCE(g.dead, 0), ' in ', COALESCE(g.threads, 0), '.') AS sentence
@@ -409,15 +409,15 @@ const groupCheck = `
    WHERE COALESCE(g.dead, 0) + COALESCE(j.dead, 0) <> COALESCE(d.dead, 0)
      OR (j.dead IS NULL AND COALESCE(g.threads, 0) <> COALESCE(d.threads, 0))`;
 
-/** The checks of whole tables. Each reads along an index, and keeps only one row per queue, group or lease. */
+/** Checks that run on whole tables. Each scans an index and aggregates to one row per queue, group or lease. */
 const sumChecks: readonly string[] = [...leaseSumChecks, ...counterChecks, groupCheck, ...operationSumChecks];
 
 /** A table that is read along an index, a page at a time, and the checks of each page. */
 interface Walk {
-  /** Names the rows in reports. */
+  /** What progress reports call these rows. */
   readonly name: string;
   readonly table: string;
-  /** The first column of an index; all rows of one value are in one page. */
+  /** The column to page by, which must be first in an index. Rows with the same value always share a page. */
   readonly key: string;
   /** Smaller than every value of the key. */
   readonly start: string;
@@ -427,7 +427,7 @@ interface Walk {
 const smallestId = '0';
 const smallestKey = '';
 
-/** Every walk of the check. */
+/** All table walks that {@link checkConsistency} runs. */
 export const walks: readonly Walk[] = [
   { name: 'leases', table: 'leases', key: 'slot', start: smallestKey, checks: leaseChecks },
   { name: 'members of threads', table: 'tasks', key: 'thread_key', start: smallestKey, checks: memberChecks },

@@ -12,21 +12,21 @@ import {
 } from '../claim/ready-index.js';
 import { hexOrNull } from '../sql/column-values.js';
 
-/** A lease key whose rows contradict each other, with the task that shows it, if one does. */
+/** A lease key whose rows contradict each other. `taskId` is set if the check of a task found the problem. */
 export interface InconsistentRow {
   readonly leaseKey: string;
   readonly taskId: string | null;
 }
 
-/** A page of a walk: the inconsistent rows, and where the next page starts; null after the last. */
+/** The inconsistencies found in one page of a table. `next` is the next page's cursor, or null on the last page. */
 export interface InconsistencyPage<Position> {
   readonly found: readonly InconsistentRow[];
-  /** The lanes whose row is missing, or is positioned behind one of their tasks. */
+  /** The lanes whose row in `lanes` is missing, or points past one of the lane's tasks. */
   readonly wrongLanes?: readonly { readonly queueId: number; readonly limitKey: string }[];
   readonly next: Position | null;
 }
 
-/** Members are counted up to this number, so that a page costs little at any size. */
+/** The check counts a thread's members only up to this number, so that very long threads stay cheap to check. */
 const countedMembers = 1_000;
 /** The most members that one page of threads counts in total. */
 const countedMembersPerPage = 5_000;
@@ -38,8 +38,8 @@ const inOrder = 'ORDER BY m.thread_key, m.scheduled_at, m.id';
 const selectThreadSizes =
   'SELECT thread_key, size FROM threads WHERE thread_key > ? ORDER BY thread_key LIMIT ?';
 /**
- * Finds threads that break one of two rules. The current member is the leased one, or else the pinned or earliest one,
- * which must be eligible unless the thread is held. And the stored size equals the number of members.
+ * Finds threads with a wrong current member or a wrong size. If the thread has a lease, the current member must be the
+ * leased task. Otherwise it must be the pinned or earliest member, and be eligible unless the thread is held.
  */
 const selectInconsistentThreads = `
   SELECT h.thread_key FROM threads h FORCE INDEX (PRIMARY)
@@ -55,7 +55,7 @@ const selectInconsistentThreads = `
     AND CASE WHEN h.size <= ${countedMembers}
       THEN h.size = (SELECT COUNT(*) ${membersOf})
       ELSE (SELECT m.id ${membersOf} ${inOrder} LIMIT 1 OFFSET ${countedMembers}) IS NOT NULL END)`;
-/** A lease holds a live task, under that task's own key. */
+/** Checks that each lease belongs to a live task, and has the right lease key for that task. */
 const selectLeasePage = `
   SELECT l.slot, t.id IS NULL OR l.slot <> ${ownKey} AS is_inconsistent
   FROM leases l FORCE INDEX (PRIMARY) LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id
@@ -94,7 +94,7 @@ const inconsistentTasks = (rows: readonly TaskRow[]): InconsistentRow[] =>
     taskId: id,
   }));
 
-/** Checks threads after a key. A page ends early where many members had to be counted. */
+/** Checks the page of threads after `afterKey`. The page is shortened if its threads have many members to count. */
 export const findInconsistentThreads = async (
   sql: Sql,
   afterKey: string,
@@ -112,7 +112,7 @@ export const findInconsistentThreads = async (
   };
 };
 
-/** Checks leases after a key. */
+/** Checks the page of leases after `afterKey`. */
 export const findInconsistentLeases = async (
   sql: Sql,
   afterKey: string,
@@ -128,7 +128,7 @@ export const findInconsistentLeases = async (
   };
 };
 
-/** Checks live tasks after an id. */
+/** Checks the page of live tasks after `afterId`. */
 export const findInconsistentTasks = async (
   sql: Sql,
   afterId: string,
@@ -149,7 +149,7 @@ export const findInconsistentTasks = async (
   };
 };
 
-/** Checks the ready tasks of a queue, in order, after a position. */
+/** Checks one page of a queue's ready tasks, in the order of the ready index. */
 export const findInconsistentReady = async (
   sql: Sql,
   step: ReadyStep,
@@ -159,7 +159,7 @@ export const findInconsistentReady = async (
   return { found: inconsistentTasks(rows), next: last ?? null };
 };
 
-/** The earliest member of a thread, with the values that its thread's row is made from. */
+/** The earliest member of a thread, with the values needed to rebuild the thread's row. */
 export interface FirstMember {
   readonly id: string;
   readonly threadId: string;
@@ -187,7 +187,7 @@ export const readFirstMember = async (sql: Sql, threadKey: string): Promise<Firs
     : { id: row.id, threadId: row.thread_id?.toString('utf8') ?? '', queueId: row.queue_id };
 };
 
-/** The eligible ones among the first thousand members of a thread. */
+/** Returns the ids of a thread's eligible members. Only the first 1,000 members are checked. */
 export const readEligibleMembers = async (sql: Sql, threadKey: string): Promise<string[]> =>
   (await sql.rows<{ id: string }>(selectEligibleMembers, parameterOf(threadKey))).map(({ id }) => id);
 

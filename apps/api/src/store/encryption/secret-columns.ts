@@ -5,7 +5,7 @@ import { requireReplicasWith } from '../schema-floor.js';
 
 export interface SigningSecrets {
   readonly secret: string;
-  /** The secret from before a rotation, for as long as requests are signed with it too. */
+  /** The secret that the last rotation replaced. Requests are also signed with it until `untilMs`. */
   readonly previous: { readonly secret: string; readonly untilMs: number } | null;
 }
 
@@ -18,7 +18,7 @@ export interface SigningRow {
 
 /** The secret columns of one row, as they are stored. */
 export interface SecretColumns {
-  /** Such as `push_targets/7`. */
+  /** The row's table and key, such as `push_targets/7`. */
   readonly row: string;
   readonly values: Readonly<Record<string, string | null>>;
 }
@@ -35,12 +35,12 @@ export class RowSecrets {
     private readonly row: string,
   ) {}
 
-  /** Throws `UnreadableSecret`. */
+  /** Returns a column's value in plain text. Throws `UnreadableSecret` if the keyring cannot decrypt it. */
   open(column: string, stored: string): string {
     return this.keyring.open({ scope: `${this.row}/${column}`, stored });
   }
 
-  /** Throws `UnreadableSecret`. */
+  /** Returns the signing secrets in plain text. Throws `UnreadableSecret` if the keyring cannot decrypt them. */
   openSigning({ secret, previous_secret: previous, previous_until: until, now }: SigningRow): SigningSecrets {
     return {
       secret: this.open('secret', secret),
@@ -65,7 +65,7 @@ export class RowSecrets {
   }
 }
 
-/** The values of the columns in their order, encrypted again with the first key of the keyring. */
+/** Re-encrypts a row's secrets with the keyring's first key, and returns them in column order. */
 export const convertedValuesOf = (keyring: Keyring, { row, values }: SecretColumns): (string | null)[] =>
   Object.entries(values).map(([column, stored]) =>
     stored === null ? null : keyring.convert({ scope: `${row}/${column}`, stored }),

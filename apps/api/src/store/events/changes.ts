@@ -1,7 +1,7 @@
 import type { ChangeKind } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 
-/** The version of a part of the installation: it changes with the part. */
+/** The version of one part of the installation, such as a queue's tasks. It changes whenever that part changes. */
 export interface PartVersion {
   readonly kind: ChangeKind;
   /** 0 for a part that belongs to no queue. */
@@ -9,7 +9,7 @@ export interface PartVersion {
   readonly version: string;
 }
 
-/** The versions of all parts at a time, and the names of the queues. */
+/** A snapshot of every part's version, with a map from queue id to name. */
 export interface ChangeSnapshot {
   readonly versions: readonly PartVersion[];
   readonly queueNames: ReadonlyMap<number, string>;
@@ -17,8 +17,8 @@ export interface ChangeSnapshot {
 
 const selectQueues = 'SELECT id, name, version, paused, updated_at FROM queues';
 /**
- * Sums the times of all shards. The latest time alone would hide a transaction that began earlier and committed later.
- * TIMESTAMPDIFF replaces UNIX_TIMESTAMP, which ends in January 2038 on MariaDB 10.11.
+ * Sums `touched_at` over a queue's counter shards. MAX would miss a transaction that began earlier but committed later.
+ * UNIX_TIMESTAMP is avoided because its range ends in January 2038 on MariaDB 10.11.
  */
 const sumTouched = `
   SELECT queue_id, SUM(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', touched_at)) AS touched FROM counters GROUP BY queue_id`;
@@ -34,7 +34,7 @@ interface QueueRow {
   updated_at: Date;
 }
 
-/** Reads the versions of all parts: three small tables, however many tasks there are. */
+/** Reads the versions of all parts. This reads only three small tables, however many tasks there are. */
 export const readChangeSnapshot = async (sql: Sql): Promise<ChangeSnapshot> => {
   const queues = await sql.rows<QueueRow>(selectQueues);
   const touched = await sql.rows<{ queue_id: number; touched: string | number }>(sumTouched);
@@ -56,8 +56,8 @@ export const readChangeSnapshot = async (sql: Sql): Promise<ChangeSnapshot> => {
 };
 
 /**
- * Increments the versions of parts that no counter covers. Call it at the end of a transaction, because other
- * transactions wait for these rows.
+ * Increments a part's version, for a change that the queue counters do not show. Call this at the end of a transaction,
+ * because other transactions wait for the rows that it locks.
  */
 export const markChanged = async (sql: Sql, kind: ChangeKind, queueIds: Iterable<number>): Promise<void> => {
   const sorted = [...new Set(queueIds)].sort((left, right) => left - right);
