@@ -10,12 +10,12 @@ export class ApiKeys {
     return this.transport.call(routes.listApiKeys, { query }, options);
   }
 
-  /** Creates a key; no other response shows its secret. */
+  /** Creates an API key. The secret is returned only once, in this response. */
   create(apiKey: BodyOf<typeof routes.createApiKey>, options?: CallOptions) {
     return this.transport.call(routes.createApiKey, { body: apiKey }, options);
   }
 
-  /** Gives a key a new secret, which no other response shows. The old one works for `overlapMs` more. */
+  /** Gives an API key a new secret, which is returned only once. The old secret stays valid for `overlapMs`. */
   rotate(id: string, rotation: BodyOf<typeof routes.rotateApiKey> = {}, options?: CallOptions) {
     return this.transport.call(routes.rotateApiKey, { params: { id }, body: rotation }, options);
   }
@@ -35,12 +35,12 @@ export class Operators {
     return this.transport.call(routes.listOperators, { query }, options);
   }
 
-  /** Creates an operator. Without a password one is generated, which no other response shows. */
+  /** Creates an operator. If you pass no password, Spool generates a password and returns it only once. */
   create(operator: BodyOf<typeof routes.createOperator>, options?: CallOptions) {
     return this.transport.call(routes.createOperator, { body: operator }, options);
   }
 
-  /** An operator. */
+  /** Returns an operator by id. */
   get(id: string, options?: CallOptions) {
     return this.transport.call(routes.getOperator, { params: { id } }, options);
   }
@@ -53,7 +53,7 @@ export class Operators {
     return this.transport.call(routes.updateOperator, { params: { id }, body: patch }, options);
   }
 
-  /** Deletes an operator and ends its sessions; `conflict` for the last enabled administrator. */
+  /** Deletes an operator and ends their sessions. Rejects with `conflict` for the last enabled administrator. */
   delete(id: string, options?: CallOptions) {
     return this.transport.call(routes.deleteOperator, { params: { id } }, options);
   }
@@ -68,13 +68,13 @@ export class Audit {
     return this.transport.call(routes.listAudit, { query }, options);
   }
 
-  /** Lists the changes of the queues that the caller covers, newest first. It needs only `read`. */
+  /** Lists changes to the queues that the caller may access, newest first. The call needs only the scope `read`. */
   activity(query: QueryOf<typeof routes.listActivity> = {}, options?: CallOptions) {
     return this.transport.call(routes.listActivity, { query }, options);
   }
 }
 
-/** The session of the console, which is a cookie of the browser. */
+/** The current console session, which the browser identifies with a cookie. */
 export class CurrentSession {
   constructor(private readonly transport: Transport) {}
 
@@ -97,7 +97,7 @@ export class CurrentSession {
     return this.transport.call(routes.beginProviderSignIn, { body }, options);
   }
 
-  /** Finishes a sign-in with the query of the address that the identity provider redirected the browser to. */
+  /** Finishes a sign-in at the identity provider. Pass the query of the URL that the provider redirected to. */
   finishAtProvider(body: BodyOf<typeof routes.finishProviderSignIn>, options?: CallOptions) {
     return this.transport.call(routes.finishProviderSignIn, { body }, options);
   }
@@ -112,7 +112,10 @@ export class CurrentSession {
     return this.transport.call(routes.signOut, {}, options);
   }
 
-  /** Ends the session on every replica. With an `address`, the browser goes there to sign out at the provider too. */
+  /**
+   * Ends the session on every replica. If the response has an `address`, send the browser there to sign out at the
+   * identity provider too.
+   */
   signOutAtProvider(options?: CallOptions) {
     return this.transport.call(routes.signOutAtProvider, {}, options);
   }

@@ -1,7 +1,7 @@
 import { routes } from '@spool/contracts';
 import type { BodyOf, CallOptions, Transport } from './transport.js';
 
-/** The channels that are told of problems, and their silences. Every call needs an `admin` of every queue. */
+/** Manages alert channels and silences. Every call needs `admin` access to all queues. */
 export class Alerts {
   constructor(private readonly transport: Transport) {}
 
@@ -14,7 +14,7 @@ export class Alerts {
     return this.transport.call(routes.getAlertChannel, { params: { name } }, options);
   }
 
-  /** Creates a channel, or replaces its settings. Without a `url` it keeps its address. */
+  /** Creates a channel, or replaces its settings. If you omit `url`, the channel keeps its current address. */
   putChannel(name: string, channel: BodyOf<typeof routes.putAlertChannel>, options?: CallOptions) {
     return this.transport.call(routes.putAlertChannel, { params: { name }, body: channel }, options);
   }
@@ -39,12 +39,12 @@ export class Alerts {
     return this.transport.call(routes.testAlertChannel, { params: { name }, body: {} }, options);
   }
 
-  /** Lists the silences in force, the first to end first. */
+  /** Lists the active silences, ordered by end time, earliest first. */
   listSilences(options?: CallOptions) {
     return this.transport.call(routes.listAlertSilences, {}, options);
   }
 
-  /** Holds back the alerts about a kind of problem, or about all, in some queues. */
+  /** Silences alerts in the given queues, either for one kind of problem or for all kinds. */
   createSilence(silence: BodyOf<typeof routes.createAlertSilence>, options?: CallOptions) {
     return this.transport.call(routes.createAlertSilence, { body: silence }, options);
   }

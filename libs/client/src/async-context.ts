@@ -2,9 +2,9 @@
 export type InContext = <Result>(work: () => Result) => Result;
 
 /**
- * Captures the current `AsyncLocalStorage` stores. Each call of the result gets its own copy, so `enterWith` in one
- * call affects neither its caller nor a later call. Before Node 24, the calls of `AsyncLocalStorage.snapshot` share one
- * copy.
+ * Captures the current `AsyncLocalStorage` stores. Each call of the returned function gets its own copy of the stores,
+ * so `enterWith` affects neither the caller nor a later call. `AsyncLocalStorage.snapshot` is not used, because before
+ * Node 24 its calls share one copy.
  */
 export const captureContext = (): InContext => {
   // The module is loaded at run time, because a static import would break the client in browsers.

@@ -17,8 +17,8 @@ export class DeadTasks {
   }
 
   /**
-   * Yields the text of an export in parts, oldest death first. It has no timeout and is not retried. Throws a
-   * SpoolConnectionError if the text breaks off.
+   * Streams an export of dead tasks as chunks of text, oldest death first. The call has no timeout and is not retried.
+   * Throws a SpoolConnectionError if the export is cut short.
    */
   async *export(
     { ids, ...filter }: QueryOf<typeof routes.exportDeadTasks> = {},
@@ -53,7 +53,7 @@ export class DeadTasks {
     return this.transport.call(routes.listDeadTaskGroups, { query }, options);
   }
 
-  /** Resolves or reopens an error group. A resolved group regresses when a task dies in it. */
+  /** Resolves or reopens an error group. A resolved group counts as regressed if another task dies with its error. */
   updateGroup(group: string, patch: BodyOf<typeof routes.updateDeadTaskGroup>, options?: CallOptions) {
     return this.transport.call(routes.updateDeadTaskGroup, { params: { group }, body: patch }, options);
   }
@@ -130,8 +130,8 @@ export class Operations {
   }
 
   /**
-   * Tries more tasks of an error group that its canary has stopped, or restarts the rest of the group anyway.
-   * With `deadFirst`, it begins with the canary tasks that died again.
+   * Resumes an error group that was stopped because its trial tasks (the canary) failed. You can try more tasks, or
+   * restart the rest of the group anyway. With `deadFirst`, the trial tasks that died again go first.
    */
   resumeGroup(
     id: string,

@@ -2,9 +2,9 @@ import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { startTimer } from './durations.js';
 import { SpoolTimeoutError } from './errors.js';
 
-/** The end of a call: at its timeout, or when the caller's signal fires. */
+/** Aborts a call when its timeout passes or the caller's signal fires. */
 export class Deadline {
-  /** Aborts the request in flight. It replaces a listener on `signal`, so that most calls need no AbortSignal. */
+  /** A callback that aborts the request in flight. Using it instead of `signal` avoids creating an AbortSignal. */
   onAbort: ((reason: unknown) => void) | undefined;
   #controller: AbortController | undefined;
   readonly #endsAtMs: number;

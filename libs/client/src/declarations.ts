@@ -10,7 +10,7 @@ import type { AnswerOf, BodyOf, CallOptions } from './transport.js';
 
 /** The queues and schedules that an application needs, by name. */
 export interface Declarations {
-  /** The settings that the code decides. `{}` only makes sure that the queue exists. */
+  /** The settings to apply to each queue. Pass `{}` to make sure only that the queue exists. */
   readonly queues?: Readonly<Record<string, BodyOf<typeof routes.putQueue>>>;
   /** Each schedule needs at least its `queue`, `task` and `specs`. */
   readonly schedules?: Readonly<Record<string, BodyOf<typeof routes.putSchedule>>>;
@@ -68,7 +68,7 @@ const apply = async <Settings>(
   return true;
 };
 
-/** The queue that receives dead tasks comes before the queues that send them. */
+/** Sorts the queues so that a queue that receives dead tasks is created before the queues that forward them. */
 const inCreationOrder = (queues: NonNullable<Declarations['queues']>) => {
   const left = new Map(Object.entries(queues));
   const take = (name: string | null | undefined): [string, QueueSettings][] => {
@@ -104,7 +104,7 @@ const throughOutage = async <Result>(deadline: Deadline, act: () => Promise<Resu
   }
 };
 
-/** Applies declarations. It writes only what differs, so a restart leaves no audit entry. */
+/** Applies declarations. Unchanged settings are not written, so restarting the application adds no audit entry. */
 export const applyDeclarations = async (
   client: { readonly queues: Queues; readonly schedules: Schedules },
   { queues = {}, schedules = {}, ...others }: Declarations,

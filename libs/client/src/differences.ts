@@ -6,7 +6,7 @@ import { parseKeepingPayloads, serialize } from './json-text.js';
 /** Fills in the default time zone and anchor. A spec that omits them means the defaults, and not the stored values. */
 const withDefaults = (specs: unknown): unknown => scheduleSpecs.safeParse(specs).data ?? specs;
 
-/** The text by which a value is compared as a whole. */
+/** Converts a setting to a normalised string, so that equivalent values compare as equal. */
 const textOf = (pointer: string, value: unknown): string => {
   if (pointer === '/task/payload') return serialize({ payload: value }).text;
   if (pointer === '/specs') return JSON.stringify(withDefaults(value));

@@ -8,8 +8,8 @@ export const duration = (name: string, value: unknown): number => {
 };
 
 /**
- * Converts a string of digits to a number. Programs pass environment variables unparsed, which `setTimeout` accepts
- * too.
+ * Converts a string of digits to a number. Programs often pass an environment variable without parsing it, because that
+ * works with `setTimeout`.
  */
 export const fromDigits = <Value>(value: Value): Value | number =>
   typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;

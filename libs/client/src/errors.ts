@@ -33,15 +33,15 @@ export interface ProblemDescription {
   /** The HTTP status. */
   readonly status: number;
   readonly title: string;
-  /** A sentence for people. */
+  /** A human-readable explanation. */
   readonly detail: string;
   /** The request's id in the service's log; null if the response has none. */
   readonly requestId: string | null;
-  /** The issues of the input; `path` is a JSON Pointer into the request. */
+  /** The validation errors. Each `path` is a JSON Pointer into the request. */
   readonly errors: NonNullable<Problem['errors']>;
   /** The `Retry-After` of the response, in milliseconds; null if it has none. */
   readonly retryAfterMs: number | null;
-  /** The first task of the key of a `dedup_conflict`, or the task of a wait that has failed; otherwise null. */
+  /** For a `dedup_conflict`, the task that already has the key. For a failed wait, the awaited task. Otherwise null. */
   readonly taskId: string | null;
 }
 
@@ -96,7 +96,7 @@ export class SpoolTimeoutError extends Error {
 
   override readonly name = 'SpoolTimeoutError';
 
-  /** `taskId` is set when the time ran out in a wait for that task. */
+  /** `taskId` is set if the call timed out while waiting for a task to end. */
   constructor(
     readonly timeoutMs: number,
     readonly taskId: string | null = null,
@@ -120,7 +120,7 @@ export class NotSerializableError extends TypeError {
 
   override readonly name = 'NotSerializableError';
 
-  /** `path` names the part, such as `/payload/items/0`. */
+  /** `path` points to the offending value, such as `/payload/items/0`. */
   constructor(
     readonly path: string,
     reason: string,
@@ -132,7 +132,7 @@ export class NotSerializableError extends TypeError {
 /** Accepts problem codes that only a newer service knows, so that the problem's detail is not lost. */
 const problemOfAnyCode = problem.extend({ code: z.string() });
 
-/** The value of a JSON text; undefined for any other text. */
+/** Parses JSON. Returns undefined if the text is not valid JSON. */
 export const parsedJson = (text: string, parse: (text: string) => unknown = JSON.parse): unknown => {
   try {
     return parse(text);
@@ -146,7 +146,7 @@ export interface ResponseHead extends Pick<Response, 'ok' | 'status' | 'statusTe
   readonly headers: { get(lowerCaseName: string): string | null };
 }
 
-/** Describes a redirect for an error message. The query is left out, because it may hold a secret of a sign-in. */
+/** Describes a redirect for an error message. The query is left out, because it may hold a sign-in secret. */
 const redirectOf = ({ redirected, url }: ResponseHead): string =>
   redirected ? ` after a redirect to ${url.replace(/[?#].*/s, '')}` : '';
 
@@ -173,11 +173,11 @@ export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   });
 };
 
-/** Whether the response came from something other than Spool, such as a proxy. It then says nothing about a task. */
+/** Whether the response came from something other than Spool, such as a proxy. If so, the task's state is unknown. */
 export const isUnexpectedAnswer = (error: unknown): error is SpoolProblem =>
   error instanceof SpoolProblem && error.code === 'unexpected_answer';
 
-/** A refusal that the client makes in Spool's place, without a request. */
+/** Creates a SpoolProblem for an error that the client detects itself. */
 export const localProblem = (code: ProblemCode, title: string, detail: string): SpoolProblem =>
   new SpoolProblem({
     code,
@@ -190,7 +190,7 @@ export const localProblem = (code: ProblemCode, title: string, detail: string): 
     taskId: null,
   });
 
-/** The error to throw for an error response of Spool, or of a proxy before it. */
+/** Converts an error response, from Spool or from a proxy in front of it, to a SpoolProblem. */
 export const problemFrom = (response: ResponseHead, text: string): SpoolProblem => {
   const parsed = problemOfAnyCode.safeParse(parsedJson(text));
   if (!parsed.success) return unexpectedAnswer(response);

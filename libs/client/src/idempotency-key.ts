@@ -1,7 +1,7 @@
 import { derivedIdempotencyKey } from '@spool/contracts';
 import { warningsTo } from './logger.js';
 
-/** The fields of a task from which its idempotency key follows. */
+/** The task fields that determine the idempotency key. */
 interface KeyFields {
   readonly id: string;
   readonly enqueuedAt: string | Date;

@@ -14,25 +14,28 @@ import type { Handler, HandlerLimits, HandlersByType, WorkerTask } from './worke
 import { storedResultOf } from './worker/stored-values.js';
 import { declareResultNeed } from './worker/worker-task.js';
 
-/** The schemas of one type of task, of any library that implements Standard Schema. */
+/** The schemas for one task type. They can come from any library that implements Standard Schema. */
 export interface JobDefinition {
   readonly payload: StandardSchemaV1;
   readonly result?: StandardSchemaV1;
 }
 
-/** Jobs by the type of their tasks. */
+/** A map from task type to job definition. */
 export type JobDefinitions = Readonly<Record<string, JobDefinition>>;
 
 /** The options of {@link defineJobs}. */
 export interface JobsOptions {
-  /** The side that applies the schemas. The default is `both`. A reader that skips them gets no defaults or transformations. */
+  /**
+   * Where the schemas are applied. Defaults to `both`. A side that skips validation reads values without the schema's
+   * defaults and transformations.
+   */
   readonly validate?: 'both' | 'producer' | 'worker' | 'none';
 }
 
 type Part = keyof JobDefinition;
 type TypeOf<Definitions> = keyof Definitions & string;
 
-/** Spool stores the input of a schema, and its readers get the output. */
+/** The input or output type of a job's schema. Spool stores the input, and readers get the parsed output. */
 type ValueOf<Job, Name extends Part, Side extends 'input' | 'output'> =
   Job extends Record<Name, infer Schema extends StandardSchemaV1>
     ? NonNullable<Schema['~standard']['types']>[Side]
@@ -41,7 +44,7 @@ type ValueOf<Job, Name extends Part, Side extends 'input' | 'output'> =
 /** The fields of a new task beside its type and payload. */
 export type JobOptions = Omit<NewTask, 'type' | 'payload'>;
 
-/** A task of one of the jobs. */
+/** A task to enqueue, whose type and payload match one of the job definitions. */
 export type NewJob<Definitions> = {
   [Type in TypeOf<Definitions>]: JobOptions & {
     readonly type: Type;
@@ -49,7 +52,7 @@ export type NewJob<Definitions> = {
   };
 }[TypeOf<Definitions>];
 
-/** A task of one of the jobs, in any queue, or a task of another type, which names its queue. */
+/** A follow-up or final task. If the jobs define its type, the payload must match. Otherwise it needs a `queue`. */
 type NextJob<Definitions, Type> = {
   readonly type?: Type;
   readonly payload: unknown;
@@ -61,7 +64,7 @@ type AnyType = string | null | undefined;
 
 /** A task as the handler of a job sees it. */
 export interface JobTask<Definitions, Payload> extends WorkerTask<Payload> {
-  /** As for any task. The payload of a type that these jobs define is validated, and any other type needs a `queue`. */
+  /** Adds a follow-up. If these jobs define its type, the payload is validated. Any other type needs a `queue`. */
   followUp<const Type extends AnyType = undefined>(
     this: void,
     task: Omit<FollowUp, 'type' | 'payload'> & NextJob<Definitions, Type>,
@@ -80,8 +83,8 @@ export type JobHandlers<Definitions> = {
 };
 
 /**
- * Tests call these handlers with tasks of their own, which need `followUp` only if the handler uses it. The parameter of a
- * method is compared both ways, so any `Handler` can also be assigned to this type.
+ * `followUp` is optional here, so that a test can call a handler with a hand-made task that lacks it. The type is
+ * declared as a method because method parameters are bivariant, which keeps any `Handler` assignable to it.
  */
 type ValidatingHandler = {
   handle(task: Omit<WorkerTask, 'followUp'> & Partial<Pick<WorkerTask, 'followUp'>>): unknown;
@@ -148,8 +151,8 @@ export class JobFailedError extends Error {
 }
 
 /**
- * Converts a value to JSON and back, as its reader gets it. A schema that JSON cannot satisfy, such as one that
- * requires a Date, therefore fails already at the writer.
+ * Converts a value to JSON and back, so that the writer validates what the reader will get. A schema that JSON cannot
+ * satisfy, such as `z.date()`, then fails early, in the writer.
  */
 const asStored = (value: unknown, part: Part): unknown => {
   if (value === undefined) return undefined;
@@ -162,7 +165,10 @@ const valueIn = (parsed: StandardSchemaV1.Result<unknown>, type: string, part: P
   return parsed.value;
 };
 
-/** JavaScript can pass anything as a schema. This only warns, because the other jobs of the program may work. */
+/**
+ * Warns if a schema is not a Standard Schema, which untyped JavaScript allows. It does not throw, because the program's
+ * other jobs may still work.
+ */
 const warnOfUnusableSchemas = (type: string, definition: JobDefinition): void => {
   for (const part of ['payload', 'result'] as const) {
     const schema: Partial<StandardSchemaV1> | null | undefined = definition[part];
@@ -190,7 +196,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return new JobQueue(client, name, this);
   }
 
-  /** The `handlers` of a worker. Throws a RangeError for a type that is not defined. */
+  /** Wraps handlers with validation, for a worker's `handlers` option. Throws a RangeError for an unknown job type. */
   handlers(handlers: JobHandlers<Definitions>): ValidatingHandlers;
   handlers(handlers: object): HandlersByType {
     const validating = Object.entries(handlers as HandlersByType).map(([type, handler]) => {
@@ -249,7 +255,8 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
       );
       if (!hasResult) return returned;
-      // An Observable is awaited here only if the schema requires a result. Otherwise the middleware and worker get it.
+      // An Observable is awaited here only if the schema requires a result. Otherwise the Observable is passed on to
+      // the middleware and the worker.
       const isAwaited = isObservable(returned) && (await needsResult());
       const result = isAwaited ? await lastValueOf(returned, task.signal) : returned;
       await this.#validateResult(type, result);
@@ -278,7 +285,7 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     };
   }
 
-  /** Validates a task that may be for another queue. Returns a promise only if the schema does. */
+  /** Validates a task that may be for another queue. Returns a promise only if the schema is asynchronous. */
   #checkNext({ type, payload, queue }: FollowUp): Promise<unknown> | undefined {
     const isDefined = typeof type === 'string' && Object.hasOwn(this.definitions, type);
     if (!isDefined && queue !== undefined) return undefined;
@@ -347,7 +354,7 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     private readonly jobs: Jobs<Definitions>,
   ) {}
 
-  /** Enqueues a job. Rejects with a JobValidationError before anything is sent. */
+  /** Enqueues a job. If the payload is invalid, the call rejects with a JobValidationError and sends nothing. */
   async enqueue<Type extends TypeOf<Definitions>>(
     type: Type,
     payload: ValueOf<Definitions[Type], 'payload', 'input'>,
@@ -363,7 +370,7 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return this.client.tasks.enqueueBatch(this.name, tasks, options);
   }
 
-  /** Enqueues 1 to 1,000 jobs as a join. A final task whose type these jobs do not define needs a `queue`. */
+  /** Enqueues 1 to 1,000 jobs as a join. The final task needs a `queue` unless these jobs define its type. */
   async enqueueJoin<const Type extends AnyType = undefined>(
     jobs: readonly NewJob<Definitions>[],
     join: NewJoin<Omit<FinalTask, 'type' | 'payload'> & NextJob<Definitions, Type>>,
@@ -374,7 +381,7 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return this.client.tasks.enqueueJoin(this.name, tasks, join, options);
   }
 
-  /** Enqueues a job and returns its result. Rejects with a JobFailedError when its task ends without one. */
+  /** Enqueues a job and returns its result. Rejects with a JobFailedError if the task ends without completing. */
   async enqueueAndWait<Type extends TypeOf<Definitions>>(
     type: Type,
     payload: ValueOf<Definitions[Type], 'payload', 'input'>,
@@ -386,7 +393,7 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return namingTask(ended.id, this.jobs.resultOf(type, ended));
   }
 
-  /** Waits for the result of a job. Rejects with a JobFailedError when its task ends without one. */
+  /** Waits for the result of a job. Rejects with a JobFailedError if the task ends without completing. */
   async waitFor<Type extends TypeOf<Definitions>>(
     type: Type,
     id: string,

@@ -1,7 +1,10 @@
 import { routes } from '@spool/contracts';
 import type { CallOptions, QueryOf, Transport } from './transport.js';
 
-/** Joins: batches with a task that is enqueued when their tasks have ended. `tasks.enqueueJoin` creates one. */
+/**
+ * Reads and deletes joins. A join enqueues a final task once all tasks of a batch have ended. To create a join, call
+ * `tasks.enqueueJoin`.
+ */
 export class Joins {
   constructor(private readonly transport: Transport) {}
 

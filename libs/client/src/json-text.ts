@@ -12,8 +12,9 @@ import {
 } from './json-tokens.js';
 
 /**
- * Node 20 has no `JSON.rawJSON`. So while {@link serialize} runs, each JsonText hands over its text and leaves a
- * placeholder. The copies of this package in a process share the hook, as they share the class.
+ * A substitute for `JSON.rawJSON`, which Node 20 lacks. While {@link serialize} runs, each JsonText passes its text to
+ * this hook and is written as a placeholder. The hook is global, so that it also works for a JsonText from another copy
+ * of this package.
  */
 const hook = Symbol.for('@spool/client/placeholderOf');
 const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefined } = globalThis;
@@ -48,12 +49,15 @@ export class JsonText {
     return new JsonText(serialize(value).text);
   }
 
-  /** The value, with a string for each number that a double cannot hold. */
+  /** Parses the text. A number that a double cannot hold is returned as a string. */
   parse(): unknown {
     return JSON.parse(mayExceedDouble(this.text) ? quoteLongNumbers(this.text) : this.text);
   }
 
-  /** The value, with a JsonText for each number that parsing would change. It can be edited and sent again. */
+  /**
+   * Parses the text, but keeps a number as a JsonText if parsing would change it. You can edit the result and send it
+   * again without losing precision.
+   */
   parseExact(): unknown {
     const mark = randomMark();
     const marked = replaceNumbers(this.text, (number) =>
@@ -80,13 +84,14 @@ export class JsonText {
   }
 }
 
-/** A value as it is sent. */
+/** A value that has been serialised for a request. */
 export interface Serialized {
   readonly text: string;
   /** Whether a JsonText in the value needs the header `Spool-Numbers: exact`. */
   readonly isExact: boolean;
   /**
-   * The error message for an ordinary number that may have been rounded. With that header, Spool would not refuse it.
+   * An error message if a number outside any JsonText may have been rounded. The client must report this itself,
+   * because Spool accepts such a number when the request has `Spool-Numbers: exact`.
    */
   readonly roundedIssue: string | null;
 }
@@ -94,11 +99,11 @@ export interface Serialized {
 const firstIssueOf = (numbers: readonly string[]): string | null =>
   numbers.map(findNumberTextIssue).find((issue) => issue !== null) ?? null;
 
-/** UTF-8 has no form for half of a surrogate pair. */
+/** Escapes lone surrogates, which UTF-8 cannot encode. */
 const escapeSurrogates = (text: string): string =>
   text.replace(/\p{Surrogate}/gu, (half) => JSON.stringify(half).slice(1, -1));
 
-/** Writes a value with the text of each JsonText in it. Throws a TypeError for a value that has no JSON text. */
+/** Serialises a value, and embeds the text of each JsonText. Throws a TypeError if the value has no JSON form. */
 export const serialize = (value: unknown): Serialized => {
   const texts: string[] = [];
   let placeholder = '';
@@ -127,8 +132,8 @@ export const serialize = (value: unknown): Serialized => {
 };
 
 /**
- * The value to validate in place of the text that is sent. Each exact number becomes a string of the same size in JSON.
- * Throws a TypeError for a number that cannot be sent.
+ * Parses a serialised value for validation. Each exact number is replaced by a string of the same JSON length, so that
+ * size limits still apply. Throws a TypeError for a number that cannot be sent.
  */
 export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown => {
   if (!isExact) return JSON.parse(text);
@@ -140,7 +145,7 @@ export const standInOf = ({ text, isExact, roundedIssue }: Serialized): unknown 
   );
 };
 
-/** Parses a request or a response, and leaves the text of each payload, result and progress to `read`. */
+/** Parses a request or a response. The raw text of each payload, result and progress is parsed by `read`. */
 export const parseWith = (text: string, read: (data: string) => unknown): unknown => {
   const plain: unknown = JSON.parse(text);
   const values: unknown[] = [];
@@ -166,5 +171,5 @@ export const parseWithoutRounding = (text: string): unknown => {
   return mayExceedDouble(text) ? JSON.parse(replaceData(text, quoteLongNumbers)) : value;
 };
 
-/** A payload, result or progress as a value, however the client has read it. */
+/** Parses a payload, result or progress if it is a JsonText. Any other value is returned unchanged. */
 export const valueOf = (data: unknown): unknown => (data instanceof JsonText ? data.parse() : data);

@@ -6,11 +6,14 @@ import { findNumberTextIssue, replaceNumbers } from '@spool/contracts';
 const string = /"[^"\\]*(?:\\.[^"\\]*)*"/.source;
 const tokens = new RegExp(`${string}|[{[]\\s*[}\\]]|[{}[\\],:]|\\s+`, 'g');
 
-/** The members of requests and responses that hold the application's own values. */
+/** Whether a request or response field holds the application's own data. */
 export const isDataName = (name: string): boolean =>
   name === 'payload' || name === 'result' || name === 'progress';
 
-/** The members with arbitrary keys, which are never payloads. For example, a push may have a header called `result`. */
+/**
+ * Whether a field is a map with arbitrary keys. Its entries must not be mistaken for application data: for example, a
+ * push may have a header called `result`.
+ */
 export const isMapName = (name: string): boolean =>
   name === 'headers' || name === 'before' || name === 'after';
 
@@ -23,7 +26,7 @@ export const numbersIn = (text: string): string[] => {
   return numbers;
 };
 
-/** The number of members in all objects. */
+/** Counts the keys of all objects in a JSON text, including nested objects. */
 export const countKeys = (text: string): number =>
   text.match(tokens)?.filter((token) => token === ':').length ?? 0;
 
@@ -35,8 +38,8 @@ const manyDigits = new RegExp(`${'[\\d.]'.repeat(16)}[\\d.eE+-]*`, 'g');
 const longExponent = /[eE][\d+-]\d\d+(?![^\s,\]}])/;
 
 /**
- * Whether a text may have a number that a double cannot hold. It runs on every response, so it is quick, and digits in
- * a string can give a false positive. A double holds any 15 digits with an exponent of two digits.
+ * Whether a text may contain a number that a double cannot hold. The check runs on every response, so it favours speed:
+ * digits inside a string can give a false positive. Numbers with up to 15 digits and a two-digit exponent always fit.
  */
 export const mayExceedDouble = (text: string): boolean => {
   manyDigits.lastIndex = 0;
@@ -49,7 +52,7 @@ export const mayExceedDouble = (text: string): boolean => {
 export const quoteLongNumbers = (text: string): string =>
   replaceNumbers(text, (number) => (exceedsDouble(number) ? `"${number}"` : number));
 
-/** Replaces the value of each payload, result and progress that is not within another. */
+/** Replaces the value of each `payload`, `result` and `progress` field. It does not search inside those values. */
 export const replaceData = (text: string, replace: (value: string) => string): string => {
   const marks = new RegExp(`(${string})(\\s*:)?|[{}[\\],]`, 'g');
   const endOfValue = (): number => {

@@ -15,7 +15,7 @@ type NeverJson =
   | ArrayBuffer
   | ArrayBufferView;
 
-/** The type with `never` in place of each part that JSON loses. `unknown` passes, and is checked at run time. */
+/** Replaces each part of a type that JSON cannot represent with `never`. `unknown` is checked only at run time. */
 export type Serializable<Value> = unknown extends Value
   ? unknown
   : Value extends NeverJson
@@ -30,10 +30,10 @@ export type Serializable<Value> = unknown extends Value
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
-/** The built-in class of a value of any realm, such as `Map`; `Object` for the classes of applications. */
+/** The name of a value's built-in class, such as `Map`, even across realms. User-defined classes give `Object`. */
 export const builtInClassOf = (value: unknown): string => Object.prototype.toString.call(value).slice(8, -1);
 
-/** A part of a value that JSON loses. */
+/** A part of a value that JSON cannot represent. */
 interface Loss {
   readonly path: string;
   readonly reason: string;
@@ -73,13 +73,16 @@ const findLoss = (value: unknown, ancestors: object[]): Loss | null => {
   return lost(`is an instance of ${name}: send a plain object or an array`);
 };
 
-/** Throws a NotSerializableError for a value of which JSON loses a part. An object with `toJSON` chooses its own form. */
+/** Throws a NotSerializableError if JSON cannot represent part of a value. Objects with `toJSON` are not inspected. */
 export const assertSerializable = (value: unknown, path: string): void => {
   const loss = findLoss(value, []);
   if (loss !== null) throw new NotSerializableError(`${path}${loss.path}`, loss.reason);
 };
 
-/** What Infinity means in these durations. JSON would send it as null, which selects a much shorter default. */
+/**
+ * The maximum of each duration field, which is sent in place of Infinity. JSON would turn Infinity into null, and Spool
+ * would then use a much shorter default.
+ */
 const longestDurations: ReadonlyMap<string, number> = new Map([
   ['dedupWindowMs', limits.dedupWindowMs],
   ['maxMs', limits.backoffMaxMs],
@@ -98,7 +101,8 @@ const taskDurations = new Set(
 
 /**
  * Whether a time or duration is invalid or infinite. JSON writes such a value as null, which Spool reads as "not set".
- * That suits an infinite limit, but not a delay, and a task without `ttlMs` would get the `ttlMs` of its queue.
+ * That is correct for an infinite limit, but wrong for a delay. It is also wrong for a task's `ttlMs`, because the task
+ * would inherit the queue's `ttlMs`.
  */
 const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
   if (typeof value === 'number' && (name === 'delayMs' || (isOfTask && taskDurations.has(name))))
@@ -111,8 +115,8 @@ const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean =>
 const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress']);
 
 /**
- * Whether JSON turns a number into null, so that the default applies. This only warns, as existing programs may rely on
- * it.
+ * Whether JSON turns a number into null, so that Spool uses the default. The client only warns about this, because
+ * existing programs may rely on it.
  */
 const becomesDefault = (name: string, value: unknown): boolean =>
   typeof value === 'number' && !Number.isFinite(value) && !(value > 0 && optionalLimits.has(name));
@@ -120,9 +124,9 @@ const becomesDefault = (name: string, value: unknown): boolean =>
 const warnProcess = warningsTo(undefined);
 
 /**
- * Applies {@link assertSerializable} to every payload, result and progress of a request. Throws a RangeError for a time
- * or a duration that JSON loses, and warns of any other number that it loses. Returns the body, or a copy in which
- * infinite durations are the longest that Spool takes.
+ * Checks that a request body survives conversion to JSON. Every payload, result and progress must pass
+ * {@link assertSerializable}. A time or duration that would wrongly become null throws a RangeError, and any other such
+ * number causes a warning. Returns the body, or a copy with infinite durations replaced by Spool's maximums.
  */
 export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, warn?: Warn): Body;
 export function sendableBody(body: unknown, needsPayload: boolean, path = '', warn = warnProcess): unknown {

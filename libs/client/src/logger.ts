@@ -1,7 +1,7 @@
-/** The structured part of a line of the log. An error is under `err`, where pino and bunyan expect it. */
+/** The structured part of a log line. An error is under `err`, where pino and bunyan expect it. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
-/** A logger in the style of pino and bunyan. `console` is one too. */
+/** A logger in the style of pino and bunyan. `console` also fits this interface. */
 export interface Logger {
   debug(fields: LogFields, message: string): void;
   info(fields: LogFields, message: string): void;

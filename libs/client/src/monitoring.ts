@@ -84,7 +84,8 @@ export class Events {
         }
       } catch (error) {
         if (isOver()) return;
-        // Once the address has worked, a foreign page, such as a maintenance page, counts as an outage.
+        // Once the stream has connected, a page that is not from Spool, such as a maintenance page, counts as an
+        // outage.
         const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
         if (!(hasConnected ? isOutage(error) : isTransient(error)) && !isPage) throw error;
       }
@@ -119,17 +120,17 @@ export class Events {
 export class Statistics {
   constructor(private readonly transport: Transport) {}
 
-  /** The statistics of a queue, or of all queues of the caller; by default of the last hour. */
+  /** Returns statistics for one queue, or for all queues that the caller may access. Defaults to the last hour. */
   get(query: QueryOf<typeof routes.getStatistics> = {}, options?: CallOptions) {
     return this.transport.call(routes.getStatistics, { query }, options);
   }
 
-  /** Notes a deploy of one queue's workers, or of all, at the current time. */
+  /** Records that workers were deployed just now, for one queue or for all queues. */
   noteDeploy(deploy: BodyOf<typeof routes.createDeploy>, options?: CallOptions) {
     return this.transport.call(routes.createDeploy, { body: deploy }, options);
   }
 
-  /** Lists queues with their rates of the last minute and their depths of the last hour. */
+  /** Lists queues with their rates over the last minute and their depths over the last hour. */
   queues(query: QueryOf<typeof routes.listQueueActivity> = {}, options?: CallOptions) {
     return this.transport.call(routes.listQueueActivity, { query }, options);
   }
@@ -150,7 +151,7 @@ export class Problems {
   }
 }
 
-/** Workers that called in the last minutes. */
+/** Workers that have called Spool in the last few minutes. */
 export class Workers {
   constructor(private readonly transport: Transport) {}
 

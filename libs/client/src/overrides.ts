@@ -42,7 +42,7 @@ export class Overrides {
   }
 
   /**
-   * Replaces the own limits of a key. If you leave out `maxInProgress` or `rate`, that limit of `perKey` applies.
+   * Replaces a key's own limits. If you omit `maxInProgress` or `rate`, the queue's `perKey` value applies.
    *
    * @throws {SpoolProblem} `forbidden` if the limits allow more than `perKey`, and the API key lacks the scope `admin`.
    */
@@ -56,7 +56,7 @@ export class Overrides {
     return this.transport.call(routes.setKeyLimits, { params: { queue }, body }, options);
   }
 
-  /** Removes the own limits of a key, so that `perKey` applies again. A paused key stays paused. */
+  /** Removes a key's own limits, so that `perKey` applies again. A paused key stays paused. */
   removeLimits(
     queue: string,
     limitKey: string,

@@ -14,7 +14,10 @@ const isFromRequest = (error: unknown): boolean =>
 
 const maxCauses = 3;
 
-/** The AggregateError of a host with several addresses has no message, but has a code. */
+/**
+ * Falls back to the error code, because connecting to a host with several addresses can fail with an AggregateError
+ * that has no message.
+ */
 const messageOf = (error: unknown): string =>
   isError(error) ? error.message || textOf('code' in error ? error.code : error.name) : textOf(error);
 
@@ -41,7 +44,7 @@ export class ProblemLog {
   noteFailure(error: unknown, during: string): void {
     const nowMs = performance.now();
     const problem = this.#problem;
-    // A relay can fail at its database or at Spool. When one of them recovers, the log must name the other.
+    // A relay's failure can come from its database or from Spool. If the source changes, log it as a new problem.
     if (problem === null || problem.isFromRequest !== isFromRequest(error)) {
       this.#recentStartsMs = this.#recentStartsMs.filter((atMs) => nowMs - atMs < minuteMs);
       if (this.#recentStartsMs.length >= startsPerMinute) return;

@@ -3,7 +3,7 @@ import type { BodyOf, CallOptions, JsonBody, QueryOf, Transport } from './transp
 
 /**
  * Keeps a `put` from overwriting somebody else's change. `onlyCreate` requires that the name is unused, and
- * `onlyVersion` requires that `version`. Otherwise the call rejects with `precondition_failed`.
+ * `onlyVersion` requires that the stored `version` matches. Otherwise the call rejects with `precondition_failed`.
  */
 export type PutCondition = { readonly onlyCreate: true } | { readonly onlyVersion: number };
 
@@ -48,7 +48,7 @@ export class Queues {
     return this.transport.call(routes.checkQueue, { params: { queue }, body: request }, options);
   }
 
-  /** Lists queues with their counts, at most 5 s old. */
+  /** Lists queues with their task counts. The counts are at most 5 s old. */
   list(query: QueryOf<typeof routes.listQueues> = {}, options?: CallOptions) {
     return this.transport.call(routes.listQueues, { query }, options);
   }

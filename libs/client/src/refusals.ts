@@ -1,4 +1,7 @@
-/** Whether one item may be the cause of a failed request. Merged enqueues, the worker and the outbox share these rules. */
+/**
+ * Rules that decide whether a single item may have caused a batch request to fail. Merged enqueues, the worker and the
+ * outbox all use them.
+ */
 import { isUnexpectedAnswer, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
 import { hadNoEffect } from './retry.js';
 

@@ -35,7 +35,7 @@ const checkOf = (schema: z.core.$ZodType): Check => {
     const check = checkOf(schema.unwrap());
     return (value) => value === null || check(value);
   }
-  // A later service may have further values of an enum.
+  // A newer service may send enum values that this client does not know.
   if (schema instanceof z.ZodString || schema instanceof z.ZodEnum)
     return (value) => typeof value === 'string';
   if (schema instanceof z.ZodLiteral) return (value) => z.safeParse(schema, value).success;
@@ -86,7 +86,7 @@ export const identitiesIn = (body: unknown): unknown => {
   return Object.fromEntries(lists);
 };
 
-/** Whether a response is about the tasks of the request: one result per item, in their order. */
+/** Whether a response matches the request's tasks. A batch must have one result per item, in the same order. */
 const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
   if (route === routes.enqueueTask) return isTask(value);
   if (route === routes.enqueueBatch)

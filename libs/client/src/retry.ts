@@ -24,7 +24,7 @@ export interface RetryOptions {
 /** A call that has been sent. */
 export interface SentCall {
   readonly route: Route;
-  /** Whether it enqueues only tasks whose dedup keys make a repetition safe. */
+  /** Whether the call is an enqueue in which every task has a dedup key that makes a retry safe. */
   readonly hasDedupKeys: boolean;
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -32,15 +32,16 @@ export interface SentCall {
 /** Returns the delay before the next attempt of a failed call, in milliseconds; null for no retry. */
 export type RetryPolicy = (call: SentCall, failures: number, error: unknown) => number | null;
 
-/** The growth of delays from one failure to the next. */
+/** The bounds of an exponential backoff. */
 interface DelayGrowth {
   readonly initialMs: number;
   readonly maxMs: number;
 }
 
 /**
- * The delay after a number of failures in a row (from 1), in milliseconds: exponential, capped, and with `random` (0 to
- * 1) scaled to between half and all of it. A `Retry-After` of the server (`retryAfterMs`) is added.
+ * Computes a capped exponential backoff in milliseconds. `failures` counts consecutive failures, starting at 1.
+ * `random` (0 to 1) adds jitter by scaling the delay to between 50% and 100%. The server's `Retry-After`
+ * (`retryAfterMs`) is added on top.
  */
 export const jitteredDelayMs = (
   failures: number,
@@ -54,7 +55,7 @@ export const jitteredDelayMs = (
 /** Caps `Retry-After`, because a maintenance page may ask for hours while finished work waits to be reported. */
 const longestRetryAfterMs = 30_000;
 
-/** The `Retry-After` of an error, capped for the loops that never give up. */
+/** Returns an error's `Retry-After` with a cap, for loops that retry forever. */
 export const boundedRetryAfterMs = (error: unknown): number =>
   error instanceof SpoolProblem ? Math.min(error.retryAfterMs ?? 0, longestRetryAfterMs) : 0;
 
@@ -73,7 +74,7 @@ export const wait = (delayMs: number, signal: AbortSignal | undefined): Promise<
 
 /**
  * Routes that are safe to repeat. A lease token settles only once, a dead task restarts only once, and a backfill
- * creates one task per time (R9, R12, R19).
+ * creates only one task for each scheduled time (R9, R12, R19).
  */
 const idempotentRoutes = new Set<Route>([
   routes.keepaliveTask,
@@ -92,8 +93,8 @@ const idempotentRoutes = new Set<Route>([
 ]);
 
 /**
- * Whether a task's dedup key makes a repeated enqueue safe. With `replace` or `debounce` it does not, because a
- * repetition enqueues a second task once the first has started.
+ * Whether a task's dedup key makes it safe to retry the enqueue. The modes `replace` and `debounce` are not safe,
+ * because a retry would create a second task if the first has already started.
  */
 export const hasDedupKey = (task: unknown): boolean =>
   isRecord(task) &&
@@ -104,7 +105,7 @@ export const hasDedupKey = (task: unknown): boolean =>
 const enqueuedTasks = (body: unknown): unknown[] =>
   typeof body === 'object' && body !== null && 'tasks' in body && Array.isArray(body.tasks) ? body.tasks : [];
 
-/** Whether a body enqueues only tasks whose dedup keys make a repetition safe. */
+/** Whether the request is an enqueue in which every task has a dedup key that makes a retry safe. */
 export const hasDedupKeys = (route: Route, body: unknown): boolean => {
   if (route === routes.enqueueTask) return hasDedupKey(body);
   const tasks = route === routes.enqueueBatch ? enqueuedTasks(body) : [];
@@ -136,7 +137,10 @@ export const isTransient = (error: unknown): boolean =>
   error instanceof SpoolConnectionError ||
   (error instanceof SpoolProblem && transientStatuses.has(error.status));
 
-/** Whether a long-running call should wait for this error to pass. A 501 is permanent: the call does not exist. */
+/**
+ * Whether an error is a temporary outage that a long-running call should wait out. A 501 is permanent, because it means
+ * that the server does not implement the call.
+ */
 export const isOutage = (error: unknown): boolean =>
   isTransient(error) ||
   error instanceof SpoolTimeoutError ||
@@ -158,7 +162,7 @@ export const hadNoEffect = (error: unknown): boolean =>
   isRecord(error) &&
   (error['code'] === 'rate_limited' || unconnectedCodes.has(error['code']) || hadNoEffect(error['cause']));
 
-/** The retry policy of a client. Throws a RangeError for a delay that is no duration. */
+/** Builds a client's retry policy. Throws a RangeError if a delay option is not a valid duration. */
 export const retryPolicyOf = (options: RetryOptions | false | undefined): RetryPolicy => {
   if (options === false) return () => null;
   const { retries, initialDelayMs = 100, maxDelayMs = 5_000 } = options ?? {};

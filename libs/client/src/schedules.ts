@@ -37,7 +37,7 @@ export class Schedules {
     return this.transport.call(routes.listSchedules, { query }, options);
   }
 
-  /** A schedule with its next time and its latest outcomes. */
+  /** Returns a schedule with its next run time and its latest outcomes. */
   get(name: string, options?: CallOptions) {
     return this.transport.call(routes.getSchedule, { params: { name } }, options);
   }
@@ -47,12 +47,12 @@ export class Schedules {
     return this.transport.call(routes.listScheduleRuns, { params: { name }, query }, options);
   }
 
-  /** Pauses a schedule. Spool does not make up for the times that pass during the pause. */
+  /** Pauses a schedule. Runs that are missed during the pause are not made up later. */
   pause(name: string, request: BodyOf<typeof routes.pauseSchedule> = {}, options?: CallOptions) {
     return this.transport.call(routes.pauseSchedule, { params: { name }, body: request }, options);
   }
 
-  /** Resumes a schedule from its next time on. */
+  /** Resumes a schedule, starting with its next scheduled run. */
   resume(name: string, options?: CallOptions) {
     return this.transport.call(routes.resumeSchedule, { params: { name }, body: {} }, options);
   }

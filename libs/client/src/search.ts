@@ -10,7 +10,10 @@ export class Search {
     return this.transport.call(routes.searchTasks, { query }, options);
   }
 
-  /** Suggests tasks, queues and threads that match a search text. With `limitKeys`, it also searches live tasks for that key. */
+  /**
+   * Suggests tasks, queues and threads that match a search text. With `limitKeys`, it also looks for live tasks that
+   * have the text as their limit key.
+   */
   suggestions(text: string, { limitKeys, ...options }: CallOptions & { readonly limitKeys?: boolean } = {}) {
     return this.transport.call(
       routes.getSuggestions,
@@ -24,7 +27,7 @@ export class Search {
 export class Views {
   constructor(private readonly transport: Transport) {}
 
-  /** The operator's views and those that others share, by name. */
+  /** Lists the operator's own views and the views that others have shared, ordered by name. */
   list(options?: CallOptions) {
     return this.transport.call(routes.listViews, {}, options);
   }
@@ -34,7 +37,7 @@ export class Views {
     return this.transport.call(routes.saveView, { body: view }, options);
   }
 
-  /** Deletes a view of the operator; an administrator of every queue also deletes shared ones. */
+  /** Deletes one of the operator's views. An administrator of all queues can also delete shared views. */
   delete(id: string, options?: CallOptions) {
     return this.transport.call(routes.deleteView, { params: { id } }, options);
   }

@@ -14,7 +14,8 @@ type WithoutNull<Value> = Value extends readonly unknown[] | Date
     : Value;
 
 /**
- * REST also accepts null for an unset field. This type leaves null out, because programs also read values of this type.
+ * The REST API also accepts null for an unset field. This type omits null, so that programs that read these fields need
+ * not handle it.
  */
 type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequest, NullableMember>>;
 
@@ -62,7 +63,7 @@ type NewTasks<Payloads extends readonly unknown[]> = {
   readonly [Index in keyof Payloads]: NewTask<Payloads[Index]>;
 };
 
-/** Whether a task is sent as its own fields, and not as a JsonBody or through `toJSON`. */
+/** Whether a task is a plain object, rather than a JsonBody or an object with `toJSON`. */
 const isPlainTask = (task: unknown): task is Readonly<Record<string, unknown>> =>
   isRecord(task) && !(task instanceof JsonBody) && !('toJSON' in task);
 

@@ -6,7 +6,10 @@ import { hadNoEffect, wait } from '../retry.js';
 import type { Transport } from '../transport.js';
 import type { PendingCall } from './pending-call.js';
 
-/** A batch that is safe to repeat is split into single calls after this many failures that one task may have caused. */
+/**
+ * After this many failures that a single task may have caused, a batch is split into separate calls. This applies only
+ * to batches with dedup keys, which are safe to resend.
+ */
 const failuresBeforeSplit = 3;
 
 /**
@@ -50,8 +53,8 @@ const afterRefusal = (
   refusal: SpoolProblem,
   doubt: unknown,
 ): readonly PendingCall[] => {
-  // Sending the calls separately cannot help, because a full queue accepts only duplicates. Nor was the batch stored
-  // earlier, or Spool would have repeated its first response.
+  // Sending the calls separately cannot help, because a full queue accepts only duplicates. No earlier attempt has
+  // stored the batch either, because Spool would then have replayed its first response.
   if (refusal.code === 'queue_full' && !calls.some(({ task }) => task.hasDedupKey))
     return rejectAll(calls, refusal);
   // Sending again is safe if every task has a dedup key. It is also safe if a task is invalid, because then no earlier

@@ -3,10 +3,14 @@ import type { PendingCall } from './pending-call.js';
 
 /** With two requests in flight, the client prepares one while Spool works on the other. */
 const requestsAtOnce = 2;
-/** An older request does not count towards `requestsAtOnce`, so it delays only the calls that must stay behind it. */
+/**
+ * A request that takes longer than this stops counting towards `requestsAtOnce`. A slow request therefore delays only
+ * the calls that share a thread or a dedup key with it.
+ */
 const slowRequestMs = 50;
 /**
- * The most calls in a batch. A refused batch of one thread is sent again call by call, so this also bounds that delay.
+ * The maximum number of calls in a batch. If a batch is refused, the calls of each thread are resent one after another,
+ * so this limit also bounds how long resending takes.
  */
 const batchCalls = 100;
 /** The most bytes in a batch, well below the 1 MB that gateways accept by default. */
@@ -36,9 +40,9 @@ class HeldKeys {
 }
 
 /**
- * The enqueues of one client for one queue. Calls wait while enough requests are in flight, and then share a request.
- * To keep the order, two requests in flight have no thread and no dedup key in common, unless both are calls that are
- * never merged (ADR 48).
+ * Batches one client's enqueues for one queue. While enough requests are in flight, new calls wait, and then share the
+ * next request. To keep calls in order, concurrent requests never share a thread or a dedup key. The exception is two
+ * unmergeable calls, which may be in flight together (ADR 48).
  */
 export class EnqueueLine {
   #waiting = new Set<PendingCall>();
@@ -109,7 +113,7 @@ export class EnqueueLine {
     for (const call of this.#waiting) {
       const { group } = call.task;
       if (passedOver.hasAnyOf(call) || this.#followsRequest(call)) passedOver.add(call);
-      // A call that is sent alone does not wait for a free request, so neither do the calls that must precede it.
+      // A call that must be sent alone ignores `requestsAtOnce`. So do the calls that must be sent before it.
       else if (group === null || call.isSeparated)
         return { calls: taken.hasAnyOf(call) ? calls : [call], isFull: true };
       else if (group !== (calls[0]?.task.group ?? group) || (calls.length >= share && !taken.hasAnyOf(call)))

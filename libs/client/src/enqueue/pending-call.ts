@@ -4,7 +4,7 @@ import type { Warn } from '../logger.js';
 import { hasDedupKey } from '../retry.js';
 import { bodyTextOf, type CallOptions } from '../transport.js';
 
-/** The task of a call, as it was when the call was made. */
+/** A serialised copy of a task, taken when `enqueue` was called. */
 export interface TaskSnapshot {
   readonly text: string;
   readonly isExact: boolean;
@@ -40,7 +40,7 @@ export const snapshotOf = (
   return { text, isExact, bytes: utf8Bytes(text), hasDedupKey: isRepeatable, orderKeys, group };
 };
 
-/** A call of `tasks.enqueue`. The first result or error ends it. */
+/** A call to `tasks.enqueue` that is waiting for its outcome. Only the first `resolve` or `reject` counts. */
 export class PendingCall {
   readonly result: Promise<EnqueuedTask>;
   hasEnded = false;

@@ -37,8 +37,8 @@ export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => 
 };
 
 /**
- * Whether Next.js threw this error to stop prerendering. It must get the error back unwrapped to render the page on
- * demand.
+ * Whether Next.js threw this error to stop prerendering. The client must rethrow such an error unwrapped, so that
+ * Next.js renders the page on demand.
  */
 export const endsPrerendering = (error: unknown): boolean =>
   isRecord(error) &&

@@ -1,16 +1,15 @@
 import { afterThisTurn } from '../turns.js';
 import { agentLike, defaultDispatcher, type Dispatcher } from './dispatcher.js';
 
-/**
- * After a shorter pause, connections are assumed to be open, because servers and gateways keep them idle for longer.
- */
+/** Connections that were idle for less than this are assumed to be open. Servers and gateways time out later. */
 const pauseMs = 1_000;
 /** Connections that were idle this long are replaced. Spool closes them after 72 s, and many gateways after 60 s. */
 const maxIdleMs = 55_000;
 
 /**
  * The connections to one address. A frozen process, such as a serverless function, can wake up with connections that
- * the other side has closed. Without this class, it would send on them before its timers or sockets notice.
+ * the other side has closed. Without this class, the process would send requests on those connections before noticing
+ * that they are closed.
  */
 export class Connections {
   static readonly #byUrl = new Map<string, Connections>();

@@ -26,7 +26,7 @@ const decoderOf = (coding: string): Decoder | undefined => {
   }
 };
 
-/** Undoes a `Content-Encoding`. A body with an unknown coding stays as it is. */
+/** Decompresses a body according to its `Content-Encoding`. A body with an unknown encoding is returned unchanged. */
 export const decompress = async (body: Uint8Array, contentEncoding: string): Promise<Uint8Array> => {
   const codings = contentEncoding.toLowerCase().split(',');
   if (codings.length > maxCodings)

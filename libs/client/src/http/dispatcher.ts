@@ -19,7 +19,7 @@ interface DispatchOptions {
   readonly body: string | null;
 }
 
-/** The pool of connections under Node's `fetch`, which is undici's. */
+/** The undici connection pool that Node's `fetch` uses. */
 export interface Dispatcher {
   dispatch(options: DispatchOptions, handler: object): unknown;
 }
@@ -56,7 +56,9 @@ const isUnconfiguredAgent = (dispatcher: Dispatcher): boolean => {
 
 let checked: { readonly dispatcher: Dispatcher; readonly isDefault: boolean } | undefined;
 
-/** The global dispatcher, unless it is a proxy's, a mock or configured in any other way. */
+/**
+ * Returns the global dispatcher. Returns undefined if the program has customised it, such as with a proxy or a mock.
+ */
 export const defaultDispatcher = (): Dispatcher | undefined => {
   // Node loads undici, which installs the dispatcher, at the first use of one of its classes.
   if (globals[firstKey] === undefined) Reflect.get(globalThis, 'Headers');
@@ -76,7 +78,8 @@ export const areRequestsWatched = (): boolean =>
   process.getBuiltinModule('node:diagnostics_channel').hasSubscribers('undici:request:create');
 
 /**
- * The errors that `fetch` throws before and after the response headers. They are copied because programs read `cause`.
+ * These errors mimic the ones that `fetch` throws, because programs read their `cause`. `fetchFailed` is for a failure
+ * before the response headers arrive, and `terminated` is for a later failure.
  */
 export const fetchFailed = (cause: unknown): TypeError => new TypeError('fetch failed', { cause });
 export const terminated = (cause: unknown): TypeError => new TypeError('terminated', { cause });
@@ -91,7 +94,7 @@ const headerIn = (raw: readonly Buffer[], name: string): string | null => {
   return value;
 };
 
-/** Collects one response. It has the callbacks of undici 6, and below them those of later versions. */
+/** Collects one response. The class implements the callbacks of both undici 6 and later versions. */
 class Handler {
   #response: RawResponse | undefined;
   #abortRequest: ((reason: unknown) => void) | undefined;

@@ -18,7 +18,7 @@ const targetOf = (location: string, base: string): URL => {
   }
 };
 
-/** Takes the first step of a redirect by the rules of the Fetch standard. `send` takes any further ones. */
+/** Follows the first redirect as the Fetch standard specifies. `send` follows any further redirects. */
 export const followRedirect = async (
   request: HttpRequest,
   redirect: { readonly status: number; readonly location: string },

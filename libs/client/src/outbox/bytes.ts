@@ -1,6 +1,6 @@
-/** Texts cross the driver as hex or base64, so that no character set of a connection can change or refuse them. */
+/** Strings pass through the driver as hex or base64, so that the connection's charset cannot alter or reject them. */
 
-/** The UTF-8 of a text, in lower-case hex. */
+/** Encodes a string as UTF-8, and returns the bytes in lower-case hex. */
 export const hexOf = (text: string): string =>
   Array.from(new TextEncoder().encode(text), (byte) => byte.toString(16).padStart(2, '0')).join('');
 

@@ -17,7 +17,7 @@ export interface OutboxDriver<Transaction> {
   readonly prepares?: boolean;
   /** Returns the rows of a query, outside any transaction. */
   read(statement: string, values?: Values): Promise<unknown>;
-  /** Runs a change in a transaction of the application; without one it commits at once. */
+  /** Runs a write in the application's transaction. If no transaction is given, the write commits at once. */
   write(statement: string, values: Values, transaction?: Transaction): Promise<unknown>;
 }
 

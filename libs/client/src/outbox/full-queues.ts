@@ -1,9 +1,12 @@
-/** Workers free up space in a full queue all the time, so a longer pause would leave them idle. */
+/**
+ * The longest time that a relay skips a full queue. Workers keep draining the queue, so a longer pause would leave them
+ * idle.
+ */
 const longestPauseMs = 1_000;
 
 /**
- * The full queues, whose rows a relay skips for a moment. Marking each of their rows as refused would delay other
- * queues.
+ * Tracks full queues, so that a relay can briefly skip all their rows. Marking each row as refused instead would delay
+ * the other queues.
  */
 export class FullQueues {
   readonly #byName = new Map<string, { readonly retryAtMs: number; readonly quietUntilMs: number }>();
@@ -15,7 +18,7 @@ export class FullQueues {
     return [...this.#byName].filter(([, { retryAtMs }]) => retryAtMs > nowMs).map(([name]) => name);
   }
 
-  /** Notes that a queue is full. `isLogged` is true at most once per `refusedRetryMs`, as for a refused row. */
+  /** Records that a queue is full. `isLogged` tells the caller to log this, at most once per `refusedRetryMs`. */
   add(queue: string, nowMs: number): { readonly retryAtMs: number; readonly isLogged: boolean } {
     const retryAtMs = nowMs + Math.ceil(Math.min(longestPauseMs, this.refusedRetryMs));
     const { quietUntilMs = 0 } = this.#byName.get(queue) ?? {};

@@ -61,9 +61,9 @@ export class Outbox<Transaction> {
   }
 
   /**
-   * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an invalid
-   * task, while the transaction can still roll back. A `dedupWindowMs` below that of the outbox is raised to it, with a
-   * warning of the process.
+   * Writes a task in a transaction. A task without a `dedupKey` gets a unique one. Rejects with a TypeError for an
+   * invalid task, while the transaction can still roll back. If the task's `dedupWindowMs` is shorter than the outbox's
+   * window, the outbox uses its own window and emits a process warning.
    *
    * To write a typed job, create the task with `await jobs.task({ type, payload })`, which validates the payload.
    */
@@ -90,7 +90,7 @@ export class Outbox<Transaction> {
     await this.#table.insert(transaction, queue, keyed);
   }
 
-  /** A relay that moves committed tasks to Spool. Any number of them may run at once. */
+  /** Creates a relay, which moves committed tasks to Spool. Any number of relays may run at once. */
   relay(options: RelayOptions): OutboxRelay {
     return new OutboxRelay(this.#table, options, this.#dedupWindowMs);
   }
@@ -100,12 +100,12 @@ export class Outbox<Transaction> {
     return this.#table.readStatus();
   }
 
-  /** The threads that wait behind refused rows, for a health check or a metric. It reads only those rows. */
+  /** The threads that wait behind refused rows, for a health check or a metric. The query reads only refused rows. */
   blocked(): Promise<BlockedThreads> {
     return this.#table.readBlocked();
   }
 
-  /** The first 100 refused rows, or the next 100 after a row. Each holds back the later tasks of its thread. */
+  /** Lists up to 100 refused rows, starting after `afterId`. A refused row blocks the later tasks of its thread. */
   async refused({ afterId }: { readonly afterId?: string } = {}): Promise<RefusedTask[]> {
     return (await this.#table.readRefused(afterId)).map(refusedTaskOf);
   }

@@ -28,11 +28,11 @@ export interface RelayOptions {
 
 /** What one relay has done since it was created. */
 export interface RelayActivity {
-  /** Whether its last round succeeded; false before the first. A refused row fails no round. */
+  /** Whether the last polling round succeeded. False before the first round. A refused row is not a failure. */
   readonly isWorking: boolean;
-  /** The rows that it has sent and deleted. Two relays can count the same row. */
+  /** The number of rows that this relay has sent and deleted. Two relays can count the same row. */
   readonly relayed: number;
-  /** The rounds that failed after `start()`. */
+  /** The number of polling rounds that have failed since `start()`. */
   readonly failures: number;
 }
 
@@ -49,7 +49,10 @@ interface Setbacks {
   readonly blocked: unknown[];
 }
 
-/** Groups rows by queue. Batches that are sent in turn keep the order of each thread, also across queues. */
+/**
+ * Groups rows into batches, each for one queue. Sending the batches in order preserves the order of each thread, even
+ * if the thread spans several queues.
+ */
 const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
   const batches: Batch[] = [];
   for (const row of rows) {
@@ -66,8 +69,8 @@ const batchesOf = (rows: readonly OutboxRow[]): Batch[] => {
 const failureDelays = { initialMs: 200, maxMs: 5_000 };
 
 /**
- * Moves committed tasks from an outbox to Spool, and deletes their rows. Relays take no lock: each sends a row only
- * after Spool has the earlier rows of its thread, and the key of a row makes a second sending harmless.
+ * Moves committed tasks from an outbox to Spool, and deletes their rows. Relays need no locks. A relay sends a row only
+ * after Spool has the earlier rows of the same thread, and the dedup key makes it harmless to send a row twice.
  */
 export class OutboxRelay {
   readonly #options: Required<RelayOptions>;
@@ -100,14 +103,17 @@ export class OutboxRelay {
     return { ...this.#activity };
   }
 
-  /** Relays until {@link stop}, through outages of Spool and of the database. Throws an Error after a stop. */
+  /**
+   * Starts relaying until {@link stop}, and retries during outages of Spool or the database. Throws an Error if the
+   * relay has already been stopped.
+   */
   start(): void {
     if (this.#stopping.signal.aborted)
       throw new Error('This relay was stopped and cannot start again: create a new one.');
     this.#running ??= this.#run();
   }
 
-  /** Aborts the request under way. The next relay sends its rows again. */
+  /** Stops the relay and aborts the request in flight. The next relay resends the rows of that request. */
   async stop(): Promise<void> {
     this.#stopping.abort(new Error('The relay stops.'));
     await this.#running;
@@ -148,7 +154,7 @@ export class OutboxRelay {
     }
   }
 
-  /** Marks the malformed rows, and leaves them out with the later rows of their threads. */
+  /** Marks malformed rows as refused. Returns the valid rows, except those behind a malformed row in their thread. */
   async #withoutMalformed(rows: readonly StoredRow[], round: RoundClock): Promise<OutboxRow[]> {
     const valid: OutboxRow[] = [];
     const held = new Set<unknown>();
@@ -202,7 +208,8 @@ export class OutboxRelay {
       return;
     }
     if (typeof first.task.threadId === 'string') heldThreads.add(first.task.threadId);
-    // The row is not the cause, so it is not marked. The other threads go on before the flush fails.
+    // The row did not cause the error, so it is not marked as refused. `flush` throws the error after sending the other
+    // threads' rows.
     if (!concernsTasks) return void blocked.push(error);
     round.noteRefusal(first.id);
     const reason = error instanceof SpoolProblem ? `${error.code}: ${error.detail}` : String(error);

@@ -1,7 +1,7 @@
 /**
- * The clock by which refused rows become due in one round of a relay. It follows real time, so that a long round
- * retries those rows. But they come first in each page and could starve the other rows. The clock therefore stands
- * still while retries have taken more than half of the relay's time.
+ * The clock that decides when refused rows are due for a retry within one relay round. It normally follows real time,
+ * so that rows are retried even during a long round. But retried rows come first in each page, and could starve the
+ * other rows. The clock therefore stops while retries account for more than half of the relay's time.
  */
 export class RoundClock {
   #nowMs: number;

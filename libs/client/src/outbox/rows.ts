@@ -12,7 +12,7 @@ import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from '
 /** Why a row cannot be sent. The reason is logged, so it never quotes the payload. */
 interface Malformed {
   readonly refusal: string;
-  /** A second thread that the row holds back. */
+  /** The thread that the task names, if it differs from `thread_id`. The row blocks both threads. */
   readonly otherThreadHex?: string;
 }
 
@@ -70,7 +70,7 @@ const threadOf = (hex: string | null, named: unknown): { readonly id: string | n
   return { refusal: `${mismatchCode}: ${otherThreadHex}: ${advice}`, otherThreadHex };
 };
 
-/** The task of a row in a form that is safe to send twice, or the reason why there is none. */
+/** Validates a row. Returns its task in a form that is safe to send twice, or the reason why the row is malformed. */
 export const checkRow = (
   { id, queue, threadHex, bytes }: StoredRow,
   minWindowMs: number,

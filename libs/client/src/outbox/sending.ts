@@ -20,7 +20,7 @@ const statusOf = (error: unknown): number | null => (error instanceof SpoolProbl
 const isRefusedBySpool = (error: unknown): boolean =>
   isRefusal(error) && !isUnexpectedAnswer(error) && !hasCode(error, 'not_found');
 
-/** Sends the batches of a relay, and tells a refused body from an outage. */
+/** Sends a relay's batches, and works out whether a failure was caused by the tasks or by an outage. */
 export class BatchSender {
   /** A client without retries. Retries would repeat a body that causes a 503 until the timeout. */
   readonly #once: SpoolClient;
@@ -32,7 +32,7 @@ export class BatchSender {
     this.#once = client.child({ retry: false });
   }
 
-  /** Returns null when Spool has the tasks. Rejects in an outage that outlasts the client's retries. */
+  /** Sends a batch, and returns null on success. Rejects if an outage outlasts the client's retries. */
   async send(queue: string, tasks: readonly NewTask[]): Promise<Rejection | null> {
     let sender = this.#once;
     for (let failures = 0; ;) {
@@ -53,10 +53,11 @@ export class BatchSender {
   }
 
   /**
-   * Whether the body caused the error. The test is an empty batch on the same route: if Spool answers, the route works.
+   * Whether the request body caused the error. To find out, this sends an empty batch to the same route. If Spool
+   * answers, the route works, so the body was at fault.
    */
   async #concernsBody(queue: string, error: unknown): Promise<boolean> {
-    // The test cannot rule out these outages, because Spool refuses an empty batch even while its database is down.
+    // An empty batch cannot detect these outages, because Spool answers it even while the database is down.
     if (!mayConcernBody(error) || hasCode(error, 'unavailable') || error instanceof SpoolTimeoutError)
       return false;
     return await this.#once.tasks.enqueueBatch(queue, [], { signal: this.signal }).then(

@@ -1,22 +1,23 @@
 import type { OutboxDriver } from './drivers.js';
 
-/** Puts values into the text of a statement, in the order of that text. */
+/** Returns the SQL for a value: a placeholder or a literal. Call the methods in the order that the values appear. */
 export interface Slots {
   readonly isBound: boolean;
   /** A number. It is bound as text, because libraries bind numbers differently. */
   number(value: number | bigint): string;
-  /** A text, given as hex. On MySQL the result is binary. */
+  /** A string, passed in as hex. On MySQL, the SQL expression has a binary type. */
   text(hex: string): string;
 }
 
 type Statement = (slots: Slots) => string;
 
 /**
- * Runs statements whose values change. A library that prepares every statement keeps each distinct text on the server,
- * so it gets the values as parameters. Other libraries get literals, because a driver's `read` need not take values.
+ * Runs statements with varying values. If the database library prepares every statement, the values are bound as
+ * parameters, because the server keeps each distinct SQL text. Otherwise they are inlined as literals, because a
+ * driver's `read` is not required to accept values.
  */
 export class Statements<Transaction> {
-  /** Null until a read has shown whether the driver passes its values on. */
+  /** Whether reads use bound parameters. Null until a read has shown whether the driver supports them. */
   #bindsReads: boolean | null;
 
   constructor(private readonly driver: OutboxDriver<Transaction>) {
@@ -33,14 +34,16 @@ export class Statements<Transaction> {
       return rows;
     } catch (error) {
       if (this.#bindsReads === true) throw error;
-      // Falls back to literals, because an application's wrapper of its client may ignore the values.
+      // Fall back to literals, because the application may wrap its database client in code that drops the values.
       const rows = await readLiteral();
       this.#bindsReads = false;
       return rows;
     }
   }
 
-  /** Runs a change. The statement has a `?` for each value in `leading`, and these come before any slot. */
+  /**
+   * Runs a write. `leading` holds the values for the statement's own `?` placeholders, which must precede all slots.
+   */
   async write(
     statement: Statement,
     leading: (string | null)[] = [],

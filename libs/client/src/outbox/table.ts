@@ -13,7 +13,7 @@ export interface OutboxRow {
   readonly task: NewTask;
 }
 
-/** A row as any program may have written it. */
+/** A raw outbox row. Any program may have written it, so it may be malformed. */
 export interface StoredRow {
   readonly id: string;
   readonly queue: string;
@@ -61,18 +61,21 @@ export interface BlockedThreads {
 
 const listedThreads = 10;
 
-/** The most rows of one read. */
+/** The maximum number of rows that one query reads. */
 export const pageRows = 100;
 
 /**
- * The refusal of a row whose task names another thread than `thread_id`. Such a row blocks both threads. The table has
- * no column for the second thread, so the refusal text names that thread after this code.
+ * The refusal code for a row whose `thread_id` differs from the `threadId` in its task. Such a row blocks both threads.
+ * The table has no column for the second thread, so the refusal text names that thread after this code.
  */
 export const mismatchCode = 'thread_mismatch';
 
 const refusalCharacters = 1_000;
 
-/** A database in SQL_ASCII stores any bytes, and converting an invalid one would fail the whole query. */
+/**
+ * Reads a column as bytes. A SQL_ASCII database can hold invalid UTF-8, so its bytes are not converted: one invalid
+ * byte would fail the whole query.
+ */
 const postgresBytes = (column: string): string =>
   `convert_to(${column}::text, (CASE getdatabaseencoding() WHEN 'SQL_ASCII' THEN 'SQL_ASCII' ELSE 'UTF8' END)::name)`;
 
@@ -107,7 +110,8 @@ const expressions = {
 };
 
 /**
- * Escapes a refusal to ASCII. It can quote a row, and PostgreSQL stores no NUL and no character outside its encoding.
+ * Escapes a refusal message to ASCII. The message can quote a row, and PostgreSQL rejects NUL and any character outside
+ * the database's encoding.
  */
 const storable = (refusal: string): string =>
   refusal
@@ -192,8 +196,8 @@ export class OutboxTable<Transaction> {
   }
 
   /**
-   * Reads the oldest rows. It skips rows that wait after a refusal or for a full queue, and the later rows of their
-   * threads.
+   * Reads the oldest rows that can be sent. Skips refused rows that are not yet due for a retry, rows for full queues,
+   * and any later rows in the same threads.
    */
   async readDue(nowMs: number, fullQueues: readonly string[] = []): Promise<StoredRow[]> {
     const { hint, columns, thread, otherThread, queue } = expressions[this.driver.dialect];
@@ -201,8 +205,8 @@ export class OutboxTable<Transaction> {
       fullQueues.length === 0
         ? ''
         : ` ${operator} (${queue} IN (${fullQueues.map((name) => slots.text(hexOf(name))).join(', ')}))`;
-    // A mismatched row blocks its second thread even when the row is due, because an earlier refusal can keep the row
-    // itself out of the page.
+    // A `thread_mismatch` row blocks the thread that its task names even when the row is due for a retry. This is
+    // needed because an earlier refused row can keep the mismatched row out of the page.
     const rows = await this.#statements.read(
       (slots) => `
       SELECT ${hint} ${columns} FROM ${this.name} o
@@ -274,7 +278,8 @@ export class OutboxTable<Transaction> {
     const given = ids.map(BigInt);
     await this.#statements.write((slots) => {
       const numbers = (slots.isBound ? padded(given) : given).map((id) => slots.number(id));
-      // MySQL gets a join: with IN, it scans a small table, and waits for rows of the application's open transactions.
+      // Use a join on MySQL. With IN, MySQL scans the whole table if it is small, and then waits for rows that the
+      // application's open transactions have locked.
       return this.driver.dialect === 'mysql'
         ? `DELETE o FROM (${numbers.map((id) => `SELECT ${id} AS id`).join(' UNION ALL ')}) sent
            STRAIGHT_JOIN ${this.name} o FORCE INDEX (PRIMARY) ON o.id = sent.id`

@@ -2,7 +2,7 @@ import { decideExpiry, isExpiredAt } from '@spool/thread-engine';
 import { die } from './leases.js';
 import { type Store, type TaskRecord } from './store.js';
 
-/** Ends a task that has expired, unless it must wait (E2 to E4). Returns whether it did. */
+/** Ends a task if it has expired and the rules allow it to end now (E2 to E4). Returns true if the task was ended. */
 const expire = (store: Store, task: TaskRecord): boolean => {
   const { nowMs } = store;
   const { configuration } = task.queue;
@@ -29,7 +29,7 @@ const expire = (store: Store, task: TaskRecord): boolean => {
   return true;
 };
 
-/** Expires tasks until none is left, because the end of one task can make the next expired task eligible. */
+/** Repeats until no more tasks expire, because ending one task can make the thread's next expired task eligible. */
 export const expireTasks = (store: Store): void => {
   while (store.list().filter((task) => expire(store, task)).length > 0);
 };

@@ -5,8 +5,8 @@ const ownTokenOf = (store: Store, { links, firstToken }: TaskRecord): string | n
   store.find(links.restartedFrom ?? '')?.firstToken ?? firstToken;
 
 /**
- * The token that orders the restart of a task (R29). A task that never ran has no token. It borrows the lowest token of
- * the dead members with larger ids, and so goes before them.
+ * Returns the lease token that determines a restarted task's position in its thread (R29). A task that never ran has no
+ * token. It uses the lowest token among the thread's dead tasks with larger ids, so that it sorts before them.
  */
 export const firstTokenOf = (store: Store, id: string): string | null => {
   const task = store.find(id);

@@ -4,7 +4,7 @@ import { pageOf, Refusal, type RouteHandlers } from './router.js';
 import { isInDlq, isoTime, type JoinRecord, type QueueRecord, type Store, type TaskRecord } from './store.js';
 import { checkEnqueue, checkTasks, enqueue, insert, newestFirst, oncePerKey } from './tasks.js';
 
-/** The count of a join to which a task adds. Null for a restarted task, because its restart is counted instead (J3). */
+/** Which join counter a task belongs to. Null for a restarted task, because its replacement is counted instead (J3). */
 const countedAs = (store: Store, { id, state }: TaskRecord): keyof JoinCounts | null => {
   if (state === 'RESTARTED') return null;
   if (state === 'COMPLETED') return 'completed';

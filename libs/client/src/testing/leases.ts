@@ -132,7 +132,7 @@ const reservable = (task: TaskRecord) => ({
   type: task.fields.type ?? null,
 });
 
-/** Reserves members behind a leased task. `tasks` is the number of tasks in the response (A2, A7). */
+/** Reserves the next members of a leased task's thread. `tasks` is the number of tasks in the response (A2, A7). */
 const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tasks: number): LeasedTask => {
   const { nowMs } = store;
   const { configuration, buckets } = task.queue;
@@ -157,7 +157,10 @@ const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tas
   };
 };
 
-/** What a response says about its leases (R31). The wait is real time, because the caller counts it on its own clock. */
+/**
+ * The lease durations for a dequeue response (R31). The wait is measured in real time rather than simulated time,
+ * because the caller measures it on its own clock.
+ */
 const leaseTermsOf = ({ task, lease }: Held, arrivedAtMs: number): LeaseTerms => {
   const { maxRunMs } = task.queue.configuration;
   const waitedMs = Math.floor(performance.now() - arrivedAtMs);
@@ -217,7 +220,10 @@ interface Held {
   readonly lease: LeaseRecord;
 }
 
-/** The task that a token holds (R12). Throws `task_not_found`, `lease_lost` or `already_settled`. */
+/**
+ * Returns a task and its lease if the token is current (R12). Otherwise throws a refusal such as `task_not_found`,
+ * `lease_lost` or `already_settled`.
+ */
 const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'leaseToken'>): Held => {
   const task = store.task(id);
   const { lease } = task;
@@ -236,7 +242,7 @@ const heldBy = (store: Store, { id, leaseToken }: Pick<CompleteItem, 'id' | 'lea
 const complete = (store: Store, item: CompleteItem): CompleteResult => {
   const { task, lease } = heldBy(store, item);
   const { nowMs } = store;
-  // The task still occupies its thread, so the successor is chosen among its follow-ups too (F2).
+  // Enqueue the follow-ups before the task leaves its thread, so that a follow-up can become the next head (F2).
   const followUpIds = enqueueFollowUps(store, task, item.followUps ?? []);
   task.followUpIds = followUpIds;
   task.history.push({ ...toRunningAttempt(task, lease), endedAt: isoTime(nowMs), outcome: 'completed' });
@@ -263,7 +269,7 @@ const forward = (store: Store, task: TaskRecord, target: QueueRecord): void => {
   task.links.forwardedAs = insert(store, target, arrival, { ...links, keptKey: task.idempotencyKey }).id;
 };
 
-/** Routes a dead task (R6), and holds its thread if its queue says so (R23). */
+/** Keeps, forwards or discards a dead task (R6). Also holds its thread if the queue has `onDeath: 'hold'` (R23). */
 export const die = (store: Store, task: TaskRecord) => {
   const { nowMs } = store;
   const { id } = task;
@@ -319,7 +325,10 @@ const fail = (store: Store, item: FailItem): FailResult => {
   return failAttempt(store, held, item, 'failed');
 };
 
-/** Fails the attempt of a lease that has lapsed (R7), unless members were reserved behind it (A6). */
+/**
+ * Handles a lapsed lease by failing the attempt (R7). If the lease has reserved members, the task is released instead
+ * (A6).
+ */
 export const lapse = (store: Store, held: Held): void => {
   const { task, lease } = held;
   const message = lapseMessage(lease, task.queue.configuration.maxRunMs);
@@ -358,7 +367,7 @@ const cancelDequeues = (store: Store, queue: QueueRecord, dequeueIds: readonly s
     );
 };
 
-/** The run so far includes real time, because the caller counts `maxRunMs` on its own clock. */
+/** The time left on a lease. Elapsed real time counts too, because the caller measures `maxRunMs` on its own clock. */
 const leaseMsOf = (store: Store, { task, lease }: Held, extendMs: number | undefined): number => {
   const startedAtMs = lease.startedAtMs - Math.floor(performance.now() - lease.realStartMs);
   return Math.max(0, Math.round(expiryMsOf(store, task, startedAtMs, extendMs) - store.nowMs));
@@ -399,7 +408,7 @@ const tokenOf = (store: Store, id: string): string | undefined => {
   return task && (task.lease ?? store.reserverOf(task)?.lease)?.token;
 };
 
-/** The routes of tasks for workers. */
+/** The routes that workers call. */
 export const leaseHandlers = (store: Store): RouteHandlers => {
   const each = <Item extends { readonly id: string }, Result>(
     items: readonly Item[],

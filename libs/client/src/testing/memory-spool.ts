@@ -21,11 +21,11 @@ import { taskHandlers } from './tasks.js';
 
 export { createTestTask, type TestTask } from './task-for-test.js';
 
-/** The state in which a Spool in memory begins. */
+/** The initial state of a {@link MemorySpool}. */
 export interface MemorySpoolOptions {
-  /** The configurations of its queues by name, created in this order. */
+  /** A map from queue name to settings. The queues are created in this order. */
   readonly queues?: Readonly<Record<string, BodyOf<typeof routes.putQueue>>>;
-  /** The time of its clock; default the present. */
+  /** The start time of the simulated clock. Defaults to the current time. */
   readonly now?: Date;
 }
 
@@ -33,7 +33,7 @@ export interface MemorySpoolOptions {
 export interface DrainOptions {
   /** Waits for this queue only. */
   readonly queue?: string;
-  /** In milliseconds of real time; default 30,000, or 2,000 without any task in progress. */
+  /** How long to wait, in milliseconds of real time. Defaults to 30,000, or to 2,000 while no task is running. */
   readonly timeoutMs?: number;
 }
 
@@ -59,8 +59,9 @@ export class MemorySpool {
    */
   readonly fetch: typeof fetch;
   /**
-   * An outbox that needs no database. It validates a task as any outbox does, and enqueues it at once, so no rollback
-   * takes it back. Any object serves as the transaction. If this Spool refuses the task, `enqueue` rejects.
+   * An outbox that needs no database. It validates each task like a real outbox, but enqueues the task at once, so a
+   * rollback cannot undo the enqueue. Pass any object as the transaction. If the MemorySpool refuses the task,
+   * `enqueue` rejects.
    */
   readonly outbox: Outbox<object>;
   readonly #store: Store;
@@ -94,7 +95,7 @@ export class MemorySpool {
     this.outbox = new MemoryOutbox(this.client);
   }
 
-  /** The time of its clock. */
+  /** The current time on the simulated clock. */
   get now(): Date {
     return new Date(this.#store.nowMs);
   }
@@ -117,13 +118,13 @@ export class MemorySpool {
   }
 
   /**
-   * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, holds and
-   * overrides end, and leases lapse, also those of running handlers.
+   * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, and holds and
+   * overrides end. Leases lapse, even if their handlers are still running.
    *
-   * No handler runs during the call, so a schedule with the default `overlap` skips its further times within one
-   * call. Advance one period at a time, and call {@link drain} after each period.
+   * No handler runs during the call, so a schedule with the default `overlap` runs at most once per call. Advance one
+   * period at a time, and call {@link drain} after each period.
    *
-   * @throws {RangeError} If the call passes more than 100,000 times of schedules.
+   * @throws {RangeError} If more than 100,000 schedule runs become due in one call.
    */
   advance(durationMs: number): void {
     const store = this.#store;

@@ -71,7 +71,8 @@ export const overrideHandlers = (store: Store): RouteHandlers => {
     removeKeyLimits: ({ params, body }) => change(params.queue, body, () => ({ limits: null })),
     listOverrides: ({ query: { queue: name, ...query } }) => {
       const queues = name === undefined ? [...store.queues.values()] : [store.queue(name)];
-      // Keys whose override has ended keep their positions, so that a program can resume keys while it lists them.
+      // A key keeps its position after its override ends, so that cursors stay valid if a program resumes keys while
+      // paging through them.
       const all = queues.flatMap((queue) =>
         [...queue.overrides.keys()].sort().map((limitKey) => toOverride(store, queue, limitKey)),
       );

@@ -10,7 +10,7 @@ interface Item {
 
 const kinds = ['complete', 'fail', 'release', 'running'] as const;
 
-/** Passes a lease on to a member that it has reserved, after the members before it have completed (A3). */
+/** Moves a lease to a reserved member, once the earlier members have completed (A3). */
 const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
   const { nowMs } = store;
   const { thread } = task;
@@ -32,7 +32,10 @@ const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
   thread.isPinned = false;
 };
 
-/** Decides the reports of a call (A3). Returns a wrapper for the actions on its items, which must run in order. */
+/**
+ * Checks the items that a call reports against each lease's reservation (A3). Returns a wrapper for the function that
+ * handles one item. The wrapper refuses the item or moves the lease to it, so items must be handled in order.
+ */
 export const decideReports = (
   store: Store,
   call: { readonly [Kind in ReportItem['kind']]?: readonly Item[] },

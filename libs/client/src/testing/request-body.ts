@@ -60,7 +60,7 @@ export const prepareExact = (data: string): PreparedJson =>
     () => JsonText.from(new JsonText(data).parseExact()).text,
   );
 
-/** The body of a request as its schema takes it. */
+/** Parses a request body into the form that the route's schema expects. */
 export const parseBody = (text: string, headers: Headers): unknown => {
   if (text === '') return undefined;
   return asksForExactNumbers(headers) ? parseWith(text, prepareExact) : JSON.parse(text);

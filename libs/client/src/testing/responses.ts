@@ -82,7 +82,7 @@ export const toTask = (store: Store, task: TaskRecord): Task => ({
   result: stored(task.result),
 });
 
-/** The attempt that a lease holds. */
+/** The history entry for the attempt that is currently running. */
 export const toRunningAttempt = ({ attempt }: TaskRecord, { workerId, startedAtMs }: LeaseRecord) => ({
   attempt,
   workerId,
@@ -91,7 +91,7 @@ export const toRunningAttempt = ({ attempt }: TaskRecord, { workerId, startedAtM
   outcome: null,
 });
 
-/** The thread that the death of a task holds (R23). */
+/** Describes the task's thread, if the thread is on hold because this task died (R23). */
 export const holdsOf = ({ id, state, thread }: TaskRecord): TaskDetail['holds'] =>
   state === 'DEAD' && thread?.hold?.deadTaskId === id
     ? { threadId: thread.threadId, queue: thread.queue, waiting: thread.members.size }
@@ -143,7 +143,7 @@ export const toQueue = (store: Store, queue: QueueRecord): Queue => {
   };
 };
 
-/** The result of an item of a batch, or its refusal. */
+/** Runs one item of a batch. A thrown Refusal becomes that item's error result. */
 export const toItemResult = <Result>(id: string, act: () => Result): Result | ItemRefusal => {
   try {
     return act();

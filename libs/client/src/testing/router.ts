@@ -30,25 +30,28 @@ export class Refusal extends Error {
   }
 }
 
-/** A call or an option that only the service has. Its status is 501. */
+/** Thrown for a call or option that MemorySpool does not implement. The response has status 501. */
 export class Unsupported extends Error {
   constructor(feature: string) {
     super(`MemorySpool does not support ${feature}: test it with a running Spool.`);
   }
 }
 
-/** Refuses every member that is not listed, so that a new option of the contracts is never ignored silently. */
+/** Refuses any field that is not in `supported`, so that a newly added API option is never silently ignored. */
 export const requireSupported = (kind: string, given: object, supported: readonly string[]): void => {
   const name = Object.keys(given).find((member) => !supported.includes(member));
   if (name !== undefined) throw new Unsupported(`the ${kind} "${name}"`);
 };
 
-/** Refuses a request with `If-None-Match: *` whose name is taken. */
+/** Refuses a create-only request (`If-None-Match: *`) if the name is already taken. */
 export const checkPrecondition = (noun: string, isViolated: boolean): void => {
   if (isViolated) throw new Refusal('precondition_failed', `The ${noun} exists already.`);
 };
 
-/** A page of the items whose members equal the filters of the query. `positionOf` ascends along the list. */
+/**
+ * Returns a page of the items that match the query's filters. `positionOf` gives an item's cursor position, which must
+ * increase along the list.
+ */
 export const pageOf = <Item extends Readonly<Record<string, unknown>>>(
   items: readonly Item[],
   { limit, cursor, ...filters }: { readonly limit: number; readonly cursor?: string | undefined },
@@ -83,7 +86,7 @@ export type RouteHandlers = {
   ) => AnswerOf<Routes[Name]> | Promise<AnswerOf<Routes[Name]>>;
 };
 
-/** Parses a part of a request. Throws `validation_failed` or `payload_too_large`. */
+/** Parses a part of a request. Throws `validation_failed` or `payload_too_large` if it does not match the schema. */
 export const validate = <Output>(schema: z.ZodType<Output>, value: unknown): Output => {
   const parsed = schema.safeParse(value, { error: issueMessage });
   if (parsed.success) return parsed.data;
