@@ -167,8 +167,8 @@ export class AppModule {
         CoreModule,
         ...features,
       ],
-      // Nest stops the providers of one module together. They share this module, because pushes and alerts must stop
-      // while the scheduler waits for its jobs.
+      // Pushes and alerts must stop while the scheduler is waiting for its jobs to end. They are therefore in the same
+      // module as the scheduler, because Nest stops the providers of one module concurrently.
       providers: [pushProvider(parts), alertsProvider(parts), jobsProvider, JobScheduler],
     };
   }

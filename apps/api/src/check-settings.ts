@@ -1,8 +1,8 @@
 import { ConfigError, readConfig } from './config/config.js';
 
 /**
- * `node dist/check-settings.js`: reports wrong settings as a start would. The launcher runs this before it starts a
- * database.
+ * `node dist/check-settings.js`: validates the settings without starting the service. The launcher runs this before it
+ * starts a database.
  */
 try {
   readConfig(process.env);

@@ -37,7 +37,7 @@ import { startTracing } from './telemetry/start-tracing.js';
 import { traceRequests } from './telemetry/tracing.js';
 import { Shutdown } from './shared/shutdown.js';
 
-/** Connections that may wait to be accepted. The system has a limit too (net.core.somaxconn). */
+/** The maximum number of connections waiting to be accepted. The OS also caps this (net.core.somaxconn). */
 const backlog = 4_096;
 
 /** A running replica. */

@@ -2,7 +2,10 @@ import { routes, type Thread, type ThreadSummary } from '@spool/contracts';
 import { localProblem } from './errors.js';
 import { isDotSegment, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 
-/** A thread. `next` and `deadCount` are missing for the ids `.` and `..`, which only the list returns. */
+/**
+ * A thread. The ids `.` and `..` cannot appear in a URL path, so those threads are read through the list call and lack
+ * `next` and `deadCount`.
+ */
 export type ThreadView = ThreadSummary & Partial<Pick<Thread, 'next' | 'ifItFails' | 'deadCount'>>;
 
 const threadNotFound = (threadId: string) =>

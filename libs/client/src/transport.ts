@@ -55,18 +55,18 @@ type RequestOf<Called extends Route> = (Called extends { readonly params: infer 
     ? { readonly body: Input<z.input<Schema>> | JsonBody }
     : unknown);
 
-/** The body of a call of the route. */
+/** The type of a route's request body. */
 export type BodyOf<Called extends { readonly body: z.ZodType }> = Input<z.input<Called['body']>>;
 
-/** The query of a call of the route. */
+/** The type of a route's query parameters. */
 export type QueryOf<Called extends { readonly query: z.ZodType }> = QueryInput<Called['query']>;
 
 type OutputOf<Schema> = Schema extends z.ZodType ? z.output<Schema> : undefined;
 
-/** The result of a successful call of the route; undefined for a response without a body. */
+/** The type of a route's successful response. It is undefined if the response has no body. */
 export type AnswerOf<Called extends Route> = OutputOf<Called['responses'][keyof Called['responses']]>;
 
-/** The call of a list: `await` gives one page, `for await` the items of that page and of all later ones. */
+/** The result of a list call. Use `await` to get one page, or `for await` to iterate over the items of all pages. */
 export interface PagePromise<Result, Item> extends Promise<Result>, AsyncIterable<Item> {}
 
 type PromiseOf<Called extends Route> = [Called['method'], AnswerOf<Called>] extends ['GET', Page<infer Item>]
@@ -87,7 +87,7 @@ export interface Call {
 /** Wraps a call with all its retries: calls `next` and returns its result. */
 export type CallMiddleware = <Result>(call: Call, next: () => Promise<Result>) => Promise<Result>;
 
-/** The address of Spool, and the defaults of calls. */
+/** The address of Spool, and the default options for calls. */
 export interface SpoolClientOptions {
   /** The address of Spool, such as `https://spool.example`. In a browser, `''` means the origin of the page. */
   readonly url: string;
@@ -112,7 +112,7 @@ export interface SpoolClientOptions {
    * @see `docs/specification/node.md#retries-and-connections`
    */
   readonly retry?: RetryOptions | false;
-  /** Further headers of every request. */
+  /** Extra headers to send with every request. */
   readonly headers?: Readonly<Record<string, string>>;
   /**
    * Functions of the form `(call, next) => next()` that wrap each call. The first is the outermost. Exports and the
@@ -132,16 +132,16 @@ export interface SpoolClientOptions {
    */
   readonly mergeEnqueues?: boolean | undefined;
   /**
-   * The form of each payload, result and progress in a response. `values`, the default, parses it, with a string for
-   * each number that a double cannot hold. `text` gives a `JsonText`.
+   * How each payload, result and progress in a response is returned. With `values`, the default, it is parsed, and a
+   * number that a double cannot hold becomes a string. With `text`, it is returned as a `JsonText`.
    *
-   * If you give a client with `json: 'text'` to a `Worker` or to the NestJS module, `task.payload` is a `JsonText`.
-   * The handlers of typed jobs always get parsed values.
+   * If you give a client with `json: 'text'` to a `Worker` or to the NestJS module, `task.payload` is a `JsonText`. The
+   * handlers of typed jobs always get parsed values.
    */
   readonly json?: 'values' | 'text' | undefined;
   /**
-   * Receives a warning for each retry, and when a call has another effect than it asks for. Without a logger, retries
-   * are not logged, and the other warnings become Node process warnings.
+   * Receives a warning for each retry, and when a call may not do what you asked, such as when a value is treated as
+   * unset. Without a logger, retries are not logged, and the other warnings become Node process warnings.
    */
   readonly logger?: Logger;
 }
@@ -164,14 +164,14 @@ interface EnqueueBody {
   readonly hasDedupKeys: boolean;
 }
 
-/** What ends the retries of a request. */
+/** The conditions that stop a request from being retried. */
 interface RetryBounds {
   readonly deadline: Deadline;
   /** Called before each retry that the policy allows. Returning false stops the retries. */
   readonly mayRetry?: (error: unknown, delayMs: number) => boolean;
 }
 
-/** A body as it is sent, with what its response and its retries depend on. */
+/** A serialised request body, with the facts needed to check the response and to decide on a retry. */
 interface SentBody extends Pick<SentCall, 'hasDedupKeys'> {
   readonly text: string | null;
   /** Whether the body needs the header `Spool-Numbers: exact`. */
@@ -188,7 +188,7 @@ interface UntypedRequest {
   readonly body?: unknown;
 }
 
-/** Whether URL parsers resolve a path segment away, even when it is percent-encoded. */
+/** Whether a path segment is `.` or `..`, which URL parsers remove even when it is percent-encoded. */
 export const isDotSegment = (segment: string): boolean => segment === '.' || segment === '..';
 
 /** Fills in the `:name` parameters of a path. Throws a TypeError for a missing parameter and for `.` and `..`. */
@@ -258,8 +258,8 @@ const parserOf = (json: SpoolClientOptions['json'] = 'values'): ((text: string) 
 export const defaultTimeoutMs = 30_000;
 
 /**
- * Makes the calls of the route catalogue. Responses are typed by the contract, and checked only as far as it takes to
- * recognise them: full validation would cost workers more than parsing does.
+ * Sends requests to the API's routes. Responses are typed by the contracts, but are checked only enough to confirm that
+ * they come from Spool. Full validation would cost a worker more than the parsing does.
  */
 export class Transport {
   readonly warn: Warn;
@@ -299,21 +299,21 @@ export class Transport {
       options.mergeEnqueues ?? (usesNodeFetch && this.#middleware.length === 0 && 'unless-watched');
   }
 
-  /** Whether a call has succeeded, which proves the address right. */
+  /** Whether any call has succeeded yet, which shows that the URL is correct. */
   get hasReachedSpool(): boolean {
     return this.#hasReachedSpool;
   }
 
   /**
-   * Whether enqueues may share a request now. They may not if the client's headers have an idempotency key for one
-   * call.
+   * Whether enqueues may currently be merged. Merging is off if the client's own headers include an `Idempotency-Key`,
+   * because that key identifies a single call.
    */
   get mergesEnqueues(): boolean {
     if (this.#merging === false || hasIdempotencyKey(this.#headers ?? {})) return false;
     return this.#merging !== 'unless-watched' || !areRequestsWatched();
   }
 
-  /** The options of a call with a random `Idempotency-Key`, unless the call or the client has a key. */
+  /** Adds a random `Idempotency-Key` header, unless the call or the client already sets one. */
   withIdempotencyKey(options: CallOptions = {}): CallOptions {
     if (hasIdempotencyKey({ ...this.#headers, ...options.headers })) return options;
     return { ...options, headers: { ...options.headers, 'idempotency-key': globalThis.crypto.randomUUID() } };
@@ -327,7 +327,7 @@ export class Transport {
   /** The timeout of a call that may wait on the service for `waitMs`. */
   timeoutWithWait(waitMs: number, options: CallOptions): number {
     const timeoutMs = fromDigits(options.timeoutMs ?? this.#timeoutMs);
-    // Invalid values are not added: the call rejects an invalid timeout later, and Spool refuses an invalid wait.
+    // Skip the addition if a value is invalid. The call rejects a bad timeout later, and Spool refuses a bad wait.
     return timeoutMs >= 0 && waitMs > 0 ? timeoutMs + waitMs : timeoutMs;
   }
 

@@ -26,13 +26,13 @@ export const namingTask = <Result>(
   });
 
 /**
- * Whether a response may come from a gateway that has no replica: a maintenance page or a 404. A wrong address looks
- * the same.
+ * Whether a response looks like a gateway's maintenance page or 404, sent while no replica is available. A wrong URL
+ * gives the same responses.
  */
 const isPlaceholder = (error: unknown): boolean =>
   isUnexpectedAnswer(error) && (error.status < 400 || error.status === 404);
 
-/** Reads a task until it has ended, through outages. */
+/** Polls a task until it has ended, and retries during outages. */
 export const waitForEnd = async (
   transport: Transport,
   id: string,

@@ -27,7 +27,7 @@ export class AccessControl {
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
-  /** The caller of a request. Throws `unauthenticated`, or `forbidden` for a request from another site's page. */
+  /** Identifies the caller. Throws `unauthenticated` for bad credentials, or `forbidden` for a cross-site request. */
   async authenticate(request: FastifyRequest): Promise<Caller> {
     const { authorization, cookie } = request.headers;
     if (authorization !== undefined) return await this.callerOfKey(authorization);
@@ -37,8 +37,8 @@ export class AccessControl {
   }
 
   /**
-   * The current caller of a request that waits; null once its key was revoked or its session has ended. Waiting does
-   * not prolong a session.
+   * Rechecks the credentials of a long-running request. Returns null if the key has been revoked or the session has
+   * ended. This check does not extend the session.
    */
   async authenticateAgain({ headers: { authorization, cookie } }: FastifyRequest): Promise<Caller | null> {
     if (authorization !== undefined) return await this.apiKeys.callerOf(bearerToken(authorization) ?? '');

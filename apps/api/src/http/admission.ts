@@ -37,18 +37,21 @@ export interface HookParts extends AccessParts {
   readonly metrics: Metrics;
   readonly shutdown: Shutdown;
   readonly unknownRoutes: UnknownRoutes;
-  /** The time from which a response counts as slow. */
+  /** The duration at which a response counts as slow. */
   readonly slowRequestMs: number;
 }
 
-/** Throws `unavailable`. A replica that is too old for its database still answers health checks and metrics. */
+/**
+ * Refuses a request with `unavailable` once the replica has stopped. A replica that stopped because it is too old for
+ * its database still serves health checks and metrics.
+ */
 const refuseAfterStop = ({ retiredBy }: Shutdown, route: Route | undefined): void => {
   if (retiredBy === null) throw unavailable('This replica is stopping: try again.');
   if (!healthRoutes.has(route) && route !== routes.metrics)
     throw unavailable('This replica is too old for its database: try another, or start a newer version.');
 };
 
-/** Admits a request, or rejects it. Its share of the load is returned when its connection is done with it. */
+/** Admits or rejects a request. An admitted request counts towards the load until its response ends. */
 const admit = (parts: HookParts, request: FastifyRequest, reply: FastifyReply): void => {
   reply.header('x-request-id', request.id);
   if (asksForExactNumbers(request.headers)) reply.header(numbersHeader, exactNumbers);
@@ -92,10 +95,10 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
   server.addHook('onRoute', requirePermission);
   server.addHook('onRequest', async (request, reply) => {
     admit(parts, request, reply);
-    // Requests that arrive together take each step together, which suits the processor's caches. A small body has
-    // arrived by then, too.
+    // Wait for the other requests in this turn of the event loop. Running each step for all of them together makes
+    // better use of the CPU caches. It also gives a small body time to arrive.
     await endOfTurn();
-    // A long poll waits until the earlier responses of its connection are sent. Only then could it receive a task.
+    // A pipelined long poll waits for the earlier responses on its connection, because it cannot deliver a task sooner.
     if (isWaitingRoute(request)) await openResponseOf(request).turn();
     if (!request.is404) {
       await checkAccess(parts, request, reply);

@@ -5,10 +5,10 @@ import { parseApiKey, secretMatches } from '../shared/credentials.js';
 import type { ApiKeyRecord } from '../store/access/api-keys.js';
 import { StoredApiKeys } from './stored-api-keys.js';
 
-/** Less than the second within which a revocation takes effect on every replica. */
+/** How long an API key is cached. A revocation must take effect on every replica within a second. */
 const cachedMs = 900;
 const mostCachedKeys = 10_000;
-/** The use of a key is recorded once in this time. */
+/** A key's last use is recorded at most once per interval. */
 const useIntervalMs = 60_000;
 
 const callerOfRecord = (record: ApiKeyRecord): Caller => ({
@@ -19,7 +19,7 @@ const callerOfRecord = (record: ApiKeyRecord): Caller => ({
   sharesThreads: record.sharesThreads,
 });
 
-/** Always compares both the current and the previous secret, so that the time reveals nothing. */
+/** Always compares both the current and the previous secret, so that timing does not reveal which one matched. */
 const hasSecret = ({ secretHash, previousSecretHash }: ApiKeyRecord, secret: string): boolean => {
   const isNew = secretMatches(secret, secretHash);
   const isOld = previousSecretHash !== null && secretMatches(secret, previousSecretHash);
@@ -43,7 +43,10 @@ export class ApiKeyAccess {
     @Optional() private readonly readClockMs: () => number = () => performance.now(),
   ) {}
 
-  /** The caller of a key; null when the key is unknown, wrong, revoked or expired. Throws `unavailable`. */
+  /**
+   * Returns the caller for an API key, or null if the key is unknown, wrong, revoked or expired. Throws `unavailable`
+   * if the key cannot be read from the database.
+   */
   async callerOf(text: string): Promise<Caller | null> {
     const key = parseApiKey(text);
     if (key === null) return null;
@@ -59,7 +62,7 @@ export class ApiKeyAccess {
     return this.isValid(record, secret) ? callerOfRecord(record) : null;
   }
 
-  /** Removes a key that this replica changed from the cache. */
+  /** Evicts a key from the cache after this replica has changed the key. */
   forget(id: string): void {
     this.cached.delete(id);
   }

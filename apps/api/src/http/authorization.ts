@@ -32,7 +32,7 @@ export const checkAccess = async (
   checkAccept(route, request);
 };
 
-/** A route without a permission is never registered, so it cannot be reached. */
+/** Throws when a route is registered without a permission, so that no unprotected route can exist. */
 export const requirePermission = (options: RouteOptions): void => {
   if (options.config?.spoolRoute !== undefined) return;
   throw new Error(`${String(options.method)} ${options.url} names no permission: serve it with @Serves.`);

@@ -4,7 +4,7 @@ import { decideRuns, nextMultiple, runAtMsOf, scheduledThreadId, type NextTime }
 import { isoTime, type RunRecord, type ScheduleRecord, type Store } from './store.js';
 import { insert } from './tasks.js';
 
-/** The times of a schedule (R16). */
+/** Returns a function that finds a schedule's next due time (R16). */
 export const nextTimeOf = (configuration: ScheduleRecord['configuration']): NextTime =>
   joinTimes(
     configuration.specs.map((spec): NextTime =>
@@ -53,7 +53,7 @@ const decide = (store: Store, schedule: ScheduleRecord, dueAtMs: number): void =
   schedule.nextAtMs = nextAtMs;
 };
 
-/** When each schedule acts next, and the action. */
+/** For each active schedule, the time of its next run and a callback that performs the run. */
 export const nextRuns = (store: Store) =>
   [...store.schedules.values()].flatMap((schedule) => {
     const { name, configuration, nextAtMs } = schedule;

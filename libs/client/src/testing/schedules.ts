@@ -59,14 +59,14 @@ const checkConfiguration = (store: Store, { specs, queue }: ScheduleConfiguratio
   store.queue(queue);
 };
 
-/** A configuration that does not mention the pause leaves it as it is. */
+/** Creates or replaces a schedule. If the configuration omits `paused`, the schedule keeps its pause state. */
 const put = (store: Store, name: string, given: ScheduleConfiguration): ScheduleRecord => {
   const { nowMs } = store;
   const current = store.schedules.get(name);
   const before = current?.pause ?? null;
   const { paused = before !== null, note = before?.note ?? null, ...configuration } = given;
   const nextTime = nextTimeOf(configuration);
-  // A due time that still waits for its jitter is kept, if the new specs include that time.
+  // A run may be due already but delayed by jitter. Keep that run if the new specs still include its time.
   const undecidedAtMs = Math.min(current?.nextAtMs ?? Infinity, nowMs + 1);
   const isKept = nextTime(undecidedAtMs - 1) === undecidedAtMs;
   const schedule: ScheduleRecord = {
@@ -98,7 +98,7 @@ const merge = ({ configuration }: ScheduleRecord, { task, ...others }: ScheduleP
 export const scheduleHandlers = (store: Store): RouteHandlers => {
   const setPause = (name: string, pause: Pick<ScheduleConfiguration, 'paused' | 'note'>) => {
     const { configuration, version } = find(store, name);
-    // A pause is no change of the configuration, so the version stays.
+    // Pausing or resuming does not count as a configuration change, so the version stays the same.
     return toSchedule(Object.assign(put(store, name, { ...configuration, ...pause }), { version }));
   };
   return {

@@ -39,7 +39,7 @@ export interface TermsRecord {
 
 export type OverrideRecord = Override<TermsRecord, TermsRecord & Limit>;
 
-/** A queue with the state of its keys and rates. */
+/** A queue, with its dedup keys, rate limit state and overrides. */
 export interface QueueRecord {
   readonly id: number;
   readonly name: string;
@@ -47,7 +47,7 @@ export interface QueueRecord {
   readonly dedupKeys: Map<string, KnownTask & { readonly expiresAtMs: number }>;
   /** The token buckets by limit key. The key null stands for the whole queue. */
   readonly buckets: Map<string | null, Bucket>;
-  /** By limit key. The pause or the limits of an override may have ended. */
+  /** A map from limit key to override. Pauses and limits that have ended stay in the map. */
   readonly overrides: Map<string, OverrideRecord>;
   readonly cancelledDequeues: Set<string>;
   configuration: QueueConfiguration;
@@ -56,7 +56,7 @@ export interface QueueRecord {
   pause: { readonly atMs: number; readonly reason: string | null } | null;
 }
 
-/** A thread. Its record outlives its members, as its hold does (R22). */
+/** A thread. The record is kept after the last member has left, because an empty thread can be on hold (R22). */
 export interface ThreadRecord {
   readonly threadId: string;
   /** The queue of the thread if that queue has `threadScope: 'queue'`; otherwise null. */
@@ -74,14 +74,14 @@ export interface LeaseRecord {
   readonly startedAtMs: number;
   /** The `keepaliveTimeoutMs` of the lease's dequeue. */
   readonly durationMs: number | undefined;
-  /** The id with which a cancel of the dequeue releases this lease. Null after the first keepalive. */
+  /** The dequeue that granted this lease. Cancelling it releases the task. Null after the first keepalive. */
   dequeueId: string | null;
   /** When the lease's task began, by `performance.now()`. */
   readonly realStartMs: number;
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;
-  /** The members that the lease has reserved behind its task. */
+  /** The later members of the thread that this lease has reserved. */
   reservation: Reservation | null;
 }
 
@@ -118,7 +118,7 @@ export interface TaskRecord {
   eligibleAtMs: number | null;
   lease: LeaseRecord | null;
   isPossiblyRun: boolean;
-  /** The task's lapses in a row (R33). */
+  /** The number of consecutive times that the task's lease has lapsed (R33). */
   lapses: number;
   /** The token of the first failed attempt. For a RESTARTED task, it is the token that its restart inherits (R29). */
   firstToken: string | null;
@@ -141,7 +141,7 @@ export interface JoinRecord {
   end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
 }
 
-/** What became of one time of a schedule. */
+/** The outcome of one scheduled run. */
 export interface RunRecord {
   readonly dueAtMs: number;
   readonly outcome: RunOutcome;
@@ -156,7 +156,7 @@ export interface ScheduleRecord {
   readonly version: number;
   readonly createdAtMs: number;
   readonly updatedAtMs: number;
-  /** The schedule's first undecided time. */
+  /** The earliest due time that has not been processed yet. */
   nextAtMs: number | null;
   /** The latest runs, newest first. */
   runs: RunRecord[];
@@ -168,10 +168,10 @@ export interface ScheduleRecord {
 export const isInDlq = ({ state, end }: TaskRecord): boolean =>
   state === 'DEAD' && end !== null && end.keptUntilMs > end.atMs;
 
-/** A time as responses carry it. */
+/** Formats a time for a response. */
 export const isoTime = (timeMs: number): string => new Date(timeMs).toISOString();
 
-/** The records of a Spool in memory, its clock, and the application of the engine's plans. */
+/** Holds a MemorySpool's records and clock, and applies the thread engine's decisions to the records. */
 export class Store {
   readonly queues = new Map<string, QueueRecord>();
   readonly threads = new Map<string, ThreadRecord>();
@@ -210,7 +210,7 @@ export class Store {
     return queue;
   }
 
-  /** The thread that an id names in a queue, or in the installation. */
+  /** Finds or creates a thread. Thread ids are global, unless the queue `within` has `threadScope: 'queue'`. */
   thread(threadId: string, within: QueueRecord | undefined): ThreadRecord {
     const queue = within?.configuration.threadScope === 'queue' ? within.name : null;
     const key = JSON.stringify([queue, threadId]);
@@ -226,7 +226,7 @@ export class Store {
     return thread;
   }
 
-  /** A task that is live or within its retention, or that a join waits for (J3). */
+  /** Finds a task. A finished task is hidden once its retention ends, unless a join still waits for it (J3). */
   find(id: string): TaskRecord | undefined {
     const task = this.tasks.get(id);
     if (task === undefined || (task.end?.keptUntilMs ?? Infinity) > this.nowMs) return task;
@@ -240,14 +240,16 @@ export class Store {
     return task;
   }
 
-  /** The tasks of a queue, or all, oldest first. */
+  /** Lists the tasks of one queue, or of all queues, oldest first. */
   list(queue?: QueueRecord): TaskRecord[] {
     return [...this.tasks.values()].filter(
       (task) => (queue ?? task.queue) === task.queue && this.find(task.id) !== undefined,
     );
   }
 
-  /** Applies the arrival, return or departure of a task. Returns the other member that it makes eligible. */
+  /**
+   * Updates a thread when a task arrives, returns or leaves. Returns the id of any other task that becomes eligible.
+   */
   move(task: TaskRecord, change: ThreadChange, hold?: ThreadHold | null): { promoted?: string } {
     const { thread } = task;
     const promoted = thread === null ? task : this.#plan(thread, { task, change }, hold);
@@ -280,12 +282,12 @@ export class Store {
     return overrideAt(queue.overrides.get(limitKey) ?? noOverride, this.nowMs);
   }
 
-  /** Whether the queue of a task is paused, or its key in that queue (R14, L10). */
+  /** Whether the task's queue or limit key is paused (R14, L10). */
   isPaused({ queue, fields: { limitKey = null } }: TaskRecord): boolean {
     return queue.pause !== null || (limitKey !== null && this.overrideOf(queue, limitKey).pause !== null);
   }
 
-  /** The members that the worker of a task in progress may still start (A5). */
+  /** The ids of the reserved members that the worker running this task may still start (A5). */
   reservedIds(task: TaskRecord): string[] {
     const { lease, queue, thread } = task;
     if (lease === null || lease.reservation === null) return [];

@@ -16,8 +16,9 @@ export interface TestTask<Payload = unknown> extends WorkerTask<Payload> {
 }
 
 /**
- * Builds a task with which a test calls a handler directly. Every field but the payload has a default, so the test keeps
- * compiling when tasks gain fields. `followUp` and `progress` refuse what they refuse in a worker.
+ * Builds a task with which a test calls a handler directly. Every field but the payload has a default, so the test
+ * keeps compiling when tasks gain fields. `followUp` and `progress` validate their arguments as they do in a real
+ * worker.
  *
  * You can also pass the task to a handler of typed jobs or of the NestJS module. Unlike a real payload, the test
  * payload is not converted to JSON and back. So pass the values that a real handler would get, such as a string in

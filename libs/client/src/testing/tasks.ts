@@ -46,7 +46,7 @@ const supportedFields: readonly (keyof NewTask)[] = [
   'tags',
 ];
 
-/** The version ff, and a trace or a span of zeros, count as no `traceparent`. */
+/** Drops an invalid `traceparent`: one with version ff, or with an all-zero trace id or span id. */
 const validTraceparentOf = ({ traceparent }: NewTask): string | undefined =>
   /^ff-|-0{32}-|-0{16}-/.test(traceparent ?? '') ? undefined : traceparent;
 
@@ -63,7 +63,10 @@ const expiryMsOf = (
   return expiryOf({ expiresAtMs, ttlMs }, scheduledAtMs, store.nowMs);
 };
 
-/** Adds a task (R4). The restart of the task whose death holds the thread goes in front, and ends the hold (R23). */
+/**
+ * Adds a task (R4). If it restarts the dead task that put its thread on hold, the new task goes to the front of the
+ * thread and the hold ends (R23).
+ */
 export const insert = (
   store: Store,
   queue: QueueRecord,
@@ -77,7 +80,7 @@ export const insert = (
     priority = defaultPriority,
   } = fields;
   const thread = threadId === null ? null : store.thread(threadId, queue);
-  // This clock never steps back, so the previous arrival makes no difference.
+  // `lastArrivalMs` is not needed, because the simulated clock never goes backwards.
   const { scheduledAtMs } = scheduleArrival({
     requestedAtMs: requestedAtMsOf(fields, nowMs),
     nowMs,
@@ -129,7 +132,10 @@ const dedupRequestOf = (queue: QueueRecord, task: NewTask): DedupRequest | null 
   };
 };
 
-/** The waiting task that a task replaces, with its new time. Throws `conflict` or `dedup_conflict`. */
+/**
+ * Finds the waiting task that a `replace` or `debounce` enqueue would update, and its new due time. Throws `conflict`
+ * if the dedup window is 0, and `dedup_conflict` if the type or thread would change.
+ */
 const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
   if (windowMsOf(queue, fields) === 0)
     throw new Refusal('conflict', '"dedupMode" needs a "dedupWindowMs" above 0.');
@@ -145,7 +151,7 @@ const replacementOf = (store: Store, queue: QueueRecord, fields: NewTask) => {
   });
 };
 
-/** Refuses a request before any of its tasks is stored. Returns for each task whether it is new. */
+/** Validates all tasks of a request before any is stored. Returns for each task whether it is new or a duplicate. */
 export const checkTasks = (store: Store, queue: QueueRecord, tasks: readonly NewTask[]) => {
   for (const task of tasks) requireSupported('field', task, supportedFields);
   for (const [key, { expiresAtMs }] of queue.dedupKeys)
@@ -209,7 +215,7 @@ export const enqueue = (
   return { ...toTask(store, task), deduplicated: replaced === null ? undefined : true };
 };
 
-/** Enqueues once for an `Idempotency-Key`, and repeats the first response. */
+/** Runs `act` once per `Idempotency-Key`. A repeated request gets the first response again. */
 export const oncePerKey = <Response>(
   store: Store,
   idempotencyKey: string | null,
@@ -284,7 +290,7 @@ export const restart = (store: Store, id: string, request: Omit<RestartRequest, 
   return dead.links.restartedAs;
 };
 
-/** Tasks come back in the order of their first runs, whatever the order of the ids is (R29). */
+/** Restarts dead tasks in the order in which they first ran, regardless of the order of `ids` (R29). */
 const restartAll = (store: Store, { ids, ...request }: RestartRequest) =>
   ids
     .map((id, index) => ({ id, index, firstToken: firstTokenOf(store, id) }))
@@ -302,7 +308,7 @@ const deleteAll = (store: Store, ids: readonly string[], taskOf: (id: string) =>
   ),
 });
 
-/** A waiting read also finds a task that its queue does not retain. */
+/** Waits for a task to end. The task is returned even if its queue does not keep finished tasks. */
 const awaitEnd = async (store: Store, id: string, waitMs: number, signal: AbortSignal | null) => {
   const known = store.tasks.get(id);
   const task = known?.fields.awaited === true ? known : store.task(id);

@@ -1,6 +1,9 @@
 import { boundedRetryAfterMs, jitteredDelayMs } from '../retry.js';
 
-/** Caps `Retry-After`, so that with its own longest delay added, the worker still reports within Spool's grace (R7). */
+/**
+ * Caps `Retry-After`. Even with the longest backoff added, the worker must report within the grace period that Spool
+ * gives leases after an outage (R7).
+ */
 const longestRetryAfterMs = 15_000;
 
 /** Delays requests after failures: exponentially, with jitter, or for as long as the service asks. */

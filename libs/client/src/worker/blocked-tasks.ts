@@ -3,7 +3,10 @@ import type { HeldTask, HeldTasks } from './held-task.js';
 
 const longestWaitMs = 5_000;
 
-/** When a blocked task is released. The wait counts towards `maxRunMs`, so it may use at most half of that time. */
+/**
+ * The time at which a blocked task is released. Waiting counts towards `maxRunMs`, so a task waits for at most half of
+ * that limit.
+ */
 const waitEndOf = ({ takenAtMs, limitStopsAtMs }: HeldTask): number =>
   takenAtMs + Math.min(longestWaitMs, (limitStopsAtMs - takenAtMs) / 2);
 
@@ -25,9 +28,7 @@ export class BlockedTasks {
     return this.#pausedUntilMs > 0;
   }
 
-  /**
-   * The tasks that wait behind a cancelled handler. They take no slot, so that the worker goes on with other threads.
-   */
+  /** The tasks that wait for a cancelled handler to return. They use no slot, so other threads can still run. */
   get behindCancelled(): HeldTask[] {
     return [...this.held.in('waiting')].filter((next) => this.exclusion.isBehindCancelled(next));
   }

@@ -69,7 +69,7 @@ export class Cancels {
     this.#sending = null;
   }
 
-  /** Returns false if the cancels must be sent again. A service without this call refuses it with `not_found`. */
+  /** Returns false if the cancels must be sent again. An older service answers `not_found`, which is not retried. */
   async #send(batch: readonly Cancel[]): Promise<boolean> {
     const { client, queue } = this.settings;
     const ids = batch.map(({ dequeueId }) => dequeueId);

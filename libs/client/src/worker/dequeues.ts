@@ -30,8 +30,8 @@ export interface DequeueParts {
 }
 
 /**
- * Asks for tasks of some types, and holds the tasks that arrive. A dequeue is sent as a poll, or together with
- * settlements.
+ * Builds dequeue requests for a set of task types, and registers the tasks that arrive. A dequeue is sent either as a
+ * poll or together with settlements.
  */
 export class Dequeues {
   #requested = 0;
@@ -77,7 +77,9 @@ export class Dequeues {
     return hasOwnTimeout ? headers : { [keepaliveTimeoutHeader]: 'queue', ...headers };
   }
 
-  /** Holds the tasks of a response. Only a call that may have waited needs the `leaseMs` of its `terms`. */
+  /**
+   * Registers the tasks in a response as held. `terms.leaseMs` is needed only if the call may have waited for tasks.
+   */
   take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms): void {
     const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
@@ -93,8 +95,8 @@ export class Dequeues {
     const promisedMs = promisedEndMs(read, terms);
     const neededMs = keepaliveDelayMs(timeoutMs, false) + stopMarginMs(timeoutMs);
     const isLate = promisedMs !== null && promisedMs - now.monotonicMs < neededMs;
-    // Stale leases may end before their first keepalive, so their tasks are released below. A release costs no attempt,
-    // and is worth sending for as long as the leases may last.
+    // A stale lease may lapse before its first keepalive, so its task is released below. A release uses up no attempt,
+    // and is worth sending for as long as the lease could still be valid.
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),

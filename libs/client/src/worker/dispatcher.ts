@@ -15,7 +15,7 @@ export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly blocked: BlockedTasks;
 }
 
-/** Up to this many settlements that fail because of their own content do not occupy a slot. */
+/** A refused settlement normally occupies a slot. Up to this many are exempt if their own content is the cause. */
 const maxSetAside = 32;
 
 const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingResult => ({
@@ -33,7 +33,7 @@ export class Dispatcher {
   readonly #settler: Settler;
   readonly #reporter: Reporter;
   readonly #limitedTypes: LimitedTypes;
-  /** The worker's own poller, and those of the limited types. */
+  /** The main poller, followed by a poller for each task type that has its own concurrency. */
   readonly pollers: readonly Poller[];
 
   constructor(private readonly parts: DispatcherParts) {
@@ -58,7 +58,7 @@ export class Dispatcher {
     return (hasOnlyLimitedTypes || this.#dequeues.isQueueEmpty) && this.#limitedTypes.isQueueEmpty;
   }
 
-  /** Starts every request that is due, unless requests are delayed. */
+  /** Starts every request that is due, unless the worker is backing off. */
   dispatch(keepaliveTimeoutMs: number): void {
     const { backoff, blocked, isStopping } = this.parts;
     while (!backoff.isActive && this.#sendNext(keepaliveTimeoutMs));
@@ -131,7 +131,8 @@ export class Dispatcher {
   }
 
   /**
-   * The slots in use. Refused settlements count too, so that a worker whose results do not arrive stops running tasks.
+   * The number of slots in use. Refused settlements count too, so that a worker stops taking tasks while it cannot
+   * deliver their results.
    */
   get #occupied(): number {
     const { held, runs, blocked } = this.parts;

@@ -16,7 +16,7 @@ export const textOf = (thrown: unknown): string => {
   }
 };
 
-/** Includes errors of other realms, such as a sandbox of a handler. */
+/** Also recognises errors from other realms, such as a sandbox in which a handler runs. */
 export const isError = (thrown: unknown): thrown is Error =>
   thrown instanceof Error || builtInClassOf(thrown) === 'Error';
 
@@ -35,7 +35,8 @@ const memberOf = (value: unknown, name: string): unknown => {
 };
 
 /**
- * Prints an error's code, SQL state and status. Many libraries give the cause only there, and a stack does not show it.
+ * Formats an error's code, SQL state and status. Many libraries report the cause only in these properties, which the
+ * stack trace omits.
  */
 const codeLinesOf = (error: Error): string => {
   const statuses = [error, memberOf(error, 'response')].flatMap((holder) => [

@@ -40,7 +40,7 @@ export class RetryAfterError extends Error {
   }
 }
 
-/** The reason of a handler's signal: the handler exceeded its `timeoutMs`. */
+/** The abort reason of `task.signal` when the handler has exceeded its `timeoutMs`. */
 export class HandlerTimeoutError extends Error {
   static {
     brand(this, 'HandlerTimeoutError');
@@ -98,7 +98,7 @@ export class LeaseLostError extends Error {
   }
 }
 
-/** The error of a task whose type has no handler: the worker did not ask for it. */
+/** Fails a task if the worker has no handler for its type. */
 export class NoHandlerError extends Error {
   override readonly name: string = 'NO_HANDLER';
 
@@ -108,7 +108,10 @@ export class NoHandlerError extends Error {
   }
 }
 
-/** The error of a result that its schema requires and that cannot be stored. It is not retried: a second run would repeat the work in vain. */
+/**
+ * Fails a task whose schema requires a result, if that result cannot be stored. The task is not retried, because a
+ * second run would repeat the work and fail in the same way.
+ */
 export class UnusableResultError extends NonRetryableError {
   override readonly name: string = 'UNUSABLE_RESULT';
 
@@ -137,14 +140,14 @@ export class FollowUpRefusedError extends NonRetryableError {
   }
 }
 
-/** A failed attempt in a request. */
+/** A failed attempt, as it is reported to Spool. */
 export interface Failure {
   readonly error: { readonly message: string; readonly type: string; readonly stack?: string };
   readonly retryable: boolean;
   readonly retryAfterMs?: number;
 }
 
-/** A thrown value as an Error. Any other value becomes the `cause` of an error named `NOT_AN_ERROR`. */
+/** Converts a thrown value to an Error. A non-Error becomes the `cause` of a new error named `NOT_AN_ERROR`. */
 export const errorOf = (thrown: unknown): Error =>
   isError(thrown)
     ? thrown

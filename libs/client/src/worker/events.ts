@@ -15,11 +15,14 @@ export type WorkerActivity =
 
 /** The events of a worker by name. {@link AllWorkerEvents} also has `died`. */
 export interface WorkerEvents {
-  /** Tasks were dequeued. A reserved member is taken when it starts. */
+  /** Tasks were dequeued. For a task reserved by lookahead, the event fires only when the task starts. */
   readonly taken: { readonly tasks: readonly LeasedTask[] };
   /** A handler returned; its result is sent next. */
   readonly completed: { readonly task: LeasedTask; readonly result: unknown; readonly durationMs: number };
-  /** A result cannot be stored, so its task completes without it. Without a listener it becomes a process warning. */
+  /**
+   * A result cannot be stored, so its task completes without it. Without a listener, the event becomes a process
+   * warning.
+   */
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
@@ -28,13 +31,13 @@ export interface WorkerEvents {
   /** The worker has lost the task; this run does not count. */
   readonly leaseLost: { readonly task: LeasedTask; readonly loss: LeaseLoss };
   /**
-   * A handler has not returned half a second after its signal fired. It keeps its slot until it returns, and this process
-   * starts no other task of its thread. Without a listener it becomes a process warning.
+   * A handler has not returned half a second after its signal fired. It keeps its slot until it returns, and this
+   * process starts no other task of its thread. Without a listener, the event becomes a process warning.
    */
   readonly overdue: { readonly task: LeasedTask };
   /** An overdue handler has returned; its slot is free. */
   readonly returnedLate: { readonly task: LeasedTask; readonly lateMs: number };
-  /** An error after which the worker continues with a delay. Without a listener it becomes a process warning. */
+  /** A request failed, and the worker carries on after a delay. Without a listener, this becomes a process warning. */
   readonly error: { readonly error: Error; readonly during: WorkerActivity };
   /** The worker holds no task, and the last dequeue returned none. */
   readonly idle: { readonly queue: string };
@@ -46,11 +49,14 @@ export interface TaskDeath {
   readonly error: Error;
 }
 
-/** Every event of a worker by name. New events are added here, because programs may list all keys of `WorkerEvents`. */
+/**
+ * All worker events by name. New events go here rather than in `WorkerEvents`, because a new key there would break
+ * programs that list all its keys.
+ */
 export interface AllWorkerEvents extends WorkerEvents {
   /**
-   * Spool has confirmed that a failure was the task's last. Listeners run with the `AsyncLocalStorage` values of the
-   * handler that threw, so an error tracker finds the scope of that task.
+   * Spool has confirmed that the task is dead. Listeners run with the `AsyncLocalStorage` values of the handler that
+   * threw, so an error tracker finds the scope of that task.
    */
   readonly died: TaskDeath;
 }
@@ -71,7 +77,7 @@ export type WorkerMetric = { readonly durationMs: number } & (
 );
 type RunEndingName = 'completed' | 'failed' | 'released' | 'lost';
 
-/** A listener of an event. The worker does not wait for its promise, and reports a rejection. */
+/** An event listener. If it returns a promise, the worker does not await it, but does report a rejection. */
 export type Listener<Event> = (event: Event) => unknown;
 
 type Listeners<Names extends keyof AllWorkerEvents> = {
@@ -84,7 +90,7 @@ interface EmitterSettings {
   readonly onMetric: ((metric: WorkerMetric) => void) | null;
 }
 
-/** Emits the events and measurements of a worker. An exception of a listener is reported and stops nothing. */
+/** Emits a worker's events and metrics. If a listener throws, the error is reported and the worker carries on. */
 export class WorkerEmitter {
   readonly #listeners: Listeners<keyof AllWorkerEvents> = {};
   readonly #log: WorkerLog;
@@ -124,7 +130,7 @@ export class WorkerEmitter {
     return true;
   }
 
-  /** Emits an `error` event, and notes the problem in the log. The error of a listener only becomes a process warning. */
+  /** Emits an `error` event and logs the problem. An error thrown by a listener only causes a process warning. */
   reportError(error: unknown, during: WorkerActivity): void {
     if (during === 'listening') {
       const { type, message, stack } = failureOf(error).error;
@@ -153,7 +159,10 @@ export class WorkerEmitter {
     this.#guarded(() => this.#log.noteIgnoredObservable(task));
   }
 
-  /** Passes a measurement on. Only a request that has succeeded is measured, so it also ends a problem in the log. */
+  /**
+   * Passes a metric to `onMetric`. Only successful requests are measured, so a request metric can also mark the end of
+   * a logged problem.
+   */
   measure(metric: WorkerMetric): void {
     const { onMetric } = this.settings;
     if (metric.name !== 'run' && this.#log.endsProblem(metric.name))

@@ -10,7 +10,8 @@ interface OpenRun {
   /** Callbacks that wake the workers which wait for this handler to return. */
   awaiting?: Set<() => void>;
   /**
-   * The waiting tasks whose leases were checked together with this run's lease. `distinct` means that both were valid.
+   * Tracks the checks of waiting tasks' leases against this run's lease. `distinct` means that both leases are valid,
+   * so the two tasks belong to different threads despite having the same key.
    */
   compared?: WeakMap<HeldTask, 'pending' | 'distinct'>;
   /** Until this time, the workers of this process leave the handler's thread to other processes. */
@@ -75,8 +76,8 @@ export class Exclusion {
   }
 
   /**
-   * Leaves the thread of a blocked task to other processes for a while. Returns the end of that time, without extending
-   * it.
+   * Leaves a blocked task's thread to other processes for `yieldMs`, and returns when that period ends. A period that
+   * is already running is not extended.
    */
   yieldThread(next: HeldTask, nowMs: number): number {
     const runs = runsBefore(next);
@@ -84,7 +85,7 @@ export class Exclusion {
     return Math.max(...runs.map(({ yieldsUntilMs = 0 }) => yieldsUntilMs));
   }
 
-  /** Whether a waiting task may start. If not, its worker gets a turn when that may have changed. */
+  /** Whether a waiting task may start. If not, the worker's loop is woken when the task may have become unblocked. */
   admits(next: HeldTask): boolean {
     const blocking = runsBefore(next);
     for (const run of blocking) {

@@ -9,8 +9,9 @@ import type { CallTimes } from './leases.js';
 const transitMs = 100;
 
 /**
- * Estimates Spool's clock minus the worker's monotonic clock, from a lease. The lease was granted one timeout before
- * its end, or later if `maxRunMs` has shortened it. The worker's wall clock is used only if it lies within that span.
+ * Estimates Spool's clock minus the worker's monotonic clock. Spool granted the lease `timeoutMs` before
+ * `leaseExpiresAt`, or later if `maxRunMs` shortened the lease. The worker's wall clock is trusted only if it falls
+ * within that span.
  */
 export const clockOffsetMsOf = (
   { leaseExpiresAt }: LeasedTask,
@@ -29,7 +30,7 @@ export const clockOffsetMsOf = (
  */
 const justArrivedMs = 5;
 
-/** Whether a waiting task may have expired at a time of the worker's monotonic clock. */
+/** Whether a waiting task may have expired by `nowMs`, which is on the worker's monotonic clock. */
 export const hasExpiredWaiting = (
   { task, clockOffsetMs, takenAtMs, unreadMs }: HeldTask,
   nowMs: number,

@@ -9,7 +9,7 @@ import type { Settlement } from './settlement.js';
 const afterRefusal = { strikes: 4, extensions: 6 };
 const afterOtherError = { strikes: 8, extensions: 30 };
 
-/** The failed sendings of one settlement. */
+/** Tracks the failed attempts to send one settlement. */
 export class FailedSendings {
   /** Whether the settlement is waiting for its own retry delay. */
   isDelayed = false;
@@ -28,12 +28,15 @@ export class FailedSendings {
     return this.#count;
   }
 
-  /** How often in a row the settlement has failed alone while probes succeeded. See `resending.ts`. */
+  /**
+   * The number of consecutive times that this settlement failed when sent alone, although probe requests succeeded. See
+   * `resending.ts`.
+   */
   get blames(): number {
     return this.#blames;
   }
 
-  /** The substitute to send next; negative for the original. */
+  /** The index of the substitute to send next. A negative index means the original settlement. */
   get substituteIndex(): number {
     return this.#strikes - this.#patience.strikes;
   }
@@ -54,7 +57,7 @@ export class FailedSendings {
     this.leaseEndsAtMs = leaseEndsAtMs;
   }
 
-  /** Goes back to the original settlement. If the substitutes fail too, its content is not the cause. */
+  /** Switches back to the original settlement. If even the substitutes fail, the content was not the problem. */
   returnToOriginal(): void {
     this.#strikes = 0;
   }

@@ -21,7 +21,8 @@ export interface StoredFollowUp {
 }
 
 /**
- * Copies and validates a follow-up. The copy is sent, so a later change cannot spoil a request shared with other tasks.
+ * Copies and validates a follow-up. Sending a copy keeps the handler from making it invalid later, which would fail a
+ * request that other tasks share.
  */
 const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   if (!isRecord(given) || Array.isArray(given) || given instanceof Promise)
@@ -39,7 +40,7 @@ const storedFollowUpOf = (given: unknown): StoredFollowUp => {
   return { task, bytes: utf8Bytes(text) + 1, values: countValues(checked) };
 };
 
-/** The follow-ups of one run, until its handler ends. */
+/** Collects the follow-ups that a handler adds during one run. */
 export class FollowUps {
   readonly #all: StoredFollowUp[] = [];
   #bytes = 0;
@@ -52,7 +53,7 @@ export class FollowUps {
     return this.#all.length;
   }
 
-  /** Returns the copy that is sent. */
+  /** Validates and adds a follow-up. Returns the copy that will be sent. */
   add(given: unknown): FollowUp {
     if (this.#isClosed)
       throw new Error(
@@ -85,7 +86,7 @@ export class FollowUps {
     }
   }
 
-  /** Takes no further follow-ups, and returns those that it has. */
+  /** Returns the collected follow-ups. Any later `add` throws. */
   close(): readonly StoredFollowUp[] {
     this.#isClosed = true;
     return this.#all.splice(0);

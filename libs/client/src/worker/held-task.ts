@@ -11,21 +11,22 @@ export type Stage = 'waiting' | 'running' | 'unsent' | 'unreported' | 'sending' 
 export type HeldStage = Exclude<Stage, 'done'>;
 type TasksByStage = Readonly<Record<HeldStage, Set<HeldTask>>>;
 
-/** A handler gets its signal this long before its lease ends, or a sixth of a short lease before. */
+/** How long before the end of a lease the handler's signal fires: a second, or a sixth of the lease if that is less. */
 export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.max(0, leaseMs) / 6);
 
 /**
- * How long the worker repeats a settlement or a cancel after the lease's end. Spool accepts them after an outage (R7).
+ * How long after a lease's end the worker keeps retrying a settlement or a cancel. Spool still accepts them after an
+ * outage (R7).
  */
 export const longestOutageMs = 300_000;
 
-/** A lease as the worker got it. */
+/** The terms of a lease at the time when the worker received it. */
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
   readonly endsAtMs: number;
   /** The limit that `maxRunMs` sets on the lease. All members of a reservation share this object. */
   readonly limit?: RunLimit | undefined;
-  /** How long the lease lasts without a keepalive. A change of the queue applies only to later leases. */
+  /** How long the lease lasts without a keepalive. A change to the queue's setting applies only to later leases. */
   readonly timeoutMs: number;
   /** Whether the task arrived while the worker was stopping. The cancel of its dequeue may then release it first. */
   readonly isTakenAtStop?: boolean;
@@ -35,7 +36,7 @@ export interface Grant {
   readonly clockOffsetMs: number;
 }
 
-/** A lease with several members (`lookahead/reservation.ts`), as their runs see it. */
+/** The part of a reservation (`lookahead/reservation.ts`) that runs use. All its members share one lease. */
 export interface SharedLease {
   /** The members that have begun, and are neither settled nor lost. */
   readonly members: readonly HeldTask[];
@@ -43,7 +44,7 @@ export interface SharedLease {
   readonly next: LeasedTask | undefined;
   /** Begins the next member, whose handler the caller must start at once. Null if no member may start. */
   begin(nowMs: number): HeldTask | null;
-  /** The run of the current member has ended. */
+  /** Called when the current member's run has ended. */
   finish(): void;
   /** Starts no further member. */
   close(): void;
@@ -156,7 +157,7 @@ export class HeldTask {
     this.#reservation?.close();
     announce();
     this.cancel(reason);
-    // A stop or a timeout may have fired the signal already. The loss still decides that the run does not count.
+    // A stop or a timeout may have set a reason already. Overwrite it, because a run with a lost lease must not count.
     this.#cancelReason = reason;
     if (this.#stage !== 'running') this.#enter('done');
   }
@@ -177,7 +178,7 @@ export class HeldTask {
     if (stage !== 'done') this.#byStage[stage].add(this);
   }
 
-  // Members for the settlement
+  // Settlement state
 
   get settlement(): Settlement | null {
     return this.#settlement;
@@ -197,7 +198,7 @@ export class HeldTask {
     this.#isSentAlone = true;
   }
 
-  // Members for the lease
+  // Lease state
 
   get leaseEndsAtMs(): number {
     return this.#leaseEndsAtMs;
@@ -215,8 +216,8 @@ export class HeldTask {
   }
 
   /**
-   * When the worker gives the task up. A run must stop before its lease ends, but a settlement is worth sending for
-   * longer.
+   * The time at which the worker gives up on the task. A run must stop before its lease ends, but a settlement is still
+   * worth sending after that.
    */
   get lapsesAtMs(): number {
     if (this.#stage === 'running') return this.stopsAtMs;
@@ -240,12 +241,12 @@ export class HeldTask {
     this.#reservation = reservation;
   }
 
-  /** Counts from when the request was sent, so the lease never ends later here than by Spool's clock. */
+  /** Extends the lease from the time the request was sent, so the worker never overestimates how long it lasts. */
   extendLease(sentAtMs: number): void {
     this.#leaseEndsAtMs = sentAtMs + this.timeoutMs;
   }
 
-  // Members for the run
+  // Run state
 
   /** The progress that Spool does not have yet. */
   get progress(): { readonly value: unknown } | null {

@@ -1,6 +1,7 @@
 /**
- * Recognises results that may stand for work which runs only when something calls, reads or subscribes to them. That
- * is a guess: winston's logger is a stream too. So the worker only drops such a result, and completes the task.
+ * Detects lazy results, such as functions, streams and Observables, whose work may not have run yet. Detection is only
+ * a guess: for example, a winston logger is a stream too. So the worker just drops such a result, and still completes
+ * the task.
  */
 import { NotSerializableError } from '../errors.js';
 import { assertSerializable, builtInClassOf, isRecord } from '../json.js';
@@ -43,8 +44,8 @@ const isSerializable = (value: unknown): boolean => {
 };
 
 /**
- * A method's name alone proves little: an entity can have `subscribe`, and a page of an API can iterate over later
- * pages.
+ * Describes an object if it looks lazy. A method name alone is not enough: a plain entity can have a `subscribe`
+ * method, and an API's result page can be iterable.
  */
 const lazinessOfObject = (value: Members): string | undefined => {
   if (has(value, 'toJSON')) return undefined;
@@ -68,7 +69,7 @@ const lazinessOf = (value: unknown): string | undefined => {
   return isRecord(value) ? lazinessOfObject(value) : undefined;
 };
 
-/** A promise has begun its work, but the query of a database library begins only when something awaits it. */
+/** A real promise is already running, but another thenable, such as a database query, may start only when awaited. */
 const lazinessOfItem = (item: unknown): string | undefined =>
   isRecord(item) && has(item, 'then') && builtInClassOf(item) !== 'Promise'
     ? 'a thenable, which the worker does not await'
@@ -89,8 +90,8 @@ const lazinessOfMembers = (result: unknown): string | undefined => {
 };
 
 /**
- * The error for a result that may be unstarted work; otherwise null. A result that cannot be stored may also collect
- * such work, as `ids.map(send)` does.
+ * Returns an error if a result may be unstarted work, and otherwise null. If the result cannot be stored, its elements
+ * are checked too, to catch results such as `ids.map(send)`.
  */
 export const lazyResultErrorOf = (result: unknown, isStorable: boolean): LazyResultError | null => {
   try {

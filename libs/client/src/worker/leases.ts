@@ -20,8 +20,9 @@ export const promisedEndMs = ({ sentAtMs }: CallTimes, { leaseMs, maxLeaseMs }: 
   leaseMs === undefined || leaseMs === maxLeaseMs ? null : sentAtMs + leaseMs;
 
 /**
- * Estimates the end of a lease for which {@link promisedEndMs} is null. Spool granted it between the request and the
- * response, which is assumed to travel for at most a tenth of the timeout. The first keepalive makes the end exact.
+ * Estimates the end of a lease for which {@link promisedEndMs} is null. Spool granted the lease at some point between
+ * the request and the response. The estimate assumes that the response took at most a tenth of the timeout to arrive.
+ * The first keepalive makes the end exact.
  */
 export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, timeoutMs: number): number =>
   Math.max(sentAtMs, respondedAtMs - timeoutMs / 10) + timeoutMs;
@@ -30,7 +31,10 @@ export const leaseEndAfterWaitMs = ({ sentAtMs, respondedAtMs }: CallTimes, time
 export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number =>
   hasFailed ? timeoutMs / 12 : timeoutMs / 3;
 
-/** How often leases are checked. With two round trips added, a handler's signal fires within a second of a deletion. */
+/**
+ * How often leases are checked. Allowing for two round trips, a handler's signal then fires within a second after its
+ * task is deleted.
+ */
 const checkEveryMs = 500;
 const checkTimeoutMs = 2_000;
 
@@ -63,7 +67,7 @@ export class Leases {
     this.progress = new ProgressSender(held, (tasks) => this.#extend(tasks, { withProgress: true }));
   }
 
-  /** Starts the keepalives of leases with this timeout. */
+  /** Starts sending keepalives and checking for lost leases. */
   start(timeoutMs: number): void {
     this.#timeoutMs = timeoutMs;
     this.#scheduleKeepalive(false);
@@ -93,8 +97,8 @@ export class Leases {
   }
 
   /**
-   * Schedules the cancellation of a run that must stop, and an earlier keepalive to learn whether `maxRunMs` was
-   * raised.
+   * Sets a timer to cancel the run when its time is up. Also schedules a keepalive shortly before `maxRunMs` ends, in
+   * case that limit has been raised.
    */
   watchRun(held: HeldTask): void {
     if (held.stage !== 'running' || held.isLost || this.#ending.signal.aborted) return;
@@ -112,7 +116,7 @@ export class Leases {
     this.onLost();
   }
 
-  /** Goes on with the keepalives of a task that was given up, until its handler returns or Spool refuses one. */
+  /** Keeps sending keepalives for an abandoned task, until its handler returns or Spool refuses a keepalive. */
   keepDuring(held: HeldTask, running: Promise<unknown>): void {
     const { cancelReason, reservation } = held;
     if (reservation !== null || (cancelReason instanceof LeaseLostError && cancelReason.loss === 'refused'))
@@ -124,8 +128,8 @@ export class Leases {
   }
 
   /**
-   * Asks Spool whether a lease is still valid, and loses it if not. False for a reservation, which only reports can
-   * confirm.
+   * Asks Spool whether a lease is still valid, and marks it as lost if not. Always false for a reservation, whose lease
+   * only a report can confirm.
    */
   async verify(held: HeldTask): Promise<boolean> {
     if (held.reservation !== null || (await this.#extend([held])) !== null) return false;
@@ -141,7 +145,7 @@ export class Leases {
     this.#clearExpiry();
     const nowMs = performance.now();
     for (const held of this.held.leased()) {
-      // A settlement in flight is not lost here, because its response decides.
+      // Skip a task whose settlement is in flight. The response will tell whether the lease was lost.
       if (held.stage === 'sending') continue;
       if (held.lapsesAtMs <= nowMs) this.lose(held, 'lapsed');
       else this.watchUntil(held.lapsesAtMs);
@@ -162,7 +166,7 @@ export class Leases {
     this.#scheduleCheck();
   }
 
-  /** A check reads without a lock, so a keepalive confirms each loss. */
+  /** Looks for lost leases. Spool answers without taking locks, so each reported loss is confirmed with a keepalive. */
   async #check(batch: readonly HeldTask[]): Promise<void> {
     const items = batch.map(({ task: { id, leaseToken } }) => ({ id, leaseToken }));
     const options = { signal: this.#ending.signal, timeoutMs: checkTimeoutMs };
@@ -241,12 +245,12 @@ export class Leases {
       this.watchRun(held);
       return true;
     }
-    // The lease is locked in the database. It still lasts as long as before, and the next keepalive tries again.
+    // The lease's row was locked, so the lease keeps its old expiry time. The next keepalive tries again.
     if (result?.code === 'unavailable') return true;
     this.#overdue.delete(held);
     // The task's reservation has opened since the request, so the lease may have passed to a later member.
     if (held.reservation !== null) return false;
-    // A task that was settled in the meantime has no lease to extend: the response to its settlement decides.
+    // Ignore the refusal if the task may have been settled meanwhile. The settlement's response gives the outcome.
     if (held.stage !== 'sending' && (held.stage !== 'unsent' || result?.outcome === undefined))
       this.lose(held, 'refused');
     return false;

@@ -3,7 +3,7 @@ import { typeOf } from './error-text.js';
 import type { WorkerEmitter } from './events.js';
 import { taskLogger } from './logging.js';
 
-/** Logs each event of a task that needs attention. `logging.ts` has the lines that must not repeat. */
+/** Logs every task event that needs attention. Messages that must be throttled are in `logging.ts`. */
 export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
   events.on('failed', ({ task, error }) =>
     taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),

@@ -4,7 +4,7 @@ import { ProblemLog } from '../problem-log.js';
 import { isError, stackOf } from './error-text.js';
 import { LazyResultError } from './lazy-results.js';
 
-/** A logger whose lines name a task. */
+/** Returns a child logger that adds the task's details to each line. */
 export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt }: LeasedTask): Logger =>
   childLogger(logger, { taskId: id, queue, type, threadId, attempt });
 
@@ -32,7 +32,10 @@ export class WorkerLog {
     this.#problems.noteFailure(error, during);
   }
 
-  /** Whether the success of a request ends a problem. Keepalives can pass while a gateway refuses other requests. */
+  /**
+   * Whether a successful request means that the current problem is over. A keepalive alone is not always proof, because
+   * a gateway can pass keepalives and refuse other requests.
+   */
   endsProblem(request: 'poll' | 'exchange' | 'keepalive'): boolean {
     if (request === 'keepalive') return this.#failing.size === 1 && this.#failing.has('keeping alive');
     return this.#failing.size > 0;

@@ -11,7 +11,10 @@ interface Observable {
   subscribe(observer: Observer): { unsubscribe(): void };
 }
 
-/** The method by which libraries of Observables recognise each other. Its key is a symbol only if a polyfill defines one. */
+/**
+ * Returns the interop method that Observable libraries use to recognise each other's objects. Its key is
+ * `@@observable`, or `Symbol.observable` if a polyfill defines that.
+ */
 export const interopOf = (value: Readonly<Record<PropertyKey, unknown>>): Function | undefined => {
   const symbol: unknown = Reflect.get(Symbol, 'observable');
   const method = value['@@observable'] ?? (typeof symbol === 'symbol' ? value[symbol] : undefined);

@@ -175,7 +175,7 @@ export interface WorkerBehaviour {
 /** The options of a worker. */
 export type WorkerOptions = WorkerConnection & WorkerBehaviour;
 
-/** Finds the handler of a task's type; null if there is none. */
+/** Finds the handler for a task type. Returns null if there is none. */
 export type HandlerChoice = (type: string | null) => TimedHandler | null;
 
 /** The validated options with their defaults. */
@@ -193,7 +193,7 @@ export interface WorkerSettings {
   readonly concurrencyByType: ReadonlyMap<string, number>;
   readonly logger: Logger | null;
   readonly waitForQueue: boolean;
-  /** The types that share one dequeue, which are the types without their own concurrency; null for all types. */
+  /** The task types that the main dequeue asks for: those without their own concurrency. Null means all types. */
   readonly types: readonly string[] | null;
   readonly onMetric: ((metric: WorkerMetric) => void) | null;
   readonly onRun: AroundRun;
@@ -235,7 +235,10 @@ const handlerChoiceOf = (handlers: Handlers, timeoutMs: number | undefined): Han
   return (type) => (type === null ? undefined : byType.get(type)) ?? byType.get('*') ?? null;
 };
 
-/** The types to dequeue: those with a handler; null for `*`, and for more than a dequeue can name. Throws a RangeError. */
+/**
+ * Returns the task types that have a handler. Returns null, meaning all types, if there is a `*` handler or there are
+ * too many types for one dequeue. Throws a RangeError if a type is invalid or there are no handlers.
+ */
 const typesOf = (handlers: Handlers): readonly string[] | null => {
   if (typeof handlers === 'function') return null;
   const types = Object.keys(handlers);

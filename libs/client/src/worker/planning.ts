@@ -1,11 +1,11 @@
-/** Which request a worker sends next. These functions have no clock and no state. */
+/** Pure functions that decide which request a worker sends next. */
 import { limits } from '@spool/contracts';
 
 /** A settlement that has not been sent: its approximate size, and whether it needs a request of its own. */
 export interface PendingResult {
   readonly bytes: number;
   readonly isSentAlone: boolean;
-  /** The number of members, if it is the report of a reservation. */
+  /** For a reservation's report, the number of members that it settles. */
   readonly members?: number;
   readonly followUps?: number;
 }
@@ -43,7 +43,8 @@ type NextRequest =
 const maxSettling = 2;
 const maxResults = 500;
 /**
- * The most that the settlements of one request may add up to. Their sizes count characters, of up to three bytes each.
+ * The size limit for the settlements in one request. It is well below the body limit, because sizes are counted in
+ * characters, and a character can take three bytes.
  */
 export const maxRequestBytes = limits.requestBodyBytes / 4;
 
@@ -70,11 +71,11 @@ const resultsThatFit = (pending: readonly PendingResult[]): number => {
   return count;
 };
 
-/** How many of the reports that keep their leases go into the next request. They precede every other request. */
+/** How many reports for running reservations to put in the next request. These reports go before all other requests. */
 export const reportsToSend = (due: readonly PendingResult[], inFlight: number): number =>
   inFlight < maxSettling ? resultsThatFit(due) : 0;
 
-/** Decides the next request of a worker. It never waits for more results: those go with the request after it. */
+/** Decides a worker's next request. It never waits to fill a batch: later results go into a later request. */
 export const nextRequest = (state: WorkerState): NextRequest => {
   const { capacity, held, requested, pending, settling, isPolling, isStopping } = state;
   const free = Math.max(0, capacity - held - requested);
@@ -82,7 +83,7 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   if (pending.length > 0) {
     if (settling >= (state.isReserving === true ? 1 : maxSettling)) return { kind: 'none' };
     const count = resultsThatFit(pending);
-    // A worker that is behind dequeues nothing, because a response can bring more members than one request settles.
+    // Do not dequeue while many members are unreported, because a response can add more than one request can settle.
     const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
     // A request that is sent alone does not dequeue. It may be refused again, and the dequeue would fail with it.
     return { kind: 'settle', count, max: pending[0]?.isSentAlone === true || isBehind ? 0 : max };

@@ -55,7 +55,7 @@ export class Poller {
       startup.end();
       const respondedAtMs = performance.now();
       const durationMs = respondedAtMs - sentAtMs;
-      // A service that does not let calls wait, such as a stopping one, is not polled again at once.
+      // Back off if the service ended the long poll early with no tasks, as it does while shutting down.
       if (tasks.length === 0 && durationMs < waitMs / 2 && !isStopping()) backoff.recordFailure(null);
       else if (isRecovering && tasks.length === 0) backoff.recordRecovery();
       else backoff.recordSuccess();
@@ -97,7 +97,7 @@ export class Poller {
         return settings.client.tasks.dequeue(settings.queue, body, options);
       })
       .catch((error: unknown) => {
-        // A stop has cancelled the poll already.
+        // If the worker is stopping, the shutdown has already cancelled this poll.
         if (!isStopping() && mayHaveLeased(error)) this.#cancel(poll);
         throw error;
       });

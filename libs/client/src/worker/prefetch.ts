@@ -16,8 +16,8 @@ const firstLimitMs = 500;
 const longestLimitMs = 30_000;
 
 /**
- * Finds the prefetched tasks that have waited too long, so that the worker can release them. The limit doubles each
- * time until a run ends, because a released task comes straight back if no other worker takes it.
+ * Finds the prefetched tasks that have waited too long, so that the worker can release them. A released task comes
+ * straight back if no other worker takes it, so the limit doubles after each release. It resets when a run ends.
  */
 export class WaitLimit {
   #limitMs = firstLimitMs;
@@ -29,7 +29,8 @@ export class WaitLimit {
   ) {}
 
   /**
-   * Whether tasks have waited too long since the last run ended. The duration of earlier runs then predicts nothing.
+   * Whether tasks have waited too long since the last run ended. If so, the average run time is no longer a good
+   * estimate.
    */
   get isStalled(): boolean {
     return this.#limitMs > firstLimitMs;
@@ -39,7 +40,7 @@ export class WaitLimit {
     this.#limitMs = firstLimitMs;
   }
 
-  /** Watches the tasks that wait now. */
+  /** Starts a timer for the task that has waited longest. */
   watch(): void {
     if (this.#timer !== undefined) return;
     const [oldest] = this.waiting();

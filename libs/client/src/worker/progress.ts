@@ -14,7 +14,7 @@ const hasProgress = ({ stage, progress, reservation, isLost }: HeldTask): boolea
  */
 export class ProgressSender {
   readonly #separated = new WeakSet<HeldTask>();
-  /** The values that have failed alone since the last keepalive. */
+  /** Progress values that failed even when sent alone. They are not retried until after the next keepalive. */
   #failed = new WeakSet<object>();
   #isSendingBatch = false;
   #isSendingAlone = false;

@@ -41,8 +41,8 @@ const firstDelayMs = 100;
 const maxDelayMs = 2_000;
 
 /**
- * Whether an exchange failed because of its settlements. If the error does not tell, successful probes rule out an
- * outage.
+ * Whether an exchange failed because of its settlements rather than an outage. If the error is ambiguous, this sends
+ * probe requests, and blames the settlements if the probes succeed.
  */
 export const failedForBody = async (
   sent: readonly HeldTask[],
@@ -81,7 +81,7 @@ const delay = async (
 ): Promise<void> => {
   const delayMs = Math.min(maxDelayMs, firstDelayMs * 2 ** (failed.blames - 1)) + boundedRetryAfterMs(error);
   failed.isDelayed = true;
-  // A reservation gets no keepalives, so all tries must fit into its lease.
+  // A reservation gets no keepalives, so shorten the delay to fit all retries within its lease.
   await wait(held.reservation === null ? delayMs : Math.min(delayMs, held.timeoutMs / 16), parts.ended);
   failed.isDelayed = false;
   parts.schedule();

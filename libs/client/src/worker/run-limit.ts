@@ -1,4 +1,4 @@
-/** How far the queue's `maxRunMs` lets a lease go. The limit can change while a task runs. */
+/** Tracks the deadline that the queue's `maxRunMs` sets for a lease. The setting can change while a task runs. */
 export class RunLimit {
   #endsAtMs: number;
   #sentAtMs: number;
@@ -15,8 +15,8 @@ export class RunLimit {
   }
 
   /**
-   * Updates the limit after an extension by `timeoutMs`. A shorter `leaseMs` reveals the limit; older services send
-   * none.
+   * Updates the limit after a request to extend the lease by `timeoutMs`. If Spool granted a shorter `leaseMs`, the
+   * lease has reached the limit. Older services send no `leaseMs`.
    */
   follow(leaseMs: number | undefined, timeoutMs: number, sentAtMs: number): void {
     if (leaseMs === undefined || sentAtMs < this.#sentAtMs) return;
@@ -26,8 +26,8 @@ export class RunLimit {
 }
 
 /**
- * When to ask again whether `maxRunMs` was raised: a second before the handler must stop, then after half of the time
- * left.
+ * When to check next whether `maxRunMs` was raised. The first check is a second before the handler must stop, and each
+ * later check comes after half of the remaining time.
  */
 export const nextAskAtMs = (stopsAtMs: number, nowMs: number): number =>
   stopsAtMs - nowMs > 200 ? stopsAtMs - Math.min(1_000, (stopsAtMs - nowMs) / 2) : Number.POSITIVE_INFINITY;

@@ -11,7 +11,7 @@ const sendTimeoutMs = 5_000;
 /** The wait is shorter once the run's signal has fired, because the remaining time is needed to report the outcome. */
 const cancelledWaitMs = 500;
 
-/** JavaScript can log any value, and a log line must never fail its task. */
+/** Converts any logged value to a string. It never throws, because logging must not fail the task. */
 const textOf = (message: unknown): string => {
   if (typeof message === 'string') return message;
   try {
@@ -39,7 +39,7 @@ export class RunLog {
   /** Adds a line. The buffer holds no more lines than Spool would keep. */
   add(message: unknown, level: LogLevel = 'info'): void {
     if (this.#isClosed) return;
-    // Spool would refuse all lines of the call for one unknown level.
+    // Fall back to `info`, because one unknown level would make Spool refuse every line in the request.
     this.#lines.push({
       message: textOf(message).slice(0, limits.logLineBytes),
       level: logLevel.safeParse(level).data ?? 'info',

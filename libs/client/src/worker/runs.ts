@@ -19,7 +19,7 @@ import { workerTaskOf } from './worker-task.js';
 /** How long a handler may take to return after its signal fired, before the worker abandons it. */
 export const abortGraceMs = 500;
 
-/** Awaits a running handler, or its cancellation and the grace period after it. Never rejects. */
+/** Waits until a handler ends. After a cancellation, it waits for at most `abortGraceMs`. Never rejects. */
 const endingOf = (
   running: Promise<unknown>,
   held: HeldTask,
@@ -107,14 +107,14 @@ export class Runs {
     return this.parts.held.in('running').size + this.parts.reservations.paused.length + this.overdue;
   }
 
-  /** The tasks that wait only for a slot. `blocked-tasks.ts` looks after the others. */
+  /** The tasks that wait only for a free slot. `blocked-tasks.ts` handles tasks that wait for their thread. */
   get waitingForSlot(): HeldTask[] {
     return [...this.parts.held.in('waiting')].filter((held) => !this.parts.exclusion.isBlocked(held));
   }
 
   /**
-   * Starts waiting tasks while there are free slots, but none beside a handler of the same thread. A task that
-   * has expired while it waited is released, so that Spool expires it (E1).
+   * Starts waiting tasks while there are free slots, but skips a task whose thread already has a running handler. A
+   * task that has expired while it waited is released, so that Spool expires it (E1).
    */
   start(): void {
     const { held, reservations, settings } = this.parts;
@@ -247,8 +247,8 @@ export class Runs {
   }
 
   /**
-   * Keeps other workers from the thread of an abandoned run whose lease is lost, by continuing its keepalives. A
-   * handler with a `timeoutMs` is exempt, so that a time limit can free the thread of a hung handler.
+   * Continues the keepalives for an abandoned run whose lease the worker has given up, so that other workers stay out
+   * of its thread. This is skipped if the handler has a `timeoutMs`, so that the timeout can free a hung thread.
    */
   #keepLease(held: HeldTask, running: Promise<unknown>, timeoutMs: number | undefined): void {
     const { leases } = this.parts;

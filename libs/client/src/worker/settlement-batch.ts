@@ -25,7 +25,7 @@ const leaseCodes: ReadonlySet<string> = new Set([
   'conflict',
 ]);
 
-/** Why a request was refused for the follow-ups of one of its completions; null if the refusal does not name them. */
+/** Returns the validation message for the follow-ups of the completion at `index`, or null if the error has none. */
 const followUpIssueOf = ({ errors }: SpoolProblem, index: number): string | null => {
   const member = `/complete/${index}/followUps`;
   const issue = errors.find(({ path }) => path === member || path.startsWith(`${member}/`));
@@ -42,8 +42,8 @@ export const settlingOptions = (ended: AbortSignal, keepaliveTimeoutMs: number):
 });
 
 /**
- * Tasks in the stage `sending`, and what the response does to each: it is confirmed, lost, or kept for a later request.
- * Completions and failures travel in an exchange, and releases in a call of their own.
+ * A batch of settlements that are being sent. Depending on the response, each task is confirmed, marked as lost, or
+ * kept for a retry. Completions and failures are sent in an exchange, and releases in a separate call.
  */
 export class SettlementBatch {
   readonly items: ExchangeItems = { complete: [], fail: [] };
@@ -155,8 +155,8 @@ export class SettlementBatch {
 
   #announceDeath({ task, settlement, failedSendings, inFailureContext }: HeldTask): void {
     const failure = [failedSendings?.original, settlement].find((sent) => sent?.kind === 'fail');
-    // The worker may hold no failure: Spool took a failing substitute, its response was lost, and the completion was
-    // resent.
+    // `failure` is undefined if Spool accepted a substitute failure but the response was lost, and the worker then
+    // resent the original completion.
     const thrown =
       failure === undefined ? new Error('The completion of the task was refused.') : failure.thrown;
     this.parts.events.emit('died', { task, error: errorOf(thrown) }, inFailureContext);
@@ -167,7 +167,7 @@ export class SettlementBatch {
     failInstead(held, fail(error), this.parts);
   }
 
-  /** Emits the events for a substitute (`substitutes.ts`). They wait until Spool has accepted the substitute. */
+  /** Emits the events for a substitute settlement (`substitutes.ts`). Called only once Spool has accepted it. */
   #announceSubstitute({ task, settlement, failedSendings, runMs }: HeldTask, isCompleted: boolean): void {
     const { events } = this.parts;
     if (failedSendings?.original.kind !== 'complete' || settlement === failedSendings.original) return;

@@ -70,7 +70,8 @@ const decidesRetry = (ending: RunEnding): boolean =>
 /**
  * Decides the settlement of a run, or returns null if the lease is lost. `reason` is why the run was cancelled, if it
  * was. A result counts even if the handler returned it after the cancellation, unless the run has follow-ups, which may
- * be incomplete. A handler that has read its signal and returns nothing at a stop has probably not finished its work.
+ * be incomplete. During a stop, a task is released if its handler has read the signal and returns nothing, because its
+ * work is probably unfinished.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;

@@ -26,7 +26,7 @@ export class Settler {
     return this.#inFlight;
   }
 
-  /** Settles tasks and the last reports of reservations, and dequeues up to `free` tasks. */
+  /** Sends settlements, including the final reports of reservations, and dequeues up to `free` tasks. */
   async settle(
     tasks: readonly HeldTask[],
     reports: readonly Report[],
@@ -63,7 +63,7 @@ export class Settler {
       const { tasks, maxLeaseMs, receivedAt } = response;
       batch.applyExchange(response);
       sizer.noteExchange(size, tasks, sentAtMs, performance.now());
-      // The leases are counted from when the request was sent, so they never end later here than by Spool's clock.
+      // Count the leases from when the request was sent, so that the worker never overestimates how long they last.
       if (size.max > 0)
         this.dequeues.take(tasks, { sentAtMs, respondedAtMs: sentAtMs }, keepaliveTimeoutMs, {
           maxLeaseMs,

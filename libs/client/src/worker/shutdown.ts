@@ -90,7 +90,7 @@ export class Shutdown {
     waitLimit.stop();
     blocked.stop();
     reservations.close();
-    // The last settlements must not wait for the end of a long delay.
+    // Reset the backoff, so that it does not delay the final settlements.
     backoff.stop();
     backoff.recordSuccess();
     for (const waiting of held.in('waiting')) waiting.release();

@@ -27,10 +27,10 @@ class ObservedPromise extends Promise<void> {
   }
 }
 
-/** The start of a worker. It lasts until Spool accepts the first dequeue, which does not wait for tasks. */
+/** Tracks a worker's startup, which ends when Spool accepts the first dequeue. That dequeue does not wait for tasks. */
 export class Startup {
   #settle: { resolve(): void; reject(error: Error): void } | null = null;
-  /** Whether the start lasts through an outage. */
+  /** Whether `start` keeps waiting while Spool is unreachable. */
   waitsForSpool = true;
   readonly #ended = new ObservedPromise((resolve, reject) => (this.#settle = { resolve, reject }));
 
@@ -47,7 +47,10 @@ export class Startup {
     return this.#settle !== null;
   }
 
-  /** Resolves {@link ended}. Later refusals are reported and retried, so a worker survives the repair of a key. */
+  /**
+   * Resolves {@link ended}. After this, refusals are reported and retried, so the worker recovers once a broken API key
+   * is fixed.
+   */
   end(): void {
     this.#settle?.resolve();
     this.#settle = null;

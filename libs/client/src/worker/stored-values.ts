@@ -6,7 +6,10 @@ import { errorOf } from './errors.js';
 const resultText = jsonText(limits.resultBytes, 'result');
 const progressText = jsonText(limits.progressBytes, 'progress');
 
-/** Copies and validates a value. The copy is sent, so a later change cannot spoil a request shared with other tasks. */
+/**
+ * Copies and validates a value. Sending a copy keeps the handler from making it invalid later, which would fail a
+ * request that other tasks share.
+ */
 const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
   const serialized = serialize(original);
   const value = standInOf(serialized);
@@ -18,7 +21,7 @@ const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
   return { value: copy, bytes: copy.text.length };
 };
 
-/** A copy of a progress. Throws a TypeError for one that Spool would refuse, and for a number that JSON changes. */
+/** Copies a progress value. Throws a TypeError if Spool would refuse it, or if JSON would change a number in it. */
 export const storedProgressOf = (progress: unknown): unknown => {
   const { value } = checkedCopyOf(progress, progressText);
   const issue = findJsonIssue(progress);

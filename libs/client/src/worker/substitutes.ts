@@ -3,8 +3,8 @@ import { FollowUpRefusedError, UnusableResultError } from './errors.js';
 import { fail, type Settlement } from './settlement.js';
 
 /**
- * The substitutes for a settlement that a gateway refuses, starting with the one that loses least. The last substitute
- * has no text from the handler or the gateway.
+ * Returns stripped-down settlements to try when a gateway refuses the original. The substitute that loses the least
+ * information comes first. The last substitute contains no text from the handler or the gateway.
  */
 export const substitutesOf = (original: Settlement, error: unknown, needsResult: boolean): Settlement[] => {
   const how = error instanceof SpoolProblem ? `with the status ${error.status}` : 'by closing the connection';

@@ -6,7 +6,10 @@ import type { WorkerTask } from './options.js';
 import type { RunLog } from './run-log.js';
 import { storedProgressOf } from './stored-values.js';
 
-/** Has `signal` as an own property, so that copies of a task keep it. All tasks share one getter, which keeps them cheap. */
+/**
+ * Defines `signal` as a lazy own property, so that `{ ...task }` keeps it. All tasks share one getter function, which
+ * makes tasks cheap to create.
+ */
 class LazySignal {
   static readonly #property = {
     enumerable: true,

@@ -26,7 +26,7 @@ import { freeWorkerId } from './worker-ids.js';
 export interface StartOptions {
   /**
    * Whether `start` keeps waiting while Spool is unreachable. The default is true. With false, `start` resolves after
-   * the first request that fails for an outage, and the worker then keeps trying after every error.
+   * the first request that fails because of an outage, and the worker then keeps trying after every error.
    */
   readonly waitForSpool?: boolean;
 }
@@ -79,9 +79,9 @@ export class Worker {
   readonly #dispatcher: Dispatcher;
   readonly #startup: Startup;
   readonly #shutdown: Shutdown;
-  /** The context of {@link start}, in which handlers and listeners begin. */
+  /** The async context captured by {@link start}. Handlers and listeners run in it. */
   #inContext: InContext = (work) => work();
-  /** The context in which the worker's own requests begin. */
+  /** The async context for the worker's own requests. */
   #inLoopContext: InContext = (work) => work();
   /** Null until the worker has started and knows the timeout, from its options or from the queue. */
   #keepaliveTimeoutMs: number | null = null;
@@ -160,8 +160,8 @@ export class Worker {
   }
 
   /**
-   * An error for a liveness probe: the worker has stopped, or all its handlers, or all of a type with its own
-   * `concurrency`, keep running after their signals have fired. Otherwise null, also during an outage of Spool.
+   * An error for a liveness probe, or null. It is set if the worker has stopped, or if handlers that ignore their
+   * signals fill all slots of the worker or of one task type. An outage of Spool does not set it.
    *
    * @see `docs/guides/workers.md#health`
    */
@@ -170,8 +170,9 @@ export class Worker {
   }
 
   /**
-   * An error for a health check: the last request to dequeue or settle tasks has failed, for example because of an
-   * outage, a revoked key or a missing queue, or the worker is stopping. Null again as soon as such a request succeeds.
+   * An error for a health check, or null. It is set while the worker is stopping, or if the last dequeue or settlement
+   * failed, for example because of an outage, a revoked key or a missing queue. The next successful request clears such
+   * a failure.
    *
    * @see `docs/guides/workers.md#health`
    */
@@ -282,7 +283,7 @@ export class Worker {
     this.#schedule();
   }
 
-  /** Schedules one turn of the loop, after everything that ends in this turn of the event loop. */
+  /** Schedules one turn of the worker's loop. All calls within one turn of the event loop share it. */
   #schedule(): void {
     if (this.#isScheduled || !this.#isStarted) return this.#shutdown.endIfDrained();
     this.#isScheduled = true;
@@ -292,7 +293,7 @@ export class Worker {
     });
   }
 
-  /** One turn of the loop: starts runs, then requests. */
+  /** One turn of the worker's loop: starts handlers, and then sends requests. */
   #advance(): void {
     if (this.#stopping === null) {
       this.#runs.start();

@@ -13,8 +13,8 @@ export const lookaheadCount = (lookahead: number, averageRunMs: number | null): 
     : Math.min(lookahead, Math.floor(plannedMs / Math.max(averageRunMs, 1)));
 
 /**
- * The budget is the number of reserved members to ask for in one response. At this maximum, they and their tasks still
- * fit into one report.
+ * The budget is the number of reserved members to ask for in one response. This maximum keeps those members and the
+ * dequeued tasks within one report.
  */
 const maxBudget = 800;
 const firstBudget = 256;
@@ -31,7 +31,7 @@ export interface DequeueSize {
   readonly lookahead?: number;
 }
 
-/** Whether a service refused a request because it is older than lookahead. */
+/** Whether a request was refused because the service is too old to support lookahead. */
 const refusesLookahead = (error: unknown): boolean =>
   error instanceof SpoolProblem &&
   error.code === 'validation_failed' &&
@@ -40,9 +40,9 @@ const refusesLookahead = (error: unknown): boolean =>
   );
 
 /**
- * Sizes dequeues so that reservations are long, but arrive while their members may still start. A response also waits
- * for the requests of other workers. So the budget grows after fast responses and halves after late ones, like a TCP
- * window.
+ * Chooses dequeue sizes. Reservations should be long, but the response must arrive while the reserved members may still
+ * start. Response times also depend on other workers' requests, so the budget adapts like a TCP window: it grows after
+ * fast responses and halves after late ones.
  */
 export class DequeueSizer {
   #reservedPerTask = 0;
@@ -57,12 +57,12 @@ export class DequeueSizer {
 
   constructor(private readonly cap: number) {}
 
-  /** The average length of the reservations that the last dequeues got; 0 while they ask for none. */
+  /** The average number of members reserved per task in the last non-empty dequeue. It is 0 without lookahead. */
   get reservedPerTask(): number {
     return this.#reservedPerTask;
   }
 
-  /** Expects reservations of the queue's `lookahead`, until a response shows their length. */
+  /** Uses the queue's `lookahead` as the expected reservation length, until a response shows the real length. */
   expect(ofQueue: number): void {
     this.#expectedPerTask = ofQueue;
   }
@@ -79,7 +79,7 @@ export class DequeueSizer {
     };
   }
 
-  /** Makes a call that dequeues, and repeats it without lookahead for a service that does not know the field. */
+  /** Sends a dequeue. If the service is too old to know `lookahead`, retries without that field. */
   ask<Response>(size: DequeueSize, call: (size: DequeueSize) => Promise<Response>): Promise<Response> {
     return call(size).catch((error: unknown) => {
       if (size.lookahead === undefined || !refusesLookahead(error)) throw error;
@@ -121,7 +121,7 @@ export class DequeueSizer {
     return this.#reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
   }
 
-  /** Learns from the tasks that a dequeue got. */
+  /** Updates the expected reservation length from a dequeue's response. */
   #noteTasks({ lookahead }: DequeueSize, tasks: readonly LeasedTask[]): void {
     if (tasks.length === 0) return;
     const reserved = tasks.reduce((sum, { reservation }) => sum + (reservation?.length ?? 0), 0);
@@ -132,8 +132,8 @@ export class DequeueSizer {
   }
 
   /**
-   * Adjusts the budget to how long ago Spool confirmed the members in a response. Only a late report halves the budget,
-   * because it costs the reservation. A late dequeue costs only one more report.
+   * Adjusts the budget according to how long ago Spool confirmed the members in a response. A late report halves the
+   * budget, because it can end the reservation. A late dequeue does not, because it costs only one extra report.
    */
   noteDuration(call: 'dequeue' | 'report', confirmedAtMs: number, nowMs: number): void {
     const durationMs = nowMs - confirmedAtMs;

@@ -17,8 +17,8 @@ export type RunningReport = Report & { readonly running: HeldTask };
 export const namesRunning = (report: Report): report is RunningReport => report.running !== null;
 
 /**
- * Sends the reports that keep their leases. These requests do not dequeue, because a slower response would use up the
- * short time in which the confirmed members may start (A4).
+ * Sends the reports for reservations that are still running. These requests do not dequeue, because a slower response
+ * would use up the short time in which the confirmed members may start (A4).
  */
 export class Reporter {
   #inFlight = 0;
@@ -43,7 +43,7 @@ export class Reporter {
     try {
       const body = { ...batch.items, running };
       const response = await settings.client.tasks.exchange(settings.queue, body, options);
-      // A report whose running member is gone has changed nothing (A3).
+      // Resend completions that got a conflict: Spool applies none of a report whose running member is gone (A3).
       batch.applyExchange(response, { keepsConflicts: true });
       const results = response.running ?? [];
       const nowMs = performance.now();

@@ -3,7 +3,7 @@ import type { HeldTask, HeldTasks, SharedLease } from '../held-task.js';
 import { maxRequestBytes } from '../planning.js';
 import { followUpCountOf } from '../settlement.js';
 
-/** The items of one call for one lease (A3). */
+/** What one request tells Spool about a reservation: which members have finished, and which is running (A3). */
 export interface Report {
   readonly reservation: Reservation;
   readonly settled: readonly HeldTask[];
@@ -15,7 +15,7 @@ export interface Report {
   readonly isSentAlone: boolean;
 }
 
-/** The members behind a task, as its dequeue listed them. */
+/** The members that a dequeue reserved behind a task. */
 export interface Reserved {
   readonly members: readonly LeasedTask[];
   readonly confirmedAtMs: number;
@@ -42,10 +42,10 @@ export class Reservation implements SharedLease {
   #lastStartMs: number;
   /** The members that may still start, in reverse order. */
   #ahead: LeasedTask[];
-  /** The earliest time at which Spool can have last confirmed the members in `#ahead`. */
+  /** A lower bound on the time at which Spool last confirmed the members in `#ahead`. */
   #confirmedAtMs: number;
   #lateResults = 0;
-  /** The members that Spool has refused as running. They may still be settled. */
+  /** Members that were reported as running, but that Spool refused. They may still be settled. */
   readonly #refused = new Set<HeldTask>();
 
   constructor(
@@ -110,7 +110,10 @@ export class Reservation implements SharedLease {
     return member;
   }
 
-  /** A follow-up may be refused (F3), or may come before the next member (F2), so follow-ups end the reservation. */
+  /**
+   * Ends the current member's run. Only a plain completion lets the reservation continue. Follow-ups end it, because a
+   * follow-up may be refused (F3) or may be due before the next member (F2).
+   */
   finish(): void {
     const { settlement, cancelReason } = this.#last;
     if (settlement?.kind !== 'complete' || cancelReason !== null || followUpCountOf(settlement) > 0)
@@ -132,7 +135,10 @@ export class Reservation implements SharedLease {
     return endsInTime ? staleAtMs : staleAtMs - freshMs / 2;
   }
 
-  /** The report to send now; null if there is nothing to say. A member that has become slow closes the reservation. */
+  /**
+   * Builds the report to send now, or returns null if there is nothing to report. Also closes the reservation if the
+   * current member has been running for too long.
+   */
   report(nowMs: number): Report | null {
     if (this.#current !== null && nowMs - this.#lastStartMs >= freshMs) this.close();
     const { members } = this;
@@ -173,7 +179,7 @@ export class Reservation implements SharedLease {
     this.#isSentAlone = true;
   }
 
-  /** Applies the result of the member that a report named. */
+  /** Applies Spool's response to a report: extends the lease, and drops members that are no longer reserved. */
   confirm({ reservedIds, waitedMs = 0 }: RunningResult, sentAtMs: number, nowMs: number): void {
     for (const member of this.#begun) member.extendLease(sentAtMs);
     const standing = new Set(reservedIds);
@@ -184,7 +190,7 @@ export class Reservation implements SharedLease {
     if (this.#lateResults >= maxLateResults) this.close();
   }
 
-  /** Spool has refused a member as running. */
+  /** Records that Spool refused a member that was reported as running, and closes the reservation. */
   refuse(member: HeldTask): void {
     this.#refused.add(member);
     this.close();

@@ -6,7 +6,7 @@ import { isInvalidRequest } from '../resending.js';
 import type { SettlementBatch } from '../settlement-batch.js';
 import { Reservation, type Report, type Reserved } from './reservation.js';
 
-/** The reservations of a worker, until their last reports. */
+/** Tracks each of a worker's reservations until its final report. */
 export class Reservations {
   readonly #all = new Set<Reservation>();
   readonly #unopened = new WeakMap<HeldTask, Reserved>();
@@ -29,7 +29,7 @@ export class Reservations {
     return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
   }
 
-  /** Holds a task that has members behind it. Its reservation opens when it starts. */
+  /** Registers a dequeued task that has reserved members. The reservation opens when the task starts. */
   hold(leased: LeasedTask, grant: Grant, sentAtMs: number): HeldTask {
     const { reservation: members = [], waitedMs = 0, ...task } = leased;
     const first = this.held.add(task, grant);
@@ -60,7 +60,7 @@ export class Reservations {
     clearTimeout(this.#timer);
   }
 
-  /** The reports that are due. Members that no report can carry are lost. */
+  /** Returns the reports that are due. Members that can no longer be reported are marked as lost. */
   due(averageRunMs: number): Report[] {
     if (this.#all.size === 0) return [];
     const nowMs = performance.now();
@@ -89,7 +89,10 @@ export class Reservations {
     return reports.flatMap(({ settled }) => settled);
   }
 
-  /** Closes the reservations of a failed request. Their reports are repeated, with the members that finish until then. */
+  /**
+   * Closes the reservations in a failed request. Their reports are sent again later, and then include any members that
+   * have finished meanwhile.
+   */
   async failReports(reports: readonly Report[], error: unknown, batch: SettlementBatch): Promise<void> {
     for (const { reservation } of reports) reservation.close();
     const isRefused = (await batch.retryExchange(error)) || isRefusal(error);
