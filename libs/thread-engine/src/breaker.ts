@@ -28,7 +28,7 @@ interface ClosedBreaker {
 export interface OpenBreaker {
   readonly state: 'open';
   readonly sinceMs: number;
-  /** The start of the last probe; before the first, the time of the opening. */
+  /** When the last probe started, or when the breaker opened if there has been no probe yet. */
   readonly probedAtMs: number;
   /** The tasks of the latest probes, oldest first. */
   readonly probedIds?: readonly string[];
@@ -42,7 +42,9 @@ export type Breaker = ClosedBreaker | OpenBreaker;
 /** A breaker that has counted nothing yet. */
 export const newBreaker: Breaker = { state: 'closed', sinceMs: null, slices: [] };
 
-/** Opens a breaker. An open breaker keeps its times, so that no command adds or delays a probe (B2, B6). */
+/**
+ * Opens a breaker. If it is already open, its timestamps are kept, so a command cannot add or delay a probe (B2, B6).
+ */
 export const openBreaker = (breaker: Breaker, reason: string | null, nowMs: number): Breaker =>
   breaker.state === 'open'
     ? { ...breaker, reason: reason ?? breaker.reason }
@@ -52,13 +54,13 @@ export const openBreaker = (breaker: Breaker, reason: string | null, nowMs: numb
 export const closeBreaker = (breaker: Breaker, nowMs: number): Breaker =>
   breaker.state === 'open' ? { state: 'closed', sinceMs: nowMs, slices: [] } : breaker;
 
-/** From when an open breaker allows the next probe (B2). */
+/** The earliest time at which an open breaker allows its next probe (B2). */
 export const nextProbeAtMs = ({ probeEveryMs }: BreakerPolicy, { probedAtMs }: OpenBreaker): number =>
   probedAtMs + probeEveryMs;
 
 const rememberedProbes = 100;
 
-/** Records that a probe has started (B2). A forecast passes no task. */
+/** Records that a probe has started (B2). Forecasts omit `task`, because they only need the time of the next probe. */
 export const startProbe = (
   breaker: OpenBreaker,
   nowMs: number,
@@ -138,7 +140,7 @@ const sumOf = (slices: readonly WindowSlice[]): Omit<WindowSlice, 'fromMs'> => (
   failures: slices.reduce((sum, { failures }) => sum + failures, 0),
 });
 
-/** Whether an attempt began before its breaker closed: it belongs to an outage that is over. */
+/** Whether an attempt started before the breaker last closed, and so belongs to an outage that is over. */
 const isOfLastOutage = ({ sinceMs }: Breaker, { startedAtMs }: EndedAttempt, nowMs: number): boolean =>
   sinceMs !== null && startedAtMs < sinceMs && sinceMs <= nowMs;
 
@@ -164,10 +166,10 @@ const breakerAfter = (
     : { ...breaker, slices };
 };
 
-/** A refund raises a task's `maxAttempts` by one. This cap ends the history of a task that never succeeds. */
+/** Each refund raises a task's `maxAttempts` by one. This cap stops a failing task from being retried for ever. */
 const mostAttempts = 1_000;
 
-/** Decides what attempts that end together do to their breaker (B1, B3), and which of them are refunded (B5). */
+/** Applies a batch of ended attempts to a breaker (B1, B3). Returns the new breaker and the attempts to refund (B5). */
 export const decideBreaker = <Attempt extends EndedAttempt>(
   policy: BreakerPolicy,
   before: Breaker,

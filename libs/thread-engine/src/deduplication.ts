@@ -22,12 +22,12 @@ export type DeduplicatedTask =
   | { readonly kind: 'known'; readonly taskId: string }
   /** A duplicate of an earlier task of this request. `index` is that task's position among the new tasks. */
   | { readonly kind: 'repeated'; readonly index: number }
-  /** The key belongs to a different task. Its id is null if that task is in this request. */
+  /** A different task already uses the key. `taskId` is null if that other task is part of the same request. */
   | { readonly kind: 'conflict'; readonly key: string; readonly taskId: string | null };
 
 /**
- * Sorts the tasks of a request into new ones, repetitions and conflicts, by position. `requests` are null for tasks without
- * a dedup key; `known` has the first tasks of keys with an open window.
+ * Classifies each task of a request as new, a duplicate or a conflict. `requests` has one entry per task, which is null
+ * if the task has no dedup key. `known` maps each key with an open dedup window to the task that first used it.
  */
 export const deduplicate = (
   requests: readonly (DedupRequest | null)[],
@@ -54,7 +54,7 @@ export const deduplicate = (
   });
 };
 
-/** The live task of a key, when a later task asks to replace it. */
+/** A live task that a later enqueue with the same dedup key wants to replace. */
 export interface ReplacedTask {
   readonly attempt: number;
   readonly scheduledAtMs: number;

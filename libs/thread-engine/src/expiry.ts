@@ -1,4 +1,4 @@
-/** What a request, or else its queue, says about the expiry of a task. */
+/** A task's expiry settings, taken from the request or else from the queue. */
 export interface ExpiryTerms {
   readonly expiresAtMs: number | null;
   readonly ttlMs: number | null;
@@ -15,7 +15,7 @@ export const expiryOf = (
 ): number | null =>
   expiresAtMs ?? (ttlMs === null ? null : Math.min(latestMs, Math.max(scheduledAtMs, nowMs) + ttlMs));
 
-/** Whether a task may not start at a time (E1). */
+/** Whether a task has expired at `atMs`, and so may no longer start (E1). */
 export const isExpiredAt = (
   { expiresAtMs = null }: { readonly expiresAtMs?: number | null },
   atMs: number,

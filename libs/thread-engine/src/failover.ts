@@ -12,7 +12,7 @@ export interface Primary {
 export interface SeenServer {
   readonly server: string;
   readonly isWritable: boolean;
-  /** The primary that this server's copy of the data names; null if no replica has stored one. */
+  /** The primary that is recorded in this server's data; null if no replica has recorded a primary yet. */
   readonly stored: Primary | null;
   /** Whether the server lacks the last commit that this replica has confirmed. */
   readonly lacksCommit: boolean;
@@ -27,15 +27,15 @@ export interface SeenServer {
 export type ServerStanding = 'current' | 'read-only' | 'stale' | 'new';
 
 /**
- * How long an address must lead to a stale primary before that counts as a failback. For a shorter time, it can be an
- * accident, such as a cached address.
+ * How long the database address must point to a former primary before Spool treats that as a failback. A shorter period
+ * may be an accident, such as a cached address.
  */
 export const failbackAfterMs = 30_000;
 
 const namesItself = (seen: SeenServer): seen is SeenServer & { readonly stored: Primary } =>
   seen.stored?.server === seen.server;
 
-/** `own` is null until the replica has found its first server. */
+/** Classifies the server that a connection reached. `own` is the replica's primary, or null if it has none yet. */
 export const standingOf = (own: Primary | null, seen: SeenServer): ServerStanding => {
   const isOwn = own?.server === seen.server;
   if (isOwn && namesItself(seen) && seen.stored.term === own.term && !seen.lacksCommit) return 'current';
@@ -61,8 +61,9 @@ export const mayBeBlip = (own: Primary | null, seen: SeenServer, isOwnReadOnly: 
 
 export interface ServerChange {
   /**
-   * `first`: Spool has known no server. `join`: another replica has made this change already. `raise`: ids may have
-   * been issued that this server does not know of.
+   * - `first`: this is the first server that Spool has used.
+   * - `join`: another replica has already switched to this server.
+   * - `raise`: the next ids must be raised, because Spool may have issued ids that this server has not seen.
    */
   readonly kind: 'first' | 'join' | 'raise';
   readonly primary: Primary;
@@ -76,8 +77,8 @@ export const changeTo = (own: Primary | null, seen: SeenServer): ServerChange =>
 };
 
 /**
- * No installation issues this many ids per millisecond. Multiplied by the clock, it gives 15 digits, which fit a
- * double.
+ * More ids per millisecond than any installation issues. Multiplying the current time by this number gives a 15-digit
+ * id, which a double still represents exactly.
  */
 const idsPerMs = 100n;
 const marginAboveClock = 1_000_000_000_000n;

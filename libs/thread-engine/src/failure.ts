@@ -54,8 +54,8 @@ export interface DeadLetterPolicy {
 export type DeadRoute = DeadLetterPolicy['mode'];
 
 /**
- * Routes a dead task by its queue's policy (R6). A task that would be retained for no time is discarded. A task
- * whose target queue is missing is retained, whatever the retention: it has no other destination (R13).
+ * Decides where a dead task goes under its queue's policy (R6). With a retention of 0, `retain` discards the task. If
+ * the queue to forward to is missing, the task is retained even then, because it has nowhere else to go (R13).
  */
 export const decideDeadRoute = ({ mode, retentionMs, hasTarget }: DeadLetterPolicy): DeadRoute => {
   switch (mode) {
@@ -76,7 +76,7 @@ export interface ForwardedTask {
   readonly eligibleAtMs: number;
 }
 
-/** Forwards a dead task (R6): a new arrival without a thread, eligible at once, with the attempts of its new queue. */
+/** Forwards a dead task (R6). The new task has no thread, is eligible at once, and gets the target's `maxAttempts`. */
 export const decideForward = (target: { readonly maxAttempts: number }, nowMs: number): ForwardedTask => ({
   attempt: 0,
   maxAttempts: target.maxAttempts,

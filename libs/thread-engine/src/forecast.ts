@@ -15,7 +15,7 @@ import {
   type ThreadChange,
 } from './thread.js';
 
-/** A copy of a thread: its current member, the members that a change names, and the earliest others. */
+/** A partial copy of a thread: the current member, the members to be changed, and the earliest remaining members. */
 export interface ThreadCopy {
   readonly members: readonly Member[];
   readonly currentId: string | null;
@@ -40,7 +40,10 @@ export interface ThreadForecast {
   readonly before: string[];
   readonly after: string[];
   readonly isHeld: boolean;
-  /** The tasks that get in front of others. A later arrival that runs before a restarted task counts as passing it. */
+  /**
+   * Each task that overtakes others, with the tasks it overtakes. A task also overtakes a restarted task if it was
+   * enqueued later but runs first.
+   */
   readonly overtakes: { readonly taskId: string; readonly passes: string[] }[];
 }
 

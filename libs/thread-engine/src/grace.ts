@@ -41,8 +41,8 @@ const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
   nowMs - committedAtMs > longestCommitGapMs;
 
 /**
- * Renews the grace after an outage. Outages count as consecutive until the replica has worked for a while outside a
- * grace, because only then has it had a chance to end leases.
+ * Restarts the grace period after an outage. Outages count as consecutive until the replica has run normally for a
+ * while after a grace period, because only then has it had a chance to end expired leases.
  */
 const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
   const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
@@ -74,8 +74,8 @@ export const graceAfterFailover = (grace: Grace, nowMs: number): Grace =>
     : graceAfterOutage(grace, nowMs);
 
 /**
- * The time since a lease expired, without the outages that this replica has seen. `expiredForMs` is by the database's
- * clock, which runs on while no worker can report.
+ * How long ago a lease expired, not counting the outages that this replica has seen. `expiredForMs` includes those
+ * outages, because the database's clock keeps running while workers cannot report.
  */
 const expiredWithoutOutagesMs = (grace: Grace, expiredForMs: number, nowMs: number): number => {
   if (grace.lengthMs === 0) return expiredForMs;
@@ -86,7 +86,7 @@ const expiredWithoutOutagesMs = (grace: Grace, expiredForMs: number, nowMs: numb
   return Math.max(untilLastCommitMs - outagesMs, Math.min(untilLastCommitMs, sinceRecoveryMs));
 };
 
-/** Whether a lease should have ended long ago, so that an operator must know. */
+/** Whether an expired lease should have been ended so long ago that operators must be told. */
 export const isOverdueLease = (grace: Grace, expiredForMs: number, nowMs: number): boolean =>
   expiredWithoutOutagesMs(grace, expiredForMs, nowMs) > overdueAfterExpiryMs;
 

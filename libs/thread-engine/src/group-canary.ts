@@ -3,7 +3,7 @@
  * tasks that are restarted first, as a trial. The rest of their group follows only if they complete.
  */
 
-/** A task that was restarted to try its group. */
+/** A dead task that was restarted first, as a trial for its error group. */
 export interface CanaryTask {
   readonly threadKey: string | null;
   readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
@@ -11,15 +11,15 @@ export interface CanaryTask {
   readonly isDead: boolean;
   /** Set if somebody restarted the task after it died again, and that restart is live or has completed. */
   readonly restart?: 'running' | 'completed' | undefined;
-  /** Whether a superseded task counts towards the latest canary again. Its latest restart then gives its outcome. */
+  /** Set if a task from an earlier trial also counts in the current trial, with the outcome of its latest restart. */
   readonly isRetried?: boolean;
 }
 
-/** An error group of a restart, with every task that was tried. */
+/** An error group in a bulk restart, with all canary tasks that have been tried for it. */
 export interface CanaryGroup<Task extends CanaryTask = CanaryTask> {
   readonly group: string;
   readonly canaries: readonly Task[];
-  /** How many of the first `canaries` belong to earlier trials. They no longer count, unless they are retried. */
+  /** The number of entries at the start of `canaries` that are from earlier trials. They count only if `isRetried`. */
   readonly superseded: number;
   readonly isForced: boolean;
 }
@@ -69,13 +69,13 @@ const isRunning = ({ outcome, restart }: CanaryTask): boolean =>
 export const countRunningAgain = (groups: readonly CanaryGroup[]): number =>
   groups.flatMap(({ canaries }) => canaries).filter(({ restart }) => restart === 'running').length;
 
-/** Whether a canary task has not ended, so that the restart may go on without an operator. */
+/** Whether any canary task is unfinished. If so, the bulk restart may still continue without an operator. */
 export const awaitsCanary = (groups: readonly CanaryGroup[]): boolean =>
   groups.some(({ canaries }) => canaries.some(isRunning));
 
 /**
- * The canary tasks whose deaths block the restart of the rest of their threads. A task that is not in the DLQ, because
- * it was forwarded or discarded, blocks its thread only while its group is stopped.
+ * Returns the canary tasks that died again, and so block further restarts in their threads. A task that was forwarded
+ * or discarded instead of entering the DLQ blocks its thread only while its group is stopped.
  */
 export const deathsOf = <Task extends CanaryTask>(group: CanaryGroup<Task>): Task[] =>
   group.isForced
@@ -144,8 +144,8 @@ export const pickRestarts = <Task extends PendingRestart>(
 };
 
 /**
- * Finds the pending tasks that wait behind a death or a stopped group. Returns each task's group and the blocking
- * group.
+ * Finds the pending tasks that are blocked by an earlier task in their thread: a dead canary task, or a task in a
+ * stopped group. For each blocked task, returns its own group and the blocking group (`behind`).
  */
 export const findBlocked = (
   pending: readonly PendingRestart[],
@@ -181,8 +181,8 @@ const supersede = <Group extends CanaryGroup>(
 });
 
 /**
- * Returns the group after its dead canary tasks are restarted. Those tasks and the canary tasks that still run form its
- * new canary. A group that has passed or was forced is unchanged.
+ * Returns a group's state after its dead canary tasks are restarted. The new trial consists of those tasks and the
+ * canary tasks that are still running. A group that has passed or was forced is returned unchanged.
  */
 export const retryGroup = <Group extends CanaryGroup>(group: Group, size: number): Group => {
   const state = groupStateOf(group, size, true);
@@ -204,8 +204,8 @@ export const resumeGroup = <Group extends CanaryGroup>(
 };
 
 /**
- * The tasks that a new canary of each stopped group would restart now. A task of a stopped group blocks its thread
- * whether it is picked or not, so the groups do not affect each other and one pass is enough.
+ * Returns the tasks that would be restarted if every stopped group began a new trial now. One pass covers all groups: a
+ * task in a stopped group blocks its thread whether or not it is picked, so the groups cannot affect each other.
  */
 export const findTriable = (
   pending: readonly PendingRestart[],

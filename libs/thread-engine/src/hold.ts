@@ -7,13 +7,14 @@ export interface Hold {
   readonly deadTaskId: string | null;
 }
 
-/** Whether the time of a hold is over (R22). */
+/** Whether a hold has reached its end time (R22). */
 export const hasExpired = ({ untilMs }: Pick<Hold, 'untilMs'>, nowMs: number): boolean =>
   untilMs !== null && untilMs <= nowMs;
 
 /**
- * The hold that replaces the present hold at a caller's request (R22). Null if a death caused the present hold, which
- * then stays (R23). The new hold gets a later time, because a bulk operation identifies a hold by its time (R28).
+ * Builds the hold that a caller requested, to replace any existing hold (R22). Returns null if a task's death caused
+ * the existing hold, which must stay (R23). The new `heldAtMs` is always later than the old, because bulk operations
+ * identify a hold by that time (R28).
  */
 export const decideRequestedHold = (
   present: Hold | null,
@@ -41,13 +42,13 @@ export const isSelectedHold = (
   selected: Pick<Hold, 'heldAtMs' | 'deadTaskId'>,
 ): boolean => present?.heldAtMs === selected.heldAtMs && present.deadTaskId === selected.deadTaskId;
 
-/** The hold of a thread after the undo of a bulk hold, which ends only the hold that it `made` (R28). */
+/** Undoes a bulk hold, and returns the thread's remaining hold. Only the hold that the operation `made` ends (R28). */
 export const undoHold = <Held extends Hold>(present: Held | null, made: Hold | undefined): Held | null =>
   present?.heldAtMs === made?.heldAtMs && present?.reason === made?.reason ? null : present;
 
 /**
- * The hold of a thread after the undo of a bulk release (R28). The `ended` hold returns, unless it has expired, its
- * dead task was restarted, or the thread is held again.
+ * Undoes a bulk release, and returns the thread's resulting hold (R28). The `ended` hold is restored, unless it has
+ * expired, its dead task was restarted, or the thread has a new hold.
  */
 export const undoRelease = <Held extends Hold>(
   present: Held | null,

@@ -26,8 +26,8 @@ export const isIsolated = (task: Waiting): boolean =>
   task.lapses >= isolatedLapses || (isSuspect(task) && task.attempt + 1 >= task.maxAttempts);
 
 /**
- * The error message of a lapse (R7). `maxRunMs` is 0 for no limit. A lease that reaches it does not show whether its
- * worker was still alive, because no keepalive could have extended it.
+ * The error message for a lapsed lease (R7). `maxRunMs` is 0 for no limit. Keepalives cannot extend a lease beyond
+ * `maxRunMs`, so at that limit Spool cannot tell a crashed worker from a slow worker.
  */
 export const lapseMessage = (
   { startedAtMs, expiresAtMs }: { readonly startedAtMs: number; readonly expiresAtMs: number },
@@ -49,25 +49,27 @@ export const deliverySignOf = (errorType: string): ProcessSign => {
   return unansweredDeliveries.test(errorType) ? 'unknown' : 'alive';
 };
 
-/** The lapses in a row after an attempt that did not complete. */
+/** Returns a task's new count of consecutive lapses, after an attempt that did not complete. */
 export const lapsesAfter = ({ lapses }: Lapsing, sign: ProcessSign): number => {
   if (sign === 'lost') return Math.min(lapses + 1, isolatedLapses);
   return sign === 'alive' ? 0 : lapses;
 };
 
 /**
- * Which suspects a worker may still get: `any` if it holds no suspect, `shared` (only suspects that are not isolated)
- * if it holds such suspects, and `none` if it holds an isolated suspect.
+ * Which suspects a worker may still be given:
+ * - `any`: all suspects, because the worker is running none.
+ * - `shared`: only suspects that need no isolation, because the worker is already running such a suspect.
+ * - `none`: no suspects, because the worker is running an isolated suspect.
  */
 export type SuspectRoom = 'any' | 'shared' | 'none';
 
-/** A worker's room after it gets this suspect. Null if the worker may not get the suspect (R33). */
+/** Which further suspects a worker may get after taking this suspect. Null if it may not take this suspect (R33). */
 export const roomAfter = (room: SuspectRoom, suspect: Waiting): SuspectRoom | null => {
   if (isIsolated(suspect)) return room === 'any' ? 'none' : null;
   return room === 'none' ? null : 'shared';
 };
 
-/** The room of a worker that holds these tasks. Their `attempt` already includes the running attempt. */
+/** Which suspects a worker may get while it runs the `held` tasks. Their `attempt` includes the running attempt. */
 export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   if (
     held.some(({ lapses, attempt, maxAttempts }) => isIsolated({ lapses, attempt: attempt - 1, maxAttempts }))
@@ -76,7 +78,7 @@ export const roomBeside = (held: readonly Waiting[]): SuspectRoom => {
   return held.some(isSuspect) ? 'shared' : 'any';
 };
 
-/** The suspects that one dequeue skips if its worker has this room. `suspects` is in the order of the queue. */
+/** Returns the suspects that a dequeue must skip, given its worker's `room`. `suspects` must be in queue order. */
 export const waitingSuspects = <Task extends Waiting>(
   suspects: readonly Task[],
   room: SuspectRoom,

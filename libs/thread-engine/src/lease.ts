@@ -3,7 +3,7 @@ export type SettledOutcome = 'completed' | 'retrying' | 'dead';
 
 /** The state of a task for a caller that presents a lease token. */
 export interface TokenState {
-  /** False for an unknown or deleted task, or one past its retention. */
+  /** False if the task is unknown, deleted, or past its retention. */
   readonly exists: boolean;
   /** The token of the lease that holds the task now. */
   readonly currentToken: string | null;
@@ -11,14 +11,17 @@ export interface TokenState {
   readonly settledOutcome: SettledOutcome | null;
 }
 
-/** Whether a token proves a lease (R12), or the reason why it does not. */
+/** The result of checking a lease token: the token is current, or the reason why it is refused (R12). */
 export type TokenCheck =
   | { readonly kind: 'current' }
   | { readonly kind: 'task_not_found' }
   | { readonly kind: 'lease_lost' }
   | { readonly kind: 'already_settled'; readonly outcome: SettledOutcome };
 
-/** Checks a lease token (R12). Only the current token may act; the token that settled the task gets the outcome. */
+/**
+ * Checks a lease token (R12). Only the current token may change the task. For a token that has already settled the
+ * task, the result includes that earlier outcome.
+ */
 export const checkToken = (state: TokenState, token: string): TokenCheck => {
   if (!state.exists) return { kind: 'task_not_found' };
   if (state.currentToken === token) return { kind: 'current' };
@@ -26,7 +29,7 @@ export const checkToken = (state: TokenState, token: string): TokenCheck => {
   return { kind: 'lease_lost' };
 };
 
-/** The stored record of one task's tokens, as far as it concerns one presented token. */
+/** The stored facts about a task that are needed to check a lease token. */
 export interface TokenRecord {
   /** The token of the lease that holds the task now. */
   readonly currentToken: string | null;
@@ -36,7 +39,7 @@ export interface TokenRecord {
   readonly hasFailedAttempt: boolean;
 }
 
-/** The state of a task for the bearer of a token (R12); null stands for a task that the bearer may not see. */
+/** Derives a task's state for the caller that presents `token` (R12). `record` is null if the caller cannot see it. */
 export const tokenStateOf = (record: TokenRecord | null, token: string): TokenState => {
   if (record === null) return { exists: false, currentToken: null, settledOutcome: null };
   const { currentToken, ended, hasFailedAttempt } = record;
@@ -46,7 +49,7 @@ export const tokenStateOf = (record: TokenRecord | null, token: string): TokenSt
   return { exists: true, currentToken: null, settledOutcome };
 };
 
-/** An item of a batch that ended a lease: the token it presented, and how it settled the task, if it did. */
+/** Describes how an item in a batch ended a lease. `settledOutcome` is null if the item only released the task. */
 export interface EndedLease {
   readonly token: string;
   readonly settledOutcome: SettledOutcome | null;
@@ -54,7 +57,7 @@ export interface EndedLease {
   readonly isTaskKept: boolean;
 }
 
-/** The state of a task for a token in a later item of a batch, after an earlier item has ended the lease. */
+/** Updates a token's state after an earlier item in the same batch has ended the task's lease. */
 export const tokenStateAfter = (state: TokenState, ended: EndedLease, token: string): TokenState => ({
   exists: state.exists && ended.isTaskKept,
   currentToken: null,
@@ -95,7 +98,7 @@ export const decideRelease = (released: ReleasedTask): { attempt: number; schedu
 export interface TakeBack {
   /** The start of the lease that holds the task; null without a lease. */
   readonly leaseStartedAtMs: number | null;
-  /** The start of the lease that the operator means; null for any. */
+  /** The start time of the lease that the operator wants to end; null to end whichever lease the task has. */
   readonly meantStartedAtMs: number | null;
   readonly countsAttempt: boolean;
 }

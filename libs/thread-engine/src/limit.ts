@@ -1,14 +1,14 @@
 /** The key under which the limit of the whole queue is kept. No real limit key is empty, so the two cannot collide. */
 export const wholeQueue = '';
 
-/** `tasks` dequeues every `perMs`, and at most `burst` more in any window of that length (L2). */
+/** A rate limit of `tasks` dequeues per `perMs`. Any window of that length may have up to `burst` more (L2). */
 export interface Rate {
   readonly tasks: number;
   readonly perMs: number;
   readonly burst: number;
 }
 
-/** The limit of a queue, or of each of its keys. An absent part limits nothing. */
+/** The limit for a whole queue, or for each limit key. An omitted field means no limit of that kind. */
 export interface Limit {
   readonly maxInProgress?: number | undefined;
   readonly rate?: Rate | undefined;
@@ -23,7 +23,7 @@ export interface Bucket {
   readonly atMs: number;
 }
 
-/** The usage of the limit of a queue or a key. */
+/** How much of its limit a queue or a limit key is using. */
 export interface Usage {
   readonly inProgress: number;
   /** The token bucket; null if it is full. */
@@ -35,13 +35,14 @@ export const isLimiting = (limit: Limit | undefined): boolean =>
   limit?.maxInProgress !== undefined || limit?.rate !== undefined;
 
 /**
- * A bucket is sized so that a claim can be this late without wasting tokens. At most a tenth of the window is covered.
+ * A bucket holds enough tokens that a claim can be this late without wasting any. This allowance is capped at a tenth
+ * of the rate's window.
  */
 const latenessMs = 50;
 
 /**
- * The bounds of the credit with which a bucket of one token makes up for late claims. A rate with few `tasks` gets less
- * credit, because the slower refill would cost it a larger share of its throughput.
+ * Bounds for the credit: the extra fraction of a token that lets a one-token bucket make up for late claims. Credit
+ * slows the refill, which costs a rate with few `tasks` a larger share of its throughput, so such a rate gets less.
  */
 const credited = { latenessMs: 35, fullFromTasks: 11, mostTokens: 0.7, shareOfRefill: 0.035 } as const;
 /** A credit is a multiple of a power of two, so that sums of tokens stay exact. */
@@ -96,7 +97,7 @@ const refilled = (rate: Rate, bucket: Bucket | null, nowMs: number): Bucket => {
 const tokensOf = (rate: Rate, bucket: Bucket | null, nowMs: number): number =>
   Math.floor(bucketShapeOf(rate).capacity - refilled(rate, bucket, nowMs).missingTokens);
 
-/** The time at which a bucket lacks at most `tolerated` tokens. */
+/** The time at which a bucket will be at most `tolerated` tokens short of its capacity. */
 const refilledAtMs = (rate: Rate, { missingTokens, atMs }: Bucket, tolerated: number): number =>
   atMs + Math.ceil(((missingTokens - tolerated) * rate.perMs) / bucketShapeOf(rate).refill);
 

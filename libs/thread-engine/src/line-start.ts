@@ -1,19 +1,19 @@
 /**
- * A thread's line is its members, ordered by time. The start of the line is a time at or before that of its earliest
- * member. A search for the next member begins there, and so skips the members that have left.
+ * A thread's line is its members, ordered by scheduled time. The line's start is a lower bound for those times. A
+ * search for the next member begins at that bound, so it skips the index entries of members that have left.
  */
 
-/** What a decision did to a line. */
+/** How a change to a thread affects the start of its line. */
 export interface LineChange {
-  /** The start before the decision: Infinity for a thread without members, null where it is not known. */
+  /** The line's start before the change. Infinity if the thread had no members; null if the start is unknown. */
   readonly startMs: number | null;
   /** The times of the members that arrived or returned. */
   readonly enteredAtMs: readonly number[];
-  /** The time of the earliest member, where the decision has found that member. */
+  /** The scheduled time of the thread's earliest member, if that member is known. */
   readonly earliestAtMs?: number | undefined;
 }
 
-/** The start of a line after a decision; null where it is not known. */
+/** Returns the start of a thread's line after a change, or null if the start is unknown. */
 export const decideLineStart = ({ startMs, enteredAtMs, earliestAtMs }: LineChange): number | null => {
   if (earliestAtMs !== undefined) return earliestAtMs;
   if (startMs === null) return null;

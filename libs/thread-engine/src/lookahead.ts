@@ -5,12 +5,12 @@ import { referTo, type ThreadPlan } from './thread.js';
 /** A reservation ends this long after its dequeue (A2). */
 export const reservationMs = 1_000;
 /**
- * The latest start of a reserved member, counted from the dequeue. It can start 100 ms after its last confirmation
- * (A4).
+ * How long after the dequeue a reserved member can still start. A worker may start a member up to 100 ms after Spool
+ * last confirmed the reservation (A4).
  */
 const lastStartMs = reservationMs + 100;
 
-/** What decides whether a member is reserved. */
+/** A thread member, with the fields that decide whether a lease may reserve it. */
 export interface ReservableMember extends Member {
   readonly queueId: number;
   readonly limitKey: string | null;
@@ -25,13 +25,13 @@ const prefixWhile = <Item>(items: readonly Item[], holds: (item: Item, place: nu
   return end === -1 ? [...items] : items.slice(0, end);
 };
 
-/** How many members may be reserved behind each task of a response. The response's `tasks` share the `total` (A2). */
+/** How many members each dequeued task may reserve. The `tasks` in one response share a budget of `total` (A2). */
 export const reservationSize = (
   lookahead: { readonly ofQueue: number; readonly ofRequest: number },
   { tasks, total }: { readonly tasks: number; readonly total: number },
 ): number => Math.min(lookahead.ofQueue, lookahead.ofRequest, Math.floor(total / Math.max(1, tasks)));
 
-/** The terms of a dequeue for the members behind one task. */
+/** A dequeue's conditions for reserving the thread members that follow a task. */
 export interface ReservationTerms {
   readonly max: number;
   readonly nowMs: number;
@@ -68,7 +68,7 @@ export interface Reservation {
 export interface ReservationState {
   readonly nowMs: number;
   readonly queueId: number;
-  /** The thread is held, its limit key is paused, or its queue is paused, has an open breaker or no lookahead. */
+  /** True if the thread is held, the limit key or the queue is paused, the breaker is open, or lookahead is off. */
   readonly isStopped: boolean;
   /** The first members of the thread in order, without the running member. */
   readonly others: readonly Pick<ReservableMember, 'id' | 'scheduledAtMs' | 'queueId'>[];
@@ -90,7 +90,7 @@ export interface ReportItem {
   readonly id: string;
 }
 
-/** The members of a lease in order: the task in progress, then those of its reservation. */
+/** The tasks that a lease covers, in order: first the running task, then the reserved members. */
 export interface LeaseLine {
   readonly ids: readonly string[];
   /** The members that have left the thread. */
@@ -111,7 +111,8 @@ export type ReportDecision =
     };
 
 /**
- * Decides a report (A3). It ignores a settlement of a task outside the lease, and a second settlement of the same task.
+ * Checks that a worker's report lists the lease's tasks in order, and decides which tasks it settles (A3). An item is
+ * ignored if it settles a task outside the lease, or a task that the report has already settled.
  */
 export const decideReport = (
   { ids, goneIds, movedIds }: LeaseLine,
@@ -136,9 +137,7 @@ export const decideReport = (
   return { kind: 'accepted', settledIds: [...settledIds], ids: last === null ? ids : rest };
 };
 
-/**
- * The plan of a thread whose lease passes to the reserved member `running`, after `completed` members have ended (A3).
- */
+/** Plans a thread after `completed` members have finished and the lease has passed to the `running` member (A3). */
 export const decideAdvance = (size: number, completed: number, running: Member): ThreadPlan => ({
   size: size - completed,
   current: referTo(running),
@@ -147,6 +146,9 @@ export const decideAdvance = (size: number, completed: number, running: Member):
   isPinned: false,
 });
 
-/** The tasks that a lapse marks as possibly run. A lapse that marks any task costs no attempt (A6). */
+/**
+ * Returns the tasks to mark as possibly run when a lease lapses: the leased task and its reserved members, or nothing
+ * if no member is reserved. A lapse that marks tasks does not use up an attempt (A6).
+ */
 export const possiblyRunIds = (taskId: string, reservation: Reservation | null): string[] =>
   reservation === null || reservation.ids.length === 0 ? [] : [taskId, ...reservation.ids];

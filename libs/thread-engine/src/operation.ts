@@ -23,11 +23,11 @@ export interface OperationSnapshot {
   readonly canary: number | null;
   readonly isPastCanary: boolean;
   /**
-   * Set only with a canary for each error group. It is the number of ended tasks, less `runningAgain`, at the time when
-   * the operation last found nothing to restart. The operation waits until that number changes.
+   * Set only if each error group has its own canary. When the operation finds nothing to restart, it stores the number
+   * of ended tasks minus `runningAgain` here. It then waits until that number changes.
    */
   readonly endsSeen?: number | undefined;
-  /** How many canary tasks have died and now run again. The operation waits for their ends too. */
+  /** How many canary tasks have died and are running again. The operation also waits for these tasks to end. */
   readonly runningAgain?: number;
   /** How many restarted tasks ended, and how. */
   readonly ended: { readonly passed: number; readonly failedAgain: number; readonly deleted: number };
@@ -55,12 +55,12 @@ const secondUs = 1_000_000;
 /** How many tasks a rate limit allows now. At most one second's worth builds up, so no burst follows a pause. */
 export const availableAt = ({ perSecond, usedUntilUs }: RateLimit, nowUs: number): number => {
   const fromUs = Math.max(usedUntilUs, nowUs - secondUs);
-  // `usedUntilUs` is normally at most one task's share ahead of now. If it is further, the clock has stepped back.
+  // `usedUntilUs` is normally ahead of now by at most one task's interval. More means that the clock has stepped back.
   if (fromUs - nowUs > Math.ceil(secondUs / perSecond)) return 1;
   return Math.max(0, Math.floor(((nowUs - fromUs) * perSecond) / secondUs));
 };
 
-/** The rate limit after `tasks` tasks at this time. A clock that stepped back delays nothing. */
+/** Charges `tasks` tasks to a rate limit. If the clock has stepped back, that causes no extra delay. */
 export const consumeRate = (rateLimit: RateLimit, nowUs: number, tasks: number): RateLimit => {
   const fromUs = Math.min(Math.max(rateLimit.usedUntilUs, nowUs - secondUs), nowUs);
   return { ...rateLimit, usedUntilUs: fromUs + Math.ceil((tasks * secondUs) / rateLimit.perSecond) };
@@ -97,9 +97,9 @@ const decideRunning = (operation: OperationSnapshot, nowUs: number, limit: numbe
 };
 
 /**
- * Decides a canary (the trial tasks of a restart) once all its tasks have ended. A death pauses the operation. A
- * cancelled or deleted task proves nothing, so another task is tried. With a canary for each error group, the operation
- * continues after every end, because that can unblock further tasks.
+ * Decides the next step of a restart that is waiting for its canary (trial) tasks. Once all have ended, any death
+ * pauses the operation. A cancelled or deleted task proves nothing, so another task is tried. If each error group has
+ * its own canary, the operation continues whenever a task ends, because that can unblock other tasks.
  */
 const decideCanary = (operation: OperationSnapshot): OperationStep => {
   const { canary, ended, endsSeen, runningAgain = 0 } = operation;

@@ -1,4 +1,4 @@
-/** A live task of a thread, with the two values that give it its place. */
+/** A live task in a thread. Members are ordered by scheduled time, then by id. */
 export interface Member {
   /** Decimal digits; compared as a number. */
   readonly id: string;
@@ -23,7 +23,7 @@ export interface Arrival {
   /** The requested time; null for the time of arrival. */
   readonly requestedAtMs: number | null;
   readonly nowMs: number;
-  /** The latest time that the thread has given to an arrival without an explicit time; null if there is none. */
+  /** The latest `scheduledAt` that the thread has assigned to a task that requested no time; null if there is none. */
   readonly lastArrivalMs: number | null;
 }
 
@@ -34,8 +34,8 @@ export interface ScheduledArrival {
 }
 
 /**
- * Schedules an arrival (R4). An explicit time is kept, even in the past, and affects no other arrival. Without
- * one, the time is the later of now and `lastArrivalMs`, so a clock that steps back does not change the order.
+ * Chooses a new task's scheduled time (R4). A requested time is used as it is, even in the past, and affects no other
+ * task. The default is the later of now and `lastArrivalMs`, so tasks stay in order if the clock steps back.
  */
 export const scheduleArrival = (arrival: Arrival): ScheduledArrival => {
   if (arrival.requestedAtMs !== null) {
@@ -50,9 +50,9 @@ export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): nu
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
 /**
- * Schedules the restart of the task whose death holds its thread (R23). The restart is due at once, unless a future
- * time is requested. It keeps the dead task's time only if that is in the past, because a task can expire before it is
- * due.
+ * Chooses the scheduled time for restarting a task whose death holds its thread (R23). The task is due at once, unless
+ * a future time is requested. The dead task's time is reused but capped at now, because a task that expired before it
+ * was due can still have a future time.
  */
 export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
   requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : Math.min(dead.scheduledAtMs, nowMs);
@@ -61,8 +61,8 @@ export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member,
 export type Ordering = 'scheduled' | 'fair';
 
 /**
- * The time by which a newly eligible task is ordered in its queue: its `scheduledAt`. A fair queue uses now if
- * that is later, so that the next head of a thread with a backlog goes to the end of the queue.
+ * Returns the time that orders a newly eligible task in its queue, normally its `scheduledAt`. A fair queue never uses
+ * a time in the past, so a thread with a backlog goes to the back of the queue after each task.
  */
 export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, nowMs: number): number =>
   ordering === 'fair' ? Math.max(scheduledAtMs, nowMs) : scheduledAtMs;
@@ -70,11 +70,11 @@ export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, no
 /** Larger than any time in milliseconds (the year 10889). Ten times this number is still exact in a double. */
 const ranksPerPriority = 2 ** 48;
 
-/** The rank of an eligible task in its queue, the smallest first: by priority, then by time (R20). */
+/** Combines priority and time into a task's sort key in its queue. Lower ranks are dequeued first (R20). */
 export const rankOf = (priority: number, eligibleAtMs: number): number =>
   priority * ranksPerPriority + eligibleAtMs;
 
-/** The priority and the time of a rank. */
+/** Splits a rank back into its priority and its time. */
 export const splitRank = (rank: number): { priority: number; eligibleAtMs: number } => ({
   priority: Math.floor(rank / ranksPerPriority),
   eligibleAtMs: rank % ranksPerPriority,
@@ -97,7 +97,7 @@ export interface MemberPriority {
   readonly priority: number;
 }
 
-/** The priority with which a head competes in a queue with `inheritPriority` (R21). */
+/** With `inheritPriority`, a head gets the most urgent priority among its thread's members in the same queue (R21). */
 export const inheritedPriority = (head: MemberPriority, members: readonly MemberPriority[]): number =>
   Math.min(
     head.priority,
@@ -124,39 +124,47 @@ export const phaseOf = (task: EnqueuedTask): Phase => {
   return task.attempt > 0 ? 'backoff' : 'scheduled';
 };
 
-/** An attempt of a member of a thread, past or to come. */
+/** One past or future attempt to run a task in a thread. */
 export interface Turn {
   readonly taskId: string;
   readonly attempt: number;
   readonly restartedFrom: string | null;
 }
 
-/** An earlier arrival that a run has overtaken. The reason is that task's backoff, its restart, or its later time. */
+/**
+ * A task that was overtaken by a task enqueued after it. `reason` says why the overtaken task ran later: it was waiting
+ * for a retry, it was restarted, or it was scheduled for a later time.
+ */
 export interface Overtake {
   readonly taskId: string;
   readonly reason: 'backoff' | 'restart' | 'scheduled_at';
 }
 
-/** Compares turns by arrival, which is the order of ids. A restarted task counts with the id of its dead task. */
+/**
+ * Compares turns in enqueue order, which is the order of task ids. A restarted task uses the id it had when it died.
+ */
 const compareArrivals = (left: Turn, right: Turn): number =>
   compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
 
-/** Returns whichever of the two turns arrived first. `later` is the earliest arrival among the turns after `turn`. */
+/** Returns the turn whose task was enqueued first. Of all turns that run after `turn`, `later` was enqueued first. */
 export const earliestArrival = (later: Turn | null, turn: Turn): Turn =>
   later === null || compareArrivals(turn, later) <= 0 ? turn : later;
 
-/** Whether a turn overtook `later`, the earliest arrival among the turns after it. A restarted task never overtakes. */
+/**
+ * Returns the task that `turn` overtook, or null. Of all turns that run after `turn`, `later` must be the turn that was
+ * enqueued first. A restarted task never counts as overtaking.
+ */
 export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   if (later === null || turn.restartedFrom !== null || compareArrivals(turn, later) <= 0) return null;
   if (later.restartedFrom !== null) return { taskId: later.taskId, reason: 'restart' };
   return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
 };
 
-/** A task with the values that reveal its original place in the thread, since a retry or a restart changes its time. */
+/** A task with the fields that give its original order in its thread. Retries and restarts change `scheduledAtMs`. */
 export interface PlacedTask extends Member {
   /**
-   * The lease token of the task's first run, or of the first run of the task that it restarts. Null unless that run
-   * failed.
+   * The lease token of the task's first attempt; null unless that attempt failed. A restarted task has the token of the
+   * original task.
    */
   readonly firstToken?: string | null;
   readonly restartedFrom?: string | null;
@@ -177,7 +185,7 @@ export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
   return compareTaskIds(restartedFrom ?? task.id, deadOrigin ?? dead.id) > 0;
 };
 
-/** Whether a later task has completed since the death of a task. */
+/** Whether a thread has moved past a dead task: `completed` comes later in the thread, and finished after the death. */
 export const hasRunPast = (
   dead: PlacedTask & { readonly diedAtMs: number },
   completed: PlacedTask & { readonly endedAtMs: number },

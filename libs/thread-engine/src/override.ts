@@ -1,7 +1,7 @@
 /** An override pauses one limit key of a queue, or gives that key its own limits (L10, L11). */
 import type { Limit, Rate } from './limit.js';
 
-/** A pause, or the key's own limits. Each has its own end, which is Infinity if it lasts until somebody removes it. */
+/** One part of an override: a pause or custom limits. `untilMs` is Infinity if the part lasts until it is removed. */
 export interface OverridePart {
   readonly untilMs: number;
 }
@@ -16,7 +16,7 @@ export interface Override<
 
 export const noOverride = { pause: null, limits: null } as const;
 
-/** Which kinds of override a queue has. Only with `limits` must a claim lock the queue's limits. */
+/** Which kinds of override a queue has. `limits` requires a claim to lock the queue's limits, and `pauses` does not. */
 export type Overridden = 'none' | 'pauses' | 'limits';
 
 /** An override without the parts that have ended. */
@@ -41,7 +41,7 @@ export const limitOfKey = (perKey: Limit, own: Limit | null): Limit =>
 export const longerPause = <Pause extends OverridePart>(present: Pause | null, requested: Pause): Pause =>
   present !== null && present.untilMs > requested.untilMs ? present : requested;
 
-/** Whether a rate lets more tasks start than another rate, in the long run or within one period of the other rate. */
+/** Whether the first rate allows more tasks than the second, either on average or within the second rate's window. */
 const isFaster = (rate: Rate, { tasks, perMs, burst }: Rate): boolean => {
   const inPeriod = (rate.tasks * perMs) / rate.perMs;
   return inPeriod > tasks || inPeriod + rate.burst > tasks + burst;

@@ -1,4 +1,4 @@
-/** The behaviour of a schedule when a time comes while tasks of its earlier runs are live (R17). */
+/** What a schedule does if a run falls due while tasks from its earlier runs are still live (R17). */
 export type Overlap = 'skip' | 'bufferOne' | 'queue' | 'allow';
 
 /** The missed times that a schedule catches up on (R18). */
@@ -36,20 +36,20 @@ const hashOf = (text: string): number => {
   return (hash ^ (hash >>> 13)) >>> 0;
 };
 
-/** When a due time is acted on: the time plus its jitter, which is a hash of the schedule's name and the time (R16). */
+/** Returns a run's due time plus its jitter. The jitter is a hash of the schedule's name and the due time (R16). */
 export const runAtMsOf = (
   { name, jitterMs }: Pick<Recurrence, 'name' | 'jitterMs'>,
   dueAtMs: number,
 ): number => dueAtMs + Math.floor((hashOf(`${name} ${dueAtMs}`) / 2 ** 32) * (jitterMs + 1));
 
-/** The input of one pass over a schedule: its first undecided time, the clock, and the most times to decide. */
+/** The input for one pass over a schedule. The pass starts at `firstAtMs`, and handles up to `most` due times. */
 export interface TurnStart {
   readonly firstAtMs: number;
   readonly nowMs: number;
   readonly most: number;
 }
 
-/** The times that one pass decides, and the first time that it leaves undecided. */
+/** The due times that one pass handles. The next pass starts at `nextAtMs`. */
 export interface DueTimes {
   readonly dueAtMs: readonly number[];
   readonly nextAtMs: number | null;
@@ -82,8 +82,8 @@ export const collectDue = (
 const maxComparedTimes = 1_000;
 
 /**
- * The first undecided time of a schedule whose times were replaced. A due time that is still undecided stays if the new
- * times include it. Otherwise the schedule continues with its first new time after now (R16).
+ * Returns the time at which a schedule continues after its timing was changed. A run that is due but not yet handled is
+ * kept if the new timing has the same time. Otherwise the schedule continues at its next new time after now (R16).
  */
 export const firstTimeAfterChange = (
   { before, after }: { readonly before: NextTime; readonly after: NextTime },
@@ -99,30 +99,30 @@ export const firstTimeAfterChange = (
   return after(nowMs);
 };
 
-/** The facts that a decision of due times depends on. */
+/** The input for {@link decideRuns}. */
 export interface RunFacts {
   readonly due: DueTimes;
   readonly nowMs: number;
   /** How many of the schedule's last two tasks are live. */
   readonly live: number;
-  /** Whether a time has a run already. */
+  /** Whether a run is already recorded for this due time. */
   readonly hasRun: (dueAtMs: number) => boolean;
 }
 
-/** One decided time. */
+/** The outcome for one due time of a schedule. */
 export interface DecidedRun {
   readonly dueAtMs: number;
   readonly outcome: RunOutcome;
 }
 
-/** Decides due times, oldest first: whether each is made up for (R18), and whether it overlaps (R17). */
+/** Decides the outcome for each due time, oldest first, by the policies for catch-up (R18) and overlap (R17). */
 export const decideRuns = (recurrence: Recurrence, { due, nowMs, live, hasRun }: RunFacts): DecidedRun[] => {
   const decided: DecidedRun[] = [];
   const newestAtMs = due.hasMore ? null : due.dueAtMs.at(-1);
   let liveNow = live;
   for (const dueAtMs of due.dueAtMs) {
     if (hasRun(dueAtMs)) continue;
-    // Lateness excludes the whole jitter, because a time also waits for earlier times, whose jitter can be larger.
+    // Subtract the maximum jitter, because a run also waits for earlier runs, whose jitter may be larger than its own.
     const lateMs = nowMs - dueAtMs - recurrence.jitterMs;
     const isMissed = isMissedAt(recurrence, lateMs, dueAtMs === newestAtMs);
     const outcome = isMissed ? 'missed' : outcomeOf(recurrence.overlap, liveNow);

@@ -24,20 +24,20 @@ export const repairKinds = [
   /** A lease names a task that is not live, or that has another lease key. */
   'stray_lease',
   'wrong_counters',
-  /** A task is parked (set aside while its limit key has no capacity), but no lane row leads a claim to it (L5). */
+  /** A task is parked because its limit key was full, but claims cannot find it through the `lanes` table (L5). */
   'wrong_lane',
 ] as const;
 
 export type RepairKind = (typeof repairKinds)[number];
 
-/** A live task as its row has it, right or wrong. */
+/** A live task as it is stored. Its values may be inconsistent. */
 export interface StoredMember extends Member {
   readonly attempt: number;
   readonly maxAttempts: number;
   readonly isEligible: boolean;
 }
 
-/** A thread's stored row, with the earliest member and the size that its actual members give. */
+/** A thread's stored row, together with its actual size and earliest member as read from its tasks. */
 export interface StoredThread {
   /** The thread's row; null if it is missing. */
   readonly row: {
@@ -50,11 +50,11 @@ export interface StoredThread {
   readonly size: number;
 }
 
-/** The locked rows of one lease key: of a thread, or of a task without one. */
+/** The locked rows that belong to one thread, or to one task that has no thread. */
 export interface RepairSnapshot {
   /** The task that the lease names; null without a lease. */
   readonly leasedTaskId: string | null;
-  /** The members that matter: current, earliest, eligible and leased ones. */
+  /** The members that a repair needs: the current member, the earliest, and any that are eligible or leased. */
   readonly members: readonly StoredMember[];
   /** The thread; null for a task without a thread. */
   readonly thread: StoredThread | null;
@@ -71,7 +71,7 @@ export interface RepairPlan {
   readonly promotedId: string | null;
   /** The corrected `attempt` of each member whose last dequeue is undone, by id. */
   readonly attempts: ReadonlyMap<string, number>;
-  /** The thread's row as it has to be; `none` to delete it. */
+  /** The corrected values for the thread's row, or `none` to delete the row. */
   readonly thread: 'unchanged' | 'none' | { readonly currentId: string; readonly size: number };
 }
 
@@ -117,8 +117,8 @@ const correctTask = (members: readonly StoredMember[], holder: StoredMember | nu
 };
 
 /**
- * Elects the current member. The pinned or earliest member is passed to `decideThread` as returning, unless it is the
- * head.
+ * Chooses the thread's current member. If no task is running and the pinned (or else earliest) member is not the head,
+ * that member is passed to `decideThread` as a `returns` change, so that it competes for the front.
  */
 const elect = (
   members: readonly StoredMember[],

@@ -1,9 +1,9 @@
 import { compareTaskIds } from './ordering.js';
 
-/** A task with the value by which it is ordered among the tasks of one restart. */
+/** A task with its sort key for a bulk restart. */
 export interface FirstRun {
   readonly id: string;
-  /** The lease token of its first attempt, or of the first attempt of the task that it restarts; null for none. */
+  /** The lease token of the task's first attempt, or null. A restarted task has the token of the original task. */
   readonly firstToken: string | null;
 }
 

@@ -29,7 +29,7 @@ export interface QueueLimits extends Limit {
 /** How much of its limits a queue uses at one instant. The maps are by limit key, and include {@link wholeQueue}. */
 export interface QueueUsage {
   readonly inProgress: ReadonlyMap<string, number>;
-  /** A full bucket is null. The buckets of keys may be added later. */
+  /** The token buckets, with null for a full bucket. Buckets for limit keys can be added later with `addBucket`. */
   readonly buckets: ReadonlyMap<string, Bucket | null>;
   readonly breaker: { readonly policy: BreakerPolicy; readonly breaker: Breaker } | null;
   readonly yields?: readonly Yield[] | undefined;
@@ -39,8 +39,8 @@ export interface QueueUsage {
 const noUsage: QueueUsage = { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs: 0 };
 
 /**
- * A wait counts as long from this length on. Only a few keys can be in a shorter wait at once, because each of them has
- * just started a task.
+ * A limit key's wait counts as long if it lasts at least this time. Few keys can have a shorter wait at any moment,
+ * because each such key must have just started a task.
  */
 const longWaitMs = 2_000;
 
@@ -60,7 +60,7 @@ export class Room<KeyOverride extends Override = Override> {
   readonly changedBuckets = new Map<string, ReturnType<typeof takeTokens>>();
   hasStartedProbe = false;
   readonly yields: Yields;
-  /** The limits of which the present caller must leave one slot or token to other task types (L9). */
+  /** The keys of the limits in which the current caller must leave one slot or token free for other task types (L9). */
   readonly leftFree = new Set<string>();
   private readonly buckets: Map<string, Bucket | null>;
   /** The overrides that were read, and the time of each read. */
@@ -96,7 +96,7 @@ export class Room<KeyOverride extends Override = Override> {
   ofKey(key: string): number {
     if (this.overrideOf(key).pause !== null) return 0;
     const ofLimit = allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
-    // An open breaker starts only one of its candidates for a probe, so a key with any room may offer all its tasks.
+    // An open breaker starts only one probe anyway, so a key with any room may offer all of its tasks as candidates.
     return this.probe !== null && ofLimit > 0 ? Infinity : this.afterYield(key, ofLimit);
   }
 
@@ -106,7 +106,10 @@ export class Room<KeyOverride extends Override = Override> {
     return mayRefuse ? admitByKey(tasks, (key) => this.ofKey(key)) : tasks;
   }
 
-  /** Finds the limits whose room these tasks use up. Returns the last task of each, by key or {@link wholeQueue}. */
+  /**
+   * Finds the limits that would be full if these tasks started. Returns a map from each such limit key (or
+   * {@link wholeQueue}) to the last task that counts against it.
+   */
   lastAllowed<Task extends Keyed>(tasks: readonly Task[]): Map<string, Task> {
     const counts = countsOf(tasks);
     const lastTasks = new Map(tasks.map((task) => [task.limitKey ?? wholeQueue, task]));
@@ -117,19 +120,19 @@ export class Room<KeyOverride extends Override = Override> {
     return lastTasks;
   }
 
-  /** The keys of these tasks whose buckets are needed, and have not been added. */
+  /** Returns the limit keys of these tasks for which a token bucket still has to be loaded. */
   keysWithoutBucket(tasks: readonly Keyed[]): string[] {
     const mayHaveRate = this.limits.perKey?.rate !== undefined || this.overridden === 'limits';
     return mayHaveRate ? keysMissingIn(this.buckets, tasks) : [];
   }
 
-  /** The keys of these tasks whose overrides are needed, and have not been added. */
+  /** Returns the limit keys of these tasks for which an override still has to be loaded. */
   keysWithoutOverride(tasks: readonly Keyed[]): string[] {
     if (this.overridden === 'none') return [];
     return keysMissingIn(this.overrides, tasks).filter((key) => this.overriddenKeys?.has(key) ?? true);
   }
 
-  /** Adds the override of a key as it was read at a time, or null if the key has none. */
+  /** Stores a key's override with the time at which it was read. Pass null if the key has no override. */
   addOverride(key: string, read: { readonly stored: KeyOverride; readonly atMs: number } | null): void {
     this.overrides.set(key, read);
   }
@@ -144,12 +147,12 @@ export class Room<KeyOverride extends Override = Override> {
     this.overrides.clear();
   }
 
-  /** The parts of a key's override that apply. */
+  /** Returns a key's active pause and custom limits. */
   overrideOf(key: string): Override<NonNullable<KeyOverride['pause']>, NonNullable<KeyOverride['limits']>> {
     const read = this.overrides.get(key) ?? null;
     if (read === null) return noOverride;
     const { pause, limits } = read.stored;
-    // A claim that expects only pauses has not locked the queue's limits, so it must not take tokens.
+    // Ignore custom limits if the claim expected only pauses. It may not hold the lock that taking tokens requires.
     return overrideAt(
       { pause: pause ?? null, limits: this.overridden === 'limits' ? (limits ?? null) : null },
       read.atMs,
@@ -157,8 +160,8 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /**
-   * The time until which a key cannot start a task, unless `perKey` or its override changes. Null if the wait is short.
-   * A wait for an override's rate ends when the override does.
+   * Returns the time until which a pause or a rate blocks this key, or null if the wait is short. The result is valid
+   * until `perKey` or the key's override changes. A rate from an override blocks only until that override ends.
    */
   longWaitUntilMsOf(key: string): number | null {
     const { pause, limits } = this.overrideOf(key);
@@ -171,10 +174,7 @@ export class Room<KeyOverride extends Override = Override> {
     this.buckets.set(key, bucket);
   }
 
-  /**
-   * Uses up the room of tasks whose leases start at `atMs`: their slots, their tokens, and the probe of an open
-   * breaker.
-   */
+  /** Records that these tasks start at `atMs`. They use up slots and tokens, and the probe if the breaker is open. */
   take(tasks: readonly (Keyed & { readonly id: string; readonly rank: number })[], atMs: number): void {
     const counts = countsOf(tasks);
     for (const [key, count] of counts) this.inProgress.set(key, this.usageOf(key).inProgress + count);
@@ -207,7 +207,10 @@ export class Room<KeyOverride extends Override = Override> {
     return { breaker, dueForMs: this.nowMs - nextProbeAtMs(policy, breaker) };
   }
 
-  /** The time until the next probe, the next token of an empty bucket, or the end of a yield; undefined for none (L6). */
+  /**
+   * The time until a probe is due, an empty bucket gets a token, or a yield ends, whichever comes first (L6). Undefined
+   * if none of these is pending.
+   */
   get retryInMs(): number | undefined {
     const dueForMs = this.probe?.dueForMs ?? 0;
     let firstMs = dueForMs < 0 ? -dueForMs : Infinity;
@@ -260,7 +263,7 @@ export class Room<KeyOverride extends Override = Override> {
 const keysMissingIn = (known: ReadonlyMap<string, unknown>, tasks: readonly Keyed[]): string[] =>
   tasks.flatMap(({ limitKey }) => (limitKey === null || known.has(limitKey) ? [] : limitKey));
 
-/** The number of tasks of each key, and of the {@link wholeQueue}. */
+/** Counts tasks by limit key. The total is stored under {@link wholeQueue}. */
 const countsOf = (tasks: readonly Keyed[]): Map<string, number> => {
   const counts = new Map<string, number>(tasks.length === 0 ? [] : [[wholeQueue, tasks.length]]);
   for (const { limitKey } of tasks)

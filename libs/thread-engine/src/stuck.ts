@@ -43,7 +43,7 @@ export const stuckOf = (thread: ThreadState, nowMs: number): Stuck | null => {
   const isDue = front.readyAtMs <= nowMs;
   const dueAtMs = isDue ? Math.max(front.readyAtMs, front.enqueuedAtMs) : nextDueAtMs;
   if (dueAtMs === null) return null;
-  // Count from the last end too: in a backlog, a task is long overdue at its turn although the thread is moving.
+  // Count from when the last task ended, if that is later. A thread with a backlog has overdue tasks but is not stuck.
   const sinceMs = Math.max(dueAtMs, lastEndedAtMs ?? 0);
   const isLong = nowMs - sinceMs > (front.isQueuePaused ? longPauseMs : longWaitMs);
   return isLong ? { kind: isDue ? 'ready' : 'retry', sinceMs } : null;

@@ -111,7 +111,7 @@ export const referTo = (member: Member): MemberReference => ({
   scheduledAtMs: member.scheduledAtMs,
 });
 
-/** A reference to a member, with the time that the change gives it. */
+/** Returns a reference to the changed member, with its new scheduled time. */
 export const referToChanged = (change: Exclude<ThreadChange, { kind: 'leaves' }>): MemberReference =>
   change.kind === 'arrives'
     ? { kind: 'arrival', arrival: change.arrival, scheduledAtMs: change.scheduledAtMs }
@@ -134,8 +134,8 @@ const competitorsOf = (snapshot: ThreadSnapshot, changes: readonly ThreadChange[
 };
 
 /**
- * The member that is pinned after the changes: a newly pinned member, or else the old one unless it leaves or is
- * unpinned.
+ * Returns the member that is pinned after the changes. A new pin wins. Otherwise the existing pin stays, unless its
+ * member leaves or is unpinned.
  */
 const pinnedOf = (
   snapshot: ThreadSnapshot,
@@ -203,7 +203,9 @@ export const decideThread = (
   };
 };
 
-/** A task of a planned thread. `eligibleAtMs` is its value before the plan, and is null if the task was waiting. */
+/**
+ * A task in a thread that has a plan. `eligibleAtMs` is the value from before the plan; null if the task was waiting.
+ */
 export type PlannedTask = MemberReference & { readonly eligibleAtMs: number | null };
 
 const isSame = (left: MemberReference | null, right: MemberReference): boolean => {

@@ -1,18 +1,19 @@
 /**
- * Workers of one task type could keep every slot or token of a limit, because they ask for the next task at the moment at
- * which they free a slot. So a claim that passes an earlier task of another type yields: it leaves the last slot or token
- * free for a moment (L9). The claim cannot know whether a worker waits for that task. Each yield is therefore followed by
- * a pause without yields, which is many times as long as the room was left free.
+ * Workers for one task type could monopolize a limit, because they ask for their next task just as they free a slot. So
+ * a claim that skips an earlier task of another type yields: it briefly leaves the last slot or token free (L9).
+ *
+ * The claim cannot know whether any worker wants the skipped task. To limit the waste, each yield is followed by a much
+ * longer pause in which that limit is not yielded again.
  */
 import { wholeQueue } from './limit.js';
 import { comparePositions, type ReadyPosition } from './ordering.js';
 
 export interface Yield {
-  /** The key whose limit is left free, or the whole queue. */
+  /** The limit key in which a slot or token is left free, or {@link wholeQueue}. */
   readonly limitKey: string;
   /** A digest of the task types that the yielding workers handle. */
   readonly types: number;
-  /** The task that the yielding workers did not get. The free slot or token is only for tasks before this position. */
+  /** The position of the task that the yielding workers gave up. Only earlier tasks may use the free slot or token. */
   readonly position: ReadyPosition;
   readonly fromMs: number;
   /** When the yield ends, or when another worker took the free slot or token. */
