@@ -1,4 +1,7 @@
-/** The one row that names the server which Spool writes to, and the commits that a server has lost (ADR 54). */
+/**
+ * The table `primary_server`. Its single row records which database server Spool writes to, and when commits were last
+ * lost (ADR 54).
+ */
 import type { Primary, SeenServer } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { markersKeptMs } from '../../database/server/commit-markers.js';
@@ -18,13 +21,13 @@ export interface ServerIdentity extends Pick<SeenServer, 'server' | 'isWritable'
 
 export interface ServerFacts extends SeenServer, ServerIdentity {
   readonly storedName: string | null;
-  /** The first id after the last raise of ids that this server knows of (see `raise-ids.ts`). */
+  /** The value to which ids were last raised, according to this server (see `raise-ids.ts`). */
   readonly firstId: bigint;
 }
 
 type Reader = Pick<Sql, 'rows' | 'serverKind'>;
 
-/** Converts a time without using the session's time zone, which may not be set yet. */
+/** SQL that converts a time to epoch milliseconds. It avoids the session's time zone, which may not be set yet. */
 const msOf = (time: string): string => `TIMESTAMPDIFF(MICROSECOND, '1970-01-01', ${time}) DIV 1000`;
 
 const selectIdentity = ({ serverKind }: Reader): string => `
@@ -34,7 +37,10 @@ const markerColumns = `(SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) A
     (SELECT ${msOf('MAX(made_at)')} FROM transaction_marks) AS newest_marker_ms`;
 const selectStored =
   'SELECT server, name, term, CONCAT(first_id) AS first_id FROM primary_server WHERE id = 1';
-/** The variable exists only where the plugin is loaded. An escaped underscore would depend on the server's `sql_mode`. */
+/**
+ * Uses SHOW because the variable exists only if the Group Replication plugin is loaded. The underscores are not
+ * escaped, because escaping depends on the server's `sql_mode`.
+ */
 const showGroup = "SHOW GLOBAL VARIABLES LIKE 'group_replication_group_name'";
 
 type Amount = number | string;
@@ -58,17 +64,18 @@ interface StoredRow {
   readonly first_id: string;
 }
 
-/** The time of a confirmed commit is an estimate. */
+/** A safety margin, because the time of a confirmed commit is only an estimate. */
 const clockMarginMs = 60_000;
 
 /**
- * Whether a commit is lost. Each commit leaves a marker row, but a job deletes old markers. That job's transaction
- * leaves a marker too. So if no much newer marker exists, the job cannot have deleted the missing one.
+ * Whether the server has lost a commit. Every commit leaves a marker row, so a missing marker was either lost or pruned
+ * as old. Pruning is a transaction too, and would have left a much newer marker. If there is no such marker, the commit
+ * was lost.
  */
 const isLost = (commit: ConfirmedCommit, row: MarkerRow): boolean =>
   Number(row.markers) === 0 && Number(row.newest_marker_ms) < commit.atMs + markersKeptMs - clockMarginMs;
 
-/** Describes the server with a statement that begins with {@link selectIdentity}. Also returns the statement's row. */
+/** Returns the server's identity and the raw row. `reading` must be a query that starts with {@link selectIdentity}. */
 const describe = async <Row extends IdentityRow>(
   sql: Reader,
   reading: Promise<Row[]>,
@@ -92,7 +99,7 @@ const describe = async <Row extends IdentityRow>(
 export const readServerIdentity = async (sql: Reader): Promise<ServerIdentity> =>
   (await describe(sql, sql.rows<IdentityRow>(selectIdentity(sql))))[0];
 
-/** All statements are sent in one turn, so that they can share the packet that prepares a session. */
+/** Sends all statements in one turn of the event loop, so that they can share a packet with the session's setup. */
 export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
   const statement = `${selectIdentity(sql)}, ${markerColumns}`;
   const [[identity, row], [stored]] = await Promise.all([
@@ -109,7 +116,10 @@ export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | nul
   };
 };
 
-/** A proxy that splits reads from writes sends a lone SELECT to a standby, but a transaction to the primary. */
+/**
+ * Runs `read` in a transaction, so that it reaches the primary. A proxy that splits reads from writes would send a lone
+ * SELECT to a standby.
+ */
 export const onPathOfWrites = async <Result>(sql: Sql, read: () => Promise<Result>): Promise<Result> => {
   const [, result] = await Promise.all([sql.rows('START TRANSACTION'), read(), sql.rows('ROLLBACK')]);
   return result;
@@ -121,7 +131,7 @@ const readMarker = async (sql: Sql, { marker }: ConfirmedCommit): Promise<Marker
   return row;
 };
 
-/** Whether the server lacks a commit whose marker no job can have deleted yet. */
+/** Whether the server has lost a commit: the commit's marker is missing, and is too recent to have been pruned. */
 export const lacksCommit = async (sql: Sql, commit: ConfirmedCommit): Promise<boolean> =>
   isLost(commit, await readMarker(sql, commit));
 
@@ -136,17 +146,20 @@ const updatePrimary = `
 
 export const lockPrimary = (sql: Sql): void => sql.defer(lockRow);
 
-/** Also keeps the time of the last commit that reached this server before the change. */
+/** Records the new primary server, and the time of the last commit that reached it before the switch. */
 export const storePrimary = (sql: Sql, { server, term }: Primary, name: string, firstId: bigint): void =>
   sql.defer(updatePrimary, [server, name, term, firstId]);
 
 export interface LostCommits {
-  /** The last commit that the database still has from before the loss. */
+  /** The time of the last commit that survived the loss. */
   readonly sinceMs: number;
   readonly noticedAtMs: number;
 }
 
-/** Several replicas report one loss, each for its own commits. Within this time, the earliest start is kept. */
+/**
+ * Each replica reports a loss separately. Reports within this many seconds count as the same loss, which keeps the
+ * earliest start time.
+ */
 const sameLossSeconds = 3_600;
 
 const updateLoss = `
@@ -158,14 +171,14 @@ const updateLoss = `
   WHERE id = 1`;
 const selectLoss = 'SELECT lost_since, loss_noticed_at FROM primary_server WHERE id = 1';
 
-/** The last loss; null if there has been none. */
+/** Reads the most recent loss of commits. Returns null if no loss has been recorded. */
 export const readLostCommits = async (sql: Sql): Promise<LostCommits | null> => {
   const [row] = await sql.rows<Record<'lost_since' | 'loss_noticed_at', Date | null>>(selectLoss);
   if (row === undefined || row.lost_since === null || row.loss_noticed_at === null) return null;
   return { sinceMs: row.lost_since.getTime(), noticedAtMs: row.loss_noticed_at.getTime() };
 };
 
-/** `changedAtMs` is the end of the lost period. */
+/** Records that the commit `missing` was lost. `changedAtMs` is the end of the period whose commits were lost. */
 export const storeLoss = (sql: Sql, missing: ConfirmedCommit, changedAtMs: number): void =>
   sql.defer(
     updateLoss,

@@ -1,18 +1,27 @@
-/** Keeps a server that lacks the last commits from issuing their ids, tokens and versions a second time (ADR 54). */
+/** Stops a server that has lost commits from reusing the ids, tokens and versions in those commits (ADR 54). */
 import { firstIdAfterLoss } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { tablesWithHeldIds } from '../../database/server/held-ids.js';
 
-/** The ids of these tables are too narrow to be derived from the clock. Only the caches of replicas hold them. */
+/**
+ * These tables have id columns too small for a clock-based value. Outside the database, their ids appear only in
+ * replicas' caches.
+ */
 const tablesWithCachedIds = ['operators', 'schedules', 'queues'] as const;
 /** Replicas, and callers with `If-Match`, assume that an equal version means an equal configuration. */
 const tablesWithVersions = ['schedules', 'queues'] as const;
-/** This exceeds the number of queues created, and the number of changes to one queue, while a standby lags. */
+/**
+ * How far to raise those ids and versions. It must exceed the number of queues created, and the number of changes to
+ * any one queue, while a standby lags.
+ */
 const margin = 10_000;
 
 const idColumnOf = (table: string): string => (table === 'leases' ? 'token' : 'id');
 
-/** IGNORE fills the columns that have no default. The row is deleted in the same transaction, so nobody sees it. */
+/**
+ * Inserts a dummy row, deletes it in the same transaction so that nobody sees it, and returns its id. IGNORE lets the
+ * insert omit columns that have no default.
+ */
 const insertAndDelete = async (sql: Sql, table: string, id: bigint | null): Promise<bigint> => {
   const { affectedRows, insertId } = await sql.change(
     `INSERT IGNORE INTO ${table} (${idColumnOf(table)}) VALUES (?)`,

@@ -4,7 +4,7 @@ import { idsOf } from '../../shared/collections.js';
 import { readJoinTotals } from './join-counts.js';
 import { findJoinsWaitingForDead, type JoinRecord } from './joins.js';
 
-/** An open join without a live task, which waits for its tasks in the DLQ (J3). */
+/** An open join that has no live tasks left, but still waits for tasks in the DLQ (J3). */
 export interface BlockedJoin extends Pick<JoinRecord, 'id' | 'name' | 'queueId' | 'createdAtMs'> {
   readonly inDlq: number;
 }

@@ -16,8 +16,8 @@ const selectFirstMembers = `
   WHERE join_id = ? ORDER BY task_id LIMIT ?`;
 
 /**
- * Selects the first `limit` tasks of a join, and up to `limit` further candidates. Most later tasks of a large join may
- * have finished, so the further candidates come from the rows that `table` still has.
+ * Builds a query for candidate task ids: the join's first `limit` tasks, plus up to `limit` later ids from `table`. The
+ * later ids come from `table` because most tasks of a large join may already have finished.
  */
 const candidatesOf = async (sql: Sql, table: Table, joinId: string, limit: number): Promise<Condition> => {
   const id = BigInt(joinId);

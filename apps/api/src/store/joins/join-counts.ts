@@ -1,4 +1,4 @@
-/** The counts of open joins. Each is spread over the shards of the counters, so that its workers share no row. */
+/** Task counts for open joins. Each join's counts are sharded, so that its workers do not contend for one row. */
 import type { JoinCounts } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -6,8 +6,8 @@ import { idValues } from '../sql/key-lists.js';
 
 export interface JoinTotals extends JoinCounts {
   /**
-   * How many of the join's dead tasks are in the DLQ. Retention does not lower this count. It needs no lowering,
-   * because retention spares the dead tasks that an open join waits for.
+   * The number of the join's tasks in the DLQ. Retention never needs to decrement this count, because it keeps the dead
+   * tasks that an open join waits for.
    */
   readonly inDlq: number;
 }
@@ -15,11 +15,11 @@ export interface JoinTotals extends JoinCounts {
 export const noJoinTotals: JoinTotals = { live: 0, completed: 0, dead: 0, removed: 0, inDlq: 0 };
 const names = ['live', 'completed', 'dead', 'removed', 'inDlq'] as const;
 
-/** What a transaction adds to the counts of joins. */
+/** Collects one transaction's changes to join counts. */
 export class JoinDelta {
   readonly byJoin = new Map<string, Record<keyof JoinTotals, number>>();
 
-  /** A task without a join adds nothing. */
+  /** Adds `change` to the counts of the task's join. Does nothing if the task has no join. */
   add({ joinId }: { readonly joinId: string | null }, change: Partial<JoinTotals>): void {
     if (joinId === null) return;
     const totals = this.byJoin.get(joinId) ?? { ...noJoinTotals };
@@ -49,7 +49,7 @@ export const addToJoinCounts = (sql: Sql, shard: number, { byJoin }: JoinDelta):
   sql.defer(upsertCounts, [rows]);
 };
 
-/** One statement sums all shards, so it sees each transaction whole or not at all. */
+/** Reads each join's totals. A single statement sums all shards, so it never sees only part of a transaction. */
 export const readJoinTotals = async (sql: Sql, ids: readonly string[]): Promise<Map<string, JoinTotals>> => {
   if (ids.length === 0) return new Map();
   const rows = await sql.rows<Record<keyof JoinTotals | 'join_id', string>>(sumCounts, [idValues(ids)]);
@@ -67,7 +67,7 @@ export const readJoinTotals = async (sql: Sql, ids: readonly string[]): Promise<
   );
 };
 
-/** The joins that have counts, after an id. */
+/** Lists a page of the join ids in `join_counts`, starting after `afterId`. */
 export const findCountedJoins = async (sql: Sql, afterId: string, limit: number): Promise<string[]> =>
   (await sql.rows<{ join_id: string }>(selectCounted, [BigInt(afterId), limit])).map((row) => row.join_id);
 

@@ -7,7 +7,7 @@ const insertEntries = 'INSERT INTO join_tasks (join_id, task_id) VALUES ?';
 const selectOfJoin = 'SELECT task_id AS id FROM join_tasks FORCE INDEX (PRIMARY) WHERE join_id = ? LIMIT ?';
 const deleteOfJoin = 'DELETE FROM join_tasks WHERE join_id = ? ORDER BY task_id LIMIT ?';
 
-/** Tasks without a join cost no statement. */
+/** Adds tasks to their joins' task lists. Tasks without a join are skipped. */
 export const insertJoinTasks = (
   sql: Sql,
   tasks: readonly { readonly id: string; readonly joinId: string | null }[],
@@ -19,8 +19,8 @@ export const insertJoinTasks = (
 const maxTasksOfSmallJoin = 5_000;
 
 /**
- * The ids of all tasks of a join. Null if no join is given, if its retention has ended, or if it is so large that
- * another index may be narrower.
+ * Returns the ids of all tasks in a join. Returns null if `joinId` is undefined, if retention has deleted the join, or
+ * if the join is so large that another index may be more selective.
  */
 export const findTasksOfSmallJoin = async (
   sql: Sql,
@@ -31,7 +31,7 @@ export const findTasksOfSmallJoin = async (
   return rows.length === 0 || rows.length > maxTasksOfSmallJoin ? null : idsOf(rows);
 };
 
-/** The highest ids among the tasks of a join; none after its retention. */
+/** Lists a join's task ids, highest first. The list is empty once retention has deleted the join. */
 export const findTasksOfJoin = async (
   sql: Sql,
   joinId: string,
@@ -51,7 +51,10 @@ const selectMiscount = `
     COALESCE(SUM(c.live), 0) - ${countIn('tasks')} AS live, COALESCE(SUM(c.in_dlq), 0) - ${countIn('dead_tasks')} AS in_dlq
   FROM join_counts c WHERE c.join_id = ?`;
 
-/** By how much the counts of a join exceed its tasks. One statement reads both, as of one instant. */
+/**
+ * Returns a join's stored counts minus its actual numbers of tasks, so 0 means that a count is correct. A single
+ * statement reads both, which keeps them consistent.
+ */
 export const readMiscount = async (sql: Sql, joinId: string): Promise<{ live: number; inDlq: number }> => {
   const id = BigInt(joinId);
   const [row] = await sql.rows<{ live: string; in_dlq: string }>(selectMiscount, [id, id, id]);

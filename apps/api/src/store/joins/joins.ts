@@ -13,7 +13,7 @@ export interface JoinRecord {
   readonly id: string;
   readonly queueId: number;
   readonly name: string | null;
-  /** A deleted join keeps its row while it has live tasks, because their follow-ups still name it. */
+  /** A deleted join keeps its row while it has live tasks, because their follow-ups still refer to the join. */
   readonly state: JoinState | 'deleted';
   readonly waitsForDead: boolean;
   readonly finalQueueId: number;
@@ -47,7 +47,7 @@ const selectPayload = 'SELECT final_payload FROM joins WHERE id = ?';
 const insertRow = `
   INSERT INTO joins (queue_id, name, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at)
   VALUES (?, ?, 'open', ?, ?, ?, ?, NOW(3))`;
-/** A changed row also keeps another node of a Galera cluster from closing the join (ADR 34). */
+/** Updates the row rather than just locking it, so that another Galera node cannot close the join either (ADR 34). */
 const countReturn = `UPDATE joins j FORCE INDEX (PRIMARY) SET j.returns_count = j.returns_count + 1 WHERE j.id IN (?) AND j.state = 'open'`;
 const selectOpen = `SELECT id FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state = 'open'`;
 const updateClosed = `
@@ -120,7 +120,8 @@ export const readFinalPayload = async (sql: Sql, id: string): Promise<string> =>
 };
 
 /**
- * Takes tasks that become live again, and returns their open joins. These stay open until the transaction ends (J3).
+ * Locks the open joins of tasks that are becoming live again, so that the joins cannot close before this transaction
+ * ends (J3). Returns the ids of those joins.
  */
 export const keepJoinsOpen = async (
   sql: Sql,
@@ -132,7 +133,7 @@ export const keepJoinsOpen = async (
   return new Set(idsOf(await sql.rows<{ id: string }>(selectOpen, [ids])));
 };
 
-/** `taskId` is null for a deleted join, which stays deleted. */
+/** Closes a join. `taskId` is the id of its final task. Pass null for a deleted join, which then stays deleted. */
 export const storeClosed = (sql: Sql, id: string, taskId: string | null, counts: JoinCounts): void =>
   sql.defer(updateClosed, [
     taskId === null ? 'deleted' : 'closed',
@@ -147,7 +148,7 @@ export const storeDeleted = (sql: Sql, id: string): void => sql.defer(updateDele
 export const findOpenJoinOfQueue = async (sql: Sql, queueId: number): Promise<string | null> =>
   (await sql.rows<{ id: string }>(selectOpenOfQueue, [queueId, queueId]))[0]?.id ?? null;
 
-/** Of the oldest `limit` open joins, those that wait for dead tasks. */
+/** Finds the joins that are set to wait for dead tasks. Only the oldest `limit` open joins are checked. */
 export const findJoinsWaitingForDead = async (sql: Sql, limit: number): Promise<JoinRecord[]> =>
   (await sql.rows<JoinRow>(selectWaiting, [limit])).map(recordOf);
 

@@ -29,7 +29,9 @@ const largestTaskId = 2n ** 63n - 1n;
 /** Whether a lease key is a thread's key. */
 export const isThreadKey = (leaseKey: string): boolean => Number.parseInt(leaseKey.charAt(0), 16) >= 8;
 
-/** The id of the task without a thread that has this lease key. Null if the key is too large for a task id. */
+/**
+ * Decodes the task id from the lease key of a task without a thread. Returns null if the key is too large for an id.
+ */
 export const taskIdOfLeaseKey = (leaseKey: string): string | null => {
   const id = BigInt(`0x${leaseKey}`);
   return id > largestTaskId ? null : id.toString();
@@ -43,14 +45,14 @@ export interface NewLease {
   readonly workerId: string;
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
-  /** How far a keepalive without `extendMs` extends the lease. Null in a lease of an older release. */
+  /** How far a keepalive extends the lease by default. Null if an older release of Spool created the lease. */
   readonly timeoutMs: number | null;
   readonly limitKey: string | null;
   /** The digest of the dequeue's id, in hexadecimal. Undefined if the dequeue has no id. */
   readonly dequeueDigest: string | undefined;
-  /** The time of the dequeue. Unlike `startedAtMs`, it stays when the lease passes to a reserved member. */
+  /** The time of the dequeue. Unlike `startedAtMs`, this does not change when the lease moves to a reserved member. */
   readonly dequeuedAtMs: number;
-  /** Null if the lease reserves no members behind its task. */
+  /** The next members of the thread that this lease reserves, or null if there are none. */
   readonly reservation: Reservation | null;
 }
 
@@ -59,7 +61,7 @@ export interface Lease extends Omit<NewLease, 'limitKey' | 'dequeueDigest'> {
   readonly token: string;
 }
 
-/** The changes of a keepalive. */
+/** The changes that a keepalive makes to a lease. */
 export interface LeaseExtension {
   readonly key: string;
   readonly expiresAtMs: number;
@@ -127,7 +129,7 @@ const byKey = (rows: readonly LeaseRow[]): Map<string, Lease> => indexBy(rows.ma
 export const lockLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockByKey, [keyValues(keys)]));
 
-/** Locks those of the leases that no other transaction has locked. */
+/** Locks and reads leases, skipping any that another transaction has locked. */
 export const lockFreeLeases = async (sql: Sql, keys: readonly string[]): Promise<Map<string, Lease>> =>
   keys.length === 0 ? new Map() : byKey(await sql.rows<LeaseRow>(lockFreeByKey, [keyValues(keys)]));
 
@@ -141,7 +143,7 @@ export interface InsertedLeases {
   byTask(): Promise<Map<string, Lease>>;
 }
 
-/** The primary key refuses a second lease of a thread or a task (R1). */
+/** Inserts leases. The primary key rejects a second lease for the same thread or task (R1). */
 export const insertLeases = async (sql: Sql, leases: readonly NewLease[]): Promise<InsertedLeases> => {
   if (leases.length === 0) return { byTask: () => Promise.resolve(new Map()) };
   const sorted = leases.toSorted((left, right) => (left.key < right.key ? -1 : 1));
@@ -173,7 +175,7 @@ const selectByToken = `
   SELECT l.token, l.task_id, l.reserved_ids, q.name AS queue FROM leases l FORCE INDEX (leases_by_token)
   STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = l.queue_id WHERE l.token IN (?)`;
 
-/** For each current token, the ids of its task and reserved members, and the name of its queue. Takes no lock. */
+/** Returns a map from lease token to the lease's queue name and task ids, including reserved members. Takes no lock. */
 export const readLeasedTasks = async (
   sql: Sql,
   tokens: readonly string[],
@@ -192,7 +194,10 @@ const selectByDequeue = `
     l.task_id, l.token, l.dequeue_digest FROM leases l FORCE INDEX (leases_by_queue)
   WHERE l.queue_id = ? AND l.dequeue_digest IN (?) AND l.heard_at IS NULL`;
 
-/** The leases that dequeues got, without a lock. A lease that had a keepalive has reached its worker, and is left out. */
+/**
+ * Finds the leases that the given dequeue calls created, without locking them. Leaves out leases that have had a
+ * keepalive, because those have evidently reached their workers.
+ */
 export const findLeasesOfDequeues = async (
   sql: Sql,
   queueId: number,
@@ -216,7 +221,7 @@ export const extendLeases = async (sql: Sql, extensions: readonly LeaseExtension
   await deferRows(sql, extendByKey, rows);
 };
 
-/** Writes leases after a report that named a running member (A3). */
+/** Moves each lease to the member that its worker has reported as running (A3). */
 export const passLeases = async (
   sql: Sql,
   leases: readonly (Lease & { readonly keepsProgress: boolean })[],
@@ -242,13 +247,16 @@ export const deleteLeases = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };
 
-/** A position in the order of expiry. */
+/** A cursor for paging through leases by expiry time. */
 export type LeasePosition = Pick<Lease, 'key' | 'expiresAtMs'>;
 
 export type LapsedLease = LeasePosition &
   Pick<Lease, 'taskId' | 'queueId' | 'startedAtMs'> & { readonly foundAtMs: number };
 
-/** Leases that have lapsed by the database's clock, earliest expiry first, after a position; null for the first. */
+/**
+ * Lists a page of the leases that have lapsed by the database's clock, earliest expiry first. `after` is the cursor, or
+ * null for the first page.
+ */
 export const findLapsed = async (
   sql: Sql,
   after: LeasePosition | null,

@@ -1,13 +1,15 @@
 /**
- * InnoDB checks the end of a range only at entries that are not deleted. A read that reaches the end of its range
- * therefore goes on through all deleted entries behind it, such as those of the next queue. A stopper is a row that ends
- * the read. It exists only inside a savepoint: no other session sees it, and the rollback leaves no deleted entry.
+ * A stopper is a temporary row that ends an index range scan. InnoDB checks for the end of a range only at entries that
+ * are not deleted. Without a stopper, a scan runs on through all deleted entries after its range, such as the next
+ * queue's.
+ *
+ * A stopper exists only inside a savepoint, so no other session sees it, and the rollback leaves no deleted entry.
  */
 import { randomInt } from 'node:crypto';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Prepared } from '../sql/statements.js';
 
-/** The place of a stopper in the ready index: behind the due tasks of a lane and a priority. */
+/** Where to put a stopper in the ready index: after the due tasks with this lane and priority. */
 export interface ReadyEnd {
   readonly lane: string;
   readonly priority: number;
@@ -25,7 +27,10 @@ const insertIntoLeases = `
 /** An id for a stopper. It is negative, so no real row has it, and random, so sessions do not wait for each other. */
 const unusedId = (): number => -randomInt(2 ** 20, 2 ** 47);
 
-/** `read` must send its statements at once, and lock nothing: the rollback may release those locks. */
+/**
+ * Inserts stoppers, runs `read` and rolls the insert back. `read` must send its statements immediately. It must not
+ * take locks, because the rollback may release them.
+ */
 const stopped = <Result>(sql: Sql, insert: Prepared, read: () => Promise<Result>): Promise<Result> => {
   sql.defer('SAVEPOINT stoppers');
   sql.defer(...insert);
@@ -34,7 +39,7 @@ const stopped = <Result>(sql: Sql, insert: Prepared, read: () => Promise<Result>
   return result;
 };
 
-/** Reads the ready index of a queue with stoppers, in a transaction. */
+/** Runs `read` with a stopper at each of `ends` in a queue's ready index. Requires a transaction. */
 export const withReadyStoppers = <Result>(
   sql: Sql,
   queueId: number,
@@ -46,7 +51,7 @@ export const withReadyStoppers = <Result>(
   return stopped(sql, [insertIntoReady(ends.length, soon), values], read);
 };
 
-/** Reads the ready index with a stopper before the first entry of each of these queues, in a transaction. */
+/** Runs `read` with a stopper just before each queue's entries in the ready index. Requires a transaction. */
 export const withStoppersBefore = <Result>(
   sql: Sql,
   queueIds: readonly number[],
@@ -57,7 +62,7 @@ export const withStoppersBefore = <Result>(
   return stopped(sql, [insertIntoReady(queueIds.length, 'NULL'), values], read);
 };
 
-/** Reads the leases that have lapsed with a stopper behind them, in a transaction. */
+/** Runs `read` with a stopper just after the lapsed leases in the expiry index. Requires a transaction. */
 export const withLapseStopper = <Result>(sql: Sql, read: () => Promise<Result>): Promise<Result> => {
   const token = unusedId();
   // No real lease has this key: a thread's key begins with a set bit, and a task's key with eight zero bytes.

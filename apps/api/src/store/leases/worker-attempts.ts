@@ -1,4 +1,4 @@
-/** How the attempts of each worker ended, by queue and minute. */
+/** Counts of completed and failed attempts per worker, queue and minute. */
 import { workerAttemptMinutes } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy } from '../../shared/collections.js';
@@ -6,7 +6,7 @@ import { minuteMs } from '../../shared/time.js';
 import { sortedBytes } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
-/** Stands for the workers that are not counted one by one. No worker can have this id. */
+/** A placeholder id for all workers that are not counted individually. No real worker can have this id. */
 export const otherWorkers = '';
 
 export interface AttemptCounts {
@@ -19,7 +19,7 @@ export interface WorkerCounts extends AttemptCounts {
   readonly workerId: string;
 }
 
-/** The attempts of a worker in one queue. Its times are the beginnings of minutes. */
+/** A worker's attempts in one queue. The times are rounded down to the minute. */
 export interface WorkerFacts {
   readonly workerId: string;
   readonly whole: AttemptCounts;
@@ -29,7 +29,7 @@ export interface WorkerFacts {
   readonly firstFailureAtMs: number | null;
 }
 
-/** The most rows that are read for a queue. A queue with very many workers is therefore judged by fewer minutes. */
+/** The row limit per queue. For a queue with very many workers, the rows cover only the most recent minutes. */
 const mostRows = 5_000;
 const rowsAtOnce = 1_000;
 const keptFrom = `NOW(3) - INTERVAL ${workerAttemptMinutes} MINUTE`;
@@ -81,7 +81,7 @@ const factsOf = (row: FactsRow): WorkerFacts => ({
   firstFailureAtMs: row.first_failure_at?.getTime() ?? null,
 });
 
-/** Adds counts to the minute of a time. All replicas lock the rows in the order of the key. */
+/** Adds counts to the minute that contains `atMs`. Rows are sorted so that all replicas lock them in the same order. */
 export const addWorkerAttempts = (sql: Sql, counts: readonly WorkerCounts[], atMs: number): void => {
   const minute = new Date(atMs - (atMs % minuteMs));
   const rows = counts
@@ -91,7 +91,7 @@ export const addWorkerAttempts = (sql: Sql, counts: readonly WorkerCounts[], atM
   for (const batch of batchesWithin(rows, rowsAtOnce, () => 1)) sql.defer(upsertCounts, [batch]);
 };
 
-/** The attempts of some workers in some queues, by worker id. */
+/** Returns a map from worker id to the worker's attempt counts, summed over the given queues. */
 export const readWorkerAttempts = async (
   sql: Sql,
   workerIds: readonly string[],
@@ -102,7 +102,7 @@ export const readWorkerAttempts = async (
   return new Map(rows.map((row) => [row.worker_id.toString('utf8'), countsOf(row)]));
 };
 
-/** The workers of queues, by queue id. */
+/** Returns a map from queue id to the recent attempt counts of each worker in that queue. */
 export const readWorkerFacts = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -117,6 +117,6 @@ export const readWorkerFacts = async (
   );
 };
 
-/** Deletes the minutes that nothing reads any more; returns how many rows. */
+/** Deletes up to `limit` rows that are too old to be read again, and returns the number deleted. */
 export const pruneWorkerAttempts = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteOld, [limit])).affectedRows;

@@ -6,7 +6,7 @@ import { fromParked } from '../claim/lanes.js';
 import { fromFirstReady } from '../claim/ready-index.js';
 import { textOrNull } from '../sql/column-values.js';
 
-/** A worker that dequeues from a queue, with the types that it takes; undefined for all. */
+/** A worker that dequeues from a queue. `types` is undefined if the worker accepts every task type. */
 interface WorkerSeen {
   readonly workerId: string;
   readonly types?: TypesTaken;
@@ -21,7 +21,7 @@ interface WorkerCall extends WorkerSeen {
   readonly queueId: number;
 }
 
-/** A worker that called in the last five minutes, or holds tasks, on some queues. */
+/** A worker that has called in the last five minutes, or that holds a lease. */
 export interface WorkerRecord {
   readonly workerId: string;
   readonly queueIds: readonly number[];
@@ -29,7 +29,7 @@ export interface WorkerRecord {
   readonly leases: number;
 }
 
-/** A worker counts as seen for so long after its last call. */
+/** How long a worker counts as active after its last call. */
 const seenWithin = 'INTERVAL 5 MINUTE';
 const upsertCalls = (count: number): string => `
   INSERT INTO workers (worker_id, queue_id, types, last_call_at)
@@ -48,7 +48,7 @@ const selectSeen = (hasName: boolean): string => `
   ${hasName ? `WHERE ${nameContains}` : ''} GROUP BY s.worker_id ORDER BY s.worker_id LIMIT ?`;
 const deleteUnseen = `DELETE FROM workers WHERE last_call_at < NOW(3) - INTERVAL 1 DAY LIMIT ?`;
 
-/** Stores that workers called now. */
+/** Sets each worker's last call time to now. */
 const recordCalls = async (sql: Sql, calls: readonly WorkerCall[]): Promise<void> => {
   if (calls.length === 0) return;
   const rows = calls
@@ -64,7 +64,10 @@ const recordCalls = async (sql: Sql, calls: readonly WorkerCall[]): Promise<void
   );
 };
 
-/** Workers that called on these queues in the last five minutes or hold tasks of them, by name, from after one. */
+/**
+ * Lists a page of the workers that called these queues in the last five minutes, or hold leases in them. The page is
+ * sorted by worker id, and starts after `after`.
+ */
 export const readWorkersSeen = async (
   sql: Sql,
   which: {
@@ -95,7 +98,7 @@ export const readWorkersSeen = async (
 export const pruneWorkers = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteUnseen, [limit])).affectedRows;
 
-/** Keeps the workers that dequeued on this replica in memory until {@link flush}, so a dequeue needs no extra write. */
+/** Buffers this replica's worker calls in memory until {@link flush}, so that a dequeue needs no extra write. */
 @Injectable()
 export class WorkersSeen {
   private readonly calls = new Map<string, WorkerCall>();
@@ -134,7 +137,7 @@ export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
 const mostWorkers = 2_000;
 const mostTasks = 2_000;
 
-/** The lists are grouped by their digest, because a server may compare only the beginnings of long texts. */
+/** Groups the type lists by hash, because the database may compare only a prefix of long strings. */
 const selectRequestedTypes = `
   SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (
     SELECT types FROM workers FORCE INDEX (workers_by_queue)
@@ -150,8 +153,8 @@ const countReadyByType = `
   GROUP BY r.type`;
 
 /**
- * The types that workers asked for in the last five minutes; `all` also if more workers called than are read. The types
- * of tasks in progress count too, because a worker that is busy with a long task does not dequeue.
+ * Returns the task types that workers asked for in the last five minutes, or `all` if there are too many workers to
+ * read. The types of running tasks are included, because a worker that is busy with a long task does not dequeue.
  */
 export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<RequestedTypes> => {
   const rows = await sql.rows<{ types: string | null; workers: number | string }>(selectRequestedTypes, [
@@ -168,8 +171,8 @@ export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<Req
 };
 
 /**
- * The types of ready tasks that no worker of the queue asks for, the most frequent first. It reads the first 2,000
- * ready tasks and as many parked ones. The result is empty if a worker takes every type, or if no worker was seen.
+ * Finds the task types that have ready tasks but no worker, most frequent first. Checks up to 2,000 tasks in the main
+ * lane and 2,000 parked tasks. The result is empty if some worker accepts every type, or if there are no workers.
  */
 export const readUnhandledTypes = async (sql: Sql, queueId: number): Promise<UnhandledType[]> => {
   const requested = await readRequestedTypes(sql, queueId);

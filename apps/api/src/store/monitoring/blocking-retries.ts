@@ -4,17 +4,17 @@ import { waitStart } from './overdue-members.js';
 import { inMainLane } from '../claim/ready-index.js';
 import { selectEach } from '../sql/statements.js';
 
-/** A thread whose head waits for a retry that no member may pass (R24). */
+/** A thread that is blocked because its head is waiting for a retry, and no other member may run first (R24). */
 export interface BlockingRetry {
   readonly queueId: number;
   readonly taskId: string;
   readonly dueAtMs: number;
   readonly thread: NonNullable<LeaseFacts['thread']>;
-  /** When the longest wait of the other members began. */
+  /** When the longest-waiting blocked member began to wait. */
   readonly waitingSinceMs: number;
 }
 
-/** The most that is read per queue: tasks that are not due, and threads that those tasks block. */
+/** Read limits per queue: how many not-yet-due tasks to scan, and how many blocked threads to return. */
 export const retriesRead = { tasks: 2_000, threads: 20 } as const;
 const selectPinnedHeads = `(
   SELECT h.id, h.queue_id, h.ready_at, h.thread_key, t.thread_id, t.scope_queue_id, t.size
@@ -26,8 +26,8 @@ const selectEarliestOther = `(
   SELECT thread_key, scheduled_at, ${waitStart} AS since FROM tasks FORCE INDEX (tasks_line)
   WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
 /**
- * This many members are read at each end of a range. The first member is not enough, because a member that was enqueued
- * with a time in the past stands before members that have waited longer.
+ * How many members to read at each end of a range when looking for the longest wait. The first member is not enough,
+ * because a member scheduled in the past can sort before members that have waited longer.
  */
 const membersAtEnd = 500;
 const selectLongestWaits = ['ASC', 'DESC']

@@ -5,7 +5,7 @@ import { latestMs } from '../schedules/schedules.js';
 import { deletionById } from '../sql/deletions.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
-/** A deploy; its queue is null when it concerns every queue. */
+/** A recorded deploy. `queue` is null if the deploy applies to all queues. */
 export interface DeployRecord {
   readonly id: string;
   readonly atMs: number;
@@ -13,7 +13,7 @@ export interface DeployRecord {
   readonly queue: string | null;
 }
 
-/** The deploys of a time range, which excludes its end, and of some queues; null for every queue. */
+/** Selects deploys by time and queue. `toMs` is exclusive, and a null `queueIds` means all queues. */
 export interface DeploySelection {
   readonly fromMs: number;
   readonly toMs: number;
@@ -25,7 +25,10 @@ const selectOld = `
   SELECT id FROM deploys FORCE INDEX (deploys_by_time) WHERE at < NOW(3) - INTERVAL 8 DAY ORDER BY at LIMIT 100`;
 const deletion = deletionById('deploys');
 
-/** Stores a deploy and returns its id. It deletes deploys older than the statistics, so the table needs no job. */
+/**
+ * Stores a deploy and returns its id. Also deletes deploys older than the eight days of statistics, so the table needs
+ * no cleanup job.
+ */
 export const insertDeploy = async (
   sql: Sql,
   { atMs, queueId, note }: Pick<DeployRecord, 'atMs' | 'note'> & { readonly queueId: number | null },
@@ -36,7 +39,8 @@ export const insertDeploy = async (
 };
 
 /**
- * The latest selected deploys, newest first. Deploys for all queues are included, and those of deleted queues are not.
+ * Lists matching deploys, newest first. Includes deploys that apply to all queues, and leaves out deploys for deleted
+ * queues.
  */
 export const readDeploys = async (
   sql: Sql,

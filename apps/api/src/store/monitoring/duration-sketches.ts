@@ -34,7 +34,10 @@ const addRow = ({ wait, run }: Sketches, row: SketchRow): void => {
   run.addText(row.run_sketch);
 };
 
-/** Adds sketches, by queue id, to rows of statistics that the transaction has written and so holds locked. */
+/**
+ * Merges each queue's sketches into its row of `statistics`. The transaction must already have written those rows, so
+ * that it holds their locks.
+ */
 export const addSketches = async (
   sql: Sql,
   byQueue: ReadonlyMap<number, Sketches>,
@@ -66,10 +69,10 @@ interface SketchSelection {
   readonly toMs: number;
 }
 
-/** Bounds the memory of a read, and the time in which it keeps other calls waiting. */
+/** The rows per query. This limits memory use, and how long processing one result delays other calls. */
 const rowsAtOnce = 3_000;
 
-/** The sketches of a period, summed by queue id or by the time of their bucket. */
+/** Reads the sketches in a period, and merges them per queue id or per bucket time, as `by` says. */
 export const readSketches = async (
   sql: Sql,
   { queueIds, widthSeconds, fromMs, toMs }: SketchSelection,

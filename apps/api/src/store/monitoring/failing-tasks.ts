@@ -12,7 +12,7 @@ import { inMainLane } from '../claim/ready-index.js';
 import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
-/** A live task whose last attempt failed in the queue that it is in. */
+/** A live task whose last attempt failed in its current queue. */
 export interface FailingTask {
   readonly id: string;
   readonly failures: number;
@@ -20,7 +20,7 @@ export interface FailingTask {
   readonly lastAtMs: number;
 }
 
-/** The attempts of a queue from some time until now. The times are the starts of buckets in the statistics. */
+/** A queue's attempt counts over a recent period. The times are rounded down to the start of a statistics bucket. */
 export interface AttemptPeriod {
   readonly failed: number;
   readonly completed: number;
@@ -29,12 +29,12 @@ export interface AttemptPeriod {
 }
 
 export interface FailingWork {
-  /** A sample, the latest failure first. */
+  /** A sample of the failing tasks, most recent failure first. */
   readonly tasks: readonly FailingTask[];
   /** The last errors of these tasks, by task id. */
   readonly errors: ReadonlyMap<string, ListedError>;
   readonly lastCompletedAtMs: number | null;
-  /** The last two minutes, then the last ten. */
+  /** The attempt counts for two periods: the last two minutes and the last ten minutes. */
   readonly periods: readonly AttemptPeriod[];
 }
 
@@ -45,8 +45,8 @@ interface QueueWithAttempts {
 }
 
 /**
- * The most that is read per queue: tasks that are not due, and leases. `kept` is how many of each remain, preferring
- * the tasks with the most attempts.
+ * Read limits per queue. The queries scan `notDue` future tasks and `leases` running tasks. Each query returns the
+ * `kept` tasks with the most attempts.
  */
 const most = { notDue: 2_000, leases: 200, kept: 10 } as const;
 const idsAtOnce = 1_000;
@@ -63,7 +63,7 @@ const selectRunningRetries = `(
 const joinAttempt = (name: string, attempt: string): string =>
   `LEFT JOIN failed_attempts ${name} FORCE INDEX (PRIMARY) ON ${name}.task_id = t.id AND ${name}.attempt = ${attempt}
     AND COALESCE(${name}.queue_id, t.queue_id) = t.queue_id`;
-/** The attempt of a running task has not failed, so its last failure is the one before. */
+/** Reads each task's first and last failure. For a running task, the last failure is the previous attempt (`b`). */
 const selectFailures = `
   SELECT t.id, t.queue_id, COALESCE(a.attempt, b.attempt) AS failures, COALESCE(a.ended_at, b.ended_at) AS last_at,
     f.ended_at AS first_at
@@ -131,7 +131,10 @@ const periodOf = (buckets: readonly BucketRow[], fromMs: number): AttemptPeriod 
   };
 };
 
-/** For queues that have completed nothing under this release: the end of their last bucket with a completion. */
+/**
+ * Estimates each queue's last completion time as the end of its last statistics bucket with a completion. This is a
+ * fallback for queues that have completed nothing under this release.
+ */
 const readLastCompletions = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> => {
   const rows = await selectEach<{ queue_id: number; width_s: number; bucket_at: Date }>(
     sql,
@@ -146,7 +149,7 @@ const readLastCompletions = async (sql: Sql, queueIds: readonly number[]): Promi
   );
 };
 
-/** The failing work of queues, by queue id. A queue that has never failed costs no statement. */
+/** Returns a map from queue id to its failing tasks. Queues that have never had a failure are not queried. */
 export const readFailingWork = async (
   sql: Sql,
   queues: readonly QueueWithAttempts[],

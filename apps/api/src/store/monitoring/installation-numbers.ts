@@ -14,7 +14,7 @@ import { selectEach } from '../sql/statements.js';
 import { countHolds, type HoldCounts, noHolds } from '../threads/thread-holds.js';
 import { readRequestedTypes, readUnhandledTypes } from '../leases/workers.js';
 
-/** The number of a queue's tasks in each phase, as metrics name them. */
+/** The number of a queue's tasks in each phase. The keys are the phase names used in metrics. */
 export interface PhaseCounts {
   readonly ready: number;
   readonly scheduled: number;
@@ -34,35 +34,38 @@ export interface QueueNumbers {
   /** Null unless the queue has a breaker that is open. */
   readonly openBreaker: OpenBreaker | null;
   readonly tasks: PhaseCounts;
-  /** Set while a queue with overrides has ready tasks. `tasks.ready` includes those that its overrides keep waiting. */
+  /**
+   * The ready tasks that overrides hold back, which `tasks.ready` also counts. Set only if the queue has overrides and
+   * ready tasks.
+   */
   readonly overridden?: OverriddenTasks | undefined;
-  /** 0 while no task is ready. It leaves out the tasks that overrides keep waiting. */
+  /** How long the oldest ready task has waited, or 0 if no task is ready. Ignores tasks that overrides hold back. */
   readonly oldestReadyAgeMs: number;
-  /** How long the longest-running task of a thread with waiting tasks has been IN_PROGRESS; 0 for none. */
+  /** The longest run time so far among running tasks that block other tasks in their threads. 0 if there are none. */
   readonly heldThreadMs: number;
   readonly holds: HoldCounts;
   /** The number of workers that dequeued in the last five minutes. */
   readonly workers: number;
-  /** Ready tasks of types that none of these workers asks for. */
+  /** The number of ready tasks whose type no worker asks for. */
   readonly unhandledTasks: number;
 }
 
 /** The metrics of the installation. */
 export interface InstallationNumbers {
   readonly queues: readonly QueueNumbers[];
-  /** Schedules that are more than ten seconds late, up to a thousand. */
+  /** The number of schedules that are more than ten seconds late, capped at 1,000. */
   readonly lateSchedules: number;
-  /** The time in the name of the last migration. */
+  /** The timestamp in the name of the latest migration. */
   readonly schemaVersion: number;
 }
 
 /**
- * How many ready tasks, tasks that are not due, and workers a walk reads in each queue. The second walk is for queues
- * in which both kinds of task reached the first limit.
+ * Caps on the counts of ready tasks, future tasks and workers per queue. If both task counts reach `first`, the queue
+ * is counted again up to `second`.
  */
 const walkLimit = { first: 2_000, second: 20_000 } as const;
 const maxLeases = 1_000;
-/** A schedule is late this long after its time. */
+/** A schedule counts as late once it is overdue by this many seconds. */
 export const lateSeconds = 10;
 const mostLate = 1_000;
 
@@ -81,7 +84,7 @@ const walkQueue = (inLanes: string): string => `
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
       SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
       WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
-/** Tokens grow: the oldest leases come first. */
+/** Lease tokens increase over time, so sorting by token puts the oldest leases first. */
 const selectHeldThreads = `
   SELECT l.queue_id, TIMESTAMPDIFF(MICROSECOND, l.started_at, NOW(3)) DIV 1000 AS held_ms
   FROM (SELECT slot, queue_id, started_at FROM leases FORCE INDEX (leases_by_token)
@@ -101,9 +104,9 @@ interface WalkRow {
 
 const atLeastZero = (count: number): number => Math.max(0, count);
 
-/** The result of a walk. */
+/** Capped counts of a queue's eligible tasks and workers, from {@link walkEligible}. */
 export interface EligibleWalk {
-  /** The limit of the walk. If `ready` or `future` has reached it, the queue may have more such tasks. */
+  /** The cap on the counts. If `ready` or `future` has reached the cap, the true number may be higher. */
   readonly limit: number;
   readonly ready: number;
   readonly future: number;
@@ -115,7 +118,7 @@ export interface EligibleWalk {
   readonly workersOfAllTypes: number;
 }
 
-/** Walks the eligible tasks and the workers of queues, up to a limit. */
+/** Counts each queue's ready tasks, future tasks and workers. Each scan stops at `limit` rows. */
 export const walkEligible = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -144,7 +147,7 @@ export const walkEligible = async (
   );
 };
 
-/** Walks queues. A queue whose ready and future tasks both reach the first limit is walked again with a higher one. */
+/** Runs {@link walkEligible}, and repeats it with a higher limit for queues where both task counts hit the limit. */
 const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, EligibleWalk>> => {
   const found = await walkEligible(sql, queueIds, walkLimit.first);
   const large = queueIds.filter((id) => {
@@ -156,9 +159,9 @@ const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<num
 };
 
 /**
- * Splits a queue's counters into phases, with the result of a walk. If the walk read all future tasks, the other
- * eligible tasks are ready. Otherwise the tasks that it did not find ready count as not due. Those are split into
- * `scheduled` and `backoff` in the proportion that the walk found.
+ * Derives a queue's task count per phase from its counters and the capped counts in `walk`. If `walk` counted all
+ * future tasks, every other eligible task is ready. Otherwise only `walk.ready` tasks count as ready. The rest are
+ * split between `scheduled` and `backoff` in the same ratio as in `walk`.
  */
 export const phasesOf = (
   counters: CounterTotals,
@@ -191,7 +194,7 @@ const emptyWalk: EligibleWalk = {
   workersOfAllTypes: 0,
 };
 
-/** How long the longest-running task of a thread with waiting tasks has run, by queue; among the oldest leases. */
+/** Returns a map from queue id to {@link QueueNumbers.heldThreadMs}. Only the oldest leases are checked. */
 const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
   const rows = await sql.rows<{ queue_id: number; held_ms: Amount }>(selectHeldThreads, [leases]);
   const longest = new Map<number, number>();
@@ -200,7 +203,7 @@ const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number
   return longest;
 };
 
-/** The ready tasks of types that no worker asks for, by queue. Queues with a worker for every type are not read. */
+/** Counts each queue's ready tasks whose type no worker asks for. Skips queues where a worker accepts all types. */
 const countUnhandled = async (
   sql: Sql,
   eligible: ReadonlyMap<number, EligibleWalk>,
@@ -217,7 +220,7 @@ const countUnhandled = async (
   return counts;
 };
 
-/** Takes the tasks that overrides keep waiting out of the figures that mean trouble. */
+/** Recomputes `oldestReadyAgeMs` and `unhandledTasks` without the tasks that overrides hold back on purpose. */
 const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecord): Promise<QueueNumbers> => {
   const { tasks, workers } = numbers;
   if (queue === undefined || queue.overridden === 'none' || tasks.ready === 0) return numbers;
@@ -225,7 +228,8 @@ const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecor
   const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers });
   if (overridden.count === 0) return { ...numbers, overridden };
   const others = tasks.ready - overridden.count;
-  // Other ready tasks may stand behind more overridden tasks than were read. They are at most as old as the oldest.
+  // The read may have hit its limit before reaching any task without an override. The age of the queue's oldest ready
+  // task is then an upper bound.
   const unknownAgeMs = others > 0 && !hasWorkers ? numbers.oldestReadyAgeMs : 0;
   const { othersSinceMs, otherTypes } = overridden;
   const requested = await readRequestedTypes(sql, queue.id);
@@ -240,7 +244,7 @@ const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecor
   };
 };
 
-/** Reads the metrics of the installation. Each statement reads a bounded number of rows a queue. */
+/** Reads the installation's metrics. Each statement reads a bounded number of rows per queue. */
 export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNumbers> => {
   const queues = await sql.rows<{ id: number; name: string; paused: number; is_limited: number | string }>(
     selectQueues,

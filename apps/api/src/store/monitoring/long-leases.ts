@@ -3,7 +3,7 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { textOrNull } from '../sql/column-values.js';
 
-/** A lease that lasts longer than is normal for its queue, whose worker is silent, or that expired long ago. */
+/** A lease that looks wrong: it has lasted unusually long, its worker is silent, or it expired long ago. */
 export interface LeaseFacts {
   readonly queueId: number;
   readonly taskId: string;
@@ -12,26 +12,35 @@ export interface LeaseFacts {
   readonly expiresAtMs: number;
   /** When the worker last extended the lease, or else when it took the lease. */
   readonly heardAtMs: number;
-  /** Whether the worker has been silent for longer than the queue's bound, and for over half the time it asked for. */
+  /**
+   * Whether the worker has sent no keepalive for longer than `silentMs`, and over half of the requested lease time has
+   * passed.
+   */
   readonly isSilent: boolean;
-  /** Set if Spool should have ended the lease long ago. That depends on the replica's grace, so the caller sets it. */
+  /**
+   * Set if Spool should have ended the lease long ago. The caller sets this, because it depends on the replica's grace
+   * period.
+   */
   readonly isOverdue?: true;
   /** Null for a task without a thread. */
   readonly thread: { readonly id: string; readonly scopeQueueId: number; readonly waiting: number } | null;
 }
 
-/** The bounds beyond which a lease of a queue is too long, or its worker silent. */
+/** A queue's thresholds for reporting a lease as too long (`heldMs`), or its worker as silent (`silentMs`). */
 export interface LeaseBounds {
   readonly heldMs: number;
   readonly silentMs: number;
 }
 
-/** The most rows that are read: oldest leases, and long ones. */
+/** Read limits: how many of the oldest leases to scan, and how many long leases to return. */
 export const mostLeases = { oldest: 20_000, long: 1_000 } as const;
 
-/** A dequeue or keepalive can ask for more time than the queue's timeout, so silence counts only after half of it. */
+/**
+ * A worker can ask for a longer lease than the queue's timeout. So it counts as silent only once half of the requested
+ * time has passed.
+ */
 const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
-/** Tokens grow, so the oldest leases come first. Queues with the same bounds share a part of the condition. */
+/** Sorting by token puts the oldest leases first. Queues with the same thresholds share one OR branch. */
 const selectLongLeases = (partCount: number): string => `
   SELECT /* scan: the oldest leases: a lease has no index by the queue whose bound it may exceed */
     l.queue_id, l.task_id, l.worker_id, l.started_at, l.expires_at, l.heard_at, ${isPastHalf} AS is_past_half,
@@ -73,7 +82,10 @@ const leaseOf = (row: LeaseRow, silentBeforeMs: number): LeaseFacts => ({
         },
 });
 
-/** The leases that exceed the bounds of their queues or expired long ago, among the 20,000 oldest; at most 1,000. */
+/**
+ * Finds up to 1,000 leases that exceed their queue's thresholds or expired long ago. Only the 20,000 oldest leases are
+ * checked.
+ */
 export const readLongLeases = async (
   sql: Sql,
   queues: readonly { readonly id: number; readonly bounds: LeaseBounds }[],

@@ -29,7 +29,9 @@ const longestWaitOf = (tasks: string): string => `
 const selectInRange = (order: 'ASC' | 'DESC'): string =>
   longestWaitOf(`SELECT t.ready_at, t.enqueued_at FROM tasks t FORCE INDEX (tasks_ready) ${ofPriority}
     AND t.ready_at >= ? AND t.ready_at < ? ORDER BY t.ready_at ${order} LIMIT ?`);
-/** The first tasks of lanes, and both ends of all parked tasks. */
+/**
+ * Finds the longest wait in three samples of parked tasks: each lane's first task, and both ends of the index range.
+ */
 const selectParked = [
   `SELECT t.ready_at, t.enqueued_at FROM (SELECT id FROM lanes FORCE INDEX (lanes_by_position)
     WHERE queue_id = ? ORDER BY ${positionColumns} LIMIT ${most.atEnd}) n
@@ -44,7 +46,7 @@ interface FirstRow {
   readonly queue_id: number;
   readonly ready_priority: number;
   readonly ready_at: Date;
-  /** Null where the first task of a lane has left it. */
+  /** Null if a row of `lanes` points to a task that has since left the lane. */
   readonly enqueued_at: Date | null;
   readonly is_parked: number | string;
 }
@@ -59,7 +61,7 @@ const isParked = (row: FirstRow): boolean => Number(row.is_parked) === 1;
 const earliestMsOf = (rows: readonly WaitRow[]): number =>
   Math.min(...rows.map(({ since }) => since?.getTime() ?? Infinity));
 
-/** The first task and the first lane of each priority in use. */
+/** For each queue and priority, reads the first ready task in the main lane and the first row of `lanes`. */
 const readFirsts = async (sql: Sql, queueIds: readonly number[]): Promise<FirstRow[]> => {
   const firsts: FirstRow[] = [];
   let unread = queueIds.map((id) => ({ id, priority: 0 }));
@@ -79,8 +81,8 @@ const readFirsts = async (sql: Sql, queueIds: readonly number[]): Promise<FirstR
 };
 
 /**
- * The earliest start of a wait among the tasks from `first` on that were due before `beforeMs`. If there are many such
- * tasks, only both ends and some samples are read.
+ * Returns when the longest wait began, among the tasks that became due between `first` and `beforeMs`. If there are
+ * many such tasks, reads only both ends of that range and some samples in between.
  */
 const searchBehind = async (sql: Sql, first: FirstRow, beforeMs: number): Promise<number> => {
   const firstMs = first.ready_at.getTime();
@@ -110,7 +112,7 @@ const oldestOfQueue = async (sql: Sql, id: number, firsts: readonly FirstRow[]):
   return Math.min(knownMs, ...(await Promise.all(searches)));
 };
 
-/** For each queue, the time since which its longest-waiting ready task has waited. */
+/** Returns a map from queue id to the time when its longest-waiting ready task began to wait. */
 export const readOldestReady = async (
   sql: Sql,
   queueIds: readonly number[],

@@ -17,16 +17,16 @@ export interface MemberRow {
 }
 
 /**
- * No task has the time in the second condition. With `IS NULL` alone, the servers would sort all waiting tasks instead
- * of following the index.
+ * The comparison with '1000-01-01' never matches, and only steers the query planner. With `IS NULL` alone, the database
+ * would sort all waiting tasks instead of following the index.
  */
 const isWaiting = "(ready_at IS NULL OR ready_at = '1000-01-01')";
 /** The waiting tasks of a queue. The parameters are the queue's id and, for each priority, the id to begin after. */
 const fromWaitingAfter = `FROM tasks FORCE INDEX (tasks_ready) WHERE queue_id = ? AND lane = '' AND ${isWaiting}
   AND (${priorities.map((one) => `ready_priority = ${one} AND id > ?`).join(' OR ')}) ORDER BY ${positionColumns}`;
 /**
- * Leaves out members behind a due or running task of their own queue. They are an ordinary backlog, which other kinds
- * of problem report.
+ * Selects the stalled members in one page of waiting tasks. Members that wait for a due or running task in their own
+ * queue are left out: they are an ordinary backlog, which other problem checks report.
  */
 const selectStalled = `(
   SELECT w.id, w.queue_id, w.thread_key, w.since FROM (SELECT ${memberColumns} ${fromWaitingAfter} LIMIT ?) w
@@ -61,11 +61,12 @@ export class WaitingWalk {
   private ends = new Map<number, EndRow>();
   private watchedIds: readonly string[] = [];
 
-  /** The queues share `tasksPerRead`, so more queues do not make a read longer. */
+  /** `tasksPerRead` is divided among the queues, so a read does not get slower with more queues. */
   constructor(private readonly tasksPerRead = 20_000) {}
 
   /**
-   * Reads the next page and the watched tasks. Returns the members that have waited since `before` and may be stalled.
+   * Reads the next page, and rechecks the watched tasks. Returns the members that began to wait before `before` and may
+   * be stalled.
    */
   async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
     const limit = Math.ceil(this.tasksPerRead / queueIds.length);
@@ -84,7 +85,7 @@ export class WaitingWalk {
     return [...found, ...watched];
   }
 
-  /** Makes the next read include these tasks, so that their problem stays listed while the walk is elsewhere. */
+  /** Makes the next read recheck these tasks, so that their problem stays listed while other pages are scanned. */
   watch(taskIds: readonly string[]): void {
     this.watchedIds = taskIds;
   }

@@ -1,6 +1,6 @@
 /**
- * The ready tasks that an operator keeps waiting on purpose: those of paused keys, and of keys whose own limits allow no
- * more than `perKey`. Queues without overrides cost no statement here.
+ * Finds the ready tasks that an operator holds back on purpose with an override. The override either pauses the task's
+ * limit key, or gives the key limits no higher than the queue's `perKey`. Queues without overrides are not queried.
  */
 import { exceedsPerKey, overrideAt } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -12,21 +12,21 @@ import { textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
-/** The pause of a key, or else its lowered limits. */
+/** An override that holds back a limit key: a pause, or lowered limits. If the key has both, this is the pause. */
 export interface KeyRestriction {
   readonly limitKey: string;
   readonly isPause: boolean;
   readonly terms: StoredTerms;
 }
 
-/** How the ready tasks of a queue divide into those that overrides keep waiting, and the others. */
+/** A queue's ready tasks, split into those that overrides hold back (`count`) and the others. */
 export interface OverriddenTasks {
   readonly count: number;
-  /** For each key whose override is known to keep tasks waiting, the time since which its first task has waited. */
+  /** Map from each limit key that is known to be held back to the time when its first task began to wait. */
   readonly sinceMsByKey: ReadonlyMap<string, number>;
-  /** Since when the oldest of the other ready tasks has waited; Infinity if none was found. */
+  /** When the oldest ready task that is not held back began to wait. Infinity if no such task was found. */
   readonly othersSinceMs: number;
-  /** The other ready tasks that were read. A type can occur several times. */
+  /** Counts by type of the sampled ready tasks that are not held back. A type can appear more than once. */
   readonly otherTypes: readonly { readonly type: string | null; readonly tasks: number }[];
 }
 
@@ -81,13 +81,19 @@ const countOf = (rows: readonly Pick<WaitRow, 'tasks'>[]): number =>
 const sinceMsOf = ({ since }: WaitRow): number => since?.getTime() ?? Infinity;
 const isRestricted = (row: MainRow): boolean => row.restricted_key !== null;
 
-/** A key's own limits count only if the queue has workers. Otherwise they are not what keeps its tasks waiting. */
+/**
+ * The parameters for `restricts`. A key's limits count only if the queue has workers, because without workers the tasks
+ * would wait anyway.
+ */
 const restrictionValues = ({ configuration }: QueueRecord, hasWorkers: boolean): unknown[] => {
   const { maxInProgress = null, rate } = configuration.limits.perKey ?? {};
   return [Number(hasWorkers), maxInProgress, rate?.perMs ?? null, rate?.tasks ?? null];
 };
 
-/** The first ready tasks of each priority. It reads far only where most of the first ones are overridden. */
+/**
+ * Reads the first ready tasks of each priority. If overrides hold back most of them, reads again with a much higher
+ * limit.
+ */
 const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unknown[]) => {
   const read = (some: readonly number[], limit: number): Promise<MainRow[]> =>
     selectEach(
@@ -109,7 +115,7 @@ const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unk
   return { rows: rows.flat(), isWhole };
 };
 
-/** Splits a queue's `ready` tasks into overridden ones and others. Tasks beyond the reads count as not overridden. */
+/** Splits a queue's ready tasks into overridden and other tasks. Tasks beyond the read limits count as other tasks. */
 export const readOverriddenTasks = async (
   sql: Sql,
   queue: QueueRecord,
@@ -170,7 +176,7 @@ export const readRestrictions = async (
   return stored.flatMap((one) => restrictionOf(one, queue));
 };
 
-/** By task id, what restricts the keys of these live tasks. */
+/** Returns a map from task id to the restriction on the task's limit key. Unrestricted tasks are left out. */
 export const readRestrictionsOfTasks = async (
   sql: Sql,
   queues: readonly QueueRecord[],

@@ -34,7 +34,7 @@ import { readStalledThreads, type StalledThread } from './stalled-threads.js';
 import { type ReadySuspect, readWaitingSuspects } from './waiting-suspects.js';
 import { readWorkerFacts, type WorkerFacts } from '../leases/worker-attempts.js';
 
-/** A stored schedule whose specs a new schedule could not have. */
+/** A stored schedule whose specs would be rejected if the schedule were created now. */
 export interface InvalidSchedule {
   readonly name: string;
   readonly queueId: number;
@@ -42,7 +42,7 @@ export interface InvalidSchedule {
   readonly reason: string;
 }
 
-/** The recent flow of a queue's tasks. */
+/** A queue's throughput over the last ten minutes. */
 export interface QueueFlow {
   readonly enqueued: number;
   /** The tasks that completed or died. */
@@ -52,7 +52,7 @@ export interface QueueFlow {
   readonly waitP95Ms: number | null;
 }
 
-/** The facts about a queue from which its problems follow. `tasks.ready` leaves out the `overridden` tasks. */
+/** The data used to detect a queue's problems. Here `tasks.ready` excludes the `overridden` tasks. */
 export interface QueueFacts extends Pick<
   QueueNumbers,
   | 'id'
@@ -70,7 +70,7 @@ export interface QueueFacts extends Pick<
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
   readonly restrictions?: readonly KeyRestriction[] | undefined;
-  /** Set while one transaction keeps the queue's limits locked. The value is how long that has been observed. */
+  /** How long one transaction has been seen holding the lock on the queue's limits. Undefined if none has. */
   readonly limitsLockedMs?: number | undefined;
   /** Set while a replica refuses the address that the queue pushes to. */
   readonly pushRefusal?: PushRefusal | undefined;
@@ -78,19 +78,19 @@ export interface QueueFacts extends Pick<
   /** The 95th percentile of the queue's run times. Null if there are too few runs. */
   readonly runP95Ms: number | null;
   readonly bounds: LeaseBounds;
-  /** Dead tasks of error groups that no operator has resolved. */
+  /** The number of dead tasks, excluding those in error groups that an operator has resolved. */
   readonly deadToLookAt: number;
   readonly oldestDeadAtMs: number | null;
   readonly newestDeadAtMs: number | null;
   readonly newestDeadError: ListedError | null;
   readonly attempts: AttemptSummary;
-  /** Set while attempts of the queue fail. */
+  /** The attempt counts per worker. Set only if an attempt has failed in the last ten minutes. */
   readonly workerAttempts?: readonly WorkerFacts[] | undefined;
   readonly expiries?: Expiries | undefined;
   readonly filling?: Filling | undefined;
 }
 
-/** An error group in which a task died lately, with its deaths by hour, oldest first. */
+/** An error group with a recent death, and its number of deaths per hour, oldest hour first. */
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
@@ -98,16 +98,16 @@ export interface ErrorFacts {
   readonly rootCause?: RootCause | undefined;
 }
 
-/** The facts from which the problems of the installation follow. */
+/** The data used to detect all problems in the installation. */
 export interface ProblemFacts {
   readonly nowMs: number;
   readonly queues: readonly QueueFacts[];
   readonly leases: readonly LeaseFacts[];
   readonly retries: readonly BlockingRetry[];
   readonly stalls: readonly StalledThread[];
-  /** By queue id, for the queues that have a task which has failed. */
+  /** Map from queue id to its failing tasks. Queues without a failing task are left out. */
   readonly failing: ReadonlyMap<number, FailingWork>;
-  /** The suspects (R33) that no worker may take yet, by queue id and in the order of their queue. */
+  /** Map from queue id to the suspects (R33) that no worker may take yet, in queue order. */
   readonly waitingSuspects: ReadonlyMap<number, readonly ReadySuspect[]>;
   readonly errors: readonly ErrorFacts[];
   readonly lateSchedules: readonly LateSchedule[];
@@ -123,7 +123,7 @@ export interface ProblemFacts {
   readonly isComplete: boolean;
 }
 
-/** The most rows that are read: active error groups, late schedules. */
+/** Row limits for the reads of active error groups and of late schedules. */
 const most = { groupHours: 2_000, lateSchedules: 1_000 } as const;
 const flowMs = 600_000;
 const runsMs = dayMs;
@@ -191,7 +191,10 @@ const readSums = async (
   return new Map(rows.map((row) => [row.queue_id, { row, sketches: sketches.get(row.queue_id) }]));
 };
 
-/** The 95th percentile of a queue's runs over the last day, by queue id; null for fewer than twenty runs. */
+/**
+ * Returns a map from queue id to the 95th percentile of its run times over the last day. The value is null if the queue
+ * had fewer than 20 runs.
+ */
 export const readRunP95 = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -256,7 +259,7 @@ const readErrors = async (sql: Sql, nowMs: number): Promise<ErrorFacts[]> => {
   }));
 };
 
-/** The inputs of a read of facts for each queue: its usual run, and the bounds of its leases. */
+/** What counts as normal for each queue: its usual run time, and the thresholds for its leases. */
 export interface Expectations {
   readonly runP95Ms: ReadonlyMap<number, number | null>;
   readonly boundsOf: (
@@ -344,13 +347,14 @@ const readQueueFacts = async (
 const withRestrictions = async (sql: Sql, queue: QueueFacts, record?: QueueRecord): Promise<QueueFacts> => {
   const restrictions = record === undefined ? [] : await readRestrictions(sql, record, limits.overrides);
   if (restrictions.length === 0) return queue;
-  // The statistics cannot tell the waits of a limited key from those of the other keys.
+  // A key with lowered limits skews the wait percentile, because the statistics are not kept per key.
   const isSkewed = restrictions.some(({ isPause }) => !isPause);
   return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
 };
 
 /**
- * Leaves out the retries of paused keys. They would not start even if due, so the pause explains their threads' wait.
+ * Drops retries whose limit key is paused. Such a retry could not start even when due, so the pause is what blocks its
+ * thread.
  */
 const withoutPausedKeys = async (
   sql: Sql,

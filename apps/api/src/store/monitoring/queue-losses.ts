@@ -1,4 +1,4 @@
-/** What the statistics know of work that a queue did not do: tasks that expired, and enqueues that it refused. */
+/** Reads statistics on work that a queue did not do: expired tasks and refused enqueues. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { groupBy } from '../../shared/collections.js';
 import { hourMs, secondMs } from '../../shared/time.js';
@@ -36,7 +36,7 @@ interface SizeRow {
   readonly refused: number;
 }
 
-/** The tasks that expired in the last hour, by queue id. */
+/** Returns a map from queue id to the number of tasks that expired in the last hour. */
 export const readExpiries = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -56,7 +56,7 @@ const isNear = (live: number, maxLive: number): boolean => live * 100 >= maxLive
 
 const timesOf = (rows: readonly SizeRow[]): number[] => rows.map((row) => row.bucket_at.getTime());
 
-/** The queues that are nearly full or full, by queue id. Other queues cost no statement. */
+/** Finds the queues that are full or nearly full, keyed by queue id. Only those queues are queried. */
 export const readFillings = async (
   sql: Sql,
   queues: readonly QueueNumbers[],

@@ -8,7 +8,10 @@ import {
   type Sketches,
 } from './duration-sketches.js';
 
-/** The upper bounds of the buckets, in milliseconds: about half a power of ten apart; the last bucket has none. */
+/**
+ * The upper bounds of the histogram's buckets, about half a power of ten apart. One more bucket holds all longer
+ * durations.
+ */
 export const upperBoundsMs = [
   10, 30, 100, 300, 1_000, 3_000, 10_000, 30_000, 60_000, 300_000, 900_000, 3_600_000, 14_400_000, 86_400_000,
   604_800_000,
@@ -21,19 +24,22 @@ export type Histogram = number[];
 
 export const emptyHistogram = (): Histogram => Array.from({ length: histogramBuckets }, () => 0);
 
-/** The bucket of a duration. */
+/** Returns the index of the histogram bucket that a duration falls into. */
 export const bucketOf = (ms: number): number => {
   const bucket = upperBoundsMs.findIndex((bound) => ms <= bound);
   return bucket < 0 ? upperBoundsMs.length : bucket;
 };
 
-/** The duration that an estimated quantile certainly exceeds: the lower bound of its bucket, in milliseconds. */
+/**
+ * Returns the lower bound of the bucket that contains `ms`. If `ms` is an estimated quantile, the true value is
+ * certainly above this bound.
+ */
 export const lowerBoundOf = (ms: number): number => upperBoundsMs[bucketOf(ms) - 1] ?? 0;
 
 /**
- * A quantile in milliseconds, where `part` is from 0 to 1. Null for an empty histogram. The result comes from `sketch`
- * if that covers all durations. Version 0.1.0 stores no sketch, so its durations count as spread evenly within their
- * bucket.
+ * Estimates a quantile in milliseconds, where `part` is from 0 to 1. Returns null for an empty histogram. Uses `sketch`
+ * if it covers all durations. Otherwise interpolates within the histogram's bucket, which is needed because version
+ * 0.1.0 stores no sketches.
  */
 export const quantileOf = (
   histogram: readonly number[],
@@ -55,7 +61,7 @@ export const quantileOf = (
   return upperBoundsMs[upperBoundsMs.length - 1] ?? null;
 };
 
-/** A lapse also counts as a failure. So does a death, unless the task expired. `refused` counts requests, not tasks. */
+/** `failed` includes lapses and deaths, except deaths by expiry. `refused` counts requests, not tasks. */
 const storedEvents = ['enqueued', 'completed', 'failed', 'died', 'expired', 'refused'] as const;
 const events = [...storedEvents, 'retried', 'lapsed', 'refunded', 'overtook'] as const;
 type TaskEvent = (typeof events)[number];
@@ -93,7 +99,10 @@ const addHistogram = (sum: Histogram, more: Histogram): void => {
   for (const [bucket, count] of more.entries()) sum[bucket] = (sum[bucket] ?? 0) + count;
 };
 
-/** The events and durations of queues, in memory: of one transaction, or of a replica since they were last stored. */
+/**
+ * Accumulates event counts and durations per queue in memory, either for one transaction or for a whole replica between
+ * writes to the database.
+ */
 export class QueueStats {
   private byQueue = new Map<number, StatsOfQueue>();
 
@@ -131,7 +140,7 @@ export class QueueStats {
     this.byQueue.delete(queueId);
   }
 
-  /** Moves the stats into a new object. */
+  /** Returns the accumulated stats as a new object, and resets this one. */
   take(): QueueStats {
     const taken = new QueueStats();
     taken.byQueue = this.byQueue;
@@ -143,7 +152,7 @@ export class QueueStats {
     return this.byQueue.entries();
   }
 
-  /** The sum over some queues, by default all. */
+  /** Sums the stats of the given queues. Defaults to all queues. */
   total(queueIds: Iterable<number> = this.byQueue.keys()): StatsOfQueue {
     const total = new QueueStats();
     for (const queueId of queueIds) {
@@ -166,21 +175,21 @@ export class QueueStats {
   }
 }
 
-/** The events that statistics store. */
+/** The events that have a column in the table `statistics`. */
 type StoredEvent = (typeof storedEvents)[number];
 
-/** The widths of buckets in seconds: ten seconds are kept for two hours, five minutes for eight days. */
+/** The bucket widths in seconds. Fine buckets are kept for two hours, and coarse buckets for eight days. */
 export const statisticsWidths = { fine: 10, coarse: 300 } as const;
 const keptHours = { fine: 2, coarse: 8 * 24 } as const;
-/** A width of buckets. */
+/** The name of a bucket width: `fine` or `coarse`. */
 export type StatisticsWidth = keyof typeof statisticsWidths;
 /** How long fine statistics are kept, in milliseconds. */
 export const fineStatisticsKeptMs = keptHours.fine * 3_600_000;
 
-/** The queue id of all queues together. */
+/** The placeholder queue id for the totals across all queues. */
 export const everyQueueId = 0;
 
-/** The tasks of a queue at a time. */
+/** A queue's task counts at one moment. `depth` counts the live tasks that are not in progress. */
 export interface Depths {
   readonly depth: number;
   readonly inProgress: number;
@@ -196,7 +205,7 @@ export interface StatisticsRow extends Depths {
   readonly sketches?: Sketches | undefined;
 }
 
-/** The statistics of several queues together in a bucket of time. */
+/** The statistics for one time bucket, summed over several queues. */
 export interface StatisticsBucket extends Omit<StatisticsRow, 'queueId'> {
   readonly atMs: number;
 }
@@ -222,7 +231,7 @@ const selectDepths =
 const deleteOldStatistics = `
   DELETE FROM statistics WHERE width_s = ? AND bucket_at < NOW(3) - INTERVAL ? HOUR ORDER BY bucket_at LIMIT ?`;
 
-/** The start of the bucket of a time. */
+/** Rounds a time down to the start of its bucket. */
 const bucketStartMs = (atMs: number, width: StatisticsWidth): number => {
   const widthMs = statisticsWidths[width] * 1_000;
   return Math.floor(atMs / widthMs) * widthMs;
@@ -230,7 +239,7 @@ const bucketStartMs = (atMs: number, width: StatisticsWidth): number => {
 
 const widths = ['fine', 'coarse'] as const satisfies readonly StatisticsWidth[];
 
-/** Adds statistics to the fine and the coarse bucket of a time. */
+/** Adds statistics to both the fine and the coarse bucket that contain `atMs`. */
 export const addStatistics = async (
   sql: Sql,
   rows: readonly StatisticsRow[],
@@ -271,7 +280,7 @@ export const addStatistics = async (
 
 type Amount = number | string;
 
-/** The depths of all queues with tasks now, by queue id. */
+/** Returns a map from queue id to its current task counts. Queues without live or dead tasks are left out. */
 export const readDepths = async (sql: Sql): Promise<Map<number, Depths>> => {
   const rows = await sql.rows<{ queue_id: number; depth: Amount; in_progress: Amount; dead: Amount }>(
     selectDepths,
@@ -295,7 +304,7 @@ export interface StatisticsSelection {
 const histogramOf = (row: Readonly<Record<string, Amount>>, kind: 'wait' | 'run'): Histogram =>
   emptyHistogram().map((_, bucket) => Number(row[`${kind}_${bucket}`]));
 
-/** The buckets of a period, without empty ones. */
+/** Reads the buckets in a period, summed over the given queues. Empty buckets are left out. */
 export const readStatistics = async (
   sql: Sql,
   { queueIds, width, fromMs, toMs }: StatisticsSelection,
@@ -341,11 +350,11 @@ const rateSeconds = 60;
 export interface Activity {
   readonly enqueuedPerSecond: number;
   readonly finishedPerSecond: number;
-  /** At the end of each coarse bucket, oldest first; the last one is as of now. */
+  /** The queue's depth at the end of each coarse bucket, oldest first. The last value is the current depth. */
   readonly depths: readonly number[];
 }
 
-/** The rates of queues over the last full minute, and their depths over the last `count` coarse buckets, by queue id. */
+/** Reads each queue's rates over the last full minute, and its depths over the last `count` coarse buckets. */
 export const readActivity = async (
   sql: Sql,
   request: { readonly queueIds: readonly number[]; readonly nowMs: number; readonly count: number },

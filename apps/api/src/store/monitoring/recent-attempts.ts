@@ -47,7 +47,7 @@ const summaryOf = (row: SummaryRow): AttemptSummary => ({
   responses: JSON.parse(row.responses ?? '[]') as PushAnswer[],
 });
 
-/** How the latest attempts of queues ended, by queue id. */
+/** Returns a map from queue id to a summary of the queue's latest attempts. */
 export const readRecentAttempts = async (
   sql: Sql,
   queueIds: readonly number[],
@@ -58,8 +58,8 @@ export const readRecentAttempts = async (
 };
 
 /**
- * Merges summaries into the stored ones. One statement locks the rows of all queues, and is all that a queue needs if
- * it has neither failures nor pushes.
+ * Merges new summaries into the stored summaries. The first statement locks every queue's row and stores its last
+ * completion time. Only queues with failures or push responses need further statements.
  */
 export const addRecentAttempts = async (
   sql: Sql,
@@ -81,9 +81,9 @@ interface QueueSummaries {
 }
 
 /**
- * Finds the quotes (texts of errors and responses) that must be removed: those of deleted tasks, and old quotes of
- * tasks that no longer exist. An erasure cannot match a task that no longer exists, so every quote from before an
- * erasure counts as old.
+ * Finds the quotes (copied error and response texts) that must be removed. A quote is removed if its task was
+ * explicitly deleted, or if the quote is old and its task no longer exists. Every quote from before an erasure counts
+ * as old, because the erasure's filter cannot match tasks that no longer exist.
  */
 const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promise<Set<AttemptMark>> => {
   const quotes = queues.flatMap(({ summaries }) => summaries.flatMap(quotesOf));
@@ -126,7 +126,8 @@ const queuesWithUnwanted = async (sql: Sql, rows: readonly SummaryRow[]): Promis
 };
 
 /**
- * Finds the queues with unwanted quotes among `limit` queues after an id. `nextId` is where to go on, or 0 at the end.
+ * Checks the next `limit` queues after `afterId`, and returns those with quotes to remove. `nextId` is the cursor for
+ * the next call, or 0 after the last queue.
  */
 export const findQuotingQueues = async (
   sql: Sql,
@@ -137,15 +138,18 @@ export const findQuotingQueues = async (
   return { queueIds: await queuesWithUnwanted(sql, rows), nextId: rows[limit - 1]?.queue_id ?? 0 };
 };
 
-/** Removes the unwanted quotes of queues. It locks only the rows that have some, so deletions do not wait for each other. */
+/**
+ * Removes the quotes that {@link findUnwanted} finds. Locks only the rows that have such quotes, so that concurrent
+ * deletions do not wait for each other.
+ */
 export const dropQuotes = async (sql: Sql, queueIds: readonly number[]): Promise<void> => {
   const quoting = await queuesWithUnwanted(sql, await sql.rows<SummaryRow>(selectByQueues, [queueIds]));
   if (quoting.length > 0) await rewrite(sql, await sql.rows<SummaryRow>(lockByQueues, [quoting]));
 };
 
 /**
- * Removes the errors of all tasks that no longer exist in these queues, because no filter of an erasure can find those
- * tasks. Null means every queue.
+ * Records an erasure in these queues (null for all). Also removes the error texts of all tasks that no longer exist,
+ * because the erasure's filter cannot match those tasks.
  */
 export const noteErasure = async (sql: Sql, queueIds: readonly number[] | null): Promise<void> => {
   const ids = queueIds ?? (await listQueues(sql)).map(({ id }) => id);

@@ -1,4 +1,4 @@
-/** The threads in which due tasks have waited for long, and what they wait for. */
+/** Finds threads whose due tasks have waited a long time, and what blocks each thread. */
 import { longWaitMs } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, groupBy, indexBy } from '../../shared/collections.js';
@@ -29,11 +29,11 @@ export interface Blocker {
     | 'not-due'
     | 'no-workers'
     | 'ready';
-  /** The start of the hold or the run, or else the time at which the member is due. */
+  /** When the hold or the run began. If there is neither, when the blocking member is due. */
   readonly atMs: number;
 }
 
-/** The tasks of one queue that wait in a thread. `taskId` and `dueAtMs` are those of the longest wait. */
+/** One queue's waiting tasks in a stalled thread. `taskId` and `dueAtMs` describe the longest-waiting task. */
 export interface StalledThread {
   readonly queueId: number;
   readonly thread: { readonly id: string; readonly scopeQueueId: number };
@@ -56,12 +56,12 @@ interface Known {
   readonly nowMs: number;
 }
 
-/**
- * The most that is read: waiting tasks per queue, threads from each source of {@link readSuspects}, and members of each
- * such thread.
- */
+/** Read limits: waiting tasks per queue, threads per source in {@link readSuspects}, and members per thread. */
 const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
-/** Queues with more waiting tasks than one read covers share this sample. The walk finds their other stalls. */
+/**
+ * The total sample size for all queues with more than `most.waiting` waiting tasks. `WaitingWalk` finds the stalls
+ * outside the sample.
+ */
 const crowdedSample = 3_000;
 const keysAtOnce = 1_000;
 
@@ -106,8 +106,8 @@ interface FrontRow extends KeyRow {
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
 /**
- * Threads that are known to stand still. Reading their members finds stalled tasks long before the walk over a large
- * queue reaches them. They have nothing to do with the suspects of R33.
+ * Returns the keys of threads that are already known to be stuck (unrelated to the suspects of R33). Reading their
+ * members directly finds stalled tasks long before a scan of a large queue would.
  */
 const readSuspects = async (
   sql: Sql,
@@ -134,7 +134,7 @@ const readSuspects = async (
 
 const isCrowded = ({ tasks }: Queue): boolean => tasks.waiting + tasks.in_progress > most.waiting;
 
-/** The members that are not eligible and have been due for long, the earliest first. Running ones are among them. */
+/** Finds members that have long been due but are not eligible, longest wait first. This includes running members. */
 const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<MemberRow[]> => {
   const before = new Date(known.nowMs - longWaitMs);
   const waiting = known.queues.filter(({ tasks }) => tasks.waiting > 0);
@@ -197,7 +197,8 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
 };
 
 /**
- * The tasks of the longest stalls, chosen per cause, so that many stalls of a harmless cause displace no other cause.
+ * Returns the task ids of the longest stalls for each cause. The limit is per cause, so that many harmless stalls
+ * cannot crowd out the others.
  */
 const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
   const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
@@ -205,7 +206,7 @@ const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
   return [...alike.values()].flatMap((some) => some.slice(0, most.suspects).map(({ taskId }) => taskId));
 };
 
-/** Queues without waiting tasks cost no statement. */
+/** Finds the stalled threads. Queues without waiting tasks are not queried. */
 export const readStalledThreads = async (
   sql: Sql,
   known: Known,

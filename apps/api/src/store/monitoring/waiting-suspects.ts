@@ -9,7 +9,7 @@ import { fromFirstReady, positionColumns } from '../claim/ready-index.js';
 import { idValues } from '../sql/key-lists.js';
 import { isSuspect, pushHolderOf, pushWorkerPrefix, runsIsolated } from '../claim/suspects.js';
 
-/** The most that is read: the first ready tasks of a queue, the suspects that its workers hold, and holders. */
+/** Row limits for reading a queue's ready tasks, the suspects that its workers are running, and `suspect_holders`. */
 const most = { ready: 1_000, held: 1_000, holders: 10_000 } as const;
 
 const columns = 'id, lapses, attempt, max_attempts, ready_at';
@@ -72,7 +72,7 @@ const readSuspects = async (sql: Sql, ids: readonly string[]): Promise<ReadySusp
 const readFirstSuspects = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> =>
   (await sql.rows<SuspectRow>(selectFirstReady, [queueId, most.ready])).flatMap(suspectOf);
 
-/** The first ready tasks of the main lane that are no suspects, which a dequeue takes in place of those that it skips. */
+/** Finds the first ready tasks in the main lane that are not suspects. A dequeue takes these when it skips suspects. */
 export const findFirstUnsuspected = (sql: Sql, queueId: number, count: number): Promise<{ id: string }[]> =>
   sql.rows<{ id: string }>(selectFirstUnsuspected, [queueId, most.ready + count, count]);
 
@@ -92,8 +92,8 @@ const readHeld = async (sql: Sql, queueId: number): Promise<HeldSuspect[]> => {
 };
 
 /**
- * Which suspects the workers may still get. While some workers hold suspects, those without one do not count. They have
- * crashed or are busy, because otherwise they would have taken one.
+ * Which kinds of suspect the queue's workers may still receive. If some workers hold suspects, the other workers are
+ * ignored. They must be busy or down, or they would have taken a suspect too.
  */
 const roomOfWorkers = (held: readonly HeldSuspect[]): SuspectRoom => {
   if (held.length === 0) return 'any';
@@ -111,14 +111,14 @@ export const findSkippedSuspects = async (
   return new Set(waitingSuspects(suspects, roomOfWorkers(held)).map(({ id }) => id));
 };
 
-/** The first suspects of a queue that wait for suspects in progress. */
+/** Finds the suspects at the front of a queue that must wait for running suspects. */
 const readWaiting = async (sql: Sql, queueId: number): Promise<ReadySuspect[]> => {
   const suspects = await readFirstSuspects(sql, queueId);
   const held = suspects.length === 0 ? [] : await readHeld(sql, queueId);
   return held.length === 0 ? [] : waitingSuspects(suspects, roomOfWorkers(held));
 };
 
-/** The suspects in progress that a ready task waits for, because it is a suspect too. */
+/** Finds the running suspects that keep a ready task from starting. Empty unless that task is itself a suspect. */
 export const findSuspectsInTheWay = async (sql: Sql, queueId: number, id: string): Promise<HeldSuspect[]> => {
   const [suspect] = await readSuspects(sql, [id]);
   const held = suspect === undefined ? [] : await readHeld(sql, queueId);
@@ -130,7 +130,7 @@ export const findSuspectsInTheWay = async (sql: Sql, queueId: number, id: string
   return waits ? held : [];
 };
 
-/** The waiting suspects of these queues, by queue id. An installation without holders costs one statement. */
+/** Returns a map from queue id to its waiting suspects. Needs only one query if `suspect_holders` is empty. */
 export const readWaitingSuspects = async (
   sql: Sql,
   queueIds: readonly number[],

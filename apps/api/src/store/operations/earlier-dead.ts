@@ -1,4 +1,7 @@
-/** Finds the dead tasks that a restart or a retry would pass: those that first ran before one of its tasks. */
+/**
+ * Finds the dead tasks that a restart or a retry would overtake. These tasks stay dead, although they first ran before
+ * a selected task in the same thread.
+ */
 import { limits, type OperationPreview } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { deadTaskSearch } from '../dead-tasks/dead-task-search.js';
@@ -28,9 +31,10 @@ const selectOneBeyond =
   'SELECT /* scan: until the offset */ id FROM dead_tasks FORCE INDEX (dead_tasks_by_death) LIMIT 1 OFFSET ?';
 
 /**
- * Finds the threads in which a dead task stays dead. The result includes all such threads of the selection, and may
- * include others. Most threads are restarted whole, so their attempts need not be read. If most dead tasks are
- * selected, one pass over the table is cheaper than a lookup in each thread.
+ * Finds the selected threads in which some dead task would not be restarted. The result may also include threads
+ * outside the selection. Most threads are restarted completely, and this filter saves reading their attempts.
+ *
+ * If most dead tasks are selected, scans the table once, which is cheaper than a lookup per thread.
  */
 const findSplitThreads = async (
   sql: Sql,
@@ -55,7 +59,10 @@ const findSplitThreads = async (
   ]);
 };
 
-/** The `id` of the earliest task that stays dead, for each thread in which a restart passes one. */
+/**
+ * Builds a query with one row per thread in which the restart overtakes a dead task. `id` is the thread's earliest task
+ * that stays dead.
+ */
 const passedByRestart = async (
   sql: Sql,
   selection: OperationSelection,
@@ -81,7 +88,7 @@ const passedByRestart = async (
   ];
 };
 
-/** The `id` of a passed dead task, for each thread in which a retry passes one. */
+/** Builds a query with one row per thread in which the retry overtakes a dead task. `id` is an overtaken task. */
 const passedByRetry = async (sql: Sql, selection: OperationSelection): Promise<Prepared> => {
   const { table, parameters } = subjectsOf(selection);
   const covered = inCoveredQueues(selection);
@@ -106,7 +113,10 @@ interface EarlierRow {
   threads: string | number;
 }
 
-/** The threads in which an operation would pass a dead task; undefined for none, and for other actions. */
+/**
+ * Counts and samples the threads in which a restart or a retry would overtake a dead task. Returns undefined if there
+ * are none, or if the operation has another action.
+ */
 export const findEarlierDead = async (
   sql: Sql,
   selection: OperationSelection,

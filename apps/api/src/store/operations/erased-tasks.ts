@@ -1,4 +1,4 @@
-/** Finds the tasks of an erasure in all three tables of tasks (R32). */
+/** Finds the live, dead and finished tasks that an erasure selects (R32). */
 import type { DeadLetterRecord } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -14,19 +14,19 @@ import { sharedConditions, type TaskSelection } from '../search/task-conditions.
 import { leaseKeyOfTask } from '../leases/leases.js';
 import type { TaskTable } from '../tasks/task-views.js';
 
-/** The tasks that match the filters of a list, in any state. */
+/** Selects tasks in any state, using the same filters as the task list. */
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
   readonly ids?: readonly string[] | undefined;
   readonly idRanges?: IdRanges | undefined;
-  /** Limits each table's rows, for a sample. The servers fill a union's derived table whole, despite an outer limit. */
+  /** A row limit per table, for sampling. An outer LIMIT is not enough: the database materializes the whole union. */
   readonly rowsPerTable?: number;
-  /** Restarts, forwarded copies and their originals. They are selected whether they match or not. */
+  /** The ids of restarts, forwarded copies and their originals. They are selected even if they fail the filter. */
   readonly linkedIds?: readonly string[] | undefined;
 }
 
 /**
- * An erasure deletes tasks in the order of these stages. Whatever keeps a selected task from starting is therefore
- * deleted after that task.
+ * An erasure deletes tasks in this order. A waiting task is deleted before whatever blocks it, so it cannot start
+ * during the erasure.
  */
 const stage = { enqueued: 0, pinned: 1, running: 2, dead: 3, finished: 4 } as const;
 
@@ -67,7 +67,10 @@ const fromIndex = ({ table }: Source, index = 'PRIMARY'): Prepared => [
 const hasId = (ids: readonly string[]): Condition =>
   ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
 
-/** A join's final task also matches by the creation time of its join, so being enqueued later does not save it. */
+/**
+ * The time filter. A join's final task also matches by the join's creation time, so it is erased even if it was
+ * enqueued after the range.
+ */
 const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
   const bounds = [
     ...(from === undefined ? [] : [{ test: '>= ?', ms: from }]),
@@ -89,7 +92,7 @@ const conditionsOf = (selection: ErasureSelection): Condition[] => [
   ...isInTime(selection),
 ];
 
-/** The narrowest way to the matching tasks `t` of a table, with the conditions on them. */
+/** Chooses the most selective index for a table. Returns the FROM clause, followed by the conditions on `t`. */
 const searchOf = (source: Source, selection: ErasureSelection): readonly [from: Prepared, ...Condition[]] => {
   const { table, byQueue, byThread } = source;
   const { ids, tag, threadKeys, queueIds, idRanges } = selection;
@@ -113,7 +116,10 @@ const searchOf = (source: Source, selection: ErasureSelection): readonly [from: 
   return [fromIndex(source, isByQueue ? byQueue : 'PRIMARY'), ...isInRanges('t.id', idRanges), ...conditions];
 };
 
-/** One statement reads all tables as of one instant, so it finds a task that moves between them exactly once. */
+/**
+ * Combines the selects into one statement. They then share a snapshot, so a task that moves between tables is found
+ * exactly once.
+ */
 const unionOf = (selects: readonly Prepared[]): Prepared => [
   selects.map(([select]) => select).join(' UNION ALL '),
   selects.flatMap(([, parameters]) => parameters),
@@ -156,11 +162,11 @@ export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): 
     }),
   );
 
-/** The ids of the subjects in separate statements, so that a count can stop at its limit. */
+/** Builds separate queries for the ids of the tasks to erase, so that a count can stop once it reaches its limit. */
 export const selectErasedIds = (selection: ErasureSelection): Prepared[] =>
   sources.flatMap((source) => selectsOf(source, selection, 't.id'));
 
-/** Up to `limit` matching tasks that continue another task, or that another task continues. */
+/** Finds up to `limit` matching tasks that are linked to another task by a restart or by forwarding. */
 export const findTasksWithLinks = async (
   sql: Sql,
   selection: ErasureSelection,
@@ -184,7 +190,7 @@ export interface LinkedTask {
   readonly queue: string;
   readonly queueId: number;
   readonly threadKey: string | null;
-  /** The tasks that this task restarts or copies, and the task that restarts or copies it. They may be gone. */
+  /** The ids of this task's originals, and of its restart or forwarded copy. Those tasks may no longer exist. */
   readonly linkedIds: readonly string[];
 }
 
@@ -199,7 +205,7 @@ interface LinkedRow {
   successor_id: string | null;
 }
 
-/** Reads the tasks of these ids that exist, without a lock. */
+/** Reads tasks in any state by id, without locking them. Unknown ids are left out. */
 export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise<LinkedTask[]> => {
   if (ids.length === 0) return [];
   const selects = sources.map((source) =>
@@ -223,12 +229,12 @@ export const readLinkedTasks = async (sql: Sql, ids: readonly string[]): Promise
   });
 };
 
-/** The selected tasks of one join, or of none. */
+/** Counts of the selected tasks in one join. `joinId` is null for the tasks without a join. */
 export interface ErasedOfJoin {
   readonly joinId: string | null;
   readonly live: number;
   readonly inDlq: number;
-  /** The threads that the deaths of these tasks hold. */
+  /** The number of threads that are on hold because one of these tasks died. */
   readonly holds: number;
 }
 
@@ -257,7 +263,10 @@ const selectIds = async (sql: Sql, selection: ErasureSelection): Promise<string[
   return idsOf(await sql.rows<{ id: string }>(select, parameters));
 };
 
-/** The existing follow-ups of up to `limit` selected tasks that are in covered queues, and not selected themselves. */
+/**
+ * Finds the follow-ups that an erasure would leave behind: their parent task is selected, but they are not. Checks up
+ * to `limit` parents, and returns only follow-ups in `coveredQueueIds`.
+ */
 export const findRemainingFollowUps = async (
   sql: Sql,
   selection: ErasureSelection,

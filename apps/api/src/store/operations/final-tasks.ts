@@ -1,4 +1,4 @@
-/** The final tasks that still wait in their joins, as an erasure finds and deletes them (R32). */
+/** Finds and erases the final tasks that open joins have not enqueued yet (R32). */
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
 import type { FinalFields } from '../joins/joins.js';
@@ -15,7 +15,7 @@ export interface WaitingFinalTask {
 export interface FinalTaskSearch {
   /** The queues of the final tasks; null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The queues of the joins' batches, which decide who may see a join. Null for every queue. */
+  /** The queues that the caller may access, or null for all. A join is visible if its batch is in one of them. */
   readonly coveredQueueIds: readonly number[] | null;
   /** `from` and `to` bound the time at which the join was created. */
   readonly from: number | undefined;

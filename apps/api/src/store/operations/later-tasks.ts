@@ -1,4 +1,4 @@
-/** Counts the tasks that belong behind dead tasks of their threads, but would run before their restarts. */
+/** Counts the tasks that originally came after a dead task in their thread, but would run before its restart. */
 import { limits } from '@spool/contracts';
 import { hasRunPast, isLaterTask } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -9,10 +9,10 @@ import { idValues } from '../sql/key-lists.js';
 import { latestRun } from '../threads/thread-runs.js';
 import { membersCounted, type SelectedTask, tasksAThread } from './restart-previews.js';
 
-/** The selected dead tasks by the keys of their threads. */
+/** Map from thread key to the thread's selected dead tasks. */
 type DeadByThread = ReadonlyMap<string, readonly SelectedTask[]>;
 
-/** The rows that each thread may read. The threads of a page share one limit. */
+/** The row limit per thread: an equal share of the page's total limit, but at most `max`. */
 const rowsForEach = ({ size }: DeadByThread, max: number): number =>
   Math.min(max, Math.ceil(limits.historyCompletions / size));
 
@@ -21,10 +21,13 @@ const selectRestarted = `
     (SELECT MAX(a.ended_at) FROM failed_attempts a FORCE INDEX (PRIMARY) WHERE a.task_id = t.id) AS died_at
   FROM finished_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
-/** How many earlier restarts of a task are followed. Each costs a statement. */
+/** How many restarts to follow back through a task's history. Each step takes one query. */
 const restartsFollowed = 20;
 
-/** When restarted tasks died for the first time, by id. A task that passed them then has still passed them. */
+/**
+ * Returns a map from each previously restarted task's id to the time of its first death. Any task that overtook it
+ * since that first death still counts.
+ */
 const readFirstDeaths = async (sql: Sql, dead: readonly SelectedTask[]): Promise<Map<string, number>> => {
   const deaths = new Map<string, number>();
   let idByOrigin = new Map(
@@ -50,7 +53,7 @@ const readFirstDeaths = async (sql: Sql, dead: readonly SelectedTask[]): Promise
 const selectFirstTokens = `
   SELECT t.id, ${firstTokenOf('t')} AS first_token FROM finished_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
-/** Only a task that was retried or restarted has an earlier run to look up. */
+/** Adds the lease token of each task's first run. It is looked up only for tasks that were retried or restarted. */
 const withTokens = async (sql: Sql, completions: readonly Completion[]) => {
   const ids = idsOf(
     completions.filter(({ attempt, restartedFrom }) => attempt > 1 || restartedFrom !== null),
@@ -63,14 +66,14 @@ const withTokens = async (sql: Sql, completions: readonly Completion[]) => {
   return completions.map((completed) => ({ ...completed, firstToken: tokens.get(completed.id) ?? null }));
 };
 
-/** When restarted tasks died for the first time, by id. A task that overtook them after that death still counts. */
+/** For each thread key, the number of later tasks that have overtaken a dead task and completed. */
 export interface RanPast {
   readonly counts: ReadonlyMap<string, number>;
-  /** Set if a thread had too many completions: those before this time are not all counted. */
+  /** Set if a thread had too many completions to read. The counts may then miss completions before this time. */
   readonly lookedBackToMs: number | null;
 }
 
-/** The number of later tasks of these queues that completed after one of the deaths, by thread. */
+/** Counts, per thread, the later tasks in these queues that completed after a selected task died. */
 export const countRanPast = async (
   sql: Sql,
   threads: DeadByThread,
@@ -114,7 +117,10 @@ interface MemberRow {
   first_token: string | null;
 }
 
-/** The number of later tasks that are due, by thread. A restart runs after them, unless the death holds the thread. */
+/**
+ * Counts, per thread, the later tasks that are due and would run before a restart. Ignores a dead task that holds its
+ * thread, because its restart runs first.
+ */
 export const countLaterAhead = async (
   sql: Sql,
   threads: DeadByThread,

@@ -26,8 +26,8 @@ interface Row {
 }
 
 /**
- * One statement reads all tables, so it finds a task that moves between them. The record of the operation that
- * restarted a task is read too, because it usually outlasts the completed task.
+ * Reads all task tables in one statement, so a task that moves between them is not missed. Also reads
+ * `operation_tasks`, because the record of a restart is usually kept longer than the completed task.
  */
 const selectStates = `
   SELECT j.id, t.id AS live_id, d.id AS dead_id, f.state, f.successor_id, o.outcome, o.new_id,
@@ -43,7 +43,7 @@ const selectStates = `
   LEFT JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
     AND o.outcome BETWEEN ${outcomeNumber.restarted} AND ${outcomeNumber.removed}`;
 
-/** The state of a task, or the id under which it goes on. */
+/** Returns a task's state, or the id of its restart if that has to be looked up next. */
 const stepOf = (row: Row): LatestRestart | string => {
   const { id } = row;
   if (row.live_id !== null) return { id, state: 'live' };
@@ -54,7 +54,10 @@ const stepOf = (row: Row): LatestRestart | string => {
   return successorId ?? { id, state: 'removed' };
 };
 
-/** The latest restart of each task by its given id. A task is missing if `maxLookups` did not reach its end. */
+/**
+ * Returns a map from each given id to the task's latest restart. Leaves out tasks whose chain of restarts could not be
+ * followed to its end within `maxLookups`.
+ */
 export const readLatestRestarts = async (
   sql: Sql,
   ids: readonly string[],

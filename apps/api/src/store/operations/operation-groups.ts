@@ -1,6 +1,7 @@
 /**
- * The error groups and the canary tasks of a restart with `canaryPerGroup`. They are rows of `operation_counts`, of
- * kinds that earlier releases ignore and prune with the operation. They change only under the lock of the operation.
+ * Stores the error groups and canary tasks for a restart with `canaryPerGroup`. They are rows in `operation_counts`
+ * with their own `kind` values, which earlier releases ignore but still prune. Lock the operation before changing these
+ * rows.
  */
 import type { OperationOutcome } from '@spool/contracts';
 import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engine';
@@ -10,11 +11,17 @@ import { countKind, noGroup, outcomeNumber } from './operation-tasks.js';
 import { namesByNumber } from '../sql/column-values.js';
 
 const rowKind = {
-  /** `count` is the number of superseded canary tasks, and `sample_id` the place of the group's last task. */
+  /**
+   * One row per error group. `count` is the number of superseded canary tasks, and `sample_id` is the position of the
+   * group's last task in the operation.
+   */
   group: 30,
-  /** `slot` numbers the canary tasks of a group, `sample_id` is the place of the task, and `count` is 1 if it is retried. */
+  /**
+   * One row per canary task. `slot` is its index in the group, and `sample_id` is its position in the operation.
+   * `count` is 1 if the task is retried.
+   */
   canary: 31,
-  /** The row exists for a group that is restarted anyway. */
+  /** Marks a group that is restarted regardless of its canary results. */
   forced: 32,
 } as const;
 
@@ -22,7 +29,7 @@ export interface StoredCanary extends CanaryTask {
   readonly id: string;
   /** The id of the task's restart. For a retried task, this is the id of its latest restart. */
   readonly newId: string | null;
-  /** The id under which it is in the DLQ now. */
+  /** The task's current id in the DLQ, or null if the task is not dead. */
   readonly deadId: string | null;
 }
 
@@ -58,8 +65,8 @@ const selectPending = `
   LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = o.thread_key
   WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
 /**
- * Counts tasks by group and outcome. When a task of an earlier release dies again, it can move to another group. A
- * canary task must count for the group that it tested, so the second SELECT moves its count back.
+ * Counts tasks by group and outcome. A task grouped by an earlier release can move to another group when it dies again.
+ * A canary task must count for the group that it tested, so the second SELECT moves its count back.
  */
 const countOutcomes = `
   SELECT /* scan: every task of the operation */ LOWER(HEX(g.error_group)) AS \`group\`, g.outcome, SUM(g.count) AS count FROM (
@@ -99,7 +106,7 @@ const canaryOf = (row: Row, latest: LatestRestart | undefined): StoredCanary => 
   id: row.task_id,
   newId: row.count === 1 ? (latest?.id ?? row.new_id) : row.new_id,
   threadKey: row.thread_key,
-  // Only a task that was restarted is stored as a canary task.
+  // The cast is safe, because only restarted tasks are stored as canary tasks.
   outcome: outcomeByNumber.get(row.outcome) as CanaryTask['outcome'],
   isDead: latest?.state === 'dead',
   deadId: latest?.state === 'dead' ? latest.id : null,
@@ -128,7 +135,7 @@ export const readOperationGroups = async (sql: Sql, operationId: string): Promis
   return [...groups.values()];
 };
 
-/** The pending tasks after a place, in the order of the operation. */
+/** Lists an operation's pending tasks after the position `afterPlace`, in processing order. */
 export const readPendingPlaces = (
   sql: Sql,
   operationId: string,
@@ -136,7 +143,7 @@ export const readPendingPlaces = (
   limit: number,
 ): Promise<PendingPlace[]> => sql.rows<PendingPlace>(selectPending, [operationId, afterPlace, limit]);
 
-/** Counts an operation's tasks, and returns a lookup of the counts. */
+/** Counts an operation's tasks, and returns a function that gives the count for a group and an outcome. */
 export const countGroupOutcomes = async (
   sql: Sql,
   operationId: string,
@@ -149,7 +156,7 @@ export const countGroupOutcomes = async (
   return (group, outcome) => counts.get(`${group} ${outcomeNumber[outcome]}`) ?? 0;
 };
 
-/** Adds restarted tasks to the canary tasks of their groups. */
+/** Records restarted tasks as canary tasks for their error groups. */
 export const storeCanaries = (
   sql: Sql,
   operationId: string,
@@ -175,7 +182,7 @@ export const storeCanaries = (
 export const storeOperationGroup = (sql: Sql, operationId: string, group: StoredGroup): void => {
   const kind = group.isForced ? rowKind.forced : rowKind.group;
   const key = Buffer.from(group.group, 'hex');
-  // These rows exist, so only their counts change.
+  // The canary rows already exist, so the upsert changes only `count` and ignores the 0 for `sample_id`.
   const canaries = group.canaries.map(({ isRetried }, slot) => [
     operationId,
     rowKind.canary,

@@ -24,7 +24,10 @@ import { type Condition, type Prepared, valuesOf, whereOf } from '../sql/stateme
 import { liveConditions, phaseConditions, sharedConditions } from '../search/task-conditions.js';
 import { fromView } from '../tasks/task-views.js';
 
-/** The subjects of an operation: its filter, with the queues and the threads that its names stand for. */
+/**
+ * Selects an operation's subjects, which are the tasks or threads that it acts on. This is the operation's filter, with
+ * names resolved to queue ids and thread keys.
+ */
 export interface OperationSelection
   extends
     Omit<OperationFilter, 'queue' | 'queues' | 'threadId' | 'q' | 'ids'>,
@@ -33,13 +36,11 @@ export interface OperationSelection
   readonly ids?: readonly string[] | undefined;
   /** Null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The queues that the caller covers, whatever the filter names; null for every queue. */
+  /** All queues that the caller may access, regardless of the filter. Null means every queue. */
   readonly coveredQueueIds: readonly number[] | null;
   /** Null for any thread. */
   readonly threadKeys: readonly string[] | null;
-  /**
-   * Whether the subjects will be sorted. Only the order needs to know which tasks are pinned, at one lookup per task.
-   */
+  /** Whether the subjects will be sorted. Only then is `is_pinned` computed, which costs one lookup per task. */
   readonly isOrdered?: boolean;
 }
 
@@ -61,7 +62,7 @@ const timeConditions = (column: string, { from, to }: OperationSelection): Condi
   return conditions;
 };
 
-/** Tasks `t` that match the filters of a list and further conditions; `since` is the column that the times bound. */
+/** Selects the tasks `t` that match the selection and `further`. The time filter applies to the column `since`. */
 const tasksIn = (
   { from, since, isPinned }: Readonly<Record<'from' | 'since' | 'isPinned', string>>,
   selection: OperationSelection,
@@ -109,7 +110,7 @@ const enqueuedTasks = (selection: OperationSelection): Prepared =>
     ? selectRetried(failedTasks(selection), selection.coveredQueueIds)
     : liveTasks(selection, isEnqueued(selection));
 
-/** The index has the cancelled tasks of each queue side by side, so the join begins with the queues. */
+/** Joins from `queues`, because the index groups cancelled tasks by queue. */
 const cancelledTasks = (selection: OperationSelection): Prepared => {
   const from =
     selection.ids === undefined
@@ -167,7 +168,7 @@ const selectSubjects = (selection: OperationSelection): Prepared => {
   }
 };
 
-/** SQL has no empty list, and no row has the queue -1. */
+/** Replaces an empty list, which is invalid in SQL, with the id -1, which matches no queue. */
 const orNoQueue = (ids: readonly number[] | null): readonly number[] | null =>
   ids?.length === 0 ? [-1] : ids;
 
@@ -183,7 +184,7 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
   release: `(t.id <> ${noTaskId})`,
 };
 
-/** The subjects as a derived table `t`, and the condition for those that are left out. */
+/** Returns SQL for the selected subjects as a derived table `t`. `isExcluded` matches those that the action skips. */
 export const subjectsOf = (selection: OperationSelection) => {
   const [select, parameters] = selectSubjects(withQueues(selection));
   return {
@@ -218,8 +219,8 @@ export const countSelected = async (
 const maxNarrowedIds = 5_000;
 
 /**
- * Narrows a selection, because a preview reads its tasks several times. It adds the ids of the tasks if they are few,
- * and otherwise the ranges of ids that match its times.
+ * Makes a selection cheaper to query, because a preview queries it several times. If few tasks match, adds their ids to
+ * the selection. Otherwise adds the id ranges that correspond to the time filter.
  */
 export const narrowSelection = async (sql: Sql, given: OperationSelection): Promise<OperationSelection> => {
   const { action, ids, threadKeys } = given;
@@ -238,10 +239,12 @@ export const narrowSelection = async (sql: Sql, given: OperationSelection): Prom
 };
 
 /**
- * The order of an operation's subjects `c`, in which none passes another member of its thread between two steps (R25).
- * Tasks that leave or are postponed go in reverse running order; tasks that join or are brought forward, in running
- * order. Dead tasks go in the order of their first runs (R29). A retry now goes thread by thread, so that a worker
- * seldom meets a thread between two steps.
+ * The ORDER BY clause for an operation's subjects `c`. The order ensures that no task overtakes another member of its
+ * thread while the operation is partly done (R25).
+ *
+ * Tasks that are removed or postponed are processed in reverse running order. Tasks that are added or brought forward
+ * are processed in running order. Dead tasks are restarted in the order of their first runs (R29). `retry-now` goes
+ * thread by thread, so that workers rarely see a partly processed thread.
  */
 const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
   if (action === 'restart') return [byFirstRun('c'), []];
@@ -273,7 +276,9 @@ export const findFirstIds = async (
   return idsOf(await sql.rows<{ id: string }>(statement, [...values, count]));
 };
 
-/** The other operations in which some selected dead tasks are pending, so that this one leaves them out. */
+/**
+ * Finds other operations that have yet to process some of the selected dead tasks. A new operation skips those tasks.
+ */
 export const findOtherOperations = async (
   sql: Sql,
   selection: OperationSelection,
@@ -316,7 +321,7 @@ const insertEveryQueue = `
   INSERT /* scan: every queue */ INTO operation_queues (operation_id, queue_id, name)
   SELECT ?, q.id, q.name FROM queues q`;
 
-/** Adds queues to those that a caller must cover to see an operation. */
+/** Associates more queues with an operation. A caller needs access to all of an operation's queues to see it. */
 export const addCoveredQueues = async (
   sql: Sql,
   operationId: string,
@@ -337,15 +342,15 @@ export const storeCoveredQueues = async (
   else await addCoveredQueues(sql, operationId, searched);
 };
 
-/** The subjects of one queue that an operation would find. */
+/** The counts of selected tasks or threads in one queue. */
 export interface SelectedOfQueue {
   /** Null for holds that are listed under no queue. */
   readonly queue: string | null;
   readonly isPaused: boolean;
   readonly count: number;
-  /** How many of the subjects are left out. */
+  /** How many of the subjects the operation would skip. */
   readonly excluded: number;
-  /** How many of the subjects are not left out and have no thread. */
+  /** How many of the subjects have no thread, not counting the skipped subjects. */
   readonly withoutThread: number;
 }
 
@@ -361,7 +366,7 @@ interface QueueRow {
 export const countByQueue = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> =>
   countSubjects(sql, subjectsOf(selection));
 
-/** Whether a task that has run can get into a phase without an operator. */
+/** For each phase, the condition under which a task that has run can enter that phase without an operator's action. */
 const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
   paused: 'q.paused = 1',
   waiting: 'q.paused = 0 AND t.thread_key IS NOT NULL',
@@ -373,9 +378,8 @@ const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
 const isRetriedSoon = `t.attempt > 0 AND t.scheduled_at <= NOW(3) + INTERVAL ${limits.previewReturnMs * 1_000} MICROSECOND`;
 
 /**
- * Counts the ENQUEUED tasks of a selection, plus the tasks that will soon match it again. A failing task runs, waits
- * for its retry, is ready, and runs again. One statement counts both kinds, so a task that changes meanwhile counts
- * once.
+ * Counts the selected ENQUEUED tasks, plus the tasks that will soon match the selection again as they cycle through
+ * running, backoff and ready. One statement counts both, so a task that changes phase meanwhile is counted once.
  */
 export const countWithReturning = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
   const { action, phase } = selection;
@@ -426,7 +430,7 @@ export const countThreadsTouched = (sql: Sql, selection: OperationSelection): Pr
 
 const sampleSize = 10;
 
-/** Some of the subjects of a selection. */
+/** Returns up to ten of the selected tasks or threads, for a preview. */
 export const selectSample = async (
   sql: Sql,
   selection: OperationSelection,

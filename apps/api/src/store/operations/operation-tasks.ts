@@ -19,7 +19,7 @@ import { namesByNumber } from '../sql/column-values.js';
 import { idList, idTable, deferRows, rowTable } from '../sql/key-lists.js';
 import type { HoldRecord } from '../threads/thread-holds.js';
 
-/** The reasons of failures, by the number under which each is stored. */
+/** Map from failure code to the number stored in the database. */
 export const failureNumber = {
   task_not_found: 10,
   already_restarted: 11,
@@ -34,7 +34,7 @@ export const failureNumber = {
 /** The codes for the reasons why an operation could not process a task. */
 export const failureCodes = Object.keys(failureNumber) as OperationFailureCode[];
 
-/** The counts of an operation beyond its progress, each with the number under which it is stored. */
+/** The extra counters that an operation keeps besides its progress, mapped to their `operation_counts.kind` values. */
 export const countKind = {
   passed: 1,
   failedAgainAlike: 2,
@@ -43,10 +43,10 @@ export const countKind = {
   endsSeen: 33,
   ...failureNumber,
 } as const;
-/** A kind of count of an operation's tasks. */
+/** The name of a counter in {@link countKind}. */
 export type CountKind = keyof typeof countKind;
 
-/** A task of an operation, to be counted. */
+/** A task to add to one of an operation's counters. */
 export interface CountedTask {
   readonly operationId: string;
   readonly kind: CountKind;
@@ -61,7 +61,7 @@ interface Count {
   count: number;
 }
 
-/** The task id of a row that names no task. */
+/** The placeholder task id for a row that has no task, such as a row for a thread. */
 export const noTaskId = '0';
 /** The queue name for a hold that is listed under no queue. Only a caller with access to every queue may see it. */
 export const noQueueName = '*';
@@ -121,7 +121,7 @@ export type SummedCounts = Readonly<Record<CountKind, number>>;
 const noCounts = Object.fromEntries(Object.keys(countKind).map((kind) => [kind, 0])) as SummedCounts;
 const kindByNumber = namesByNumber(countKind);
 
-/** The summed counts of operations, by operation. */
+/** Returns a map from operation id to its counters, summed over all shards. */
 export const readOperationCounts = async (
   sql: Sql,
   operationIds: readonly string[],
@@ -139,7 +139,7 @@ export const readOperationCounts = async (
   return sums;
 };
 
-/** The errors of which most restarted tasks failed again, largest group first. */
+/** Lists the error groups in which restarted tasks died again, largest group first. */
 export const readRepeatedFailures = async (
   sql: Sql,
   operationId: string,
@@ -155,7 +155,7 @@ export const readRepeatedFailures = async (
   }));
 };
 
-/** The outcome of a task that an operation covers, by the number under which it is stored. */
+/** Map from a task's outcome in an operation to the number stored in the database. */
 export const outcomeNumber = {
   pending: 1,
   restarted: 2,
@@ -168,11 +168,11 @@ export const outcomeNumber = {
   done: 9,
 } as const satisfies Readonly<Record<OperationOutcome, number>>;
 
-/** The value that an action replaced, for its undo. */
+/** The value that an action replaced, kept so that the action can be undone. */
 export interface PreviousValue {
   readonly scheduledAtMs?: number;
   readonly priority?: number;
-  /** The hold that was ended, or that was made. */
+  /** The hold that the action created or released. */
   readonly hold?: HoldRecord;
 }
 
@@ -180,16 +180,16 @@ export interface PreviousValue {
 @Entity('operation_tasks')
 export class CoveredTask {
   @PrimaryColumn('bigint', { name: 'operation_id' }) declare readonly operationId: string;
-  /** The place in the order of the operation. */
+  /** The position in the operation's processing order. */
   @PrimaryColumn('int') declare readonly place: number;
   @Column('bigint', { name: 'task_id' }) declare readonly taskId: string;
   /** The task's queue when the operation was created. */
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   @HexColumn('thread_key') declare readonly threadKey: string | null;
   @BytesTextColumn('thread_id') declare readonly threadId: string | null;
-  /** The time that the filter bounds: for a dead task, its death. */
+  /** The time that the filter's `from` and `to` apply to. For a dead task, this is when the task died. */
   @TimeColumn('died_at') declare readonly sinceMs: number;
-  /** The group of the error of which the task died. Null if it had no group yet. */
+  /** The dead task's error group. Null if the task had not been grouped yet. */
   @HexColumn('error_group') declare readonly group: string | null;
   @NumberedColumn('outcome', outcomeNumber) declare readonly outcome: OperationOutcome;
   @NumberedColumn('code', failureNumber) declare readonly code: OperationFailureCode | null;
@@ -204,7 +204,7 @@ export type SubjectOutcome = Pick<
   'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
 > & {
   readonly previous?: PreviousValue;
-  /** Replaces the group of the first death, which an earlier release chose by other rules. */
+  /** A corrected error group for the task's first death, if an earlier release grouped it by different rules. */
   readonly regroupedAs?: string;
 };
 
@@ -256,11 +256,11 @@ const readCovered = async (
 ): Promise<CoveredTask[]> =>
   (await sql.rows<Record<string, unknown>>(statement, parameters)).map(coveredRows.entityOf);
 
-/** The next pending tasks of an operation, in its order. */
+/** Reads an operation's next pending tasks, in processing order. */
 export const readPending = (sql: Sql, operationId: string, limit: number): Promise<CoveredTask[]> =>
   readCovered(sql, selectPending, [operationId, limit]);
 
-/** A covered task with only what is needed to follow it. */
+/** The few fields needed to track a task in an operation through its restarts. */
 export interface BriefTask {
   readonly place: number;
   readonly id: string;
@@ -274,7 +274,7 @@ const selectBrief = `
   FROM operation_tasks o FORCE INDEX (operation_tasks_by_outcome)
   WHERE o.operation_id = ? AND o.outcome = ? ORDER BY o.outcome, o.place LIMIT ?`;
 
-/** The first tasks of an operation with an outcome, in its order. */
+/** Reads an operation's first `limit` tasks with the given outcome, in processing order. */
 export const readBriefTasks = async (
   sql: Sql,
   operationId: string,
@@ -293,7 +293,7 @@ const selectAtPlaces = `
   SELECT ${columns} FROM operation_tasks o FORCE INDEX (PRIMARY)
   WHERE o.operation_id = ? AND o.place IN (?) ORDER BY o.place`;
 
-/** The tasks at these places of an operation, in its order. */
+/** Reads the tasks at the given positions in an operation, in processing order. */
 export const readAtPlaces = async (
   sql: Sql,
   operationId: string,
@@ -301,7 +301,7 @@ export const readAtPlaces = async (
 ): Promise<CoveredTask[]> =>
   places.length === 0 ? [] : await readCovered(sql, selectAtPlaces, [operationId, places]);
 
-/** The tasks with an outcome, from a place downwards: the last processed first. */
+/** Reads the tasks with the given outcome and a position less than `below`, in reverse processing order. */
 export const readProcessedBelow = (
   sql: Sql,
   operationId: string,
@@ -313,7 +313,10 @@ export const readProcessedBelow = (
 ): Promise<CoveredTask[]> =>
   readCovered(sql, selectBelow, [operationId, outcomeNumber[outcome], below, limit]);
 
-/** The given dead tasks that an operation has restarted and whose outcome it still awaits, by the id of the restart. */
+/**
+ * Finds which of these dead tasks an operation has restarted and is still tracking. The result is keyed by each
+ * restart's new task id.
+ */
 export const readRestartedFrom = async (
   sql: Sql,
   taskIds: readonly string[],
@@ -348,7 +351,7 @@ export const findPendingTasks = async (
   return new Set(rows.map((row) => row.task_id));
 };
 
-/** Removes the threads of erased tasks from all operations, with the values that an undo would bring back (R32). */
+/** Clears the thread id, thread key and undo data of erased tasks in every operation that covered them (R32). */
 export const clearTextsOfTasks = async (sql: Sql, taskIds: readonly string[]): Promise<void> => {
   const rows = await sql.rows<{ operation: string; place: number }>(selectOfTasks, [idList(taskIds)]);
   rows.sort((left, right) => compareTaskIds(left.operation, right.operation) || left.place - right.place);
@@ -363,7 +366,7 @@ export interface OperationTaskSelection {
   readonly rows: number;
 }
 
-/** Reads an operation's tasks, in its order. */
+/** Lists a page of an operation's tasks, in processing order. */
 export const selectOperationTasks = async (
   sql: Sql,
   { operationId, outcome, afterPlace, rows }: OperationTaskSelection,

@@ -32,7 +32,7 @@ export interface StoredParameters extends OperationParameters {
  */
 export const restartByGroup = 'recover';
 
-/** The action that a stored one stands for. */
+/** Converts a stored action name to the name that the API uses. */
 export const actionOf = <Action extends string>(stored: Action): Action | 'restart' =>
   stored === restartByGroup ? 'restart' : stored;
 
@@ -45,7 +45,7 @@ export class OperationRecord {
   @Column('varchar') declare readonly state: OperationState;
   /** The contract checked the filter when it was stored. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
-  /** Null in an operation of an earlier version. */
+  /** Null if an earlier version of Spool created the operation. */
   @JsonColumn('parameters') declare readonly parameters: StoredParameters | null;
   @Column('varchar') declare readonly reason: string | null;
   @BytesTextColumn('created_by') declare readonly createdBy: string;
@@ -53,13 +53,13 @@ export class OperationRecord {
   @Column('int') declare readonly canary: number | null;
   @FlagColumn('is_past_canary') declare readonly isPastCanary: boolean;
   @Column('varchar', { name: 'undo_state' }) declare readonly undo: 'running' | 'completed' | null;
-  /** An undo continues below this place; null before it begins. */
+  /** The cursor of an undo, which works backwards from this position. Null until the undo begins. */
   @Column('int', { name: 'undo_place' }) declare readonly undoPlace: number | null;
   @Column('int') declare readonly total: number;
   @Column('int') declare readonly done: number;
   @Column('int') declare readonly failed: number;
   @Column('int') declare readonly undone: number;
-  /** The time up to which the allowance of `ratePerSecond` is used up, in microseconds. */
+  /** The state of the `ratePerSecond` limiter: the rate's budget is spent up to this time, in microseconds. */
   @SafeBigintColumn('paced_until_us') declare readonly pacedUntilUs: number;
   /** The latest scheduled time that the operation has given to a restart. Later restarts never get an earlier time. */
   @TimeColumn('last_restart_at') declare readonly lastRestartAtMs: number | null;
@@ -107,15 +107,15 @@ const attentionTo = (operation: OperationRecord): number => {
 const countCreation = 'UPDATE operation_creations SET count = count + 1 WHERE id = 1';
 
 /**
- * Lets only one transaction at a time commit the creation of a restart or a deletion, so that each can see the tasks
- * that earlier ones cover. Releases up to 0.5.0 hold this lock during every creation. The statement writes the row,
- * because in a cluster only two writes of a row conflict.
+ * Serializes the creation of restart and delete operations, so that each new operation sees which tasks earlier
+ * operations cover. Releases up to 0.5.0 take this lock for every kind of operation. The row is updated rather than
+ * just locked, because cluster nodes detect conflicts only between writes.
  */
 export const lockCreation = async (sql: Sql): Promise<void> => {
   await sql.change(countCreation);
 };
 
-/** Stores an operation that covers nothing yet; returns its id. */
+/** Inserts an operation without any tasks yet, and returns its id. */
 export const insertOperation = async (sql: Sql, operation: NewOperation): Promise<string> => {
   const { insertId } = await sql.change(insertOne, [
     operation.parameters?.canaryPerGroup === undefined ? operation.action : restartByGroup,
@@ -132,7 +132,7 @@ export const insertOperation = async (sql: Sql, operation: NewOperation): Promis
   return insertId;
 };
 
-/** An operation, or null. */
+/** Reads an operation without locking it. Returns null if there is no such operation. */
 export const readOperation = ({ manager }: Sql, id: string): Promise<OperationRecord | null> =>
   manager.findOneBy(OperationRecord, { id });
 
@@ -147,12 +147,12 @@ export const lockOperationUnlessBusy = ({ manager }: Sql, id: string): Promise<O
     lock: { mode: 'pessimistic_write', onLocked: 'skip_locked' },
   });
 
-/** The operations that need this work, oldest first. */
+/** Lists a page of the operations with the given {@link attention} value, oldest first. */
 export const findOperations = async (
   sql: Sql,
   which: { readonly attention: number; readonly afterId: string; readonly limit: number },
 ): Promise<OperationRecord[]> => {
-  // Usually there is no such operation. This check is cheaper, since even an empty result describes all its columns.
+  // Usually nothing matches, so try a one-column query first. Even an empty result carries metadata for each column.
   if ((await sql.rows(selectAnyByAttention, [which.attention, which.afterId])).length === 0) return [];
   const parameters = [which.attention, which.afterId, which.limit];
   return (await sql.rows<Record<string, unknown>>(selectByAttention, parameters)).map(operationRows.entityOf);
@@ -229,7 +229,7 @@ const selectSomeQueueIds = 'SELECT queue_id FROM operation_queues WHERE operatio
 const maxMarkedQueues = 100;
 const noQueueInParticular = 0;
 
-/** Marks an operation as changed in each of its queues. With many queues, one mark without a queue replaces those. */
+/** Marks an operation as changed in each of its queues. For more than 100 queues, writes one global mark instead. */
 export const markOperationChanged = async (
   sql: Sql,
   operationId: string,
@@ -244,7 +244,7 @@ export const markOperationChanged = async (
 const selectQueueNames =
   'SELECT /* scan: all queues of each operation */ operation_id, name FROM operation_queues WHERE operation_id IN (?) ORDER BY operation_id, name';
 
-/** The names of the queues whose tasks operations cover, by operation. */
+/** Returns a map from operation id to the names of the operation's queues. */
 export const readCoveredQueues = async (
   sql: Sql,
   operationIds: readonly string[],
@@ -266,7 +266,10 @@ const deleteRest = [
   'DELETE FROM operations WHERE id = ?',
 ];
 
-/** Deletes up to `limit` tasks of an operation that was verified 30 days ago, then the operation. Returns the row count. */
+/**
+ * Prunes one verified operation that finished more than 30 days ago. Deletes up to `limit` of its task rows, and the
+ * operation itself once none are left. Returns the number of task and operation rows deleted.
+ */
 export const pruneOperations = async (sql: Sql, limit: number): Promise<number> => {
   const [old] = await sql.rows<{ id: string }>(selectOldOperation);
   if (old === undefined) return 0;

@@ -6,7 +6,7 @@ import { readOperationGroups } from './operation-groups.js';
 import { readOperationCounts } from './operation-tasks.js';
 import { attention, readCoveredQueues, restartByGroup } from './operations.js';
 
-/** An operation that goes on only when a person resumes it. */
+/** An operation that is waiting for an operator to resume it. */
 export interface PausedOperation {
   readonly id: string;
   readonly action: OperationAction;
@@ -20,13 +20,16 @@ export interface PausedOperation {
   readonly failedAgain: number;
   /** Restarted tasks that were cancelled or deleted. */
   readonly removed?: number;
-  /** Set only with `canaryPerGroup`: the number of error groups, and of the groups in which a canary task died. */
+  /** How many error groups there are, and in how many a canary task died. Set only with `canaryPerGroup`. */
   readonly groups?: { readonly total: number; readonly stopped: number } | undefined;
   /** The time of the operation's last restart, or else of its creation. The time of a pause is not stored. */
   readonly lastActiveAtMs: number;
 }
 
-/** Paused and ended operations share one range of the index, so only the newest `idle` entries are read. */
+/**
+ * Read limits. The index does not separate paused from ended operations, so the query scans only the newest `idle` of
+ * both kinds.
+ */
 const most = { idle: 2_000, paused: 100 } as const;
 const selectPaused = `
   SELECT /* scan: the newest operations that need no job */ id, action, canary, total, done, failed, active_at

@@ -1,4 +1,4 @@
-/** The restarts and deletions in which dead tasks wait for their turn. Other operations leave such tasks out. */
+/** Finds the restart and delete operations that have yet to process a dead task. Other operations skip such a task. */
 import type { PendingOperation } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -17,7 +17,7 @@ export const isDeadTaskTaken = `EXISTS (SELECT 1 FROM ${withOperation} WHERE ${i
 
 const maxNamed = 10;
 
-/** The operations that have some of the tasks of a derived table `t`; undefined for none. */
+/** Finds up to ten operations that have yet to process a task in the derived table `t`. Undefined if there are none. */
 export const findPendingOperations = async (
   sql: Sql,
   [table, parameters]: Prepared,
@@ -36,10 +36,13 @@ export const findPendingOperations = async (
   }));
 };
 
-/** The texts are empty and not absent, because programs written for release 0.5.0 rely on them. */
+/**
+ * Stands in for operations that the caller may not see. The fields are empty strings rather than missing, because
+ * clients written for release 0.5.0 expect them.
+ */
 const hiddenOperations: PendingOperation = { id: '', action: '', createdBy: '', hidden: true };
 
-/** Replaces the operations that the caller may not see by one entry, which says only that there are some. */
+/** Replaces all operations that the caller may not see with a single placeholder entry. */
 export const hidePending = async (
   sql: Sql,
   pending: PendingOperation[] | undefined,

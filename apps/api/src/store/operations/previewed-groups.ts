@@ -31,7 +31,7 @@ export const selectGroupsTouched = async (
       count: Number(row.count),
       errorType: error.type,
       message: listedMessage(error.message),
-      // A group of an earlier release can mix causes, so the root cause of one task would mislead.
+      // A group created by an earlier release can mix several causes, so one task's root cause would mislead.
       rootCause: fingerprintOf(error) === group ? listedCauseOf(error) : undefined,
     });
   }

@@ -5,10 +5,10 @@ import type { OperationSelection } from './operation-subjects.js';
 import { isDeadTaskTaken } from './pending-operations.js';
 import { keyValues } from '../sql/key-lists.js';
 
-/** How many of a thread's dead tasks a dry run names. */
+/** The maximum number of dead tasks that a dry run lists per thread. */
 export const tasksAThread = 10;
 
-/** A thread of which tasks would be restarted. */
+/** A thread with dead tasks that the operation would restart. */
 export interface SelectedThread {
   readonly key: string;
   readonly threadId: string;
@@ -30,11 +30,11 @@ export interface SelectedTask {
   readonly diedAtMs: number;
 }
 
-/** The index for a preview: the index by thread, unless the filter is narrow enough for its `own` index. */
+/** Chooses the index for a preview. A selective filter keeps its `own` index, and any other uses the thread index. */
 const threadIndex = ({ ids, threadKeys, group }: OperationSelection, own: string): string =>
   ids === undefined && threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
 
-/** The threads that a selection touches, by key. */
+/** Lists a page of the threads that have selected dead tasks, sorted by thread key. */
 export const selectThreadsTouched = async (
   sql: Sql,
   selection: OperationSelection,
@@ -112,10 +112,10 @@ export const selectFirstOfThreads = async (
   }));
 };
 
-/** The most members of a thread that are counted. */
+/** A preview stops counting a thread's members at this number. */
 export const membersCounted = 1_000;
 
-/** The other tasks of a thread in a preview. */
+/** How many of a thread's live tasks would run before (`ahead`) and after (`behind`) its restarted tasks. */
 export interface ThreadSurroundings {
   readonly ahead: number;
   readonly behind: number;
@@ -132,7 +132,7 @@ interface SurroundingsRow {
   behind: string | number;
 }
 
-/** Counts the members that would run before and after the restarts of these dead tasks, one for each thread. */
+/** Counts each thread's members that would run before and after a restart. `firsts` has one dead task per thread. */
 export const readSurroundings = async (
   sql: Sql,
   firsts: readonly SelectedTask[],

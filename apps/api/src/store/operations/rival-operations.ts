@@ -7,9 +7,9 @@ import { lockCreation, type OperationRecord, restartByGroup } from './operations
 type Sized = Pick<OperationRecord, 'id' | 'total'>;
 
 /**
- * How many of the newest operations are compared. Ids are given out before the commit, so a rival can have a smaller id
- * than the newest operations. A rival that more than this many have overtaken is missed. Its tasks are still processed
- * only once, because each step locks and checks them.
+ * How many of the newest operations are checked for overlap. Ids are assigned before the commit, so a concurrent
+ * operation need not have the highest id. The check misses an operation that has more than this many newer ones. Even
+ * then each task is processed only once, because each step locks and rechecks its tasks.
  */
 const comparedOperations = 1_000;
 
@@ -25,7 +25,7 @@ const selectShared = `
   STRAIGHT_JOIN operation_tasks l FORCE INDEX (operation_tasks_by_task) ON l.task_id = s.task_id
   WHERE s.operation_id = ? AND l.operation_id = ? LIMIT 1`;
 
-/** The operations that are committed while a creation selects its tasks. */
+/** Detects rivals: operations that commit while a new operation is still selecting its tasks. */
 export class RivalOperations {
   private constructor(
     private readonly sql: Sql,
@@ -42,7 +42,7 @@ export class RivalOperations {
   /** Keeps further rivals from committing. The transaction starts over if a rival covers some of the same tasks. */
   async exclude(own: Sized): Promise<void> {
     this.knownIds.add(own.id);
-    // The first check leaves little work to do under the lock, which the creations of all queues share.
+    // Check once before locking. All queues share the lock, and this leaves little to check while holding it.
     await this.check(own);
     await lockCreation(this.sql);
     await this.check(own);

@@ -11,19 +11,23 @@ import {
 } from '../encryption/secret-columns.js';
 import { msOrNull } from '../sql/column-values.js';
 
-/** The parts of a push that are never shown. */
+/** A push endpoint's URL and headers. They are secret, and are never shown. */
 export interface PushAddress {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
 }
 
 /**
- * Where a queue pushes to, and its signing secrets. A change holds the queue's lock, and raises the queue's version.
+ * A queue's push endpoint and signing secrets. Changing them requires the queue's lock, and increments the queue's
+ * version.
  */
 export interface PushTarget extends PushAddress, SigningSecrets {
-  /** Tasks enqueued until this time get the short `webhook-id` of 0.2.0. Null for a push that was set up later. */
+  /**
+   * Tasks enqueued up to this time get the short `webhook-id` format of release 0.2.0. Null if a later release set up
+   * the push.
+   */
   readonly shortIdsUntilMs: number | null;
-  /** The database's time of the read. */
+  /** The database's time when the row was read. */
   readonly nowMs: number;
 }
 
@@ -52,7 +56,7 @@ const deleteByQueue = 'DELETE FROM push_targets WHERE queue_id = ?';
 
 const rowName = (queueId: number): string => `push_targets/${queueId}`;
 
-/** Throws `UnreadableSecret`. */
+/** Reads a queue's push target, or null if it has none. Throws `UnreadableSecret` if it cannot be decrypted. */
 export const readPushTarget = async (
   sql: Sql,
   keyring: Keyring,
@@ -71,7 +75,7 @@ export const readPushTarget = async (
   };
 };
 
-/** A queue that pushes. */
+/** A queue whose tasks Spool pushes to an endpoint. */
 export interface PushQueue {
   readonly id: number;
   readonly name: string;
@@ -97,7 +101,7 @@ const columnsOf = (queueId: number, { url, headers, secret, previous_secret }: T
   values: { url, headers, secret, previous_secret },
 });
 
-/** The stored secrets of every push, by the name of its queue. */
+/** Lists every push queue's name, with its secrets as they are stored. */
 export const listPushSecrets = async (sql: Sql): Promise<{ name: string; columns: SecretColumns }[]> =>
   (await sql.rows<TargetRow & { id: number; name: string }>(selectSecrets)).map((row) => ({
     name: row.name,
@@ -105,8 +109,8 @@ export const listPushSecrets = async (sql: Sql): Promise<{ name: string; columns
   }));
 
 /**
- * Encrypts the push secrets of a locked queue again, with the first key of the keyring. Their plain text does not
- * change, so the queue keeps its version.
+ * Re-encrypts a queue's push secrets with the keyring's first key. The caller must have locked the queue. The plain
+ * text does not change, so the queue keeps its version.
  */
 export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: number): Promise<void> => {
   const [row] = await sql.rows<TargetRow>(selectByQueue, [queueId]);
@@ -117,7 +121,7 @@ export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: nu
 
 export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);
 
-/** A replica that refuses an address repeats its refusal within this time. A refusal that is not repeated ends. */
+/** A stored refusal expires after 15 seconds. A replica that still refuses the address renews it before then. */
 const refusalLasts = 'NOW(3) - INTERVAL 15 SECOND';
 const noteRefusal = `
   UPDATE push_targets SET refused_since = IF(refusal IS NOT NULL AND refused_at > ${refusalLasts}, refused_since, NOW(3)),
