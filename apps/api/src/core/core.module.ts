@@ -57,6 +57,6 @@ const providers: Provider[] = [
   },
 ];
 
-/** What every feature builds on. It is not global, so that Nest stops it before TypeORM closes the connections. */
+/** The services that all features use. The module is not global, so that Nest stops it before TypeORM disconnects. */
 @Module({ imports: [DatabaseModule], providers, exports: [DatabaseModule, ...providers] })
 export class CoreModule {}

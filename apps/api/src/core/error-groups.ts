@@ -103,8 +103,8 @@ const quoteOf = (message: string): string =>
         .join('');
 
 /**
- * Adds a sample error to each group: that of its newest dead task. An empty group shows the error of the task that left
- * last, as long as that task is stored (R8).
+ * Gives each group the error of its newest dead task as a sample. An empty group shows the error of the last task that
+ * left it, for as long as that task is stored (R8).
  */
 const withQuotes = async (sql: Sql, updates: readonly UnquotedUpdate[]): Promise<GroupUpdate[]> => {
   const newest = await readNewestDead(
@@ -134,8 +134,8 @@ const findMisquoted = async (sql: Sql, groups: readonly ErrorGroup[]): Promise<U
 };
 
 /**
- * Folds up to `limit` changes of the journal into the error groups; returns their number. One fold runs at a time in
- * the installation, so a fold that waited for the lock sees every change that was committed before.
+ * Applies up to `limit` journal entries to the error groups, and returns how many it applied. A lock allows only one
+ * such fold at a time across all replicas, so each fold sees everything committed before it got the lock.
  */
 const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   await holdGroupFold(sql);
@@ -163,7 +163,7 @@ const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
 
 const groupsAtOnce = 200;
 const changesAtOnce = 1_000;
-/** The most folds of one call. The scheduled job folds the rest. */
+/** The maximum number of journal batches that one `catchUp` applies. The scheduled job applies the rest. */
 const foldsACall = 10;
 
 /** Brings the groups of dead tasks up to date with the deaths and removals that were committed so far. */
@@ -184,8 +184,8 @@ export class ErrorGroupFolding {
   }
 
   /**
-   * Corrects the sample errors of the next page of groups, because older releases leave the text of deleted tasks
-   * there. Returns the group after which to continue, or an empty text after the last page.
+   * Corrects the sample errors in one page of groups, because older Spool versions leave deleted tasks' errors there.
+   * Returns the cursor for the next page, or an empty string after the last page.
    */
   async mendQuotes(after: string): Promise<string> {
     const groups = await this.database.read((sql) => listGroupsAfter(sql, after, groupsAtOnce));

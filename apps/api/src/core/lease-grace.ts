@@ -13,7 +13,7 @@ import { Database, UrgentDatabase } from '../database/database.js';
 import { CommitMarker } from '../database/server/commit-markers.js';
 import { LOGGER } from '../telemetry/logger.js';
 
-/** By the database's clock. */
+/** A lease's start and expiry, measured by the database's clock. */
 interface LeaseTimes {
   readonly startedAtMs: number;
   readonly expiresAtMs: number;
@@ -39,12 +39,12 @@ export class LeaseGrace implements OnApplicationBootstrap {
       for (const pool of [database, urgent]) pool.onCommit(() => this.advance(graceAfterCommit));
   }
 
-  /** Begins the grace again, because the start may have taken long, and workers can call only from this point. */
+  /** Restarts the grace period, because startup may have been slow and workers could not call until now. */
   onApplicationBootstrap(): void {
     this.grace = graceAtStart(this.grace.lengthMs, performance.now());
   }
 
-  /** Whether an expired lease must stay. `nowMs` is by the database's clock, like the lease's times. */
+  /** Whether the grace period protects an expired lease. `nowMs` must come from the database's clock. */
   covers({ startedAtMs, expiresAtMs }: LeaseTimes, nowMs: number): boolean {
     return isInGrace(this.grace, nowMs - startedAtMs, performance.now(), nowMs - expiresAtMs);
   }
@@ -59,7 +59,7 @@ export class LeaseGrace implements OnApplicationBootstrap {
     if (this.grace.lengthMs > 0) this.advance(graceAfterFailover);
   }
 
-  /** Commits a marker, unless another commit is younger than `ageMs`. Throws if the database takes no writes. */
+  /** Commits a test write, unless this replica has committed within `ageMs`. Throws if the database rejects writes. */
   async requireCommitWithin(ageMs: number): Promise<void> {
     if (this.grace.lengthMs === 0 || performance.now() - this.grace.committedAtMs < ageMs) return;
     this.probe ??= this.database

@@ -34,7 +34,9 @@ export const toTermsResponse = ({ reason, setBy, sinceMs, untilMs }: StoredTerms
   until: untilMs === Infinity ? null : isoTime(untilMs),
 });
 
-/** The field `override` of a cause. It is set if this limit comes from an override of the key. */
+/**
+ * Returns the `override` field for a cause if the limit comes from the key's override, and otherwise an empty object.
+ */
 const ownLimitOf = (room: StoredRoom, key: string, limit: keyof Limit): Pick<Cause, 'override'> => {
   const own = room.overrideOf(key).limits;
   return own?.[limit] === undefined ? {} : { override: toTermsResponse(own) };
@@ -45,7 +47,7 @@ const pauseOf = (room: StoredRoom, { limitKey }: Keyed): OverrideTerms | null =>
   return pause && toTermsResponse(pause);
 };
 
-/** The limits that hold a ready task back, those of its key first. `sql` must read one snapshot. */
+/** Lists the limits that hold back a ready task, starting with its key's limits. `sql` must read from one snapshot. */
 export const explainLimits = async (
   sql: Sql,
   queue: QueueRecord,
@@ -92,7 +94,7 @@ export const explainLimits = async (
   return causes;
 };
 
-/** Corrects the next step of a thread whose head is ready, if the limit key of that head is paused (L10). */
+/** Replaces a thread's `ready` step with a waiting step if the head's limit key is paused (L10). */
 export const unlessKeyPaused = async (
   sql: Sql,
   step: NextStep,
@@ -102,12 +104,12 @@ export const unlessKeyPaused = async (
   const [[stored] = []] = await readOverrides(sql, [{ queueId: head.queueId, limitKeys: [head.limitKey] }]);
   const untilMs = stored && overrideAt(stored, stored.nowMs).pause?.untilMs;
   if (untilMs === undefined) return step;
-  // A step without a task is one that the caller may not read, so it gets no time either.
+  // `taskId` is missing if the caller may not read the task. In that case, hide the pause's end time too.
   if (untilMs === Infinity || step.taskId === undefined) return { ...step, code: 'after_resume' };
   return { ...step, code: 'at_time', at: isoTime(untilMs) };
 };
 
-/** The limit that refuses a ready task once the tasks before it have started, and when its rate allows another. */
+/** Explains which limit blocks a ready task once the `started` tasks are running, and until when, if that is known. */
 export const refusalByLimits = (
   room: StoredRoom,
   { limitKey }: Keyed,
@@ -144,7 +146,7 @@ export const readLimitUsage = async (sql: Sql, queue: QueueRecord): Promise<Limi
   };
 };
 
-/** How the breaker holds tasks back once so many more have started; null if it does not. */
+/** Explains why the breaker would block a task after `started` more tasks have started. Null if it would not. */
 const breakerCauseAfter = (room: Room, started: number): Cause | null => {
   if (room.breaker === null) return null;
   const { policy, breaker } = room.breaker;

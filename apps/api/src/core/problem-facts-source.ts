@@ -4,6 +4,9 @@ export type ThreadFacts = Pick<ProblemFacts, 'queues' | 'leases' | 'retries' | '
 
 /** Gives other features the facts that monitoring has read to find problems. */
 export abstract class ProblemFactsSource {
-  /** A large backlog makes the read take seconds. The caller then gets the last facts, or incomplete ones. */
+  /**
+   * Returns the facts without a long wait. With a large backlog a fresh read takes seconds, so the result may be cached
+   * or incomplete.
+   */
   abstract readPromptly(): Promise<ThreadFacts>;
 }

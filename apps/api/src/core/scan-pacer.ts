@@ -3,13 +3,13 @@ import { Injectable } from '@nestjs/common';
 import type { Page } from '@spool/contracts';
 import { CounterShards } from './transaction/counter-shards.js';
 
-/** On a replica that is always busy, scans take a tenth of the time of one connection. */
+/** A scan pauses for this multiple of its run time. On a busy replica, scans thus use 10% of one connection's time. */
 const restFactor = 9;
 const maxRestMs = 3_000;
 
 /**
- * Lets long scans rest, so that they leave the database to the workers. A step rests only if a transaction is running
- * when it ends. The busier the replica is, the more steps therefore rest.
+ * Throttles long scans, so that they leave database capacity for workers. A scan pauses after a step only if a task
+ * transaction is running at that moment, so scans slow down as the replica gets busier.
  */
 @Injectable()
 export class ScanPacer {
@@ -17,7 +17,7 @@ export class ScanPacer {
 
   constructor(private readonly shards: CounterShards) {}
 
-  /** The rests of all scans add up, so several scans take no more from the workers than one. */
+  /** Returns how long to pause after a step. All scans' pauses add up, so several scans cause no more load than one. */
   restMsAfter(startedAtMs: number, nowMs = performance.now()): number {
     if (!this.shards.isInUse) return 0;
     const owedMs = Math.max(0, this.restsUntilMs - nowMs) + restFactor * (nowMs - startedAtMs);
@@ -27,7 +27,8 @@ export class ScanPacer {
   }
 
   /**
-   * Rests after a search that ran out of time, while it holds no connection. A first, full or last page never waits.
+   * Awaits a page of search results, then pauses if the search ran out of time. The pause holds no connection. First
+   * pages, last pages and full pages are never delayed.
    */
   async pace<Found extends Page<unknown>>(
     { cursor, limit }: { readonly cursor?: string | undefined; readonly limit: number },

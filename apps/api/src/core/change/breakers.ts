@@ -26,15 +26,15 @@ import type { QueueRecord } from '../../store/queues/queues.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
-/** The end of the attempt of a locked task. */
+/** A locked task whose attempt is ending, with the failure if there was one. */
 export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
   readonly task: LockedTask;
 }
 
 /**
- * Counts ending attempts in the breakers of their queues, which may then open or close (B1, B3). Returns the tasks
- * whose attempts are refunded, by id, with their raised `maxAttempts` (B5). `endsOf` is called only if a queue has a
- * breaker.
+ * Records ended attempts in their queues' breakers, which may then open or close (B1, B3). Returns a map by id of the
+ * tasks whose attempt is refunded, each with its increased `maxAttempts` (B5). `endsOf` is called only if some queue
+ * has a breaker.
  */
 export const countInBreakers = async (
   { sql, stats, claimedQueues }: TaskTransaction,
@@ -44,7 +44,7 @@ export const countInBreakers = async (
   const guarded = [...queues.values()].filter(hasBreaker);
   const ends = groupBy(guarded.length === 0 ? [] : endsOf(), ({ task }) => task.queueId);
   const counting = guarded.filter(({ id }) => ends.has(id));
-  // Breakers must be locked in the order of their ids, so this also locks those that the later claim will need.
+  // Breakers must be locked in id order, so also lock the breakers that this transaction's claim will need later.
   lockBreakers(sql, [...counting, ...claimedQueues]);
   const found = await readBreakers(sql, counting);
   const counted = counting.flatMap((queue) => {
@@ -79,13 +79,13 @@ const countInBreaker = (
   return { queueId: queue.id, breaker: after, refunded: refunded.map(({ task }) => task) };
 };
 
-/** The state that an operator gives a breaker. */
+/** An operator's request to open or close a breaker. */
 export interface BreakerCommand {
   readonly state: Breaker['state'];
   readonly reason?: string | undefined;
 }
 
-/** Opens or closes the breaker of a queue (B6). Throws `conflict` for a queue without one. */
+/** Opens or closes a queue's breaker (B6). Throws `conflict` if the queue has no breaker. */
 export const commandBreaker = async (
   sql: Sql,
   queue: QueueRecord,
@@ -129,7 +129,7 @@ const recordChange = (
     after: summaryOf(after),
   });
 
-/** A breaker in a response. */
+/** Converts a breaker to its API representation. */
 export const breakerStatusOf = ({ policy, breaker, nowMs }: BreakerNow): BreakerStatus => ({
   ...summaryOf(breaker),
   reason: breaker.state === 'open' ? breaker.reason : null,

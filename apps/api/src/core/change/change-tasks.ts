@@ -87,15 +87,15 @@ const endedThreadsOf = ({ plans }: ThreadPlans): string[] =>
   [...plans].filter(([, { current }]) => current?.kind !== 'member').map(([key]) => key);
 
 /**
- * Whether a summary may quote an error of the deleted task. That needs an attempt, except in a queue that pushes: a
- * push delivers reserved members before their attempts are counted.
+ * Whether this change deletes a task whose error text may appear in a summary. Normally only a task with a counted
+ * attempt can have an error. Push queues are the exception: they deliver reserved members before counting the attempt.
  */
 const deletesQuotedTask = (change: Change): boolean =>
   change.kind === 'deleted' &&
   !isCancellation(change) &&
   (change.task.attempt > 0 || change.queue.configuration.push !== null);
 
-/** Plans the threads. If a lease passes to a reserved member, that member runs next without an election (A3). */
+/** Plans each thread. If a lease passes to a reserved member, that member runs next and no new head is chosen (A3). */
 const planWithAdvances = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
@@ -112,9 +112,7 @@ const planWithAdvances = async (
   return { plans, members: elected.members };
 };
 
-/**
- * Elects the heads of all locked threads after their holds have changed (R22). Their current members are locked too.
- */
+/** Chooses each locked thread's head after its hold has changed (R22). The current members must be locked as well. */
 export const electHeads = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
@@ -130,7 +128,7 @@ export const electHeads = async (
   await writeThreads({ transaction, locked, changes: [], batches, threadPlans });
 };
 
-/** The member that the batch promoted in a task's thread, unless the caller may not read its queue. */
+/** Returns the id of the task that became the head of this task's thread, if the caller may access the head's queue. */
 export const promotedFor = (
   promotions: Promotions,
   { threadKey }: Pick<LockedTask, 'threadKey'>,
@@ -141,7 +139,7 @@ export const promotedFor = (
   return { promoted: promotion.member.id };
 };
 
-/** The hold that a death puts on the thread of a locked task, if the task's queue asks for one (R23). */
+/** Returns the hold to put on a task's thread when the task dies, or null unless its queue holds on death (R23). */
 export const holdOfDeath = (
   locked: LockedTasks,
   task: LockedTask,

@@ -12,9 +12,9 @@ export type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kin
 export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
 export interface ChangeOptions {
-  /** These threads are held instead of moving on. */
+  /** Holds to store with the outcomes. These threads stop instead of promoting their next member. */
   readonly newHolds?: readonly HoldRecord[];
-  /** The reserved members that take over their threads' leases, by thread key. The members before them complete. */
+  /** Maps a thread key to the reserved member that takes over the thread's lease after earlier members complete. */
   readonly advances?: ReadonlyMap<string, LockedTask>;
 }
 
@@ -37,7 +37,6 @@ export interface Promotion {
 /** The members that a batch of outcomes promoted, by thread key. */
 export type Promotions = ReadonlyMap<string, Promotion>;
 
-/** The queue of a locked task. */
 export const queueOf = (locked: LockedTasks, { queueId }: LockedTask): QueueRecord => {
   const queue = locked.queues.get(queueId);
   if (queue === undefined) throw new Error(`Queue ${queueId} has live tasks but no row.`);
@@ -79,7 +78,7 @@ export const routeOf = (locked: LockedTasks, { queue }: ChangeTo<'dead'>): DeadR
 export const isRetained = ({ queue }: ChangeTo<'completed'>): boolean =>
   queue.configuration.retention.completedMs > 0;
 
-/** Whether a task is gone without a record, so that its history goes with it. */
+/** Whether a change leaves no record of the task. The task's history must then be deleted too. */
 export const isForgotten = (locked: LockedTasks, change: Change): boolean => {
   switch (change.kind) {
     case 'deleted':

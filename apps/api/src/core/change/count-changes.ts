@@ -1,4 +1,4 @@
-/** What changes add to counters, limits, statistics and traces. */
+/** Updates counters, limits, statistics and traces for a batch of task changes. */
 import { overtakeOf } from '@spool/thread-engine';
 import { dyingMs } from '../../shared/attempt-summary.js';
 import type { JoinTotals } from '../../store/joins/join-counts.js';
@@ -6,7 +6,9 @@ import type { TaskStep } from '../../telemetry/tracing.js';
 import type { LockedTask, LockedTasks } from '../transaction/locked-tasks.js';
 import { type Change, type FinalChange, isFinal, isRetained, routeOf, type Work } from './changes.js';
 
-/** Updates the counters: each task leaves its old state, and a task that ends is counted where it is kept. */
+/**
+ * Subtracts each task from the counter for its old state, and counts the completed and dead tasks that are retained.
+ */
 export const countChanges = ({ transaction: { counters, joins }, locked, changes }: Work): void => {
   for (const change of changes) {
     const { queueId, lease, eligibleAtMs } = change.task;
@@ -25,7 +27,7 @@ const joinChangeOf = (locked: LockedTasks, change: FinalChange): Partial<JoinTot
   return { live: -1, dead: 1, inDlq: routeOf(locked, change) === 'retain' ? 1 : 0 };
 };
 
-/** Notes the slots that were freed (L6), and the lanes that tasks may have left. */
+/** Records the queues in which a slot was freed (L6), and the lanes that may have lost a parked task. */
 export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: Work): void => {
   for (const { task, queue } of changes) {
     if (!queue.hasHadLimits) continue;
@@ -34,7 +36,7 @@ export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: W
   }
 };
 
-/** Whether the dead task will be missing from its queue's DLQ before the alert about its death ends. */
+/** Whether a task dies and either bypasses the DLQ, or leaves it while the alert about its death is still active. */
 const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
   change.kind === 'dead' &&
   (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
@@ -49,7 +51,7 @@ export const recordStats = ({
     if (change.kind === 'returned' || change.kind === 'deleted') continue;
     const { queueId, lease, sharedRunMs } = change.task;
     const mark = { taskId: change.id, atMs: locked.nowMs };
-    // An expiry ends no attempt. Only a death that leaves no dead task is noted, for its alert.
+    // An expired task dies without an attempt. Record its error only if alerts cannot rely on finding it in the DLQ.
     if (change.kind === 'dead' && lease === null) {
       stats.add(queueId, 'died');
       if (isUnkeptDeath(locked, change))
@@ -102,7 +104,7 @@ const stepOf = (change: Exclude<Change, { kind: 'deleted' }>): Pick<TaskStep, 'k
   }
 };
 
-/** Records the ends of attempts on tasks that belong to a trace. */
+/** Records a trace step for each attempt that ended, if its task is traced. */
 export const recordSteps = ({ transaction: { steps }, locked, changes }: Work): void => {
   for (const change of changes) {
     const { task, queue } = change;

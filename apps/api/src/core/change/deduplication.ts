@@ -32,26 +32,26 @@ export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduled
 
 /** The tasks of a request after their dedup keys were applied. */
 export interface Deduplicated {
-  /** The origin of each task's response, by position. */
+  /** For each task in the request, in order: whether it is new, or which task it duplicates. */
   readonly sources: readonly AcceptedTask[];
   /** The tasks to insert. */
   readonly fresh: readonly NewTask[];
   readonly replaced: readonly StoredTask[];
 }
 
-/** Whether a task replaces the waiting task of its key. */
+/** Whether a task asks to replace a waiting task that has the same dedup key. */
 export const isReplacing = ({ dedupMode = 'keep' }: NewTask): boolean => dedupMode !== 'keep';
 
 export const hasDedupKey = ({ dedupKey }: NewTask): boolean => dedupKey !== undefined;
 
-/** Tasks without keys are all new. */
+/** The result for a request without dedup keys, in which every task is new. */
 export const allNew = (fresh: readonly NewTask[]): Deduplicated => ({
   sources: fresh.map((_, index) => ({ kind: 'new', index })),
   fresh,
   replaced: [],
 });
 
-/** The keys that have to be locked for these tasks. */
+/** Returns the dedup keys that must be locked to enqueue these tasks. */
 export const keysOf = (queue: QueueRecord, tasks: readonly NewTask[]): QueueKey[] =>
   tasks.flatMap((task) =>
     task.dedupKey === undefined || windowMsOf(task, queue) === 0
@@ -60,7 +60,8 @@ export const keysOf = (queue: QueueRecord, tasks: readonly NewTask[]): QueueKey[
   );
 
 /**
- * Replaces waiting tasks where that is asked for, and finds the new ones. The keys are locked. Throws `dedup_conflict`.
+ * Finds which tasks are new, and replaces waiting tasks if `dedupMode` asks for that. The caller must have locked the
+ * dedup keys. Throws `dedup_conflict` if a key already belongs to a different task.
  */
 export const applyDedupKeys = async (
   transaction: TaskTransaction,
@@ -79,7 +80,7 @@ export const applyDedupKeys = async (
   }
   const unreplaced = sortByKeys(tasks, known);
   if (candidates.size === 0) return { ...unreplaced, replaced: [] };
-  // The threads of new and of replaced tasks are locked in one order, before any task.
+  // To keep the lock order, lock the threads of new and replaced tasks together, before locking any task.
   const threads = unreplaced.fresh.flatMap((task) => threadIn(queue, task.threadId) ?? []);
   if (threads.length > 0) lockOrCreateThreads(transaction.sql, threads);
   const replaced = await replaceWaiting(transaction, queue, candidates);
@@ -87,7 +88,7 @@ export const applyDedupKeys = async (
   return { ...sortByKeys(tasks, known), replaced };
 };
 
-/** Opens the dedup window of each stored task. The window of a replaceable task lasts from the time when it is due. */
+/** Opens a dedup window for each stored task. For a replaceable task, the window is extended by the task's delay. */
 export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
   const windows = stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
@@ -111,7 +112,10 @@ export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
 export const windowMsOf = (task: NewTask, queue: QueueRecord): number =>
   task.dedupWindowMs ?? queue.configuration.dedupWindowMs;
 
-/** Without a window a task is new, also within one batch. Throws `conflict` for a task that relies on a window. */
+/**
+ * Drops the dedup key of a task whose dedup window is 0, so the task is never a duplicate, even within its batch.
+ * Throws `conflict` if the task's `dedupMode` needs a window.
+ */
 const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
   if (isReplacing(task))
     throw new SpoolError(
@@ -121,7 +125,7 @@ const withoutKey = ({ name }: QueueRecord, task: NewTask): NewTask => {
   return { ...task, dedupKey: undefined };
 };
 
-/** The dedup key of a task. A task without one gets the empty text, which is never a valid key. */
+/** Returns a task's dedup key. Defaults to the empty string, which is never a valid key. */
 const keyOf = ({ dedupKey = '' }: NewTask): string => dedupKey;
 
 const sortByKeys = (
@@ -132,7 +136,9 @@ const sortByKeys = (
   return { sources, fresh: tasks.filter((_task, index) => sources[index]?.kind === 'new') };
 };
 
-/** Substitutes the last replacing task of each key for all tasks of that key in a batch. */
+/**
+ * Applies replacements within a batch: all tasks that share a dedup key become the last replacing task with that key.
+ */
 export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   const lastOfKey = new Map(tasks.filter(isReplacing).map((task) => [keyOf(task), task]));
   return tasks.map((task) => {
@@ -142,7 +148,10 @@ export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   });
 };
 
-/** Replaces the candidates, which are given by task id, unless they have started or were moved to another queue. */
+/**
+ * Replaces waiting tasks. `candidates` maps the id of an existing task to its replacement. Tasks that have started or
+ * were moved to another queue are skipped.
+ */
 const replaceWaiting = async (
   transaction: TaskTransaction,
   queue: QueueRecord,
@@ -188,7 +197,7 @@ const replacementOf = (
   return { id, task, scheduledAtMs, enqueuedAtMs: nowMs };
 };
 
-/** Throws `dedup_conflict` unless a replacement has the type and the thread of its task. */
+/** Throws `dedup_conflict` unless a replacement has the same type and thread as the task that it replaces. */
 const requireSameWork = (
   task: NewTask,
   { type = null, threadId = null }: Pick<NewTask, 'type' | 'threadId'>,
@@ -208,7 +217,7 @@ const dedupConflict = (key: string, taskId: string | null, difference: string): 
   return new SpoolError('dedup_conflict', detail, taskId === null ? {} : { facts: { taskId } });
 };
 
-/** The key and a digest of the payload's text, the type and the thread; null without a key. */
+/** Returns a task's dedup key with a hash of its payload, type and thread. Null if the task has no dedup key. */
 export const toDedupRequest = ({
   dedupKey,
   dedupMatch,
@@ -224,10 +233,10 @@ export const toDedupRequest = ({
   return { key: dedupKey, digest, isKeyEnough: dedupMatch === 'key' };
 };
 
-/** A task of a request that is new, or repeats another. */
+/** A deduplication result other than a conflict: the task is new or a duplicate. */
 export type AcceptedTask = Exclude<DeduplicatedTask, { readonly kind: 'conflict' }>;
 
-/** Throws `dedup_conflict` for a task whose key belongs to another one. */
+/** Throws `dedup_conflict` if the task's dedup key already belongs to a different task. */
 export const requireNoConflict = (source: DeduplicatedTask): AcceptedTask => {
   if (source.kind !== 'conflict') return source;
   const difference = 'payload, type or thread: send another key, or "dedupMatch": "key" to get that task.';

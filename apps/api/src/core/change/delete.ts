@@ -17,14 +17,16 @@ import { changeTasks } from './change-tasks.js';
 import type { Promotions } from './changes.js';
 import { noteDeleted } from './note-deleted.js';
 
-/** Tasks in any state, locked in their tables. */
+/** Live, dead and finished tasks that are locked for deletion. */
 export interface DeletableTasks {
   readonly locked: LockedTasks;
   readonly dead: ReadonlyMap<string, DeadTaskRecord>;
   readonly finished: ReadonlyMap<string, FinishedRecord>;
 }
 
-/** Locks tasks in any state. Throws {@link TransactionConflict} when one moved between its read and its lock. */
+/**
+ * Locks tasks in any state. Throws {@link TransactionConflict} if a task moves to another table before it is locked.
+ */
 export const lockDeletable = async (
   transaction: TaskTransaction,
   ids: readonly string[],
@@ -37,7 +39,7 @@ export const lockDeletable = async (
   const locked = await loadLockedTasks(transaction, liveIds, { areLeased: false });
   const seenFinished = await readFinished(sql, ids);
   const finished = await lockFinished(sql, [...seenFinished.keys()]);
-  // A task that died or was restored between the reads was found nowhere.
+  // The reads above can all miss a task that died or was restored between them, so look for missing tasks again.
   const missing = ids.filter((id) => !dead.has(id) && !locked.tasks.has(id) && !finished.has(id));
   const hasMoved =
     dead.size < seenDead.size ||
@@ -50,8 +52,8 @@ export const lockDeletable = async (
 };
 
 /**
- * Deletes those of the locked tasks that have these ids (R8). A live task leaves its thread, and the next member is
- * promoted; its lease ends, so that calls of its worker are refused.
+ * Deletes the locked tasks with these ids (R8). A live task leaves its thread, and the next member is promoted. The
+ * deleted task's lease ends, so further calls from its worker are refused.
  */
 export const deleteLocked = async (
   transaction: TaskTransaction,

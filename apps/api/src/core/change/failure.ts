@@ -9,13 +9,16 @@ import { queueOf } from './changes.js';
 export interface FailedTask {
   readonly failure: Failure;
   readonly retryable: boolean;
-  /** Replaces the backoff; null for none. */
+  /** A delay to use instead of the backoff; null to use the backoff. */
   readonly retryAfterMs: number | null;
   /** What the failure says about the process that ran the task (R33). */
   readonly sign: ProcessSign;
 }
 
-/** A worker that reports a failure is alive, whatever it calls the error. A push is reported by Spool itself (R33). */
+/**
+ * Decides whether a reported failure suggests a crash (R33). A worker that can report is alive, whatever the error.
+ * Spool reports failed pushes itself, so for a push the error type decides.
+ */
 export const reportedSignOf = (locked: LockedTasks, task: LockedTask, { type }: Failure): ProcessSign =>
   type !== null &&
   queueOf(locked, task).configuration.push !== null &&

@@ -10,7 +10,7 @@ import {
   type InconsistentRow,
 } from '../../store/consistency/inconsistencies.js';
 
-/** A thread, or a task without one, whose rows contradict each other. */
+/** A thread whose rows contradict each other. A task without a thread is treated as a thread here. */
 export interface InconsistentThread {
   readonly kind: 'thread';
   readonly leaseKey: string;
@@ -24,7 +24,7 @@ interface InconsistentCounters {
   readonly queueId: number;
 }
 
-/** A lane whose row does not lead to one of its tasks. */
+/** A lane with a parked task that claims cannot find through the lane's row. */
 interface InconsistentLane {
   readonly kind: 'lane';
   readonly queueId: number;
@@ -37,25 +37,24 @@ export type Inconsistency = InconsistentThread | InconsistentCounters | Inconsis
 /** A position in the walk over every thread, lease, task and counter. */
 export interface WalkPosition {
   readonly walk: 'threads' | 'leases' | 'tasks' | 'counters';
-  /** The key or id checked last; empty before the first. */
+  /** The last key or id that was checked; an empty string at the start. */
   readonly after: string;
 }
 
-/** The inconsistencies of a page, and the position of the next; null after the last. */
+/** The inconsistencies found on one page. `next` is where the next page starts, or null after the last page. */
 export interface WalkedPage {
   readonly inconsistencies: readonly Inconsistency[];
   readonly next: WalkPosition | null;
 }
 
-/** The start of a walk. */
 export const walkStart: WalkPosition = { walk: 'threads', after: '' };
 
 const nextWalk = { threads: 'leases', leases: 'tasks', tasks: 'counters', counters: null } as const;
 const countedTasksPerPage = 20_000;
 
 /**
- * Reads a page of up to `limit` rows, without a lock, and finds the inconsistent ones. Each page is one statement and
- * so one snapshot: it has all of a concurrent dequeue or nothing of it.
+ * Checks a page of up to `limit` rows for inconsistencies, without locking. A single statement reads the page from one
+ * snapshot, so it never sees a concurrent dequeue half done.
  */
 export const findInconsistencies = async (
   sql: Sql,

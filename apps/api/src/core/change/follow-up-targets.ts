@@ -35,7 +35,7 @@ export interface TargetedTask {
 export interface FollowUpTargets {
   /** The follow-ups of each item whose task is live, or why the caller may not enqueue them. */
   readonly byItem: ReadonlyMap<SettleItem, readonly TargetedTask[] | SpoolError>;
-  /** The first tasks of the dedup keys whose windows are open. */
+  /** Maps each dedup key with an open window to the task that first used it. */
   readonly known: ReadonlyMap<string, KnownTask>;
 }
 
@@ -44,7 +44,7 @@ export const followUpsOf = (item: SettleItem): readonly FollowUp[] =>
 
 const keyIn = (queue: Pick<QueueRecord, 'id'>, dedupKey: string): string => `${queue.id} ${dedupKey}`;
 
-/** Locks the queues, dedup keys and threads of follow-ups. The threads of all located tasks are locked with them. */
+/** Locks the follow-ups' queues, dedup keys and threads. The threads in `locations` are locked with any new threads. */
 export const lockFollowUpTargets = async (
   transaction: TaskTransaction,
   items: readonly SettleItem[],
@@ -95,7 +95,10 @@ const lockQueues = async (sql: Sql, names: readonly string[]): Promise<Map<strin
   );
 };
 
-/** Throws `forbidden`, `queue_not_found`. */
+/**
+ * Resolves a follow-up's queue. Throws `forbidden` if the caller may not enqueue the follow-up, and `queue_not_found`
+ * if the queue does not exist or the caller may not access it.
+ */
 const targetOf = (
   caller: Caller,
   task: FollowUp,
@@ -144,14 +147,17 @@ const lockThreadsWith = async (
   );
 };
 
-/** Decides the follow-ups of one transaction. The dedup keys of an accepted item count for all items after it. */
+/**
+ * Returns a function that finds the completions whose follow-ups must be refused. The function remembers the dedup keys
+ * of accepted follow-ups, so that later items in the transaction are checked against them.
+ */
 export const admissionOf = ({ byItem, known }: FollowUpTargets): Admission => {
   const taken = new Map(known);
   return (items) => {
     const refusals = new Map<SettleItem, ItemRefusal>();
     const refusedTokens = new Set<string>();
     for (const item of items) {
-      // After a refused item, the later items of the same lease store nothing.
+      // Once an item is refused, later items with the same lease are not applied, so they must not take dedup keys.
       if (refusedTokens.has(item.leaseToken)) continue;
       const tasks = byItem.get(item) ?? [];
       const error = tasks instanceof SpoolError ? tasks : orRefusal(() => takeKeys(tasks, taken));
@@ -164,7 +170,7 @@ export const admissionOf = ({ byItem, known }: FollowUpTargets): Admission => {
   };
 };
 
-/** Throws `dedup_conflict`. */
+/** Adds the follow-ups' dedup keys to `taken`. Throws `dedup_conflict` if a key already belongs to a different task. */
 const takeKeys = (tasks: readonly TargetedTask[], taken: Map<string, KnownTask>): null => {
   const requests = tasks.map(({ dedup }) => dedup);
   for (const [index, source] of deduplicate(requests, taken).entries())

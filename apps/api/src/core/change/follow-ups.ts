@@ -1,4 +1,4 @@
-/** Stores the follow-ups of completions in the transaction of those completions (F1 to F3). */
+/** Enqueues follow-ups in the same transaction that completes their parent tasks (F1 to F3). */
 import { deduplicate } from '@spool/thread-engine';
 import { coversQueue } from '../../shared/caller.js';
 import { idsOf, indexBy } from '../../shared/collections.js';
@@ -79,7 +79,7 @@ interface NewHead {
   readonly queue: string;
 }
 
-/** Returns the id of each follow-up in order, and the follow-ups that became heads by the keys of their threads. */
+/** Inserts the follow-ups. Returns their ids in order, and a map from thread key to the follow-up that became head. */
 const insertFollowUps = async (
   transaction: TaskTransaction,
   { known }: FollowUpTargets,

@@ -52,20 +52,20 @@ export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payl
   readonly thread: ThreadIdentity | null;
   /** The dead task that this arrival restarts (R9). If that task's death holds the thread, the hold ends (R23). */
   readonly dead?: Member;
-  /** Without this time and without a delay, the task is scheduled at its arrival (R4). */
+  /** The requested `scheduledAt`. If both this and `delayMs` are null, the time of the enqueue is used (R4). */
   readonly requestedAtMs: number | null;
   readonly delayMs: number | null;
-  /** Applies only if the attributes have no expiry. */
+  /** The time to live. It is ignored if `attributes` has an expiry time. */
   readonly ttlMs: number | null;
 }
 
-/** An arrival with its row, whose times its thread has decided. */
+/** A new task with the row to insert for it, including its scheduled and eligible times. */
 export interface PlacedTask<Given extends Arrival> {
   readonly arrival: Given;
   readonly row: Omit<TaskInsert, 'payload'>;
 }
 
-/** Arrivals whose threads are locked, and whose threads' heads are decided. Nothing is written yet. */
+/** The plan for inserting new tasks. Their threads are locked and the heads are chosen, but no task is written yet. */
 export interface Placement<Given extends Arrival> {
   readonly tasks: readonly PlacedTask<Given>[];
   readonly threads: ReadonlyMap<string, ThreadRecord>;
@@ -74,20 +74,20 @@ export interface Placement<Given extends Arrival> {
   readonly schedule: Schedule;
 }
 
-/** The thread that a thread id names in a queue. */
+/** Resolves a thread id within the queue's thread scope. Returns null for a task without a thread. */
 export const threadIn = (queue: QueueRecord, threadId: string | null = null): ThreadIdentity | null => {
   const scopeQueueId = threadScopeOf(queue);
   return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
 };
 
 /**
- * Whether a task sets its own expiry. The first such task must raise the schema floor, which keeps older replicas from
- * serving. An expiry in a queue's configuration has raised it already.
+ * Whether a task sets its own expiry. The first such task must raise the schema floor, so that older replicas stop
+ * serving. If the expiry comes from the queue's configuration, the floor has already been raised.
  */
 export const hasOwnExpiry = ({ expiresAt, ttlMs }: Pick<NewTask, 'expiresAt' | 'ttlMs'>): boolean =>
   (expiresAt ?? ttlMs) !== undefined;
 
-/** The task of a request or a schedule, as it arrives in a queue. */
+/** Converts a task from a request or a schedule to an {@link Arrival}, applying the queue's defaults. */
 export const arrivalOf = (
   queue: QueueRecord,
   task: Omit<NewTask, 'payload'> & { readonly payload: string },
@@ -124,7 +124,10 @@ export const placeTasks = async <Given extends Arrival>(
   return { tasks: withExcessParked(transaction, tasks), threads, batches, threadPlans, schedule };
 };
 
-/** The second step of an insert writes the rows. Without `needsIds`, the ids come with the commit, to save a packet. */
+/**
+ * The second step of an insert, which writes the rows. Unless `needsIds` is set, the new ids are only available after
+ * the commit, which saves a round trip.
+ */
 export const insertPlaced = async (
   transaction: TaskTransaction,
   placement: Placement<Arrival & { readonly payload: string }>,
@@ -138,7 +141,7 @@ export const insertPlaced = async (
   return ids;
 };
 
-/** Counts placed tasks whose rows were just inserted, and writes their threads. */
+/** Updates the counters and the thread rows after new tasks have been inserted. */
 export const joinThreads = async (
   transaction: TaskTransaction,
   { tasks, threads, batches, threadPlans, schedule }: Placement<Arrival>,
@@ -271,10 +274,9 @@ const rowOf = (
 };
 
 /**
- * Parks the ready tasks that exceed their key's limit even when none of its tasks is running (see
- * `claim/key-lanes.ts`). No claim then has to read past a large batch of one key (L3). Other tasks stay in the main
- * lane, which is cheaper to read. Nothing is parked while a frozen replica may have locked the queue's lanes, because
- * the enqueue would wait.
+ * Parks the new ready tasks that would exceed their key's limit even if nothing else were running, so that claims need
+ * not scan past a large batch for one key (L3; see `claim/key-lanes.ts`). Other tasks stay in the main lane, which is
+ * cheaper to read. Nothing is parked if a frozen replica may have locked the lanes, as that would block the enqueue.
  */
 const withExcessParked = <Given extends Arrival>(
   { limitWaits }: TaskTransaction,

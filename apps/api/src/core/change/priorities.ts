@@ -11,7 +11,7 @@ export interface ChangedMember {
   readonly queue: QueueRecord;
 }
 
-/** Gives locked ENQUEUED tasks other priorities (R20). Each keeps its time, and so its place in its thread. */
+/** Changes the priorities of locked ENQUEUED tasks (R20). Their scheduled times and thread order stay the same. */
 export const changePriorities = async (
   transaction: TaskTransaction,
   changes: readonly { readonly task: LiveTask; readonly queue: QueueRecord; readonly priority: number }[],

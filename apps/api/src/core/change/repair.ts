@@ -48,7 +48,7 @@ import {
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { type Inconsistency, type InconsistentThread, inconsistentThreads } from './find-inconsistencies.js';
 
-/** Locks an inconsistency, checks it again and repairs it. Returns the kinds of the repairs. */
+/** Locks the rows of an inconsistency, checks them again and repairs them. Returns the kinds of fault that it fixed. */
 export const repair = (
   transaction: TaskTransaction,
   inconsistency: Inconsistency,
@@ -68,8 +68,8 @@ const readyRowsPerPage = 500;
 const readyPages = 20;
 
 /**
- * Repairs a queue after the database has refused a lease (R1). It looks among the first ready tasks for those that must
- * not be ready: tasks that have a lease, and second tasks of a thread.
+ * Repairs a queue after the database has refused a duplicate lease (R1). It searches the front of the queue for tasks
+ * that are wrongly ready, because they already have a lease or another task in their thread comes first.
  */
 export const repairReady = async (
   transaction: TaskTransaction,
@@ -95,7 +95,7 @@ interface DecidedRepair {
   readonly lease: Lease | null;
   /** The thread's row; null for a task without a thread. */
   readonly row: ThreadRecord | null;
-  /** The members that matter: current, earliest, eligible and leased ones. */
+  /** The members that the repair needs: the current member, the earliest, and any that are eligible or leased. */
   readonly members: readonly LiveTask[];
   readonly plan: RepairPlan;
 }
@@ -116,7 +116,7 @@ const repairThreads = async (
   return repairs.flatMap(({ plan }) => plan.kinds);
 };
 
-/** The rows of inconsistent threads that were read before their tasks are locked. */
+/** The thread and lease rows that a repair reads before it locks any tasks. */
 interface SurveyedRows {
   readonly threads: ReadonlyMap<string, ThreadRecord>;
   /** The keys of threads whose rows this transaction has just created. */
@@ -124,7 +124,7 @@ interface SurveyedRows {
   readonly leases: ReadonlyMap<string, Lease>;
 }
 
-/** The tasks of a lease key that have to be locked. */
+/** The tasks to lock in order to repair one thread, or one task without a thread. */
 interface Survey {
   readonly leaseKey: string;
   readonly row: ThreadRecord | null;
@@ -171,7 +171,7 @@ const createMissingThreads = async (sql: Sql, keys: readonly string[]): Promise<
   return new Set(missing.map(({ key }) => key));
 };
 
-/** The identity of a thread without a row, from its first member; null without members. */
+/** Reconstructs the identity of a thread whose row is missing from its first member. Null if it has no members. */
 const identityOf = async (sql: Sql, key: string): Promise<ThreadIdentity | null> => {
   const member = await readFirstMember(sql, key);
   if (member === null) return null;
@@ -245,7 +245,7 @@ const writeThreadRows = (sql: Sql, repairs: readonly DecidedRepair[]): void => {
   );
 };
 
-/** Updates the members that become eligible, no longer are, or get an attempt back. */
+/** Updates the members that the repairs promote, demote, or give an attempt back to. */
 const writeTaskRows = async (
   { sql, ready }: TaskTransaction,
   repairs: readonly DecidedRepair[],
@@ -279,7 +279,9 @@ const writeTaskRows = async (
 /** A repair recounts a queue with at most this many live tasks. A larger queue waits for the consistency check. */
 const recountedTasks = 50_000;
 
-/** Corrects the counters of repaired threads' queues: changes of rows from outside leave them wrong. */
+/**
+ * Corrects the counters of the affected queues, because rows that were edited outside Spool leave the counters wrong.
+ */
 const recount = async (transaction: TaskTransaction, repairs: readonly DecidedRepair[]): Promise<void> => {
   const repaired = repairs.filter(({ plan }) => plan.kinds.length > 0);
   const queueIds = new Set(
@@ -294,7 +296,7 @@ const recount = async (transaction: TaskTransaction, repairs: readonly DecidedRe
   for (const one of repaired) countMoves(transaction, one, new Set(recounted));
 };
 
-/** Counts what a repair changed in queues that are not recounted. */
+/** Adjusts the `waiting` counter for promoted and demoted tasks, in the queues that are too large to recount. */
 const countMoves = (
   { counters }: TaskTransaction,
   { lease, members, plan: { demotedIds, promotedId } }: DecidedRepair,
@@ -307,7 +309,10 @@ const countMoves = (
   }
 };
 
-/** Makes queues' counters equal to their tables, this transaction's changes included. Returns whether one differed. */
+/**
+ * Recounts the queues' tasks, including this transaction's changes, and corrects the counters. Returns whether any
+ * counter was wrong.
+ */
 const correctCounters = async (
   { sql, counters }: TaskTransaction,
   queueIds: readonly number[],

@@ -12,7 +12,7 @@ import { locateTasks, type TaskLocation } from '../../store/tasks/tasks.js';
 import type { LockedTasks } from '../transaction/locked-tasks.js';
 import type { SettleItem } from './settle.js';
 
-/** An item that names a running member, with its call's audit context. */
+/** A report item in which a worker says which task it is running, with the call's audit context. */
 export type NamedMember = RunningItem & { readonly kind: 'running'; readonly audit: AuditContext };
 
 type Item = SettleItem | NamedMember;
@@ -23,17 +23,17 @@ export interface ReportedLease {
   /** The member in progress and the reserved members behind it; empty if the lease ends. */
   ids: readonly string[];
   readonly settledIds: string[];
-  /** The accepted items that named a member. */
+  /** The accepted `running` items for this lease. */
   readonly named: NamedMember[];
 }
 
 export interface OrderedReports {
   readonly leases: readonly ReportedLease[];
-  /** The items that change nothing because of their report or their follow-ups. */
+  /** The items that were refused, because their report was invalid or follow-ups could not be enqueued. */
   readonly refusals: ReadonlyMap<Item, ItemRefusal>;
 }
 
-/** Gets the items of one call that would settle their tasks, and returns the refusals among them (F3). */
+/** Checks the follow-ups in one call's settle items, and returns the items that must be refused (F3). */
 export type Admission = (items: readonly SettleItem[]) => ReadonlyMap<SettleItem, ItemRefusal>;
 
 /** The items of one call for one lease. */
@@ -45,8 +45,8 @@ interface Report {
 }
 
 /**
- * Decides the reports call by call, so each sees what the calls before it have left. Each call has its own audit
- * context.
+ * Checks the reports one call at a time, so each call sees the effects of earlier calls. Items are grouped into calls
+ * by their audit context, which is a separate object for each call.
  */
 export const orderReports = async (
   sql: Sql,
@@ -77,7 +77,7 @@ export const orderReports = async (
   return { leases, refusals };
 };
 
-/** The items that settle a task, in the order of their call. A second item of a task gets the code of its token. */
+/** Returns the first item that settles each task, in call order. The token check refuses repeated items later. */
 const settlingItemsOf = (ofCall: readonly Item[], reports: readonly Report[]): SettleItem[] => {
   const settling = new Set(
     reports.flatMap(({ items, decision }) => {
@@ -147,7 +147,7 @@ const findGone = async (
   return new Set(idsOf(doubtful.filter(({ id, key }) => !hasKey(locations.get(id), key))));
 };
 
-/** The members of a lease as a caller sees them. A member that was moved to a queue outside its access is gone. */
+/** Returns a lease's members as the caller sees them. A member moved to a queue it cannot access counts as gone. */
 const lineFor = (
   locked: LockedTasks,
   { lease, ids }: ReportedLease,
@@ -177,7 +177,10 @@ const accept = (
 
 type Refused = Exclude<ReportDecision, { kind: 'accepted' }>;
 
-/** Whether an item shares the refusal of its report. If its task has left the lease, its token is refused instead. */
+/**
+ * Whether an item gets the same error as its refused report. If the item's task no longer belongs to the lease, the
+ * item fails the token check instead.
+ */
 const isRefusedWith = (decision: Refused, { ids, goneIds }: LeaseLine, id: string): boolean =>
   ids.includes(id) && !goneIds.has(id) && (decision.kind === 'out_of_order' || decision.id !== id);
 

@@ -26,10 +26,10 @@ export interface Reports {
   readonly running: readonly NamedMember[];
 }
 
-/** The result of a running member, and when it was confirmed, by `performance.now()`. */
+/** The response to a `running` item. `confirmedAtMs` is a `performance.now()` time. */
 export type Confirmation = RunningResult & { readonly confirmedAtMs: number };
 
-/** The result of each item, by position. */
+/** The results of the reported items, in the same order as the items. */
 export interface ReportResults {
   readonly settled: readonly SettleResult[];
   readonly running: readonly (Confirmation | ItemRefusal)[];
@@ -79,8 +79,8 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
 interface Settling {
   readonly admit?: Admission;
   /**
-   * Enqueues the follow-ups of the accepted items. It runs after each lease has passed to its running member. A new
-   * task would otherwise take that member for a head without a lease, and displace it (R3).
+   * Enqueues the follow-ups of the accepted items. This must run after each lease has passed to its running member.
+   * Otherwise that member would look like a head without a lease, and a follow-up could displace it (R3).
    */
   readonly follow?: (items: readonly SettleItem[], results: SettleResult[]) => Promise<SettleResult[]>;
 }
@@ -124,7 +124,7 @@ const hasReservation = ({ leases }: LockedTasks): boolean => {
   return false;
 };
 
-/** The refusal of a running member that its lease no longer has, perhaps because this transaction has settled it. */
+/** Builds the error for a `running` item whose task has left the lease, perhaps because this transaction settled it. */
 const refusalOfStale = (
   locked: LockedTasks,
   { id, leaseToken, state }: NamedMember & { readonly state: TokenState },
@@ -138,14 +138,14 @@ const refusalOfStale = (
   return refusalOf(id, check.kind === 'current' ? { kind: 'lease_lost' } : check);
 };
 
-/** Begins the attempts of the reserved members that were reported. It changes the locked tasks into leased ones. */
+/** Starts an attempt for each reserved member that a worker reported, and sets `lease` on its locked task in place. */
 const beginMembers = (
   { sql, counters, stats }: TaskTransaction,
   { tasks, nowMs }: LockedTasks,
   leases: readonly ReportedLease[],
   items: readonly SettleItem[],
 ): void => {
-  // A completed member gets its attempt counted in its finished record. Its live row is deleted, so needs no update.
+  // Completed members need no update: their live rows are deleted, and their finished records count the attempt.
   const unfinishedIds = new Set(idsOf(items.filter(({ kind }) => kind !== 'complete')));
   const countedIds: string[] = [];
   for (const { lease, ids, settledIds } of leases) {
@@ -191,7 +191,7 @@ const passNamedLeases = async (
   return confirmed;
 };
 
-/** Tells the workers of the leases that go on which members they may still start. */
+/** Builds the responses to `running` items, which tell each worker which reserved members it may still start. */
 const confirmLeases = async (
   { sql, cache }: TaskTransaction,
   locked: LockedTasks,

@@ -28,7 +28,7 @@ const restartEndOf = (change: FinalChange, groupBefore: string | null): RestartE
   }
 };
 
-/** Records the ends of restarted tasks for the operations that restarted them. Other tasks cost nothing here. */
+/** Records how restarted tasks ended, for the bulk operations that restarted them. Other tasks cause no query. */
 export const recordRestartEnds = async ({ transaction, changes }: Work): Promise<void> => {
   const ended = changes.filter(isFinal).filter(({ task }) => task.restartedFrom !== null);
   if (ended.length === 0) return;
@@ -36,7 +36,7 @@ export const recordRestartEnds = async ({ transaction, changes }: Work): Promise
     transaction.sql,
     ended.flatMap(({ task }) => task.restartedFrom ?? []),
   );
-  // An earlier release may have stored another group for the same error.
+  // An older Spool version may have grouped the same error differently, so recompute the old group if they differ.
   const differing = ended.flatMap((change) => {
     const covered = restarted.get(change.id);
     return change.kind === 'dead' && covered !== undefined && covered.group !== change.failure.group

@@ -38,7 +38,7 @@ export interface LockedDead {
   readonly queues: ReadonlyMap<number, QueueRecord>;
 }
 
-/** Locks dead tasks and their queues for a restart. A task that is not returned is not dead any more. */
+/** Locks dead tasks and their queues for a restart. The result leaves out tasks that are no longer dead. */
 export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<LockedDead> => {
   const [seen, firstTokens] = await Promise.all([readDead(sql, ids), readFirstTokens(sql, ids)]);
   const records = await readQueues(
@@ -59,8 +59,8 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
 };
 
 /**
- * Reads what became of tasks that were not in the DLQ. Throws {@link TransactionConflict} when an undo has returned
- * one.
+ * Reads the finished records of tasks that were not found in the DLQ. Throws {@link TransactionConflict} if an undo has
+ * meanwhile put one of the tasks back into the DLQ.
  */
 export const readDeparted = async (
   sql: Sql,

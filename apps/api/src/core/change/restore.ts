@@ -17,8 +17,9 @@ import { changeTasks } from './change-tasks.js';
 import { threadIn } from './insert.js';
 
 /**
- * Makes tasks that are cancelled in these queues ENQUEUED again, each with its id, time and attempts (R26). Returns
- * their ids. Throws {@link TransactionConflict} when one was restored or deleted between its read and its lock.
+ * Restores cancelled tasks to ENQUEUED with their old ids, times and attempts, and returns their ids (R26). A task is
+ * skipped unless it is in the queue that `queueIdOfTask` gives. Throws {@link TransactionConflict} if another
+ * transaction restores or deletes a task before it is locked.
  */
 export const restoreCancelled = async (
   transaction: TaskTransaction,
@@ -58,7 +59,9 @@ export const restoreCancelled = async (
   return new Set(ids);
 };
 
-/** Copies cancelled tasks into the threads that their thread ids name now; returns their ids. */
+/**
+ * Reinserts cancelled tasks as waiting, and returns their ids. Their threads follow the queue's current thread scope.
+ */
 const insertAsWaiting = async (
   { sql }: TaskTransaction,
   cancelled: readonly CancelledTask[],
@@ -85,7 +88,7 @@ const insertAsWaiting = async (
   return idsOf(tasks);
 };
 
-/** The rows of the threads do not count the inserted members yet. */
+/** Adds the restored tasks to their threads' sizes, because the stored thread rows do not include them yet. */
 const withTasksCounted = (locked: LockedTasks): LockedTasks => {
   const members = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);
   const threads = new Map(locked.threads);

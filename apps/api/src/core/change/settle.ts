@@ -20,14 +20,14 @@ import { failedOutcome, reportedSignOf } from './failure.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 import { failureOf } from './worker-texts.js';
 
-/** One item of a settling call, with the call's audit context. */
+/** A request to complete, fail or release one task, with the audit context of its call. */
 export type SettleItem = { readonly audit: AuditContext } & (
   | ({ readonly kind: 'complete' } & CompleteItem)
   | ({ readonly kind: 'fail' } & FailItem)
   | ({ readonly kind: 'release' } & ReleaseItem)
 );
 
-/** The outcome of an item and the member that the batch promoted in its thread, or the refusal of its token. */
+/** The result of settling one task: either its outcome and its thread's new head, or the reason for the refusal. */
 export type SettleResult =
   | {
       readonly outcome: Outcome;
@@ -38,9 +38,9 @@ export type SettleResult =
   | { readonly refusal: ItemRefusal };
 
 /**
- * Settles locked tasks: checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). The first item on
- * a task counts; a later one gets the result that then applies to its token. Returns the result of each item, by
- * position.
+ * Settles locked tasks: checks the tokens, decides the outcomes and applies them (R5, R6, R11, R12). If several items
+ * name the same task, the first valid item wins, and the rest are checked as if they came in a later call. Returns one
+ * result per item, in order.
  */
 export const settleLocked = async (
   transaction: TaskTransaction,
@@ -131,7 +131,7 @@ export const endedLeaseOf = (
   isTaskKept: keepsTask(locked, outcome),
 });
 
-/** Records what operators settled; the audit log leaves out workers with keys. */
+/** Writes audit entries for the tasks that operators settled. Workers that use API keys are not audited. */
 const recordAudit = (
   sql: Sql,
   queues: ReadonlyMap<number, QueueRecord>,

@@ -16,7 +16,7 @@ interface Movement extends Pick<ChangedTasks, 'state'> {
   readonly returns?: true;
 }
 
-/** The actions by which tasks leave or return. Cancelled tasks return by an undo. */
+/** For each bulk action, whether it removes tasks or brings them back. `cancel` does both, because it can be undone. */
 const movements: Readonly<Partial<Record<OperationAction, Movement>>> = {
   cancel: { state: 'live', leaves: true, returns: true },
   purge: { state: 'live', leaves: true },
@@ -27,7 +27,7 @@ const movements: Readonly<Partial<Record<OperationAction, Movement>>> = {
   restore: { state: 'cancelled', returns: true },
 };
 
-/** A join with the number of its selected tasks. */
+/** A join that the change affects. `count` is how many of the join's tasks are selected. */
 interface TouchedJoin {
   readonly id: string;
   readonly count: number;
@@ -68,13 +68,13 @@ const readTouchedJoins = async (sql: Sql, groups: readonly SelectedOfJoin[]): Pr
   return touched;
 };
 
-/** Undefined for 0, which a response leaves out. */
+/** Sums a field over the items. Returns undefined instead of 0, so that the response omits the field. */
 const sumOf = <Name extends string>(
   items: readonly Readonly<Record<Name, number>>[],
   name: Name,
 ): number | undefined => items.reduce((sum, item) => sum + item[name], 0) || undefined;
 
-/** Undefined for none. */
+/** Returns the length of a list and its first few entries, or undefined if the list is empty. */
 export const sampled = (all: readonly string[]): { count: number; sample: string[] } | undefined =>
   all.length === 0 ? undefined : { count: all.length, sample: all.slice(0, sampleSize) };
 
@@ -91,7 +91,7 @@ const effectsOfLeaving = (
 interface Change {
   readonly action: OperationAction;
   readonly scheduledAt?: number | undefined;
-  /** Only the joins and follow-ups of these queues are named; null for every queue. */
+  /** The queues that the caller may access, or null for all. Joins and follow-ups in other queues are not listed. */
   readonly coveredQueueIds: readonly number[] | null;
   /** The joins whose final tasks an erasure deletes. */
   readonly deletedJoinIds?: readonly string[];
@@ -100,7 +100,7 @@ interface Change {
 const unlessEmpty = (effects: SideEffects): SideEffects | undefined =>
   Object.values(effects).some((effect) => effect !== undefined) ? effects : undefined;
 
-/** The side effects of an action on some tasks; undefined for none. */
+/** Predicts the side effects of an action on the selected tasks. Returns undefined if there are none. */
 export const predictSideEffects = async (
   sql: Sql,
   { action, scheduledAt, coveredQueueIds, deletedJoinIds = [] }: Change,

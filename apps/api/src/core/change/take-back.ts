@@ -100,7 +100,7 @@ export const takeBack = async (
     const queue = locked.queues.get(task?.queueId ?? 0);
     if (task === undefined || queue === undefined || !coversQueue(audit.caller, queue.name))
       return refuse(id, 'task_not_found');
-    // The first mention of an id counts: after it the task has no lease.
+    // If an id is listed twice, the first successful item has already ended the lease.
     const leaseStartedAtMs = taken.has(id) ? null : (task.lease?.startedAtMs ?? null);
     const decision = decideTakeBack({ leaseStartedAtMs, meantStartedAtMs: leaseStartedAt, countsAttempt });
     if (decision === 'task_not_in_progress' || decision === 'lease_lost') return refuse(id, decision);

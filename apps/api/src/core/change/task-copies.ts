@@ -3,17 +3,20 @@ import { batchesWithin } from '../../shared/collections.js';
 import { isSameJson } from '../../shared/exact-json.js';
 import { insertTaskRows, type TaskInsert } from '../../store/tasks/task-inserts.js';
 
-/** A task to be inserted whose payload is that of another task. */
+/** A task to insert, with its payload copied from another task. */
 export interface TaskCopy extends Omit<TaskInsert, 'payload'> {
   /** The task whose payload is copied. */
   readonly sourceId: string;
-  /** Replaces that payload. */
+  /** A payload to use instead of the source task's payload. */
   readonly payload?: string;
 }
 
 const payloadBytesAtOnce = 8 * 1024 * 1024;
 
-/** Another payload is another request to other systems, so it must not have the idempotency key of its source (R9). */
+/**
+ * Builds the row for a copy. A copy with a changed payload does not inherit the idempotency key, because other systems
+ * must treat it as a new request (R9).
+ */
 const rowOf = ({ payload, ...copy }: Omit<TaskCopy, 'sourceId'>, ofSource: string): TaskInsert => {
   if (payload === undefined || isSameJson(payload, ofSource))
     return { ...copy, payload: payload ?? ofSource };
@@ -21,8 +24,8 @@ const rowOf = ({ payload, ...copy }: Omit<TaskCopy, 'sourceId'>, ofSource: strin
 };
 
 /**
- * Inserts copies in order; returns their ids. `readPayloads` reads the payloads of sources as JSON texts by id, a few
- * megabytes at a time.
+ * Inserts the copies in order, and returns their ids. `readPayloads` returns a map from source task id to JSON payload,
+ * and is called for a few megabytes at a time.
  */
 export const insertCopies = async (
   sql: Sql,

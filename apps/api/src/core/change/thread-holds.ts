@@ -7,14 +7,14 @@ import { type LockedTasks, withLeases } from '../transaction/locked-tasks.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { electHeads } from './change-tasks.js';
 
-/** Returns the hold that a locked thread is to have, null for none. To change nothing it returns the present hold. */
+/** Returns a locked thread's new hold, null for no hold, or `present` to leave the thread unchanged. */
 export type HoldDecision<Thread> = (
   present: HoldRecord | null,
   thread: Thread,
   nowMs: number,
 ) => HoldRecord | null;
 
-/** The hold of a thread before and after a decision; the same value where nothing changed. */
+/** A thread's hold before and after a decision. If nothing changed, `before === after`. */
 export interface HoldChange {
   readonly key: string;
   readonly before: HoldRecord | null;
@@ -22,10 +22,10 @@ export interface HoldChange {
 }
 
 /**
- * Holds and releases distinct threads, with or without members (R22). The heads of held threads wait, and those of
- * released threads become eligible. Returns the changes by position.
+ * Holds or releases threads, including threads without members (R22). A held thread's head waits, and a released
+ * thread's head becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order.
  *
- * The release of a death's hold skips the dead task. To retry that task in front, restart it: see `restartDead`.
+ * Releasing a hold that a death caused skips the dead task. To run that task first, use `restartDead` instead.
  */
 export const changeHolds = async <Thread extends ThreadIdentity>(
   transaction: TaskTransaction,
@@ -54,8 +54,8 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
 };
 
 /**
- * Locks threads and their current members. A thread without members gets a temporary row to lock, so that an enqueue
- * into it waits. The lease of a head is read after the head's lock, when no claim can take the head any more.
+ * Locks threads and their current members. An empty thread gets a temporary row to lock, so that concurrent enqueues
+ * wait. Leases are read after the heads are locked, because no claim can lease a head from then on.
  */
 const lockWithCurrentMembers = async (
   { sql }: TaskTransaction,

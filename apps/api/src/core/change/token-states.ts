@@ -1,4 +1,4 @@
-/** What a lease token stands for now, and the refusal of one that is not current (R12). */
+/** Looks up the state of lease tokens, and builds the errors for tokens that are no longer current (R12). */
 import type { ItemRefusal } from '@spool/contracts';
 import { type TokenCheck, type TokenState, tokenStateOf } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -24,8 +24,8 @@ export interface LeaseHolder {
 }
 
 /**
- * Adds to each presented token the state of its task (R12). The history of tokens is read only where one is not
- * current. A task in a queue that the caller does not cover does not exist for it.
+ * Returns each token with the state of its task (R12). A task's history is read only if the token is not current. If
+ * the caller may not access the task's queue, the task is reported as not existing.
  */
 export const withTokenStates = async <Token extends PresentedToken>(
   sql: Sql,

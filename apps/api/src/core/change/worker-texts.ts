@@ -1,4 +1,4 @@
-/** Makes the errors and log lines of workers fit for storing. No text is refused. */
+/** Sanitizes and truncates workers' errors and log lines for storage. No input is rejected. */
 import { type FailItem, limits, shortenStack } from '@spool/contracts';
 import type { Failure } from '../transaction/locked-tasks.js';
 
@@ -6,7 +6,7 @@ const typeCharacters = 200;
 /** Control characters except line feed, carriage return and tab. */
 const controlCharacters = /[^\P{Cc}\n\r\t]/gu;
 
-/** Truncates a text to so many bytes of UTF-8, never inside a character. */
+/** Truncates a string to at most `bytes` bytes of UTF-8, without splitting a character. */
 const truncate = (text: string, bytes: number): string => {
   const encoded = Buffer.from(text, 'utf8');
   if (encoded.length <= bytes) return text;
@@ -17,7 +17,7 @@ const truncate = (text: string, bytes: number): string => {
 
 const storable = (text: string): string => text.toWellFormed().replaceAll(controlCharacters, '');
 
-/** A worker's text without control characters and unpaired surrogates, truncated to so many bytes. */
+/** Removes control characters, replaces unpaired surrogates, and truncates the result to at most `bytes` bytes. */
 export const cleanText = (text: string, bytes: number): string =>
   truncate(storable(text.slice(0, bytes)), bytes);
 

@@ -1,4 +1,4 @@
-/** Moves tasks that have ended to where they are kept, with their history. */
+/** Writes the records of dead and finished tasks, and the history of their failed attempts. */
 import type { DeadLetterRecord } from '@spool/contracts';
 import { decideForward, rankOf } from '@spool/thread-engine';
 import { groupBy, idsOf } from '../../shared/collections.js';
@@ -155,7 +155,7 @@ export const insertCompletions = async ({ transaction, locked, changes }: Work):
   );
 };
 
-/** Stores the outcomes of awaited tasks whose queues may keep no record. Other tasks cost no statement. */
+/** Stores the outcome of each awaited task whose queue may not retain it. Other tasks cause no query. */
 export const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const awaited = changes
     .filter(({ task, queue }) => task.isAwaited && mayLoseOutcomes(queue))

@@ -15,7 +15,7 @@ import { inheritPriorities } from './priorities.js';
 
 type PromotedMember = Pick<Promotion, 'threadKey' | 'member'>;
 
-/** Writes the plans: the times of tasks that stay live, the members that become eligible or wait, the threads' rows. */
+/** Stores the thread plans: reschedules returning tasks, promotes and demotes members, and updates the thread rows. */
 export const writeThreads = async (work: Work): Promise<Promotions> => {
   const { transaction, locked, threadPlans } = work;
   const returned = returnedTasks(work);
@@ -63,7 +63,7 @@ const returnedTasks = ({ transaction, locked, changes, threadPlans }: Work): Map
     const plan = task.threadKey === null ? null : threadPlans.plans.get(task.threadKey);
     const member = { kind: 'member', id, scheduledAtMs, eligibleAtMs: task.eligibleAtMs } as const;
     const { ordering } = queue.configuration;
-    // A member whose thread has no row waits until that is repaired.
+    // If the thread's row is missing, there is no plan, and the task waits until the thread is repaired.
     const eligibleAtMs =
       plan === undefined ? null : eligibleAtMsAfter(plan, member, { ordering, nowMs: locked.nowMs });
     const attempt = change.kind === 'returned' ? change.attempt : task.attempt;
@@ -103,7 +103,7 @@ const promotionsOf = (
 
 type Lines = ReadonlyMap<string, LineStart>;
 
-/** A promoted member is the earliest of its thread, unless it is pinned. */
+/** Computes each thread's new line start. A promoted member is known to be the earliest, unless it is pinned. */
 const linesAfter = ({ batches, threadPlans }: Work, promotions: Promotions): Lines =>
   new Map(
     batches.map((batch) => {
@@ -124,7 +124,7 @@ const writePromotions = ({ transaction, threadPlans }: Work, promotions: Promoti
   promoteMembers(transaction.sql, rows);
 };
 
-/** Updates the rows of threads that go on without a promotion. */
+/** Updates the threads that still have members, but in which no waiting member was promoted. */
 const writeOtherThreads = (
   { transaction, locked, threadPlans }: Work,
   promotions: Promotions,

@@ -9,27 +9,28 @@ export interface ClaimRequest {
   readonly workerId: string;
   /** The caller's own timeout, or null for the queue's. */
   readonly keepaliveTimeoutMs: number | null;
-  /** Set for a push: the length of its lease by the queue's settings at the claim. `maxRunMs` does not cut it. */
+  /** Set for pushes. Computes the lease duration from the queue's current settings. `maxRunMs` does not cap it. */
   readonly leaseMsOf?: (configuration: QueueConfiguration) => number;
-  /** Set where the caller takes only tasks of some types. */
+  /** The task types that the caller accepts. Defaults to all types. */
   readonly types?: TypeFilter;
   /** How many further tasks of a thread the caller wants to reserve with each task (A2). */
   readonly lookahead?: number;
-  /** Set where the caller gave its call an id. */
+  /** A digest that identifies the call, if the caller sent an id. */
   readonly dequeueDigest?: string;
   /**
-   * Set for an exchange in a queue that is known to be empty. It claims only if its own transaction has made tasks
-   * ready, and leaves new tasks to the callers that already wait.
+   * Set for an exchange in a queue that is known to be empty. The exchange then claims only if its own transaction made
+   * tasks ready, so newly enqueued tasks go to the callers that are already waiting.
    */
   readonly wantsOnlySuccessors?: true;
-  /** Set where the caller may be kept waiting for a moment, in favour of the workers of other types (L9). */
+  /** Set if the caller can be delayed briefly, to leave a slot or token to workers for other task types (L9). */
   readonly mayYield?: true;
-  /** Set where the audit log records the claim: it records operators, but no workers with keys. */
+  /** Set if the claim must be audited. Operators are audited, but workers that use API keys are not. */
   readonly audit?: AuditContext;
 }
 
 /**
- * The requests of a transaction for the same types of one queue. Without requests it only shows that the queue exists.
+ * The requests in one transaction that want the same task types from the same queue. If `requests` is empty, the claim
+ * only checks that the queue exists.
  */
 export interface ClaimGroup {
   readonly queueName: string;
@@ -37,15 +38,16 @@ export interface ClaimGroup {
 }
 
 /**
- * Whether a caller gets the next task of a thread by an exchange, and uses long polls only for other tasks. Push slots
- * do so, and so do the libraries, whose calls have ids. Any other caller may complete a task at one replica and dequeue
- * at another, and must then get the thread's next task at once.
+ * Whether a caller gets a thread's next task through an exchange, and long-polls only for other tasks. That is true of
+ * push slots and of the client libraries, which are recognized by their call ids. Other callers may complete a task on
+ * one replica and dequeue on another, and must then get the thread's next task at once.
  */
 export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
   dequeueDigest !== undefined || leaseMsOf !== undefined;
 
 /**
- * A reservation is valid only briefly (A4), so a request that may get one does not wait for the work of other queues.
+ * Whether a request may reserve tasks. Reservations expire quickly (A4), so such a request must not wait for work on
+ * other queues.
  */
 export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: ClaimRequest): boolean =>
   configuration.lookahead > 0 && lookahead > 0;

@@ -5,7 +5,10 @@ import { findQueue, type QueueRecord, readQueues, revisionOf } from '../../store
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimGroup } from './claim-request.js';
 
-/** The queues of groups by name. A paused queue is read again, because no later read would show that it was resumed. */
+/**
+ * Returns the groups' queues by name, from the cache if possible. A queue that is cached as paused is read again,
+ * because the claim would skip it and never notice that it was resumed.
+ */
 export const findClaimedQueues = async (
   { sql, cache }: TaskTransaction,
   groups: readonly ClaimGroup[],
@@ -26,7 +29,7 @@ export const findClaimedQueues = async (
   return queues;
 };
 
-/** The most queues that a transaction reads again after it has met a changed one. */
+/** The maximum number of cached queues to refresh after one of them turns out to be stale. */
 const maxReadAgain = 1_000;
 
 const limitsOf = ({
@@ -36,7 +39,7 @@ const limitsOf = ({
   overridden,
 }: QueueRecord): unknown => [name, limits, breaker, hasHadLimits, overridden];
 
-/** Whether a claim that assumed one state of a queue has taken the right locks, and has applied the right limits. */
+/** Whether the cached queue (`assumed`) has the current limits. If not, the claim used the wrong locks or limits. */
 export const hasSameLimits = (
   assumed: QueueRecord,
   current: QueueRecord | undefined,
@@ -47,8 +50,8 @@ export const hasSameLimits = (
     isDeepStrictEqual(limitsOf(assumed), limitsOf(current)));
 
 /**
- * Returns the error with which a transaction starts over, because a queue is gone or has other limits. Users change
- * many queues at a time, so the cached queues are all read again, and one rollback is enough.
+ * Returns the error that retries a transaction after a queue was deleted or its limits changed. Users often change many
+ * queues at once, so this also refreshes the other cached queues, to avoid a rollback for each.
  */
 export const conflictOverLimits = async (
   { sql, cache }: TaskTransaction,

@@ -15,8 +15,8 @@ interface WaitingGroup extends ClaimGroup {
 }
 
 /**
- * Claims for waiting callers in the transaction that enqueues their tasks, which saves a commit. It is an ordinary
- * claim behind the insert, so it takes the first ready tasks, whether they are new or not (R2, R20).
+ * Claims tasks for waiting callers inside an enqueue's transaction, which saves a commit. This is an ordinary claim
+ * that runs after the insert, so it takes the first ready tasks, whether or not they are new (R2, R20).
  */
 export class DirectClaims {
   private groups: WaitingGroup[] = [];
@@ -58,17 +58,18 @@ export class DirectClaims {
     return this.groups.length > 0;
   }
 
-  /** Must be the last work of the transaction. */
+  /** Claims tasks for the callers that were taken over. This must be the transaction's last step. */
   async claim(transaction: TaskTransaction): Promise<void> {
     if (this.groups.length > 0)
       this.found = await claimTasks(transaction, this.groups, {
         isShared: this.hasOtherQueues || this.groups.length > 1,
-        // A producer must not wait for a limit. The commit wakes the callers of a queue that is left out.
+        // A producer must not wait for the lock on a queue's limits. If a queue is skipped, the commit wakes its
+        // callers.
         mayWait: false,
       });
   }
 
-  /** Whether a transaction may have failed for its claims alone, so that it has to run again without them. */
+  /** Whether the claims may have caused this error. If so, the enqueue must be retried without them. */
   mayHaveCaused(error: unknown): boolean {
     return (
       this.groups.length > 0 && (error instanceof QueueSeparated || errorKindOf(error) === 'duplicate-key')
@@ -81,7 +82,7 @@ export class DirectClaims {
       group.respond(this.calls.resultOf(group, this.found[index]));
   }
 
-  /** Gives the callers of a transaction that was rolled back a claim of their own. */
+  /** After a rollback, runs an ordinary dequeue for the callers that were taken over. */
   giveBack(): void {
     for (const { queueName, requests, respond } of this.groups.splice(0))
       respond(this.calls.dequeue(queueName, requests));

@@ -14,12 +14,13 @@ import {
 import type { QueueWait } from '../../store/claim/ready-index.js';
 
 /**
- * The scan is repeated after this time even without a commit: a clock may step, and a change by hand leaves no marker.
+ * How long a scan's result is reused if nothing is committed. The result must expire, because the clock can jump and
+ * manual changes to the database leave no commit marker.
  */
 const trustedForMs = 1_000;
-/** After this many polls in a row have seen commits, the polls of the next second skip that check and scan. */
+/** After this many consecutive polls have seen new commits, polls scan for one second without checking for commits. */
 const busyFrom = 4;
-/** How far ahead a scan looks for due tasks. It covers the time until the first poll after {@link trustedForMs}. */
+/** How far ahead a scan looks for due tasks: {@link trustedForMs}, plus a margin until the next poll. */
 const aheadMs = trustedForMs + 200;
 /** A queue with this many tasks is read separately, because reading its first entry costs less than a scan. */
 const largeFrom = 100;
@@ -29,13 +30,13 @@ const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 export interface DueQueues {
   /** The revisions of idle queues, by id. */
   readonly idle: ReadonlyMap<number, number>;
-  /** For queues that are not idle: the time until their next task is due, if the scan has just seen that. */
+  /** Maps the id of a non-idle queue to the time until its next task is due, if a fresh scan found that time. */
   readonly waits: ReadonlyMap<number, QueueWait>;
 }
 
 interface Due {
   readonly digest: string;
-  /** By the id of each queue that is not idle; null where the time is not known. */
+  /** Maps the id of each non-idle queue to the time until its next task is due, or to null if that is unknown. */
   readonly waitsMs: ReadonlyMap<number, number | null>;
 }
 
@@ -50,7 +51,7 @@ export class IdleQueues {
   private changesInRow = 0;
   private busyUntilMs = 0;
   private states: QueueStates = { digest: '', byId: new Map() };
-  /** The sizes of queues only decide how a queue is read, so an outdated size hides no task. */
+  /** Cached queue sizes. They only decide how a queue is read, so a stale size cannot hide a task. */
   private sizes = { largeIds: new Set<number>(), maxEntries: spareEntries, countedAtMs: -Infinity };
 
   constructor(
@@ -58,7 +59,10 @@ export class IdleQueues {
     private readonly bookmarks: Bookmarks,
   ) {}
 
-  /** `watchedIds` is called only for a new scan. A queue that the last scan did not cover is not idle. */
+  /**
+   * Finds the idle queues, reusing the last scan if possible. `watchedIds` is called only for a new scan. A queue that
+   * the scan did not cover is never reported as idle.
+   */
   async find(watchedIds: () => readonly number[]): Promise<DueQueues> {
     const nowMs = performance.now();
     if (nowMs < this.busyUntilMs) return await this.findIdle(watchedIds());
@@ -91,7 +95,7 @@ export class IdleQueues {
     return found;
   }
 
-  /** Reads the queues that were not paused at the last read of the states. */
+  /** Finds the queues that have a task due soon. Queues that are paused according to the cached states are skipped. */
   private async findDue(watchedIds: readonly number[]): Promise<Due> {
     const queueIds = watchedIds.filter((id) => this.states.byId.get(id)?.isPaused === false);
     if (this.sizes.largeIds.size > 0) await this.recount(queueIds, recountAfterMs.usual);
@@ -99,7 +103,8 @@ export class IdleQueues {
     const { digest, waitsMs: scanned } = await this.scan(queueIds.filter((id) => !isApart(id)));
     if (scanned === null) await this.recount(queueIds, recountAfterMs.overflow);
     const read = await this.findDueInEach(scanned === null ? queueIds : queueIds.filter(isApart));
-    // The read of one queue ends at the most urgent task that is due soon, although a less urgent one may be due now.
+    // Queues that were read separately get no wait time. That read stops at the most urgent task that is due soon, so
+    // it can miss a less urgent task that is due now.
     return { digest, waitsMs: new Map([...(scanned ?? []), ...read.map((id) => [id, null] as const)]) };
   }
 

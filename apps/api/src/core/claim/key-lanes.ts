@@ -34,7 +34,7 @@ const maxSharedSteps = 2;
 const depthGrowth = 4;
 
 export const lockInAllLanes = async (selection: Selection): Promise<LockedReady> => {
-  // Tasks stay parked when a limit is removed, so only a queue that never had one is sure to have no lanes.
+  // Tasks stay parked after a limit is removed, so lanes can be ignored only if the queue has never had a limit.
   if (!selection.queue.hasHadLimits) return await lockInMainLane(selection);
   const { queue, wanted } = selection;
   const [main, firstLanes] = await Promise.all([lockUnrefused(selection), findFirstLanes(selection, wanted)]);
@@ -42,7 +42,7 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   if (main.end === 'unfinished' || firstLanes.length + changedKeys.length === 0) return main;
   await clearManyEndedWaits(selection, firstLanes);
   const skippedIds = new Set<string>();
-  // Parked tasks are chosen without a lock. Each round that cannot lock some of them chooses again without those.
+  // Parked tasks are chosen before they are locked. If some cannot be locked, the next round chooses without them.
   for (let round = 0; ; round += 1) {
     requireOwnTransaction(selection, round > maxSharedSteps);
     const merge = new LaneMerge(selection, main.tasks, skippedIds);
@@ -70,7 +70,7 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   }
 };
 
-/** Stores until when each lane's key must wait, if that wait is long. Later claims then skip the lane. */
+/** For each lane whose key is blocked for a long time, stores when the wait ends. Claims skip the lane until then. */
 const notePage = (selection: Selection, lanes: readonly Lane[], page: number): void => {
   const { transaction, queue, room } = selection;
   requireOwnTransaction(selection, page === maxSharedSteps && lanes.length === lanesPerPage.later);
@@ -81,8 +81,8 @@ const notePage = (selection: Selection, lanes: readonly Lane[], page: number): v
 };
 
 /**
- * Clears waits that have ended, because each read of lanes must sort all lanes with such a wait. A changed rate or a
- * long stop leaves many of them.
+ * Clears expired wait times from lanes once there are many, because every read of the lanes has to sort those rows.
+ * They pile up after a rate changes or the queue stops for a long time.
  */
 const clearManyEndedWaits = async (
   { transaction, queue }: Selection,
@@ -110,7 +110,7 @@ const lockParked = async (
 class LaneMerge {
   constructor(
     private readonly selection: Selection,
-    /** The first allowed tasks of all that were read, in order; at most as many as are wanted. */
+    /** The earliest tasks read so far that the limits allow, in queue order. There are at most `wanted` of them. */
     public chosen: readonly (ReadyTask | ParkedEntry)[],
     /** Parked tasks that another transaction has locked. */
     private readonly skippedIds: ReadonlySet<string>,
@@ -148,7 +148,7 @@ class LaneMerge {
     const { sql, cache, lanes } = transaction;
     const filter = filterOf(this.selection);
     if (filter === undefined) {
-      // The commit deletes the rows of empty lanes. A lane without tasks of some types need not be empty.
+      // Mark these lanes, so the commit deletes any that are empty. A filtered read cannot tell that a lane is empty.
       for (const { limitKey } of reads) lanes.add(queue.id, limitKey);
       return await findParked(sql, queue.id, reads);
     }
@@ -158,7 +158,7 @@ class LaneMerge {
     return found;
   }
 
-  /** Whether a task right after a position would be among the chosen ones. */
+  /** Whether a task just after this position would still be early enough to be chosen. */
   hasRoomAfter(position: ReadyPosition): boolean {
     const last = this.chosen[this.selection.wanted - 1];
     return last === undefined || comparePositions(position, last) < 0;

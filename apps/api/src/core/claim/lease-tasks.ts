@@ -44,10 +44,10 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
   readonly maxRunMs: number;
 }
 
-/** The tasks of each request of a claim, by position. */
+/** The claimed tasks for each request, in the same order as the requests. */
 export type ClaimShares = readonly (readonly ClaimedTask[])[];
 
-/** The locked tasks that each request of a group gets, by position, and the tasks that their leases reserve. */
+/** The tasks chosen for a group, and the members that they reserve. `shares[i]` has the tasks for `requests[i]`. */
 export interface Chosen {
   readonly queueNow: QueueNow;
   readonly requests: readonly ClaimRequest[];
@@ -68,7 +68,7 @@ export const insertLeasesOf = async (
   );
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
-  // After a late commit, the callers already have an error. Their tasks must not lose an attempt (R11).
+  // If the commit succeeds after the callers got an error, undo the claim so that the tasks lose no attempt (R11).
   if (leases.length > 0)
     transaction.afterLateCommit.push(async (transactions) => {
       const given = [...(await inserted.byTask())].map(([id, { token }]) => ({ id, leaseToken: token }));
@@ -103,7 +103,7 @@ const recordClaims = (
   }
 };
 
-/** The database rounds its time down, so a lease can start this much before its transaction. */
+/** The database rounds its time down, so a lease can appear to start this much earlier than its transaction. */
 const clockPrecisionMs = 1;
 
 const claimedOf = (
@@ -168,7 +168,7 @@ const leasesOf = (
   }));
 };
 
-/** The time that a claimed task spent in its queue since it was due. */
+/** Builds the trace step for the time that a task waited between becoming due and being claimed. */
 const waitStepOf = (
   { name }: QueueRecord,
   { id, threadId, attempt, enqueuedAtMs, scheduledAtMs }: ReadyTask,

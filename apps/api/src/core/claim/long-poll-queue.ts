@@ -19,22 +19,24 @@ type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;
  */
 export type LongPollState = 'unknown' | 'ready' | 'empty' | 'blocked';
 
-/** The state is kept this long after the last caller, because a worker calls again as soon as it has its response. */
+/** How long the state is kept after the last caller leaves. Workers call again as soon as they have a response. */
 const keptMs = 250;
-/** A caller with a shorter wait always gets a claim, because its wait could end before the poller reads the queue. */
+/** A caller that waits less than this always triggers a claim, because its wait could end before the next poll. */
 const shortestUnclaimedWaitMs = 1_000;
-/** After a claim has emptied the queue, the next asks for twice as many tasks as it got, and at least this many. */
+/**
+ * After a claim empties the queue, the next claim asks for twice as many tasks as were found, but at least this many.
+ */
 const fewTasks = 8;
 /** The poller leaves a blocked queue alone for a multiple of the time that the last read of the queue took. */
 const rest = { factor: 5, longestMs: 5_000, besideSuspectsMs: 250 } as const;
 /**
- * A freed slot stops waking these callers after this many slots in a row have gone to other callers. The poller still
- * wakes them.
+ * After this many consecutive freed slots have gone to other callers, a freed slot no longer wakes these callers. The
+ * poller still wakes them.
  */
 const maxFruitlessSlots = 3;
 /**
- * While another transaction has locked the queue's limits, the claim is repeated at growing intervals. For `keptMs`,
- * even callers that do not want to wait get no empty response.
+ * While another transaction has locked the queue's limits, the claim is retried with backoff. Empty responses are held
+ * back for up to `keptMs`, even for callers that asked not to wait.
  */
 const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as const;
 
@@ -47,9 +49,9 @@ export class LongPollQueue {
   /** The queue as the last claim read it. */
   queue: QueueRecord | null = null;
   private readonly waiters = new Set<Waiter>();
-  /** The waiters for which no claim has looked yet. */
+  /** The waiters for which no claim has run yet. */
   private readonly unserved = new Set<Waiter>();
-  /** The callers of the running claim; null while none runs. */
+  /** The callers that the running claim serves; null if no claim is running. */
   private batch: ReadonlySet<Waiter> | null = null;
   /**
    * The number of tasks that the last claim got, if it emptied the queue. This bounds the next claim: hundreds of push
@@ -116,13 +118,15 @@ export class LongPollQueue {
   }
 
   noteSlotFreed(): void {
-    // A running claim may have counted the slot as taken.
+    // Wake the callers even during a claim, because that claim may have counted the slot as taken.
     if (this.state === 'empty' || this.fruitlessSlots === maxFruitlessSlots) return;
     this.fruitlessSlots += 1;
     this.noteReady();
   }
 
-  /** Notes what a read of the poller has found, unless a claim knows better by now. */
+  /**
+   * Records the poller's result. It is ignored if a claim is pending or running, since that claim's result is newer.
+   */
   notePolled(state: 'empty' | 'blocked', tookMs = 0): void {
     if (this.state !== 'empty' && this.state !== 'blocked') return;
     this.state = state;
@@ -146,8 +150,8 @@ export class LongPollQueue {
   }
 
   /**
-   * A new caller of an empty queue can skip its claim. The claim would find only what another replica has just
-   * committed, and the poller finds that too.
+   * Whether a new caller can start waiting without a claim, because the queue is known to be empty. A claim could only
+   * find tasks that another replica has just committed, and the poller finds those too.
    */
   private mayWaitWithoutClaim({ request, waitMs, isWaiting }: Waiter): boolean {
     const isRenewal = this.renewingWorkerId === request.workerId;
@@ -171,8 +175,8 @@ export class LongPollQueue {
     for (let claim = firstClaim; this.state === 'ready' && this.waiters.size > 0; claim = this.claim) {
       // If tasks become ready during the claim, `noteReady` sets `ready` again, and another claim follows.
       this.state = 'unknown';
-      // Hundreds of callers renew their waits at once, so their number does not size the claim. A claim that was too
-      // small is followed by another.
+      // Size the claim by the expected tasks, not by the callers, since hundreds may renew their waits at once. If the
+      // claim is too small, another follows.
       const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * this.expectedTasks));
       const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
       const present = new Set([...batch, ...this.unserved]);
@@ -184,7 +188,7 @@ export class LongPollQueue {
         this.distribute(present, batch, result);
       } catch (error) {
         for (const waiter of batch) this.remove(waiter).fail(error);
-        // The callers behind them have not been served yet.
+        // Claim again for the callers that were not in the failed batch.
         this.state = 'ready';
       }
       this.batch = null;
@@ -192,7 +196,7 @@ export class LongPollQueue {
     }
   }
 
-  /** `present` has all callers that this claim answers, including those that did not fit into its `batch`. */
+  /** Hands a claim's result to the callers. `present` is `batch` plus the new callers that did not fit into it. */
   private distribute(present: ReadonlySet<Waiter>, batch: readonly Waiter[], result: ClaimResult): void {
     const { queue, shares, remainder } = result;
     this.queue = queue;
@@ -215,7 +219,10 @@ export class LongPollQueue {
     this.retryIn(result.retryInMs);
   }
 
-  /** The claim has not seen the queue's tasks, so even a caller without a wait stays for a while. */
+  /**
+   * Schedules a retry after a claim found the queue's limits locked. The queue may well have tasks, so even callers
+   * that asked not to wait are kept for a while.
+   */
   private retryLocked(present: ReadonlySet<Waiter>): void {
     this.lockedSinceMs ??= performance.now();
     const lockedMs = performance.now() - this.lockedSinceMs;
@@ -238,14 +245,14 @@ export class LongPollQueue {
       this.retryTimer = setTimeout(() => this.noteReady(), retryInMs).unref();
   }
 
-  /** Moves callers that may get no further suspect to the end of the line, so that other callers can take it (R33). */
+  /** Moves callers that may not take another suspect to the back of the line, so that others get the suspects (R33). */
   private sendToBack(batch: readonly Waiter[]): void {
     for (const waiter of batch) {
       this.waiters.add(this.remove(waiter));
       this.foundNothing(waiter);
     }
     if (this.unserved.size > 0) this.state = 'ready';
-    // The poller takes waiting suspects for ready tasks, and would otherwise start a claim each time.
+    // The remaining suspects look like ready tasks to the poller, so without a delay every poll would start a claim.
     this.rest(rest.besideSuspectsMs);
   }
 

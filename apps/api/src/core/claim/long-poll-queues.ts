@@ -13,14 +13,14 @@ import { WorkerCalls } from './worker-calls.js';
 const afterFailureMs = 500;
 
 /**
- * The callers of dequeue by queue and types. A commit of this replica wakes them at once. Replicas do not call each
- * other, so the poller finds the tasks of other replicas, and the tasks that fall due.
+ * Holds the waiting dequeue calls, grouped by queue and task types. A commit on this replica wakes them at once.
+ * Replicas do not call each other, so the poller finds tasks that other replicas commit, and tasks that become due.
  */
 @Injectable()
 export class LongPollQueues implements OnApplicationShutdown {
   private readonly byKey = new Map<string, LongPollQueue>();
   private readonly poller: Poller;
-  /** Set from the first caller on, until no queue is left. */
+  /** The timer for the next poll. Polling starts with the first caller, and stops when no long poll is left. */
   private timer: NodeJS.Timeout | undefined;
   private isClosed = false;
   private isStopped = false;
@@ -51,12 +51,12 @@ export class LongPollQueues implements OnApplicationShutdown {
     return this.byKey.size;
   }
 
-  /** The callers that wait in a queue for exactly these types. Without `types`, those that take every task. */
+  /** Returns a queue's long poll for exactly these types. Omit `types` for the callers that accept all types. */
   find(queueName: string, types?: TypeFilter): LongPollQueue | undefined {
     return this.byKey.get(keyOf(queueName, types));
   }
 
-  /** The callers that a transaction can serve as it enqueues their tasks. One instance serves one transaction. */
+  /** Creates a helper that lets an enqueue claim tasks for waiting callers. Use a new instance for each transaction. */
   directClaims(): DirectClaims {
     return new DirectClaims(this.byKey, this.calls, this.transactions.limitWaits);
   }
@@ -80,7 +80,7 @@ export class LongPollQueues implements OnApplicationShutdown {
     }
   }
 
-  /** From now on no caller waits, since the replica is about to stop. */
+  /** Ends all current and future waits, because the replica is shutting down. */
   close(): void {
     this.isClosed = true;
     for (const callers of this.queues()) callers.close();
@@ -105,7 +105,7 @@ export class LongPollQueues implements OnApplicationShutdown {
       if (callers.needsPoll) polled.push(callers);
       else if (callers.isAbandoned) this.byKey.delete(key);
     const nextMs = await this.poller.poll(polled).catch(() => {
-      // The next caller then runs a claim, and so learns of the failure.
+      // In the `blocked` state the next caller runs a claim, and so sees the error itself.
       for (const callers of polled) callers.notePolled('blocked');
       return afterFailureMs;
     });

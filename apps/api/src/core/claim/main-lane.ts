@@ -23,10 +23,10 @@ import {
 } from '../transaction/type-scans.js';
 import type { QueueRoom } from './rooms.js';
 
-/** A claim in a shared transaction takes no larger payload. This bounds what that transaction reads. */
+/** The largest payload that a claim takes in a shared transaction. This bounds how much that transaction reads. */
 export const maxSharedPayloadBytes = 32 * 1_024;
 
-/** The ready tasks that a claim is to lock in one queue. */
+/** Describes which ready tasks a claim wants to lock in one queue. */
 export interface Selection extends QueueRoom {
   readonly transaction: TaskTransaction;
   readonly wanted: number;
@@ -35,15 +35,15 @@ export interface Selection extends QueueRoom {
   readonly isShared: boolean;
   /** Set once the claim has as many suspects as its workers may get (R33). */
   readonly skipsSuspects?: true;
-  /** The tasks that the claim has locked before, and keeps. They count among the wanted tasks. */
+  /** Tasks that the claim has already locked and will keep. They count towards `wanted`. */
   readonly taken?: readonly ReadyTask[];
-  /** The limit keys whose tasks the claim passes without parking them. */
+  /** The limit keys whose tasks the claim skips without parking them. */
   readonly refusedKeys?: readonly string[];
-  /** Collects the lanes in which the claim may have passed tasks of other types. The main lane is the empty text. */
+  /** Collects the keys of the lanes in which the claim may have skipped tasks of other types. `''` is the main lane. */
   readonly passedLanes?: Set<string>;
 }
 
-/** Locked tasks in order. */
+/** The ready tasks that a search has locked, in queue order. */
 export interface LockedReady {
   readonly tasks: readonly ReadyTask[];
   /**
@@ -58,7 +58,7 @@ export interface LockedReady {
   readonly retryInMs?: number;
 }
 
-/** Undefined where the claim takes every task. */
+/** Builds the filter for a claim's scan. Returns undefined if the claim accepts every task. */
 export const filterOf = ({ types, skipsSuspects, refusedKeys = [] }: Selection): ScanFilter | undefined => {
   const filter = skipsSuspects === true ? withoutSuspects(types) : types;
   return refusedKeys.length === 0 ? filter : withoutKeys(filter, refusedKeys);
@@ -71,7 +71,7 @@ export const lockInMainLane = async (selection: Selection): Promise<LockedReady>
   return { tasks: [...locks.tasks.values()].sort(comparePositions), end };
 };
 
-/** The first of these tasks, as far as they fit into a response. */
+/** Returns as many of the first entries as fit into one response. */
 export const fittingResponse = <Entry extends ReadyEntry>(entries: readonly Entry[]): Entry[] =>
   entries.slice(0, countWithin(entries, limits.responseBytes, sizeOf));
 
@@ -98,7 +98,7 @@ class LockedPages {
     return this.selection.wanted - this.tasks.size;
   }
 
-  /** Reads and locks a page behind a position. Returns the position at which to go on, or why the scan ends. */
+  /** Reads and locks the page that follows `after`. Returns the position to continue from, or why the scan ended. */
   async lockPage(after: ReadyPosition, entries: number, filter?: ScanFilter): Promise<ReadyPosition | End> {
     const { reader, queue } = this.selection;
     const { bytesLeft: maxBytes, maxPayloadBytes } = this;
@@ -156,8 +156,8 @@ class LockedPages {
 }
 
 /**
- * Pages grow after this many have given no task, to get past many locked or expired tasks quickly. They do not grow
- * sooner, because a grown page can lock more tasks than the claim takes.
+ * The page size starts to grow after this many pages in a row gave no task, to get past locked or expired tasks
+ * quickly. It does not grow sooner, because a larger page can lock more tasks than the claim needs.
  */
 const emptyPagesBeforeGrowth = 6;
 const largestPage = 1_000;
@@ -174,14 +174,17 @@ const lockByPages = async (locks: LockedPages): Promise<End> => {
 };
 
 const stepEntries = { first: 20, growth: 4, most: 4_000 } as const;
-/** One transaction passes no more tasks of other types than this. */
+/** The maximum number of non-matching tasks that a scan skips in one transaction. */
 const mostPassed = 20_000;
 
-/** No index has the types, so this reads past the tasks of other types. The replica remembers how far it has come. */
+/**
+ * Locks the first tasks that match a filter. Task types are not indexed, so the scan has to read past other tasks. The
+ * replica caches the scan's position for the next claim.
+ */
 const lockFiltered = async (locks: LockedPages, filter: ScanFilter): Promise<End> => {
   const { transaction, queue } = locks.selection;
   const { typeScans } = transaction.cache;
-  // A task that this transaction has made ready may be among those that an earlier scan passed.
+  // Rewind the cached scans, in case this transaction made a task ready in a range that they have already skipped.
   typeScans.notice(queue.id, transaction.ready.typesIn(queue.id));
   const scan = typeScans.begin(queue.id, filter, performance.now());
   let end: End = 'unfinished';
@@ -205,8 +208,8 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
   }
   locks.selection.passedLanes?.add('');
   let entries = Math.max(locks.missing, stepEntries.first);
-  // The remembered position never moves past a task that another transaction has locked. The next scan would get no
-  // further than this one, so this scan then ignores `mostPassed`.
+  // The cached position never moves past a task that another transaction has locked. In that case the next scan would
+  // get no further than this scan, so ignore `mostPassed`.
   for (let passed = 0; passed < mostPassed || scan.position !== after;) {
     const startedAtMs = performance.now();
     const limit = locks.missing;
@@ -216,7 +219,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
       const last = await locks.lockEntries(found);
       if (last === null) return 'stopped';
       if (last !== found.at(-1) || found.length === limit) {
-        // Locked tasks do not count as passed, or a few of them would hide the tasks behind.
+        // Do not add to `passed` here. Otherwise a few locked tasks could end the scan, and hide the tasks after them.
         after = last;
         continue;
       }

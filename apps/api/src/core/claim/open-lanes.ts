@@ -19,7 +19,7 @@ export const lanesPerPage = { first: 50, later: 1_000 } as const;
 /** `LaneScans` remembers a read only if it took at least this long. */
 const slowReadMs = 5;
 
-/** The first page of a queue's lanes, without those whose keys have a stored wait that has not ended. */
+/** Reads the first page of a queue's lanes, skipping lanes whose stored wait time has not passed. */
 export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Promise<Lane[]> =>
   reader.findLanes({
     queueId: queue.id,
@@ -58,10 +58,13 @@ export interface ParkedSearch {
   readonly filter: ScanFilter;
 }
 
-/** A read with the position of its lane. The position is unknown if the transaction itself has changed that lane. */
+/** A request to read a lane, with its first task's position. That is omitted if this transaction changed the lane. */
 export type RankedRead = LaneRead & Partial<ReadyPosition>;
 
-/** The first tasks of lanes that a filter takes, and the keys of the lanes that may begin with other tasks. */
+/**
+ * Finds the first parked tasks in each lane that match the filter. `passedKeys` lists the lanes in which the search may
+ * have skipped other tasks.
+ */
 export const findParkedOfTypes = async (
   search: ParkedSearch,
   reads: readonly RankedRead[],
@@ -83,7 +86,7 @@ export const findParkedOfTypes = async (
     .filter((read) => read.rank !== undefined && hasPassed(read))
     .map((read): [string, LaneScan] => [read.limitKey, { laneRank: read.rank ?? 0, first: firstOf(read) }]);
   const spentMs = nowMs - startedAtMs;
-  // The order stays exact in a queue with few parked tasks, however slow the read was.
+  // A cached scan can miss new tasks. With few parked tasks, keep the order exact by not caching even a slow read.
   if (scans.length > 0 && spentMs >= slowReadMs && (await hasMoreParked(sql, queueId, exactTasks)))
     laneScans.keep(search, scans, { nowMs, spentMs });
   return { found, passedKeys: reads.filter(hasPassed).map(({ limitKey }) => limitKey) };

@@ -48,9 +48,9 @@ const readOpening = async (
   if (room.ofQueue === 0) return () => Promise.resolve('none');
   const lanes = await findFirstLanes(queueRoom, 1);
   await admit(queueRoom, lanes);
-  // Polls skip a lane whose key must wait long, but only a claim can store that wait. So ask for a claim.
+  // Polls can skip a long-blocked lane once its wait time is stored. Only a claim stores that time, so request a claim.
   const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
-  // The poll for types rests between its scans, and would miss the short time of a yield.
+  // During a yield, wake the callers for other types directly. `TypePoll` pauses between scans, and could miss it.
   const yielded = room.yields.current.find(({ limitKey }) => limitKey === wholeQueue);
   return async (types) => {
     if (lacksWait || (yielded !== undefined && yielded.types !== types?.digest)) return 'claim';

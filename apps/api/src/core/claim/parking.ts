@@ -10,16 +10,16 @@ import { QueueSeparated } from '../transaction/batch-errors.js';
 import { type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** Parking proceeds in steps. These are the numbers of entries that the first steps check behind the locked tasks. */
+/** Tasks are parked in steps. Each number is how many index entries a step checks after the locked tasks. */
 const firstSteps = [100, 400];
 /**
- * The entries that the last step checks. It is bounded because other claims of the queue wait. With many keys it checks
- * fewer, because writing a lane costs more than parking a task.
+ * How many index entries the last parking step checks. The number is bounded because the queue's other claims are
+ * waiting. It is lower if there are many keys, because writing a lane's row costs more than parking a task.
  */
 const lastStep = { fewKeys: 10, ofFewKeys: 4_000, ofManyKeys: 1_000 } as const;
-/** If a claim could not read past a backlog, later claims only park, for this many times as long as that read took. */
+/** If a claim fails to scan past a backlog, later claims only park tasks for that scan's duration times this factor. */
 const restFactor = 10;
-/** While reading past refused tasks, a claim looks for further full keys in this many rounds and entries. */
+/** Bounds the scan past refused tasks: the number of rounds, and the entries checked for full keys in each round. */
 const passing = { rounds: 5, entries: 1_000 } as const;
 
 export const requireOwnTransaction = ({ queue, isShared }: Selection, isNeeded: boolean): void => {
@@ -27,8 +27,9 @@ export const requireOwnTransaction = ({ queue, isShared }: Selection, isNeeded: 
 };
 
 /**
- * A large backlog of refused tasks takes seconds to park, for example after its key was paused. Reading past a task is
- * many times quicker than parking it. So a claim parks only the beginning of such a backlog, and reads past the rest.
+ * Locks the first tasks in the main lane that their limit keys allow. Parking a large backlog of refused tasks, such as
+ * that of a paused key, takes seconds, and skipping a task is much faster. So a claim parks only the start of such a
+ * backlog, and scans past the rest.
  */
 export const lockUnrefused = async (selection: Selection): Promise<LockedReady> => {
   const { transaction, queue, wanted } = selection;
@@ -52,7 +53,7 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
       longBacklogs.add(queue.name, restFactor * (performance.now() - startedAtMs));
     allowed = behind.tasks;
   }
-  // A worker that has got only a few tasks will ask again and find none, so its next claim can do the parking.
+  // Skip parking after a partial result. The worker will ask again and find nothing, and that claim can do the parking.
   if (allowed.length === 0 || allowed.length === wanted) {
     for (const { limitKey } of front.tasks) if (limitKey !== null) seenKeys.add(limitKey);
     await park(
@@ -64,14 +65,14 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
   return { tasks: allowed, end: allowed.length > 0 ? 'stopped' : 'unfinished' };
 };
 
-/** Parks the refused tasks among `first` and the `entries` behind them. Returns the keys of the parked tasks. */
+/** Parks the refused tasks in `first` and in the next `entries` index entries. Returns the parked tasks' limit keys. */
 const park = async (
   selection: Selection,
   first: readonly ReadyTask[],
   entries: number,
 ): Promise<Set<string>> => {
   const { transaction, queue, room } = selection;
-  // A full key probably has more tasks behind, and one statement parks them all.
+  // Look ahead, because a full key probably has more tasks further on, and one statement can park them all.
   const tasks = [...first, ...(await findKeyedBehind(selection, first, entries))];
   const admitted = new Set(await admit(selection, tasks));
   const parked = await parkTasks(
@@ -97,7 +98,7 @@ const findKeyedBehind = async (
   return after === undefined ? [] : await reader.findKeyed({ queueId: queue.id, after, entries });
 };
 
-/** Locks the first tasks whose keys have room, and passes the others. `seenKeys` collects the keys that it has met. */
+/** Locks the first tasks whose keys have room, skipping the other tasks. Adds the keys that it sees to `seenKeys`. */
 const lockBehindRefused = async (
   selection: Selection,
   front: readonly ReadyTask[],

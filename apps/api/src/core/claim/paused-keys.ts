@@ -32,8 +32,8 @@ const readPausedKeys = async ({ sql, cache }: TaskTransaction, queue: QueueRecor
 };
 
 /**
- * The room of a queue that has pauses but no limits. The cached keys may be out of date. The claim notices that by the
- * queue's row, which it reads after its locks. A pause with an end is always read again, together with the clock.
+ * Builds the room for a queue that has paused keys but no limits. If the cached keys are stale, the claim notices when
+ * it rereads the queue's row after locking. A pause with an end time is always read again, together with the clock.
  */
 export const roomWithPauses = async (
   transaction: TaskTransaction,

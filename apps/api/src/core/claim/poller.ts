@@ -17,13 +17,13 @@ const findsIdleFrom = 3;
 /** The time that a poll may spend on finding task types. The next poll continues with the next queue. */
 const typePollMs = 25;
 
-/** The callers of a queue that is not paused, and the time until a task of its main lane is due. */
+/** A long poll on a queue that is not paused. `waitMs` is the time until the next task in the main lane is due. */
 interface Running extends Asking {
   readonly callers: LongPollQueue;
   readonly waitMs: number;
 }
 
-/** Finds out, without a lock, for which waiting callers a claim is worth its transaction. */
+/** Checks, without locking, which waiting callers could get a task, so that claims run only when they are useful. */
 export class Poller {
   private readonly bookmarks: Bookmarks;
   private readonly idleQueues: IdleQueues;
@@ -54,7 +54,8 @@ export class Poller {
     for (const callers of busy) {
       const { queue } = callers;
       const wait = waits.get(queue?.id ?? 0);
-      // A claim answers the callers of a deleted queue, and reads new settings and overrides.
+      // If the queue was changed or deleted, run a claim. It reloads the settings and overrides, or reports the
+      // deletion.
       if (queue === null || wait?.revision !== revisionOf(queue)) callers.noteReady();
       else if (wait.isPaused) callers.notePolled('empty');
       else running.push({ callers, queue, types: callers.types, waitMs: wait.waitMs });

@@ -18,7 +18,9 @@ import { lockInAllLanes } from './key-lanes.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** How long a probe is left to workers of other types. It spans several polls of the other replicas. */
+/**
+ * How long a due probe is held back for workers of other task types. Other replicas poll several times in this time.
+ */
 const yieldMs = 250;
 const entriesSearchedForTypes = 1_000;
 
@@ -31,14 +33,16 @@ export const lockProbe = async (
   const candidates = await lockInAllLanes({ ...selection, wanted: probeCandidates(breaker) });
   const probe = chooseProbe(breaker, candidates.tasks);
   if (probe === undefined) return candidates;
-  // A worker for other types may have a task that was not probed lately, and gets some time to ask for it.
+  // Another task type may have a task that was not probed recently. Give that type's workers time to claim it.
   const mayYield = selection.types !== undefined && dueForMs < yieldMs && wasProbed(breaker, probe.id);
   if (mayYield && (await hasUnprobed(selection, breaker)))
     return { tasks: [], end: 'stopped', retryInMs: yieldMs - dueForMs };
   return { tasks: [probe], end: 'stopped' };
 };
 
-/** The first task that is less urgent than the last probe and was not probed lately, unless it is a suspect. */
+/**
+ * Locks the first task that is less urgent than the last probe and was not probed recently. Never returns a suspect.
+ */
 const lockLessUrgent = async (selection: Selection, breaker: OpenBreaker): Promise<readonly ReadyTask[]> => {
   const { probedPriority = limits.leastUrgentPriority } = breaker;
   if (probedPriority === limits.leastUrgentPriority) return [];

@@ -6,7 +6,7 @@ import { Metrics } from '../../telemetry/metrics.js';
 import { repairReady } from '../change/repair.js';
 import { TaskTransactions } from '../transaction/task-transactions.js';
 
-/** Handles leases that the database refused (R1): rows were changed from outside, or there is a fault. */
+/** Handles a duplicate lease that the database refused (R1). The cause is a bug, or rows edited outside Spool. */
 @Injectable()
 export class RefusedLeases {
   private readonly refusals;

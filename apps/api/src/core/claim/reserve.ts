@@ -15,7 +15,7 @@ import { readClock } from '../../store/sql/clock.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 import type { ClaimRequest } from './claim-request.js';
 
-/** The tasks of each request, by position. */
+/** The claimed tasks for each request: `shares[i]` belongs to `requests[i]`. */
 interface Shares {
   readonly requests: readonly ClaimRequest[];
   readonly shares: readonly (readonly ReadyTask[])[];
@@ -24,7 +24,7 @@ interface Shares {
 export interface Reservations {
   /** The reserved members by the key of their thread. */
   readonly members: ReadonlyMap<string | null, readonly ReservedMember[]>;
-  /** By `performance.now()`. The reservations reflect every command that had its response by this time (A4). */
+  /** A `performance.now()` time. The reservations reflect every command that was acknowledged before then (A4). */
   readonly confirmedAtMs: number;
 }
 
@@ -50,7 +50,7 @@ export const reserveMembers = async (
   const wishes = requests.flatMap((request, index) => wishesOf(request, shares[index] ?? [], queueNow));
   if (wishes.length === 0 || !room.mayReserve) return noReservations;
   const { id } = queueNow.queue;
-  // The deferred writes of an exchange go first, so that their time does not age the reservations.
+  // This read flushes the exchange's queued writes, so that they do not use up the reservations' short validity.
   if (wishes.length > 1) await readClock(sql);
   const confirmedAtMs = performance.now();
   const [found, queues] = await Promise.all([
@@ -85,8 +85,8 @@ const wishesOf = (
 };
 
 /**
- * A pinned task keeps the front of its thread, although other members may have earlier times. Only such a thread is
- * read from its start. Other threads are read from the time of the claimed task.
+ * Finds the members that each claimed task could reserve. The search normally starts at the claimed task's time. If
+ * that task is pinned, other members may have earlier times, so its thread is searched from the beginning.
  */
 const findReservable = async (
   sql: Sql,
@@ -119,7 +119,7 @@ const fittingBeside = (claimed: readonly ReadyTask[], members: readonly OtherMem
   });
 };
 
-/** The locked rows of the found members. The list ends before a member that was not locked, or has changed. */
+/** Returns the locked rows for `found`, stopping at the first member that could not be locked or has changed. */
 const unchangedOf = (
   found: readonly OtherMember[],
   locked: ReadonlyMap<string, ReservedMember>,

@@ -16,12 +16,12 @@ export interface Asking {
   readonly types: TypeFilter | undefined;
 }
 
-/** The room of a queue without limits, in which only a pause of a key can refuse a task. */
+/** Creates the room for a queue without limits. Only a paused limit key can hold a task back there. */
 export const unlimitedRoom = ({ overridden }: QueueRecord): StoredRoom => new Room({}, undefined, overridden);
 
 /**
- * Reads queues and their rooms, by id. A room says how many tasks the limits and the breaker let start. It stays valid
- * only while a claim holds the lock of the limits. The queue's yields (L9) are read only if a caller asks for types.
+ * Reads each queue's current row and its room: how many tasks the limits and the breaker allow to start. A room stays
+ * accurate only while the queue's limits are locked. Yields (L9) are read only if a caller filters by task type.
  */
 export const readRooms = async (
   sql: Sql,
@@ -62,7 +62,6 @@ export const readRooms = async (
   return { rooms: new Map(rooms), queues: current };
 };
 
-/** Reads the room of one queue. */
 export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<StoredRoom> =>
   (await readRooms(sql, [queue])).rooms.get(queue.id) ?? unlimitedRoom(queue);
 
@@ -91,7 +90,9 @@ export interface QueueRoom {
   readonly room: StoredRoom;
 }
 
-/** Returns the tasks or lanes that their keys let start, in order. It first reads missing buckets and overrides. */
+/**
+ * Keeps the tasks or lanes whose limit keys have room, in order. Loads any missing token buckets and overrides first.
+ */
 export const admit = async <Task extends Keyed>(
   { reader, queue: { id: queueId }, room }: QueueRoom,
   tasks: readonly Task[],

@@ -16,8 +16,8 @@ export class Suspects {
   private readonly rooms = new Map<string, SuspectRoom>();
 
   /**
-   * A holder is a worker, or the push endpoint of a queue. `given` says which further suspects a holder may get after
-   * this transaction has given it some. The database cannot tell yet, because those leases are not inserted.
+   * `given` maps a holder (a worker, or a queue's push endpoint) to the suspects that it may still take. It covers the
+   * holders that got a suspect in this transaction, because their new leases are not in the database yet.
    */
   constructor(
     queueId: number,
@@ -31,8 +31,8 @@ export class Suspects {
   }
 
   /**
-   * Returns null if the workers can take all of these tasks. Otherwise the claim has to lock again and skip suspects,
-   * and this returns the suspects that it keeps.
+   * Returns null if the workers may take every suspect among these tasks. Otherwise returns the suspects that they may
+   * take, and the claim must lock again while skipping all other suspects.
    */
   async keptOf(sql: Sql, tasks: readonly ReadyTask[]): Promise<ReadyTask[] | null> {
     if (!tasks.some(isSuspect)) return null;

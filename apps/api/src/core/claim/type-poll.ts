@@ -14,19 +14,19 @@ interface QueueScan {
   spentMs: number;
   /** No scan begins before this time. */
   nextAtMs: number;
-  /** The highest rank, that is the latest place in the queue's order, of any task that was seen. */
+  /** The highest rank seen so far, which is the position furthest back in the queue. */
   lastRank: number;
 }
 
 /**
- * Finds the types of ready tasks, for callers that wait for some types only. Each call scans one step of a queue's
- * ready index. A finished scan is followed by a pause, so scanning takes about a twentieth of the time. Between and
- * during scans, a call also reads behind the last task seen, because most new tasks arrive there.
+ * Finds which task types are ready, for callers that filter by type. Each call scans one page of a queue's ready index.
+ * A pause follows each full scan, so scanning takes about 5% of the time. Calls also check the end of the queue, even
+ * during the pause, because most new tasks arrive there.
  */
 export class TypePoll {
   private readonly scans = new Map<number, QueueScan>();
 
-  /** Takes a step in a queue with `read`; returns the types that it saw. `now` returns milliseconds. */
+  /** Scans the next page of a queue with `read`, and returns the task types found. `now` is a clock in milliseconds. */
   async step(
     queueId: number,
     read: (step: ReadyStep) => Promise<SeenTypes>,
@@ -44,7 +44,7 @@ export class TypePoll {
     const isScanning = startedAtMs >= scan.nextAtMs;
     if (!isScanning || scan.position !== firstPosition) await readAfter({ rank: scan.lastRank, id: '0' });
     if (!isScanning) return seen;
-    // A new scan resets the rank, because the last task seen may have been less urgent than all that are left.
+    // Reset `lastRank` for a new scan, because it may belong to a low-priority task that has since left the queue.
     if (scan.position === firstPosition) scan.lastRank = 0;
     const end = await readAfter(scan.position);
     scan.position = end ?? firstPosition;

@@ -2,7 +2,7 @@ import { currentTraces } from '../../telemetry/tracing.js';
 import type { ClaimRequest } from './claim-request.js';
 import type { ClaimedTask } from './lease-tasks.js';
 
-/** The response to a caller of dequeue: tasks, none when its wait ended, null when the queue does not exist. */
+/** The result of a dequeue: the claimed tasks, an empty list if the wait ended, or null if the queue does not exist. */
 export type Share = readonly ClaimedTask[] | null;
 
 /** A caller of dequeue that waits for its response. */
@@ -34,7 +34,7 @@ export class Waiter {
     return this.disconnected.aborted;
   }
 
-  /** Whether the caller still waits when there is no task for it. */
+  /** Whether the caller should keep waiting if no task is available. */
   get isWaiting(): boolean {
     return this.mayWait && !this.hasLeft;
   }

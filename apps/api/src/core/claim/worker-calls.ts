@@ -32,7 +32,7 @@ export interface ClaimResult extends Omit<Claim, 'shares'> {
   readonly shares: ClaimShares;
 }
 
-/** An exchange reports and claims. A dequeue only claims, and a call that settles only reports. */
+/** A worker's call. `settle` reports outcomes, `dequeue` claims tasks, and `exchange` does both. */
 interface WorkerCall extends ClaimGroup, Reports {
   readonly kind: 'exchange' | 'dequeue' | 'settle';
 }
@@ -46,13 +46,11 @@ interface CallGroup extends ClaimGroup {
   readonly calls: readonly WorkerCall[];
 }
 
-/** Calls with the same key claim as one group. A queue's name has no space. */
+/** Calls with the same key claim as one group. A space is a safe separator, because queue names have no spaces. */
 const keyOf = ({ queueName, requests: [first] }: WorkerCall): string =>
   first?.types === undefined ? queueName : `${queueName} ${first.types.key}`;
 
-/**
- * Merges the calls of workers into transactions. A transaction settles for all of its calls, and then claims for them.
- */
+/** Batches workers' calls into transactions. Each transaction settles all reported tasks, then claims new tasks. */
 @Injectable()
 export class WorkerCalls {
   private readonly batcher: QueueBatcher<WorkerCall, WorkerCallResult>;
@@ -73,7 +71,7 @@ export class WorkerCalls {
     });
   }
 
-  /** Throws `queue_not_found`. */
+  /** Settles the reported tasks and claims new tasks. Throws `queue_not_found` if the queue does not exist. */
   exchange(call: ClaimGroup & Reports): Promise<WorkerCallResult> {
     return this.batcher.submit({ kind: 'exchange', ...call });
   }
@@ -95,12 +93,12 @@ export class WorkerCalls {
     return (await this.batcher.submit(call)).settled;
   }
 
-  /** Records the call of a worker that begins to wait without a claim. */
+  /** Records a worker as seen when it starts waiting without a claim. */
   noteWorker(queueId: number, request: ClaimRequest): void {
     this.workers.note(queueId, [request]);
   }
 
-  /** Records the committed claim of a group, and returns its tasks. */
+  /** Reads a group's claimed tasks after the commit, and records its workers as seen. */
   async resultOf({ requests }: ClaimGroup, claim: Claim | undefined): Promise<ClaimResult> {
     const { shares: readShares, ...found } = required(claim);
     const shares = await readShares();
@@ -115,9 +113,9 @@ export class WorkerCalls {
   }
 
   /**
-   * The queue name under which the batcher files a call that settles. Such a call names no queue, and the cache knows
-   * the queue only if this replica handed out the first task. Otherwise a small call is filed under its first task, so
-   * that it can still get a separate transaction. All large calls share one name.
+   * Returns the queue name to batch a settle call under. The call names no queue, and the cache knows the queue only if
+   * this replica handed out the first task. Otherwise a small call uses that task's id as the name, so that it can
+   * still get a separate transaction. All large calls share one name.
    */
   private queueOf(items: readonly SettleItem[]): string {
     const { cache } = this.transactions;
@@ -141,7 +139,7 @@ export class WorkerCalls {
       return await this.runOnce(calls, watch);
     } catch (error) {
       const { queueName } = required(calls[0]);
-      // After an error, the batcher runs the calls of each queue separately, and the next error then names its queue.
+      // With several queues, the faulty queue is unknown. Rethrow, so that the batcher retries each queue separately.
       const isOneQueue = calls.every((call) => call.queueName === queueName);
       if (!isOneQueue || calls.every(({ kind }) => kind === 'settle')) throw error;
       await this.refusedLeases.repairOrThrow(queueName, error);

@@ -10,7 +10,7 @@ import type { TypeFilter } from '../transaction/type-scans.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** The search for a passed task reads this many lanes, and this many entries more than the claim takes. */
+/** Bounds the search for skipped tasks: the lanes to read, and the entries to read in addition to the claimed tasks. */
 const searched = { lanes: 20, entries: 100 } as const;
 
 /** Locks tasks with `lock`, but leaves the last slot or token of a limit free while that limit is yielded. */
@@ -35,8 +35,8 @@ export const lockYielding = async (
 };
 
 /**
- * Starts a yield for each limit whose last slot or token would go to a task that is behind a passed task. The passed
- * task counts only if its own key would let it start.
+ * Starts a yield for each limit whose last slot or token would go to a task that overtakes a skipped task. A skipped
+ * task counts only if its own limit key would let it start.
  */
 const startYields = async (
   selection: Selection & { readonly types: TypeFilter; readonly passedLanes: ReadonlySet<string> },
@@ -45,7 +45,7 @@ const startYields = async (
 ): Promise<void> => {
   const { transaction, queue, room, types, passedLanes } = selection;
   const mayYield = (key: string): boolean => lastTasks.has(key) && room.yields.mayStart(key);
-  // A claim parks a task whose key is full. So a yield of a key's limit needs only the lane of that key.
+  // Tasks of a full key are parked, so to decide on yielding a key's limit it is enough to search that key's lane.
   const lanes = [...passedLanes]
     .filter((lane) => mayYield(wholeQueue) || mayYield(lane))
     .slice(0, searched.lanes);
@@ -53,7 +53,7 @@ const startYields = async (
   if (lanes.length === 0 || last === undefined) return;
   const search = { queueId: queue.id, lanes, last, entries: tasks.length + searched.entries };
   const found = await findPassed(transaction.sql, search, types);
-  // The search has stopped at its bound, so assume that a task which could start comes next.
+  // If the search hit its bound, assume that the next unread task could start.
   const unseen = found
     .slice(searched.entries - 1, searched.entries)
     .map((task) => ({ ...task, limitKey: null }));
@@ -63,7 +63,7 @@ const startYields = async (
       if (later === undefined || !mayYield(limitKey) || comparePositions(passed, later) > 0) continue;
       room.yields.start({ limitKey, types: types.digest, position: { rank: later.rank, id: later.id } });
       room.leftFree.add(limitKey);
-      // The commit wakes the callers that wait for the passed task on this replica.
+      // Make the commit wake this replica's callers that are waiting for the skipped task.
       transaction.ready.add(queue.id, passed.type, passed.rank);
     }
 };

@@ -1,10 +1,10 @@
 /** Errors that roll back a shared transaction, and name the calls at fault. The other calls run again together. */
 import type { SpoolError } from '../../shared/spool-error.js';
 
-/** Each of these calls fails with an error of its own. */
+/** Rejects some calls in a shared transaction, each with its own error. */
 export class CallsRefused extends Error {
   override readonly name = 'CallsRefused';
-  /** Private, because errors are logged and calls have payloads. */
+  /** A `#` field, so that the calls' payloads do not appear when this error is logged. */
   readonly #errors: ReadonlyMap<unknown, SpoolError>;
 
   private constructor(errors: ReadonlyMap<unknown, SpoolError>) {
@@ -12,7 +12,6 @@ export class CallsRefused extends Error {
     this.#errors = errors;
   }
 
-  /** Throws, unless the list is empty. */
   static throwIfAny(refusals: readonly (readonly [call: object, error: SpoolError])[]): void {
     if (refusals.length > 0) throw new CallsRefused(new Map(refusals));
   }

@@ -1,6 +1,6 @@
 import { DatabaseUnavailable } from '../../database/database-error.js';
 
-/** The longest wait for a turn. It equals the longest wait for a connection of the pool. */
+/** How long a transaction may wait for one of these connections. It matches the pool's own timeout. */
 export const maxWaitMs = 10_000;
 
 interface Waiting {
@@ -9,8 +9,8 @@ interface Waiting {
 }
 
 /**
- * Limits the transactions that may wait for a lock to half of the pool. One queue cannot take all of those connections.
- * Otherwise a short wait of another queue would have to wait for that queue's long waits.
+ * Lets transactions that may block on a lock use at most half of the connection pool. No single queue may use all of
+ * that half, or its long lock waits would hold up other queues that need only a short wait.
  */
 export class BlockedConnections {
   private readonly waiting = new Set<Waiting>();

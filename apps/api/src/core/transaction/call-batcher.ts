@@ -9,7 +9,9 @@ interface CallBatcherOptions<Call> {
   readonly sizeOf: (call: Call) => number;
   readonly batchSize: number;
   readonly batchesAtOnce: number;
-  /** Replaces `batchesAtOnce` while the pending calls fill a quarter of a batch. Further merging then gains nothing. */
+  /**
+   * Used instead of `batchesAtOnce` once the pending calls fill a quarter of a batch, as more merging gains nothing.
+   */
   readonly largeBatchesAtOnce: number;
   /** Whether a batch that failed with this error did nothing, so that its calls may run again one by one. */
   readonly mayRepeat: (error: unknown) => boolean;
@@ -30,13 +32,13 @@ interface PendingCall<Call, Result> {
   readonly reject: (error: unknown) => void;
 }
 
-/** The longest that calls wait for further calls, so that a batch which waits for a lock does not hold them up. */
+/** How long pending calls may wait for more calls to join them. The limit matters if a running batch is blocked. */
 const maxGatherMs = 20;
 
 /**
- * Merges concurrent calls into batches, in the order of their arrival. A call waits for nothing while no batch runs.
- * Much of a batch's cost is fixed, so a batch starts beside others only when it has as many calls as they have. A batch
- * that failed without an effect runs again call by call, so that an error reaches only the call that caused it.
+ * Merges concurrent calls into batches, in arrival order. If no batch is running, a call starts at once. Much of a
+ * batch's cost is fixed, so a further batch waits until it has as many calls as the running batches. If a batch fails
+ * without any effect, its calls are retried one by one, so that only the faulty call gets the error.
  */
 export class CallBatcher<Call, Result> {
   private readonly pending: PendingCall<Call, Result>[] = [];
@@ -46,7 +48,7 @@ export class CallBatcher<Call, Result> {
   private isStarting = false;
   private timer: NodeJS.Timeout | undefined;
 
-  /** `work` returns the result of each call of a batch, by position. */
+  /** `work` runs a batch, and returns one result per call, in the same order. */
   constructor(
     private readonly work: (calls: readonly Call[]) => Promise<readonly Result[]>,
     private readonly options: CallBatcherOptions<Call>,
@@ -67,7 +69,7 @@ export class CallBatcher<Call, Result> {
     });
   }
 
-  /** The calls of requests that arrived together are all submitted before the next tick. */
+  /** Starts a batch on the next tick, so that requests that arrived together can all join it. */
   private startSoon(): void {
     if (this.isStarting) return;
     this.isStarting = true;
@@ -141,7 +143,7 @@ export class CallBatcher<Call, Result> {
   }
 }
 
-/** A batcher for each key, such as a queue's name. It is created when it is needed and dropped when it is idle. */
+/** Keeps one batcher per key, such as a queue name. Batchers are created on demand, and dropped when idle. */
 export class KeyedCallBatchers<Call, Result> {
   private readonly batchers = new Map<string, CallBatcher<Call, Result>>();
 
@@ -165,7 +167,7 @@ export class KeyedCallBatchers<Call, Result> {
   }
 }
 
-/** Divides the results of merged calls, one for each item, into a list for each call. */
+/** Splits a flat list of results into one list per call. Each call gets as many results as it has items. */
 export const divideByCall = <Result>(
   calls: readonly { readonly length: number }[],
   results: readonly Result[],

@@ -16,7 +16,7 @@ export class CounterShards {
     (_, index) => shardsPerBlock - 1 - index,
   );
 
-  /** `random` (0 to 1) draws the block that is used until the replica has found a free one. */
+  /** `random` (0 to 1) picks the initial block, which is used until the replica finds a free block. */
   constructor(random: number) {
     this.block = Math.floor(random * blockCount);
   }

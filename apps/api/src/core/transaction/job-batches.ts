@@ -6,26 +6,24 @@ export interface JobWork<Item> {
   readonly keyOf: (item: Item) => string;
   /** Runs one transaction, and returns how much it has done. */
   readonly run: (items: readonly Item[], watch: LockWatch) => Promise<number>;
-  /** Returns the keys whose items no other replica has done or is doing. Not needed if `run` skips locked rows. */
+  /** Returns the keys that no other replica has processed or is processing. Not needed if `run` skips locked rows. */
   readonly findUntaken?: (keys: readonly string[]) => Promise<ReadonlySet<string>>;
-  /** Gets an item that has failed alone. The item stays due. */
+  /** Called when an item fails in a batch of its own. The item stays due. */
   readonly onFailure: (item: Item, error: unknown) => unknown;
 }
 
-/** The jobs together count as one blocked queue. No queue's name has a space. */
+/** The queue name that all jobs share in `BlockedConnections`. The space keeps it distinct from real queue names. */
 const allJobs = 'the jobs';
-/** A smaller backlog is usually done before another replica finds it, so `findUntaken` would only cost time. */
+/** Backlogs below this size skip `findUntaken`, because they are usually finished before another replica finds them. */
 const smallestBacklog = 50;
 
 /**
- * Runs the due items of all queues together. A batch that fails runs again in halves, so that one corrupt item does not
- * delay the others. An item whose row is locked waits beside the job, which goes on without it.
+ * Processes a job's due items from all queues in one batch. A failed batch is split in half and retried, so that one
+ * corrupt item does not delay the others. An item whose row is locked waits in the background while the job continues.
  */
 export class JobBatches<Item> {
   private readonly waitingKeys = new Set<string>();
-  /**
-   * Concurrent batches call `findUntaken` one after another, so that they start in the order of their queues' turns.
-   */
+  /** Serializes the calls to `findUntaken`, so that concurrent batches start in the order in which they were given. */
   private lastLook: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -57,7 +55,10 @@ export class JobBatches<Item> {
     }
   }
 
-  /** All replicas find the same backlog. An item that is left out, and stays due, is found again by a later run. */
+  /**
+   * Drops the items that another replica has taken, since all replicas find the same backlog. If a dropped item stays
+   * due, a later run finds it again.
+   */
   private async withoutTaken(items: readonly Item[]): Promise<readonly Item[]> {
     const { keyOf, findUntaken } = this.work;
     if (findUntaken === undefined) return items;
@@ -67,7 +68,9 @@ export class JobBatches<Item> {
     return items.filter((item) => untaken.has(keyOf(item)));
   }
 
-  /** After a failure, a later run of the job finds the item again. */
+  /**
+   * Runs an item in the background, where it can wait for its lock. If that fails, a later run finds the item again.
+   */
   private waitBeside(item: Item): void {
     const key = this.work.keyOf(item);
     this.waitingKeys.add(key);

@@ -1,6 +1,6 @@
 /**
- * Remembers how far this replica has read past tasks of other types in the lanes of limit keys (see
- * `claim/key-lanes.ts`). `type-scans.ts` does the same for the main lane.
+ * Caches how far this replica has scanned each limit key's lane for a set of task types (see `claim/key-lanes.ts`).
+ * `type-scans.ts` does the same for the main lane.
  */
 import type { ReadyPosition } from '@spool/thread-engine';
 import { pauseFactor, type ScanFilter } from './type-scans.js';
@@ -10,9 +10,9 @@ const longestKeptMs = 5_000;
 
 /** What a read of one lane has found for a filter. */
 export interface LaneScan {
-  /** The rank of the lane's first task at that time. */
+  /** The rank of the lane's first task when the lane was read. */
   readonly laneRank: number;
-  /** The first task that the filter takes; null if the lane had none. */
+  /** The first task that matches the filter; null if no task in the lane matched. */
   readonly first: ReadyPosition | null;
 }
 
@@ -25,14 +25,14 @@ interface KeptScans {
 }
 
 /**
- * No index has the types of tasks, so a worker for one type would read all parked tasks of the other types in each
- * claim. A slow read is therefore remembered for twenty times as long as it took. A task that another replica parks
- * meanwhile is found that much later, unless it becomes the first task of its lane.
+ * Task types are not indexed, so every claim for one type would have to scan all parked tasks of other types. The
+ * result of a slow scan is therefore cached for twenty times the scan's duration. A task that another replica parks
+ * meanwhile can be missed until the cache expires, unless it becomes the first task in its lane.
  */
 export class LaneScans {
   private readonly kept = new Map<string, KeptScans>();
 
-  /** The remembered reads by limit key. */
+  /** Returns the cached scans for a queue and a filter, as a map by limit key. */
   of(queueId: number, filter: ScanFilter, nowMs: number): ReadonlyMap<string, LaneScan> | undefined {
     const key = keyOf(queueId, filter);
     if (nowMs >= (this.kept.get(key)?.validUntilMs ?? Infinity)) this.kept.delete(key);
@@ -58,7 +58,7 @@ export class LaneScans {
     this.kept.set(key, kept);
   }
 
-  /** Notes that this replica parks a task. */
+  /** Invalidates a lane's cached scans when this replica parks a matching task there. */
   noteParked(queueId: number, limitKey: string, type: string | null): void {
     for (const kept of this.kept.values())
       if (kept.queueId === queueId && kept.filter.has(type)) kept.byLane.delete(limitKey);

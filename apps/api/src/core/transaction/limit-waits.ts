@@ -1,20 +1,20 @@
-/** A frozen replica keeps its locks for 20 seconds. */
+/** How long claims avoid waiting for locks. This outlasts the 20 seconds for which a frozen replica keeps its locks. */
 const cautiousForMs = 30_000;
 
 /**
- * Decides whether a claim may wait for the lock of its queue's limits. Such a wait usually takes a few milliseconds.
- * But a frozen replica keeps the locks of many queues, and waiting for those would use up this replica's connections.
- * So after any wait for a lock was given up, claims try the lock without waiting. They wait again in a queue once its
- * lock has been seen free, or has changed hands.
+ * Decides whether a claim may wait for the lock on its queue's limits. The wait usually takes a few milliseconds. But a
+ * frozen replica can hold these locks for many queues, and waiting for them would exhaust this replica's connections.
+ * So after any lock wait times out or is interrupted, claims only try the lock. Waiting resumes for a queue once its
+ * lock has been seen free or with a new holder.
  */
 export class LimitWaits {
   private cautiousUntilMs = 0;
   private readonly movingIds = new Set<number>();
-  /** How often each queue's lock had been taken when a claim last found it busy. A new number means a new holder. */
+  /** Maps a queue id to its lock's acquisition count when the lock was last busy. A new count means a new holder. */
   private readonly turnsById = new Map<number, number>();
   private waiting = 0;
 
-  /** `maxWaiting` transactions may wait at once, which bounds the harm until the first wait is given up. */
+  /** At most `maxWaiting` transactions may wait at once. This protects the pool until a frozen replica is detected. */
   constructor(private readonly maxWaiting = Infinity) {}
 
   /** Whether a frozen transaction may hold the limits or the lanes of a queue. */
@@ -28,7 +28,7 @@ export class LimitWaits {
     return this.waiting < this.maxWaiting && !this.mayBeFrozen(queueId);
   }
 
-  /** Counts a transaction as waiting until its statements have their response. */
+  /** Counts a transaction as waiting until `statements` settles. */
   async during<Result>(statements: Promise<Result>): Promise<Result> {
     this.waiting += 1;
     try {
@@ -45,7 +45,8 @@ export class LimitWaits {
   }
 
   /**
-   * Notes a try of the lock. `turns` is undefined if the claim got the lock, else how often the lock has been taken.
+   * Records an attempt to lock a queue's limits. `turns` is the lock's acquisition count if the lock was busy, and
+   * undefined if it was free.
    */
   noteTried(queueId: number, turns: number | undefined): void {
     if (!this.mayBeFrozen(queueId)) return;

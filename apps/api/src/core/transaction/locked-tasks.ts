@@ -13,20 +13,17 @@ import { lockThreads, type ThreadMember, type ThreadRecord } from '../../store/t
 import type { TaskTransaction } from './task-transactions.js';
 
 /**
- * The order in which every transaction locks rows, so that no two wait for each other: by table in this order, and
- * by primary key within a table. The rows of a table that is left out are locked by nobody else: they are new, or
- * belong to a task or a thread that the transaction has locked. So are the rows that a task gets in `dead_tasks` and
- * `finished_tasks` when it moves there.
+ * To avoid deadlocks, every transaction locks tables in this order, and rows within a table by primary key. Unlisted
+ * tables have no contention: their rows are new, or belong to a task or thread that the transaction has locked. The
+ * same goes for the rows inserted when a task moves to `dead_tasks` or `finished_tasks`.
  *
- * A dequeue is the exception within `tasks`: it skips rows that are locked, so it waits for none. It may therefore
- * lock its tasks after the leases that an exchange ends, after a limited queue's rows of `breakers` and `rate_buckets`,
- * and after its workers' rows of `suspect_holders`.
- *
- * An election is another exception: it may lock a further member of a locked thread after the leases. Only a claim
- * can hold that row, and a claim waits for no thread.
- *
- * Whether an exact number is stored is known only at the end, so it raises `schema_floor` last. That can deadlock with
- * the installation's first use of another feature, and the transaction is then repeated.
+ * There are three exceptions:
+ * - A dequeue skips locked rows in `tasks`, so it never waits there. It may therefore lock tasks after the leases that
+ *   an exchange ends, and after rows in `breakers`, `rate_buckets` and `suspect_holders`.
+ * - Choosing a thread's head may lock another member of the locked thread after the leases. Only a claim can hold that
+ *   row, and a claim never waits for a thread.
+ * - A transaction knows only at its end whether it stored an exact number, so it raises `schema_floor` last for that
+ *   feature. This can deadlock with the installation's first use of another feature, and is then retried.
  */
 export const lockOrder = [
   'primary_server',
@@ -71,12 +68,12 @@ export interface Failure {
   readonly lapsed: boolean;
 }
 
-/** The failure that ends a task, with the error group of its queue that it belongs to: 16 hexadecimal digits. */
+/** The failure that makes a task dead. `group` identifies its error group, as 16 hexadecimal digits. */
 export interface FatalFailure extends Failure {
   readonly group: string;
 }
 
-/** The decision about one live task: plain data, made before anything is written. */
+/** What should happen to one live task. An outcome is plain data, and is decided before anything is written. */
 export type Outcome =
   | { readonly kind: 'completed'; readonly id: string; readonly result: string | null }
   | {
@@ -103,14 +100,14 @@ export type Outcome =
       readonly isCancelled?: true;
     };
 
-/** A live task with the lease that holds it, if one does. */
+/** A locked live task with its lease, or null if it is not running. */
 export interface LockedTask extends LiveTask {
   readonly lease: Lease | null;
-  /** The run time of a member that was reported together with others. Their total time is divided evenly (A3). */
+  /** If a worker reports several members at once, this is each member's equal share of the total run time (A3). */
   readonly sharedRunMs?: number;
 }
 
-/** Everything that a decision about some live tasks depends on, locked and then read. */
+/** The locked rows that are needed to decide the outcomes of a batch of live tasks. */
 export interface LockedTasks {
   readonly nowMs: number;
   readonly queues: ReadonlyMap<number, QueueRecord>;
@@ -118,15 +115,16 @@ export interface LockedTasks {
   readonly forwardTargets: ReadonlyMap<string, QueueRecord>;
   readonly threads: ReadonlyMap<string, ThreadRecord>;
   readonly tasks: ReadonlyMap<string, LockedTask>;
-  /** The leases of these threads and tasks, by key; one may hold a member that is not among the tasks. */
+  /** The leases of these threads and tasks, by lease key. A thread's lease may be for a member outside `tasks`. */
   readonly leases: ReadonlyMap<string, Lease>;
-  /** The earliest member of each thread that is not among the tasks, where it was read; null for none. */
+  /** Maps a thread key to its earliest member outside `tasks`, or to null if it has none. Unread threads are absent. */
   readonly earliestOthers: ReadonlyMap<string, ThreadMember | null>;
 }
 
 /**
- * Locks the threads, tasks and leases of the live tasks among these ids, and reads them. For tasks that are most
- * likely IN_PROGRESS (`areLeased`) it also reads what their end needs: forward targets and the members behind them.
+ * Locks and reads the live tasks with these ids, together with their threads and leases. Set `areLeased` if the tasks
+ * are probably IN_PROGRESS. That also loads what is needed to end them: each thread's next member, and the queues that
+ * dead tasks are forwarded to.
  */
 export const loadLockedTasks = async (
   transaction: TaskTransaction,
@@ -138,7 +136,7 @@ export const loadLockedTasks = async (
   return await lockLocated(transaction, { locations, forwardTargets: null });
 };
 
-/** Live tasks that one packet can lock. */
+/** Live tasks whose queues and threads are known, so that all their rows can be locked in one round trip. */
 export interface LocatedTasks {
   readonly locations: readonly TaskLocation[];
   /** Null if no task is expected to end. Then neither forward targets nor the threads' next members are read. */
@@ -205,8 +203,8 @@ const lockRows = async (
 };
 
 /**
- * Reads the next members in a second packet, because each thread's row says where the search for them begins. That
- * skips the deleted index entries that the database has not purged yet.
+ * Locks the rows, then reads each thread's next member in a second round trip. The search can then start at the time
+ * stored in the thread's row, and skip deleted index entries that the database has not purged yet.
  */
 const lockRowsThenOthers = async (
   sql: Sql,
@@ -229,7 +227,7 @@ const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => 
   return exclusions;
 };
 
-/** Adds its lease, or null, to each task. The tasks are changed in place, because a copy costs more than their read. */
+/** Sets `lease` on each task. The tasks are modified in place, because copying them costs more than reading them. */
 export const withLeases = (
   tasks: ReadonlyMap<string, LiveTask>,
   leases: ReadonlyMap<string, Lease>,
@@ -242,7 +240,7 @@ export const withLeases = (
   return locked;
 };
 
-/** Where live tasks belong. The tasks that this replica handed out need no read. */
+/** Finds each live task's queue and thread. Tasks that this replica handed out are cached, and need no query. */
 const locateCached = async (
   { sql, cache }: TaskTransaction,
   ids: readonly string[],
@@ -258,8 +256,8 @@ const locateCached = async (
 };
 
 /**
- * Starts the transaction over if a cached location was wrong, because the wrong rows were then locked. That happens
- * when a task was moved, or when its id names another task since a backup was restored.
+ * Retries the transaction if a cached location was stale, because the wrong rows have then been locked. That happens if
+ * a task was moved, or if its id belongs to a different task after a backup was restored.
  */
 const checkLocations = (
   { cache }: TaskTransaction,
@@ -281,10 +279,12 @@ const forwardTargetNames = (queues: Iterable<QueueRecord>): string[] => {
   return [...new Set(names)].sort();
 };
 
-/** The queues that some queues forward to, by name; null for one that does not exist. */
+/** The queues that dead tasks are forwarded to, by name. The value is null if the queue does not exist. */
 type ForwardTargets = ReadonlyMap<string, QueueRecord | null>;
 
-/** Locks the queues that these queues forwarded to when they were read last. Queues that are not cached are read. */
+/**
+ * Locks the queues to which these queues forward dead tasks, according to the cache. Uncached queues are read first.
+ */
 const lockForwardTargets = async (
   { sql, cache }: TaskTransaction,
   queueIds: readonly number[],
@@ -297,7 +297,7 @@ const lockForwardTargets = async (
   return targets;
 };
 
-/** Starts over when a queue has a new forward target, because that target must be locked first. */
+/** Retries the transaction if a queue has a new forward target, because the target must be locked before the tasks. */
 const checkForwardTargets = (queues: Iterable<QueueRecord>, targets: ForwardTargets): void => {
   const missing = forwardTargetNames(queues).find((name) => !targets.has(name));
   if (missing !== undefined) throw new TransactionConflict(`A queue now forwards to ${missing}.`);

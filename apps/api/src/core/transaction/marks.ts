@@ -1,6 +1,6 @@
 const sweepFrom = 1_000;
 
-/** Names that are forgotten after a time. */
+/** A set of names in which each entry expires after its own time to live. */
 export class Marks {
   private readonly untilMs = new Map<string, number>();
   private sweepAt = sweepFrom;

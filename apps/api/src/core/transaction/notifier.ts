@@ -38,7 +38,7 @@ export class Notifier {
     for (const listener of this.operationListeners) listener();
   }
 
-  /** Calls `listener` when a queue that pushes was changed or seen. */
+  /** Calls `listener` when this replica changes or comes across a push queue. */
   onPush(listener: Listener<[]>): void {
     this.pushListeners.add(listener);
   }

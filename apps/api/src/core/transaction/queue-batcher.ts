@@ -9,21 +9,22 @@ import { Marks } from './marks.js';
 import { separatedMs, type SeparatedQueues } from './separated-queues.js';
 
 /**
- * With whose calls a call may share a transaction. Queues that this replica has not read yet have a batcher of their
- * own: in a flood of calls, most such queues do not exist, and each refusal would roll back the calls of known queues.
+ * Which other calls may share a transaction with a call. Calls for queues that this replica has not read yet are
+ * batched separately. In a flood of such calls most of the queues do not exist, and each refusal would otherwise roll
+ * back the calls for known queues.
  */
 export type Sharing = 'all-queues' | 'unknown-queues' | 'own-queue';
 
 export interface QueueBatcherOptions<Call> {
   readonly queueOf: (call: Call) => string;
-  /** When a queue has its own transactions, only calls with the same key share one. The default key is the queue. */
+  /** In a queue's separate transactions, only calls with the same key are merged. Defaults to the queue name. */
   readonly keyOf?: (call: Call) => string;
   readonly sizeOf: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly sharingOf: (call: Call) => Sharing;
   /**
-   * Whether a call never waits for a locked thread, and so can run while its queue is blocked. Such a call needs
-   * another key than the calls that do wait.
+   * Whether a call never waits for a locked thread, and so can run while its queue is blocked. `keyOf` must give such
+   * calls a different key from the calls that do wait.
    */
   readonly skipsLocks?: (call: Call) => boolean;
 }
@@ -31,7 +32,10 @@ export interface QueueBatcherOptions<Call> {
 /** Whether the transaction of a batch is interrupted when it waits for a lock. */
 export type LockWatch = Required<Pick<TransactionPurpose, 'isWatched'>>;
 
-/** A queue gets its own transactions while its open calls weigh more than this. A task weighs 1. */
+/**
+ * A queue gets its own transactions while the total weight of its unanswered calls exceeds this. Each task adds 1 to
+ * the weight, as does every `bytesPerWeight` bytes of data.
+ */
 export const maxSharedWeight = 100;
 export const bytesPerWeight = 2_048;
 /** After a shared transaction fails, each of its queues runs alone for this time, so only the faulty queue fails. */
@@ -50,7 +54,9 @@ interface Entry<Call> {
   readonly weight: number;
 }
 
-/** `apart` sends a call from a shared transaction to a transaction of its own queue. */
+/**
+ * The result of a call in a batch. `apart` means that the call must be retried in a transaction for its queue alone.
+ */
 type Outcome<Result> = { readonly result: Result } | { readonly error: unknown } | 'apart';
 
 /** The calls of a queue that have no response yet. */
@@ -97,7 +103,7 @@ export class QueueBatcher<Call extends object, Result> {
     const open = this.openByQueue.get(queueName) ?? { weight: 0, shared: new Set() };
     this.openByQueue.set(queueName, open);
     open.weight += weight;
-    // A large call runs separately by its own weight, and says nothing about the next calls of its queue.
+    // Only small calls mark the queue as busy. A large call runs separately anyway, and predicts nothing about others.
     if (weight <= maxSharedWeight && open.weight > maxSharedWeight) this.separated.add(queueName, whenBusyMs);
     try {
       const sharing = open.weight > maxSharedWeight || this.isApart(entry) ? 'own-queue' : sharingOf(call);
@@ -122,8 +128,8 @@ export class QueueBatcher<Call extends object, Result> {
   }
 
   /**
-   * Repeats a transaction without the calls that it refuses. Any other error of one call makes the calls run one by
-   * one.
+   * Runs a batch, and retries it without any calls that were refused. Other errors that a single call may have caused
+   * are rethrown, so that the batcher retries the calls one by one.
    */
   private async run(
     batch: readonly Entry<Call>[],
@@ -148,7 +154,7 @@ export class QueueBatcher<Call extends object, Result> {
     });
   }
 
-  /** Leaves out the calls of the queues that are separated before or during the transaction. */
+  /** Runs a shared transaction. The result omits the calls whose queues are separated before or during the run. */
   private async runShared(batch: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
     const entries = batch.filter((entry) => !this.isApart(entry));
     const queueNames = new Set(entries.map(({ queueName }) => queueName));
@@ -172,7 +178,8 @@ export class QueueBatcher<Call extends object, Result> {
   private async runOwn(entries: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
     const first = required(entries[0]);
     const open = required(this.openByQueue.get(first.queueName));
-    // The queue's calls in shared transactions count too, or a full queue could exceed its limit by more (L8).
+    // Let the queue's calls in shared transactions finish first, or a full queue could overshoot its limit further
+    // (L8).
     if (open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
     if (!this.blocked.has(first.queueName) || this.options.skipsLocks?.(first.call) === true) {
       // Only small batches are watched, because a statement of a large batch can take long without any lock.
@@ -207,7 +214,7 @@ export class QueueBatcher<Call extends object, Result> {
     return isBlocked(error);
   }
 
-  /** A refusal costs the other calls a rollback, so further calls of its queue run separately. */
+  /** Records the refused calls' errors. A refusal rolls back the other calls too, so its queue is separated. */
   private refuse(
     entries: readonly Entry<Call>[],
     refused: CallsRefused,

@@ -22,20 +22,20 @@ interface NotedQueue extends Noted {
 /** The paused keys of a queue at one version of its overrides. */
 export interface PausedKeys {
   readonly overridesVersion: number;
-  /** Null if there are too many. */
+  /** The paused limit keys; null if there are too many to cache. */
   readonly keys: ReadonlySet<string> | null;
   readonly endless: readonly OverrideNow[];
 }
 
 /**
- * Caches the queues that this replica read last, and the locations of the tasks that it handed out. With them one
- * packet can lock every row that a decision needs. No decision depends on the cache: the transaction reads each row
- * again under its locks, and starts over if an entry was stale.
+ * Caches recently read queues, and the queue and thread of each task that this replica handed out. This lets a
+ * transaction lock all the rows that it needs in one round trip. Correctness does not depend on the cache: the
+ * transaction rereads each row under its locks, and is retried if an entry was stale.
  */
 export class RowCache {
   readonly typeScans = new TypeScans();
   readonly laneScans = new LaneScans();
-  /** The queues that begin with more refused tasks than a claim can read past. */
+  /** The queues in which so many tasks of full limit keys are at the front that a claim cannot scan past them. */
   readonly longBacklogs = new Marks();
   readonly bookmarks = new Bookmarks();
   /** The features that this replica has recorded in `schema_floor`, which keeps older replicas from serving. */
@@ -47,7 +47,7 @@ export class RowCache {
   /** New entries get this time instead of the current time, which saves a read of the clock for each task. */
   private prunedAtMs = performance.now();
 
-  /** Forgets old entries. A replica is not told when another replica ends a task or deletes a queue. */
+  /** Evicts old entries. This is needed because replicas are not told when others end a task or delete a queue. */
   prune(nowMs: number): void {
     this.prunedAtMs = nowMs;
     const maps: Map<unknown, Noted>[] = [this.queuesById, this.queuesByName, this.locations, this.pausedKeys];
@@ -67,7 +67,7 @@ export class RowCache {
     for (const queue of queues) this.noteQueue(queue);
   }
 
-  /** Forgets the queue of a name, which is gone. */
+  /** Evicts the name of a queue that no longer exists. */
   forgetQueue(name: string): void {
     this.queuesByName.delete(name);
   }

@@ -15,11 +15,11 @@ import { addWorkerAttempts, type WorkerCounts } from '../../store/leases/worker-
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 import { WorkerTally } from './worker-tally.js';
 
-/** The steps of a chart begin at whole seconds, and each needs a row to show a depth. */
+/** The current time in whole seconds. Chart intervals start on whole seconds, and each needs a row to show a depth. */
 const secondOfNow = (): number => Math.floor(Date.now() / 1_000);
 const empty: Depths = { depth: 0, inProgress: 0, dead: 0 };
 
-/** Collects in memory what committed transactions of this replica did, and writes it to the statistics. */
+/** Collects statistics from this replica's committed transactions in memory, and flushes them to the database. */
 @Injectable()
 export class QueueStatsRecorder implements OnApplicationShutdown {
   /** Everything since this replica started, for metrics. */
@@ -51,13 +51,13 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
     this.attempts.addResponse(queueId, answer);
   }
 
-  /** Writes what this replica has not stored yet, before a read. An idle replica writes at most once a second. */
+  /** Flushes pending statistics, so that a following read sees them. An idle replica writes at most once a second. */
   flushIfStale(): Promise<void> {
     return this.database.beforeRead(this.flushUnlessWritten());
   }
 
   private async flushUnlessWritten(): Promise<void> {
-    // A flush that has begun lacks what was recorded since.
+    // A running flush misses anything recorded after it began, so wait for it and then check again.
     await this.flushing;
     const isWritten = this.unwritten.isEmpty && this.attempts.isEmpty;
     if (!isWritten || secondOfNow() !== this.flushedInSecond) await this.flush();
@@ -71,7 +71,7 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
     await this.flushing;
   }
 
-  /** Writes the last statistics of a replica that has stopped serving; an error does not fail the stop. */
+  /** Flushes the remaining statistics at shutdown. Errors are ignored, so that they cannot fail the shutdown. */
   async onApplicationShutdown(): Promise<void> {
     await this.flush().catch(() => undefined);
   }

@@ -23,11 +23,11 @@ import { SeparatedQueues } from './separated-queues.js';
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 
 /**
- * A running transaction that changes tasks. Its work runs statements over `sql` and records here what follows from
- * them: lanes and counts are written as the last statements, the rest takes effect after the commit.
+ * A running transaction that changes tasks. Code runs its statements through `sql`, and records their side effects
+ * here. Lanes and counters are written just before the commit. Notifications and statistics follow after the commit.
  */
 export class TaskTransaction {
-  /** By `performance.now()`. The transaction reads the database's clock only after this moment. */
+  /** A `performance.now()` time that precedes every read of the database's clock in this transaction. */
   readonly startedAtMs = performance.now();
   readonly counters = new CounterDelta();
   readonly operationCounts = new OperationCounts();
@@ -43,7 +43,7 @@ export class TaskTransaction {
   readonly claimedQueues: QueueRecord[] = [];
   readonly lanes = new ChangedLanes();
   readonly joins = new JoinDelta();
-  /** The queues whose recent attempts may quote a task that the transaction deletes. */
+  /** The queues whose summaries of recent attempts may contain an error from a task that this transaction deletes. */
   readonly quotingQueueIds = new Set<number>();
   followUps = 0;
   readonly newFeatures: Feature[] = [];
@@ -73,7 +73,10 @@ export class TaskTransaction {
     this.newFeatures.push(feature);
   }
 
-  /** Notes a payload or result that the transaction stores, since older replicas would change exact numbers (N6). */
+  /**
+   * Checks a stored payload or result for exact numbers. Older replicas would alter such numbers, so the first use must
+   * raise the schema floor (N6).
+   */
   noteStored(json: string | null): void {
     if (json === null || this.storesFirstExactNumber || this.cache.features.has('exactNumbers')) return;
     this.storesFirstExactNumber = hasExactNumber(json);
@@ -139,7 +142,7 @@ export class TaskTransactions {
       }, purpose),
     );
     const { transaction, result } = await writing.catch((error: unknown) => {
-      // If this fails too, the leases lapse, as after any other unknown outcome.
+      // If this cleanup fails too, the leases simply lapse, as they do after any commit with an unknown outcome.
       if (error instanceof CommitOpen)
         this.finishLate(error, latest?.afterLateCommit ?? []).catch(() => undefined);
       throw error;

@@ -30,7 +30,7 @@ import type { TaskTransaction } from './task-transactions.js';
 export interface ThreadBatch {
   readonly thread: ThreadRecord;
   readonly changes: readonly ThreadChange[];
-  /** Whether the thread is on hold after them. */
+  /** Whether the thread is on hold after the changes. */
   readonly isHeld: boolean;
 }
 
@@ -38,19 +38,19 @@ export interface ThreadBatch {
 export interface LockedMembers {
   readonly tasks: ReadonlyMap<string, PlannedMember & { readonly threadKey: string | null }>;
   readonly leases: ReadonlyMap<string, Lease>;
-  /** The earliest member of each thread that is not among these tasks, where it was read; null for none. */
+  /** Maps a thread key to its earliest member outside `tasks`, or to null if it has none. Unread threads are absent. */
   readonly earliestOthers: ReadonlyMap<string, ThreadMember | null>;
-  /** The current members of the threads that are not among the tasks, where all of them were read. */
+  /** The threads' current members that are not in `tasks`. Set this only if all of them have been read. */
   readonly currentMembers?: ReadonlyMap<string, PlannedMember>;
 }
 
-/** A member that a plan names. */
+/** The fields of a thread member that are needed to carry out a plan. */
 export type PlannedMember = Pick<
   ThreadMember,
   'id' | 'scheduledAtMs' | 'queueId' | 'attempt' | 'priority' | 'expiresAtMs'
 >;
 
-/** The plans of several threads by key, and the members that they may name. */
+/** The plans for several threads by thread key, and the members that the plans refer to by task id. */
 export interface ThreadPlans {
   readonly plans: ReadonlyMap<string, ThreadPlan>;
   readonly members: ReadonlyMap<string, PlannedMember>;
@@ -111,14 +111,14 @@ const withOthers = (members: Map<string, PlannedMember>, others: EarliestOthers)
   return members;
 };
 
-/** The member of this id, which the plans' transaction has read. */
+/** Looks up a member that a plan refers to. Throws if the transaction has not read that member. */
 export const memberOf = ({ members }: ThreadPlans, id: string): PlannedMember => {
   const member = members.get(id);
   if (member === undefined) throw new Error(`A plan names member ${id}, which was not read.`);
   return member;
 };
 
-/** The heads that the plans displace or hold: they wait again (R3, R22). */
+/** Returns the heads that stop being eligible, because they are displaced or their thread is held (R3, R22). */
 export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
   [...threadPlans.plans.values()]
     .map(({ demotedId }) => demotedId)
@@ -126,8 +126,8 @@ export const demotedMembers = (threadPlans: ThreadPlans): PlannedMember[] =>
     .map((id) => memberOf(threadPlans, id));
 
 /**
- * The time from which to search for a thread's members, after its changes. `earliest` is the thread's earliest member,
- * if the decision has found it.
+ * Computes a thread's new line start: the time at which searches for its members begin. Pass the thread's `earliest`
+ * member if it is known.
  */
 export const lineAfter = (
   { thread, changes }: Pick<ThreadBatch, 'thread' | 'changes'>,
@@ -170,7 +170,7 @@ const currentOf = (
     : { inProgress: null, head: current };
 };
 
-/** The threads whose decisions need the earliest member besides the changed ones. */
+/** Builds a search for the earliest unchanged member, for each thread whose plan needs that member. */
 const exclusionsOf = (
   batches: readonly ThreadBatch[],
   members: ReadonlyMap<string, Member>,
@@ -198,8 +198,8 @@ const loadEarliestOthers = async (
 };
 
 /**
- * The members that were read together with the locks, and can be reused. Each is the earliest of its thread apart from
- * the locked tasks, so it answers only a search that excludes exactly those tasks.
+ * Returns the next members that were prefetched with the locks and can be reused. The prefetch excluded the locked
+ * tasks, so its result is valid only for a search that excludes exactly the same tasks.
  */
 const readAheadOf = (needed: readonly MemberExclusion[], locked: LockedMembers): EarliestOthers => {
   const lockedByThread = groupBy(locked.tasks.values(), ({ threadKey }) => threadKey);

@@ -1,13 +1,13 @@
-/** The types that callers take, and how far this replica has passed the ready tasks of other types. */
+/** Filters for dequeuing by task type, and a cache of how far this replica has scanned past tasks of other types. */
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { comparePositions, type ReadyPosition } from '@spool/thread-engine';
 import { firstPosition, type ReadyFilter } from '../../store/claim/ready-index.js';
 import type { ReadyTypes } from '../../store/claim/ready-notices.js';
 
-/** The tasks that a scan takes. */
+/** Selects the tasks that a scan accepts. */
 export interface ScanFilter extends ReadyFilter {
-  /** Equal for filters that take the same tasks. */
+  /** A cache key, which is the same for filters that accept the same tasks. */
   readonly key: string;
   has(type: string | null): boolean;
 }
@@ -28,7 +28,6 @@ export class TypeFilter implements ScanFilter {
     return crc32(this.key);
   }
 
-  /** The types, each once. */
   get list(): readonly (string | null)[] {
     return [...this.types];
   }
@@ -38,7 +37,7 @@ export class TypeFilter implements ScanFilter {
   }
 }
 
-/** Takes the tasks of these types, or of all, that are no suspects (R33). */
+/** Builds a filter that accepts the given types (by default all types), but skips suspects (R33). */
 export const withoutSuspects = (types: TypeFilter | undefined): ScanFilter => ({
   key: `no suspects ${types?.key ?? ''}`,
   list: types?.list,
@@ -46,7 +45,7 @@ export const withoutSuspects = (types: TypeFilter | undefined): ScanFilter => ({
   has: (type) => types?.has(type) ?? true,
 });
 
-/** Takes the tasks that another filter takes, or all tasks, unless they have one of these limit keys (L3). */
+/** Extends a filter to skip tasks with any of these limit keys (L3). Without `filter`, all other tasks are accepted. */
 export const withoutKeys = (filter: ScanFilter | undefined, refusedKeys: readonly string[]): ScanFilter => ({
   key: `${createHash('sha256').update(JSON.stringify(refusedKeys.toSorted())).digest('base64')} ${filter?.key ?? ''}`,
   list: filter?.list,
@@ -55,11 +54,11 @@ export const withoutKeys = (filter: ScanFilter | undefined, refusedKeys: readonl
   has: (type) => filter?.has(type) ?? true,
 });
 
-/** Whether `ready` may have a task that the filter takes. A caller without a filter takes every task. */
+/** Whether `ready` may include a task that matches the filter. An undefined filter matches every task. */
 export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
-/** The first rank of a type that the filter takes; Infinity for none. */
+/** Returns the lowest rank among the ready types that match the filter, or Infinity if no type matches. */
 const earliestFor = (ready: ReadyTypes, filter: ScanFilter): number => {
   let firstRank = Infinity;
   for (const [type, rank] of ready)
@@ -67,19 +66,22 @@ const earliestFor = (ready: ReadyTypes, filter: ScanFilter): number => {
   return firstRank;
 };
 
-/** A scan that passed no more tasks than this is not kept: the next one begins at the first task again. */
+/**
+ * A scan's position is cached only if the scan skipped more tasks than this. Shorter scans always start from the front
+ * of the queue, which keeps the order exact.
+ */
 export const exactTasks = 1_000;
-/** A scan may begin at the first task again after this many times the duration of the last. */
+/** After a scan, the next full scan waits for this multiple of the time that the scan took. */
 export const pauseFactor = 20;
 const maxKept = 200;
 
-/** One scan along the ready index of a queue, past tasks that the filter does not take. */
+/** A scan through a queue's ready index that skips the tasks that do not match a filter. */
 export class TypeScan {
-  /** No task up to here is ready for the filter. */
+  /** How far the scan has got. No ready task up to this position matches the filter. */
   position = firstPosition;
   passedTasks = 0;
   spentMs = 0;
-  /** The scan is forgotten at this time; Infinity until it has found a task or the end. */
+  /** When the cached position expires. Infinity until the scan finds a task or reaches the end of the queue. */
   validUntilMs = Infinity;
 
   constructor(
@@ -87,36 +89,35 @@ export class TypeScan {
     readonly filter: ScanFilter,
   ) {}
 
-  /** A scan that goes on where this one is. */
+  /** Returns a copy of this scan that continues from the same position. */
   resumed(): TypeScan {
     return Object.assign(new TypeScan(this.queueId, this.filter), this);
   }
 
-  /** Passes the tasks up to a position. Reading them took `spentMs`. */
+  /** Advances the scan to `position`, after it has skipped `tasks` tasks in `spentMs`. */
   pass(position: ReadyPosition, tasks: number, spentMs: number): void {
     this.position = position;
     this.passedTasks += tasks;
     this.spentMs += spentMs;
   }
 
-  /** Goes back for a task that became eligible behind this position. */
+  /** Rewinds the scan if a task with this rank became eligible in the range that was already skipped. */
   goBackTo(rank: number): void {
     if (rank <= this.position.rank) this.position = { rank, id: '0' };
   }
 }
 
 /**
- * Remembers how far this replica has scanned each queue's ready index for callers that dequeue by type. A claim then
- * need not read past the same tasks of other types again. If this replica makes a task ready among the passed tasks,
- * the scan goes back at once. Such a task from another replica is found when the scan starts over, after twenty times
- * the time that the scan took.
+ * Caches how far this replica has scanned each queue's ready index for each filter, so that claims do not skip the same
+ * tasks again and again. If this replica makes a task ready in the skipped range, the scan is rewound at once. If
+ * another replica does, the task is found when the cached position expires, after twenty times the scan's duration.
  */
 export class TypeScans {
   private readonly kept = new Map<string, TypeScan>();
-  /** The running scans. Each has the rank of the earliest task that became eligible since that scan began. */
+  /** Maps each running scan to the lowest rank among the matching tasks that became eligible since it began. */
   private readonly running = new Map<TypeScan, number>();
 
-  /** Begins a scan: at the first task, or where the last one ended. */
+  /** Starts a scan at the cached position if that is still valid, and otherwise at the front of the queue. */
   begin(queueId: number, filter: ScanFilter, nowMs: number): TypeScan {
     const known = this.kept.get(keyOf(queueId, filter));
     const isValid = known !== undefined && nowMs < known.validUntilMs;
@@ -125,7 +126,7 @@ export class TypeScans {
     return scan;
   }
 
-  /** Ends a scan. `isFinished`: it has found a task or the end. */
+  /** Ends a scan, and caches its position if it was long. `isFinished` means it found a task or reached the end. */
   end(scan: TypeScan, isFinished: boolean, nowMs: number): void {
     scan.goBackTo(this.running.get(scan) ?? Infinity);
     this.running.delete(scan);
@@ -145,7 +146,7 @@ export class TypeScans {
     this.kept.set(key, scan);
   }
 
-  /** Notes that tasks became eligible in a queue. */
+  /** Rewinds a queue's scans so that they find tasks that have just become eligible. */
   notice(queueId: number, ready: ReadyTypes): void {
     if (this.kept.size === 0 && this.running.size === 0) return;
     for (const scan of this.kept.values())

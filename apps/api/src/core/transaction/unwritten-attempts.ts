@@ -11,10 +11,13 @@ import {
 import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 
-/** So many summaries of a queue are collected before they are merged. */
+/** A queue's summaries are merged into one when this many have accumulated. */
 const mergedAt = 100;
 
-/** A root cause with shortened names. Names in a trace can have any length, and a queue's errors share 64 KiB. */
+/**
+ * Returns an error's root cause with shortened type and function names. Names in a stack trace can have any length, but
+ * all errors stored for a queue must fit into 64 KiB.
+ */
 const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
   const cause = listedCauseOf(error);
   if (cause === undefined) return undefined;
@@ -22,7 +25,7 @@ const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
   return cause.function === undefined ? brief : { ...brief, function: listedMessage(cause.function) };
 };
 
-/** How attempts ended, in memory: those of one transaction, or of a replica since they were last stored. */
+/** Buffers the outcomes of attempts in memory, either for one transaction or for a replica between flushes. */
 export class UnwrittenAttempts {
   /** Kept apart from the summaries, so that noting a completion costs only one assignment. */
   private readonly completedAtMs = new Map<number, number>();
@@ -36,7 +39,9 @@ export class UnwrittenAttempts {
     if (atMs > (this.completedAtMs.get(queueId) ?? 0)) this.completedAtMs.set(queueId, atMs);
   }
 
-  /** The error of a dead task already has its `group`, which saves parsing its stack trace again. */
+  /**
+   * Records a failure. Pass `error.group` if it is known, as for a dead task, to avoid parsing the stack trace again.
+   */
   addFailure(
     queueId: number,
     mark: AttemptMark,

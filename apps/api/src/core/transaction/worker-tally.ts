@@ -6,9 +6,9 @@ const mostWorkers = 1_000;
 
 type Counts = Record<keyof AttemptCounts, number>;
 
-/** The attempts of workers that a replica has not stored yet. */
+/** Counts each worker's completed and failed attempts in memory, until the replica stores the counts. */
 export class WorkerTally {
-  /** A worker keeps its entry until the minute ends, so that later workers cannot take its place. */
+  /** Counts by queue id and worker id. Entries stay until the minute ends, so `mostWorkers` applies per minute. */
   private readonly byQueue = new Map<number, Map<string, Counts>>();
   private minute = 0;
 
