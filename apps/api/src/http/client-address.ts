@@ -15,8 +15,8 @@ const ipv4OfGroups = (high: string, low: string): string =>
     .join('.');
 
 /**
- * The canonical form of an IP address: no port, brackets or zone, IPv4 also where it is mapped to IPv6, and IPv6 as RFC
- * 5952 writes it. Null for any other text.
+ * Normalises an IP address, or returns null if the text is not an address. It strips any port, brackets and zone,
+ * unwraps IPv4-mapped addresses, and formats IPv6 according to RFC 5952.
  */
 export const canonicalAddress = (text: string): string | null => {
   if (isIPv4(text)) return text;
@@ -38,8 +38,8 @@ const networkGroups = 4;
 const allGroups = 8;
 
 /**
- * The group in which an address is limited: an IPv4 address by itself, an IPv6 address with its /64 network, since its
- * user has all addresses of the network.
+ * The key under which an address is rate limited. An IPv4 address is its own key. An IPv6 address is grouped with its
+ * /64 network, because one user typically controls that whole network.
  */
 export const addressGroupOf = (text: string): string => {
   if (!text.includes(':')) return text;
@@ -61,7 +61,7 @@ const addressesOfForwarded = (header: string): string[] =>
     return quoted ?? plain ?? '';
   });
 
-/** The last addresses of a list, up to the first text that is no address: nothing before that text can be believed. */
+/** Returns the addresses that follow the last invalid entry. Nothing before an invalid entry can be trusted. */
 const believable = (texts: readonly string[]): string[] => {
   const addresses: string[] = [];
   for (const text of texts.toReversed()) {
@@ -73,8 +73,8 @@ const believable = (texts: readonly string[]): string[] => {
 };
 
 /**
- * Rewrites the forwarded addresses of a request in canonical form, before Fastify walks them back through the trusted
- * proxies. `Forwarded` counts only without `X-Forwarded-For`.
+ * Normalises the forwarded addresses before Fastify checks them against the trusted proxies. The `Forwarded` header is
+ * used only if `X-Forwarded-For` is absent.
  */
 const normaliseForwarded = ({ headers }: FastifyRequest['raw']): void => {
   const forwarded = headers['x-forwarded-for'];
@@ -90,7 +90,7 @@ const addressesOfSockets = new WeakMap<Socket, string>();
 /** The canonical address of a request's client: the socket's, or the one that trusted proxies report. */
 export const clientAddressOf = (request: FastifyRequest): string => {
   const { raw } = request;
-  // One connection of a proxy carries many callers, so only the socket's own address is kept.
+  // Do not cache a forwarded address, because a proxy sends many clients' requests over one connection.
   if (raw.headers['x-forwarded-for'] !== undefined || raw.headers.forwarded !== undefined) {
     normaliseForwarded(raw);
     return canonicalAddress(request.ip) ?? 'unknown';

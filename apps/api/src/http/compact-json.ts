@@ -1,7 +1,7 @@
 /**
- * A payload is stored as the text that `JSON.stringify(JSON.parse(sent))` returns. For an ordinary payload, one pass
- * over the text can check it and write the same text, without building its thousands of values. This module gives up on
- * anything unusual or invalid, so the ordinary parser still decides every refusal and its message.
+ * A fast path for parsing requests. Payloads are stored as `JSON.stringify(JSON.parse(sent))`. For a typical payload, a
+ * single pass can validate the text and produce the same output without allocating thousands of values. This module
+ * gives up on anything unusual or invalid, so all errors still come from the regular parser.
  */
 import { findNumberTextIssue, isPlainNumber, limits, PreparedJson } from '@spool/contracts';
 import { jsonMembers, numberForm } from './json-scan.js';
@@ -21,9 +21,11 @@ const point = 0x2e;
 const literals: ReadonlyMap<number, string> = new Map(
   ['true', 'false', 'null'].map((word) => [word.charCodeAt(0), word]),
 );
-/** The compactor gives up on a larger object, because it compares each key with all earlier keys. */
+/**
+ * The maximum number of keys per object. Beyond it the compactor gives up, because its duplicate check is quadratic.
+ */
 const mostKeys = 200;
-/** A double keeps any 15 decimal digits. */
+/** Any number with up to 15 significant digits survives a round trip through a double. */
 const exactDigits = 15;
 
 const isDigit = (code: number): boolean => code >= zero && code <= nine;
@@ -33,18 +35,18 @@ const isOfNumber = (code: number): boolean =>
   isDigit(code) || code === point || code === 0x2d || code === 0x2b || code === 0x65 || code === 0x45;
 
 export interface Compacting {
-  /** Whether the body has lists of items, whose members hold JSON values too. */
+  /** Whether the body is a batch, whose items can each have a payload, result or progress. */
   readonly isBatch: boolean;
   readonly keepsNumbers: boolean;
 }
 
 /** Each method reads one part of the text, and returns false to give up. */
 class Compactor {
-  /** The compact texts of the JSON members. The output has `[0]` in place of the first, and so on. */
+  /** The extracted payloads, results and progress as compact JSON. The output refers to them as `[0]`, `[1]`, etc. */
   readonly members: string[] = [];
   private at = 0;
   private output = '';
-  /** The text before this place is in the output. */
+  /** The position up to which the input has been copied to the output. */
   private copied = 0;
   /** The hashes of the keys of all open objects. */
   private readonly keyHashes: number[] = [];
@@ -60,7 +62,7 @@ class Compactor {
     return this.takeOutput();
   }
 
-  /** `hasItems`: the value is a member of a batch's body, or an element of such a member. */
+  /** `hasItems` is true for a top-level field of a batch, and for the elements of such a field. */
   private value(depth: number, hasItems = false): boolean {
     const code = this.next();
     if (code === quote) return this.string();
@@ -73,9 +75,7 @@ class Compactor {
     return true;
   }
 
-  /**
-   * `isTask`: the object is the body or an item of a batch, so its `payload`, `result` and `progress` are taken out.
-   */
+  /** `isTask` is true for the body and for batch items. Their `payload`, `result` and `progress` are extracted. */
   private object(depth: number, isTask: boolean): boolean {
     this.at += 1;
     if (depth > limits.payloadLevels) return false;
@@ -116,7 +116,7 @@ class Compactor {
   private key(firstKey: number): boolean {
     const { text, keyHashes } = this;
     let at = this.at + 1;
-    // JavaScript moves keys that are whole numbers to the front of their object.
+    // Give up on a key that starts with a digit, because `JSON.parse` moves integer keys to the front.
     if (isDigit(text.charCodeAt(at)) || this.keyCount - firstKey === mostKeys) return false;
     let hash = 0;
     for (let code = text.charCodeAt(at); code !== quote; code = text.charCodeAt(++at)) {
@@ -124,7 +124,7 @@ class Compactor {
       hash = (Math.imul(hash, 131) + code) & 0x3fff_ffff;
     }
     this.at = at + 1;
-    // Two keys with one hash are probably the same key, which the parser reports.
+    // Equal hashes probably mean a duplicate key. Give up, so that the regular parser reports it.
     for (let key = firstKey; key < this.keyCount; key += 1) if (keyHashes[key] === hash) return false;
     keyHashes[this.keyCount++] = hash;
     return true;
@@ -135,7 +135,7 @@ class Compactor {
     let at = start + 1;
     let hasEscapes = false;
     for (let code = text.charCodeAt(at); code !== quote; code = text.charCodeAt(++at)) {
-      // Behind the end of the text, the code is NaN.
+      // This also catches the end of the text, where `charCodeAt` returns NaN.
       if (!(code >= space)) return false;
       if (code !== backslash) continue;
       hasEscapes = true;
@@ -166,7 +166,7 @@ class Compactor {
     const end = at;
     while (isOfNumber(text.charCodeAt(at))) at += 1;
     this.at = at;
-    // Most numbers are short, and have no sign, exponent or spare zero. JavaScript writes those as they are.
+    // Fast path: a short number without a sign, exponent or redundant zero is already in canonical form.
     if (isShortest && at === end && at - start <= exactDigits) return true;
     const number = text.slice(start, at);
     if (isPlainNumber(number)) return true;
@@ -176,7 +176,7 @@ class Compactor {
     return true;
   }
 
-  /** Passes white space, and returns the code of the next character. */
+  /** Skips white space, and returns the code of the next character. */
   private next(): number {
     const { text, at: start } = this;
     if (text.charCodeAt(start) > space) return text.charCodeAt(start);

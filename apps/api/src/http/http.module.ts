@@ -28,6 +28,6 @@ const providers: Provider[] = [
   },
 ];
 
-/** What a request passes before it reaches the controller of a feature. */
+/** Provides the services that all requests share, such as authentication, rate limits and load shedding. */
 @Module({ imports: [CoreModule], controllers: [OpenApiController], providers, exports: providers })
 export class HttpModule {}

@@ -18,7 +18,7 @@ export const idempotencyKeyForm = new RegExp(`^[ -~]{1,${limits.idempotencyKeyCh
 const digestDigits = 32;
 const scope = 'idempotency';
 
-/** The identity of a request that may be repeated. */
+/** Identifies a request that has an `Idempotency-Key`. */
 export interface Idempotency {
   /** A digest of the caller and its key, in hexadecimal. */
   readonly digest: string;
@@ -26,11 +26,14 @@ export interface Idempotency {
   readonly secret: Buffer;
 }
 
-/** In a validated body, payloads are JSON texts. */
+/** A `JSON.stringify` replacer that normalises the numbers in payloads, which are JSON strings after validation. */
 const withComparableTexts = (name: string, value: unknown): unknown =>
   typeof value === 'string' && jsonMembers.has(name) ? comparableText(value) : value;
 
-/** Reads the `Idempotency-Key` of a request with a validated body; null without one. Throws `validation_failed`. */
+/**
+ * Reads the `Idempotency-Key` header, or returns null if there is none. `body` must already be validated. Throws
+ * `validation_failed` if the key is malformed.
+ */
 export const readIdempotency = (
   caller: Caller,
   { headers, url }: FastifyRequest,
@@ -50,7 +53,7 @@ export const readIdempotency = (
   return { digest, secret };
 };
 
-/** The refusal of a request whose key belongs to another request. */
+/** The error for an idempotency key that was already used with a different request. */
 export const keyReused = (): SpoolError =>
   new SpoolError(
     'idempotency_key_reused',
@@ -61,7 +64,7 @@ interface Repeatable {
   readonly idempotency: Idempotency | null;
 }
 
-/** The requests without a key, and the first one of each key whose digest is not among the used ones. */
+/** Filters out repeats. Keeps all requests without a key, and the first request for each key not in `usedDigests`. */
 export const firstOfEachKey = <Request extends Repeatable>(
   requests: readonly Request[],
   usedDigests: Iterable<string> = [],
@@ -76,8 +79,8 @@ export const firstOfEachKey = <Request extends Repeatable>(
 };
 
 /**
- * The keys of the requests that share a transaction. Keys and effects are committed together, and a repetition in
- * another transaction waits for the lock of its key.
+ * The idempotency keys that a transaction has locked. Each key is committed together with its request's changes. A
+ * repeat of the request in another transaction waits for the key's lock.
  */
 export class LockedKeys {
   private constructor(
@@ -85,18 +88,18 @@ export class LockedKeys {
     private readonly results: Map<string, Buffer>,
   ) {}
 
-  /** Must come before every other lock of the transaction. */
+  /** Locks the keys. Call this before the transaction takes any other lock. */
   static async lock(sql: Sql, keys: readonly Idempotency[]): Promise<LockedKeys> {
     const digests = keys.map(({ digest }) => digest);
     return new LockedKeys(sql, await lockIdempotencyKeys(sql, digests));
   }
 
-  /** The requests that take effect: those without a key, and the first one of each new key. */
+  /** Returns the requests to execute: those without a key, and the first request for each new key. */
   firstOf<Request extends Repeatable>(requests: readonly Request[]): Request[] {
     return firstOfEachKey(requests, this.results.keys());
   }
 
-  /** Stores the results of first requests, which must be plain JSON. */
+  /** Stores results so that they can be replayed for repeated requests. Each result must be plain JSON. */
   store(results: readonly (readonly [Idempotency, object])[]): void {
     const encrypted = new Map(
       results.map(([{ digest, secret }, result]) => [
@@ -108,7 +111,7 @@ export class LockedKeys {
     for (const [digest, bytes] of encrypted) this.results.set(digest, bytes);
   }
 
-  /** The result for a repetition, as JSON text; null if the key belongs to another request. */
+  /** Returns the stored result as JSON text, or null if the key was used with a different request. */
   resultOf({ digest, secret }: Idempotency): string | null {
     const stored = this.results.get(digest);
     if (stored === undefined) throw new Error('The first request of this key has stored no result.');
@@ -117,8 +120,8 @@ export class LockedKeys {
 }
 
 /**
- * Runs the work of a transaction, unless a request with the same `Idempotency-Key` has: then returns that result, which
- * must be plain JSON. Throws `idempotency_key_reused`.
+ * Runs `work` once per `Idempotency-Key`. A repeated request gets the stored result, which must be plain JSON. Throws
+ * `idempotency_key_reused` if the key was used with a different request.
  */
 export const runOnce = async <Result extends object>(
   sql: Sql,
@@ -137,7 +140,7 @@ export const runOnce = async <Result extends object>(
   return JSON.parse(text) as Result;
 };
 
-/** Runs a transaction as {@link runOnce} does. */
+/** Runs {@link runOnce} in a new transaction. */
 export const writeOnce = <Result extends object>(
   database: Pick<Reads, 'write'>,
   idempotency: Idempotency | null,

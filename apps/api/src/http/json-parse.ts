@@ -32,7 +32,7 @@ const countMembers = (value: unknown): number => {
   return members;
 };
 
-/** A part of a body, and the number of members that its text has. */
+/** A slice of a request body. `members` is the number of object keys that the scan counted in it. */
 interface JsonPart {
   readonly bytes: Buffer;
   readonly members: number;
@@ -49,7 +49,10 @@ const parseText = (text: string, path: string): unknown => {
   }
 };
 
-/** JSON.parse drops all but the last member of a key, so the members are counted. Throws `validation_failed`. */
+/**
+ * Throws `validation_failed` if an object has a duplicate key. `JSON.parse` drops duplicates silently, so this compares
+ * the number of parsed keys with the scan's count.
+ */
 const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void => {
   if (countMembers(value) === members) return;
   try {
@@ -92,7 +95,7 @@ const prepare = (task: unknown): unknown => {
   return task;
 };
 
-/** A smaller part has too few values for {@link parseCompact} to gain anything. */
+/** Below this size, {@link parseCompact} is no faster than the regular parser. */
 const compactFromBytes = 1_024;
 
 const tryCompact = (
@@ -104,12 +107,12 @@ const tryCompact = (
     ? null
     : parseCompact(text, { isBatch, keepsNumbers: keptNumbers !== 'none' });
 
-/** A smaller body is parsed in one go, as one payload of that size would be. */
+/** A body up to this size is parsed in one step, because it takes no longer than a single large payload. */
 const onePartBytes = limits.payloadBytes;
-/** How long a body may keep the event loop at a time. */
+/** How long scanning or parsing a body may block the event loop before it yields. */
 export const turnMs = 10;
 
-/** The bodies that wait to be parsed further. One continues in each turn of the event loop. */
+/** Callbacks that resume the parsing of large bodies. One is called per turn of the event loop. */
 const waitingTurns: (() => void)[] = [];
 
 const beginTurn = (): void => {
@@ -117,7 +120,7 @@ const beginTurn = (): void => {
   if (waitingTurns.length > 0) setImmediate(beginTurn);
 };
 
-/** Returns to the event loop when the turn has lasted long enough. */
+/** Yields to the event loop once parsing has run for `turnMs`. */
 class Turns {
   private startedMs = performance.now();
 
@@ -184,9 +187,8 @@ const parseBatch = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
 };
 
 /**
- * Parses a scanned JSON body; an empty one is undefined. Keys such as `__proto__` become own properties, as with
- * JSON.parse. Throws `validation_failed` unless the body is JSON in UTF-8 without a byte order mark, and without a
- * member that is there twice.
+ * Parses a scanned JSON body, or returns undefined if it is empty. Keys such as `__proto__` become own properties, as
+ * with JSON.parse. Throws `validation_failed` for invalid JSON, invalid UTF-8, a byte order mark or a duplicate key.
  */
 export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
   if (bytes.length === 0) return undefined;
@@ -200,8 +202,8 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
 };
 
 /**
- * Whether a body that is no batch can skip the scan. It must be large enough for {@link parseUnscanned} to save time,
- * and too small to exceed the bounds that the scan checks.
+ * Whether a non-batch body can skip the scan. It must be large enough for {@link parseUnscanned} to save time, and too
+ * small to exceed the bounds that the scan checks.
  */
 export const mayStayUnscanned = (bytes: number): boolean =>
   bytes >= compactFromBytes && bytes <= onePartBytes;
@@ -217,8 +219,8 @@ export const parseUnscanned = async (bytes: Buffer, scan: JsonScan): Promise<unk
 };
 
 /**
- * Parses scanned JSON that is no request, so that a member named `payload` is nothing special. Throws
- * `validation_failed`.
+ * Parses scanned JSON that is not a request body, so a `payload` field gets no special treatment. Throws
+ * `validation_failed` if the JSON is invalid.
  */
 export const parseValue = (bytes: Buffer, { members, keptNumbers }: JsonScan): unknown =>
   parseWhole(decode(bytes, ''), { bytes, members, path: '', keptNumbers });

@@ -18,23 +18,26 @@ const firstLetters: ReadonlySet<number> = new Set([0x74, 0x66, 0x6e]);
 /** The bytes of a number besides its digits and its point. */
 const otherNumberBytes: ReadonlySet<number> = new Set([minus, 0x2b, 0x45, 0x65]);
 
-/** A double keeps any 15 decimal digits. */
+/** Any number with up to 15 significant digits survives a round trip through a double. */
 const exactCharacters = 15;
 export const numberForm = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
 
-/** Why a number is refused, or null. A short text that is no JSON number passes here, because the parser rejects it. */
+/** Returns why a number is refused, or null. Malformed numbers are left to the parser, unless they are too long. */
 const findLoss = (text: string): string | null => {
   const issue = findNumberTextIssue(text);
   return issue !== null && (text.length > maxNumberCharacters || numberForm.test(text)) ? issue : null;
 };
 
-/** The members of a request that hold any JSON value. */
+/** The request fields that can hold arbitrary JSON. */
 export const jsonMembers: ReadonlySet<string> = new Set(['payload', 'result', 'progress']);
 
-/** Which numbers are kept exactly, and so are limited only in length. `members`: those within {@link jsonMembers}. */
+/**
+ * Which numbers are kept exactly as written, subject only to a length limit. The value `members` means the numbers
+ * inside {@link jsonMembers}.
+ */
 export type KeptNumbers = 'none' | 'members' | 'all';
 
-/** An item of a batch in the bytes of a body. */
+/** The byte range of one batch item within a request body. */
 export interface ItemSpan {
   readonly start: number;
   end: number;
@@ -44,25 +47,25 @@ export interface ItemSpan {
   members: number;
 }
 
-/** The body, the list of a batch and its item: the levels around a payload. */
+/** A payload in a batch is nested three levels deep: in the body, the list and the item. */
 const levelsAroundPayload = 3;
 /** The payload of a follow-up is two levels deeper. The contract later checks the exact depth of each payload. */
 const mostLevels = limits.payloadLevels + levelsAroundPayload + 2;
-/** A value takes two bytes at least, so a payload within its limit has no more values than this. */
+/** The maximum number of JSON values in a body or item. Each takes at least two bytes, so any valid payload fits. */
 export const mostValues = limits.payloadBytes / 2 + 1_000;
-/** An exchange has two lists. */
+/** Twice the batch limit, because an exchange has both a `complete` and a `fail` list. */
 const mostItems = 2 * limits.batchItems;
 const shownKeyCharacters = 200;
 
-/** A container that the scan is in. */
+/** An object or array that is open at the current scan position. */
 interface Level {
   isArray: boolean;
-  /** The place of the present value in an array. */
+  /** For an array, the index of the current element. */
   index: number;
-  /** The bytes of the present key in an object. */
+  /** For an object, the byte range of the current key. */
   keyStart: number;
   keyEnd: number;
-  /** Whether the present key is one of {@link jsonMembers}; null until a number depends on it. */
+  /** Whether the current key is one of {@link jsonMembers}. Computed lazily, and null until then. */
   isJsonMember: boolean | null;
   /** The keys so far. */
   keys: Set<string> | null;
@@ -71,24 +74,24 @@ interface Level {
 const escapePointer = (segment: string): string => segment.replaceAll('~', '~0').replaceAll('/', '~1');
 
 /**
- * Scans the bytes of a JSON body as they arrive, before anything is built from them. It bounds the depth and the number
- * of values, rejects numbers that parsing would change, and finds the items of a batch. Other faults are the parser's.
+ * Scans a JSON body as its bytes arrive, before parsing. The scan limits the nesting depth and the number of values,
+ * rejects numbers that parsing would change, and locates batch items. All other errors are left to the parser.
  */
 export class JsonScan {
   /** The items in the lists of a batch. */
   readonly items: ItemSpan[] = [];
-  /** The number of members of all objects. */
+  /** The total number of object keys seen so far. */
   members = 0;
   private readonly chunks: Buffer[] = [];
   private readonly levels: Level[] = [];
   private depth = 0;
   private item: ItemSpan | null = null;
-  /** The JSON Pointer of the list of the present item. */
+  /** The JSON Pointer to the list that contains the current item. */
   private listPath = '';
   private itemMembers = 0;
   private values = 0;
   private itemValues = 0;
-  /** The bytes before the present chunk. */
+  /** The number of bytes before the current chunk. */
   private offset = 0;
   private isInString = false;
   private isEscaped = false;
@@ -103,7 +106,7 @@ export class JsonScan {
     readonly keptNumbers: KeptNumbers = 'none',
   ) {}
 
-  /** Scans the next bytes. Throws `validation_failed`, and `payload_too_large` for too many values. */
+  /** Scans the next chunk. Throws `validation_failed` or `payload_too_large` if the body exceeds a limit. */
   write(chunk: Buffer): void {
     this.chunks.push(chunk);
     let at = 0;
@@ -115,7 +118,7 @@ export class JsonScan {
     this.offset += chunk.length;
   }
 
-  /** Ends the body and returns its bytes. Throws `validation_failed`. */
+  /** Finishes the scan and returns the whole body. Throws `validation_failed` if the body ends in a refused number. */
   end(): Buffer {
     this.checkNumber(this.number);
     const [first] = this.chunks;
@@ -295,7 +298,7 @@ export class JsonScan {
     level.keys?.add(key);
   }
 
-  /** The JSON Pointer of the present value, or of one that it is in. */
+  /** The JSON Pointer to the current value, or to its ancestor at `depth`. */
   private path(depth = this.depth): string {
     const levels = this.levels.slice(0, Math.min(depth, this.depth));
     return levels

@@ -1,20 +1,23 @@
 import { randomBytes } from 'node:crypto';
 
-/** Replaces raw parts while the rest is written. It is random and never leaves the process, so no input contains it. */
+/**
+ * Stands in for each {@link RawJson} during `JSON.stringify`. It is random and never leaves the process, so no input
+ * can contain it.
+ */
 const placeholder = randomBytes(16).toString('hex');
 const placeholderAsJson = JSON.stringify(placeholder);
 
 /** Hides parts of a JSON text. */
 type Redact = (text: string) => string;
 
-/** The call of {@link writeJson} under way, with the raw parts found so far. */
+/** The state of the current {@link writeJson} call, with the raw JSON collected so far. */
 let writing: { readonly texts: string[]; readonly redact: Redact } | null = null;
 
 /** A JSON text that a response contains unchanged. */
 export class RawJson {
   constructor(readonly text: string) {}
 
-  /** Writes the placeholder within {@link writeJson}, and the value of the text elsewhere. */
+  /** Returns the placeholder during {@link writeJson}, and the parsed value at any other time. */
   toJSON(): unknown {
     if (writing === null) {
       const value: unknown = JSON.parse(this.text);

@@ -14,8 +14,8 @@ const mostScrapers = 1_000;
 const isRefusal = (error: unknown): boolean => error instanceof SpoolError && error.code !== 'unavailable';
 
 /**
- * Authenticates scrapes of metrics. While the database does not respond, it uses the caller that the same credentials
- * had last. Prometheus can thus still read the metrics, which are all in memory.
+ * Authenticates requests for metrics. If the database does not respond, it falls back to the last known caller for the
+ * same credentials. The metrics are all in memory, so Prometheus can still read them during an outage.
  */
 export class LastKnownCallers {
   private readonly known = new Map<string, { readonly caller: Caller; readonly atMs: number }>();
@@ -25,7 +25,7 @@ export class LastKnownCallers {
     private readonly readClockMs: () => number = () => performance.now(),
   ) {}
 
-  /** The caller of a scrape. Throws as {@link AccessControl.authenticate}, and `unavailable` for an unknown caller. */
+  /** Like {@link AccessControl.authenticate}. During an outage, throws `unavailable` unless the caller is cached. */
   async authenticate(request: FastifyRequest): Promise<Caller> {
     const { authorization } = request.headers;
     if (authorization === undefined) return await this.access.authenticate(request);

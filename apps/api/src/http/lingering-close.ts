@@ -11,7 +11,7 @@ const lingerMs = 10_000;
 export const lingerOnClose = (request: IncomingMessage): void => {
   const { socket } = request;
   const close = (): void => Socket.prototype.destroySoon.call(socket);
-  // Node's server calls this after the last response of a connection, and has no option to wait.
+  // Node calls `destroySoon` after a connection's last response. It has no option to wait, so override the method.
   socket.destroySoon = () => {
     if (request.complete) return close();
     const timer = setTimeout(() => socket.destroy(), lingerMs).unref();

@@ -2,8 +2,8 @@ import { type Route, routes } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 
 /**
- * Classes of requests that are limited apart: idle long polls must not crowd out producers, and nobody may crowd out
- * health checks and sign-ins.
+ * Each class of request has its own limit. This keeps idle long polls from crowding out producers, and keeps other
+ * traffic from crowding out health checks and sign-ins.
  */
 export type LoadClass = 'settling' | 'waiting' | 'public' | 'health' | 'other';
 
@@ -26,7 +26,6 @@ export const isWaitingRead = (route: Route | undefined, url: string): boolean =>
 
 export const healthRoutes = new Set<Route | undefined>([routes.live, routes.ready]);
 
-/** The load class of a route. */
 export const loadClassOf = (route: Route | undefined): LoadClass => {
   if (route === undefined) return 'other';
   if (route === routes.dequeue || route === routes.streamEvents) return 'waiting';
@@ -35,7 +34,7 @@ export const loadClassOf = (route: Route | undefined): LoadClass => {
   return settlingRoutes.has(route) ? 'settling' : 'other';
 };
 
-/** Long polls and streams take long on purpose. */
+/** Routes that are expected to take a long time: long polls and streams. */
 const waitingRoutes = new Set<Route | undefined>([
   routes.dequeue,
   routes.exchange,
@@ -43,11 +42,11 @@ const waitingRoutes = new Set<Route | undefined>([
   routes.exportDeadTasks,
 ]);
 
-/** The parts of a request that tell its route. */
+/** The parts of a request that identify its route. */
 export interface RoutedRequest extends Pick<FastifyRequest, 'url'> {
   readonly routeOptions: { readonly config: { readonly spoolRoute?: Route } };
 }
 
-/** Whether a request may wait on purpose. */
+/** Whether a request may be a long poll or a stream. */
 export const isWaitingRoute = ({ routeOptions: { config }, url }: RoutedRequest): boolean =>
   waitingRoutes.has(config.spoolRoute) || isWaitingRead(config.spoolRoute, url);

@@ -1,7 +1,7 @@
 import { SpoolError, unavailable } from '../shared/spool-error.js';
 import type { LoadClass } from './load-class.js';
 
-/** Limits of the open requests of each class, and of the bytes of their bodies. */
+/** Limits on the number of open requests per class, and on the total size of their bodies. */
 export interface LoadLimits {
   readonly requests: number;
   readonly bodyBytes: number;
@@ -29,19 +29,18 @@ const tooMuchOfOne = (own: number, unit: string): SpoolError =>
   );
 
 /**
- * Divides a capacity among holders: each may hold as much as it leaves free. One holder alone gets half, and there is
- * always something left for another one.
+ * Shares a capacity fairly. No holder may take more than the amount that would remain free. A single holder therefore
+ * gets at most half, which leaves room for others.
  */
 class SharedCapacity {
   total = 0;
   private readonly held = new Map<string, number>();
 
-  /** `unit` names what is held in the message of a refusal. */
+  /** `unit` is used in error messages, such as "open requests". */
   constructor(private readonly unit: string) {}
 
   /**
-   * Takes an amount for a holder, within a limit. Throws `rate_limited` beyond its share, `unavailable` beyond the
-   * limit.
+   * Reserves capacity. Throws `rate_limited` if the holder exceeds its share, or `unavailable` if `limit` is exceeded.
    */
   take(holder: string, amount: number, limit: number): void {
     const free = limit - this.total - amount;
@@ -62,18 +61,21 @@ class SharedCapacity {
 
 /** One open request's share of the load. */
 export interface LoadShare {
-  /** Moves the request from its address to its caller. Throws `rate_limited` beyond that caller's share. */
+  /**
+   * Charges the request to its authenticated caller instead of its IP address. Throws `rate_limited` if that exceeds
+   * the caller's share.
+   */
   assign(holder: string): void;
   /**
-   * Counts bytes of the request's body. Throws `rate_limited` beyond the caller's share, `unavailable` beyond the
-   * limit.
+   * Counts body bytes. Throws `rate_limited` if they exceed the caller's share, or `unavailable` if they exceed the
+   * total limit.
    */
   addBytes(bytes: number): void;
-  /** Returns the share; further calls have no effect. */
+  /** Releases the share. Further calls have no effect. */
   end(): void;
 }
 
-/** Rejects requests beyond a number of open requests, or of bytes in their bodies, in total and of each caller. */
+/** Rejects requests when too many are open or their bodies use too much memory, either in total or for one caller. */
 export class LoadShedder {
   private readonly open: Readonly<Record<LoadClass, SharedCapacity>> = {
     settling: new SharedCapacity('open requests'),
@@ -87,18 +89,18 @@ export class LoadShedder {
 
   constructor(private readonly limits: LoadLimits = defaultLimits) {}
 
-  /** The number of open requests. */
   get openRequests(): number {
     return Object.values(this.open).reduce((sum, { total }) => sum + total, 0);
   }
 
-  /** The number of bytes of bodies in memory. */
+  /** The total size of the request bodies in memory. */
   get heldBytes(): number {
     return this.bytes.total + this.publicBytes.total;
   }
 
   /**
-   * Admits a request of an address or a caller. Throws `rate_limited` beyond its share, `unavailable` beyond the limit.
+   * Admits a request, and charges it to `firstHolder`, which is an address or a caller. Throws `rate_limited` if that
+   * holder exceeds its share, or `unavailable` if the total limit is reached.
    */
   admit(loadClass: LoadClass, firstHolder: string): LoadShare {
     const factor = loadClass === 'settling' ? settlingFactor : 1;

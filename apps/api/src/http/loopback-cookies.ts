@@ -10,12 +10,13 @@ declare module 'fastify' {
 }
 
 /**
- * Safari discards a `Secure` cookie from `http://127.0.0.1`, and a name with this prefix requires `Secure`. Over plain
- * HTTP on the same machine each cookie therefore has a copy without both. No other request gets a copy or may use one.
+ * Cookies with this prefix must be `Secure`, but Safari discards `Secure` cookies from `http://127.0.0.1`. So for plain
+ * HTTP on loopback, Spool also sets a copy of each cookie without the prefix and without `Secure`. The copy is neither
+ * set nor accepted for any other request.
  */
 const prefix = '__Host-';
 
-/** Even the headers of an untrusted proxy count here, because they can only prevent the copy of a cookie. */
+/** It is safe to trust these headers from anyone, because a forged header can only disable the loopback copy. */
 const isBehindHttps = ({ headers }: FastifyRequest): boolean =>
   [headers['x-forwarded-proto'], headers.forwarded, headers.origin].some((value) =>
     /https/i.test(String(value)),
@@ -24,7 +25,7 @@ const isBehindHttps = ({ headers }: FastifyRequest): boolean =>
 export const isLoopbackHttp = (request: FastifyRequest): boolean =>
   request.server.allowsLoopbackCookies && !isBehindHttps(request) && isSecureOrigin(`http://${request.host}`);
 
-/** Sets a cookie of `credentials.ts`, and its copy where that applies. */
+/** Sets a cookie from `credentials.ts`. For plain HTTP on loopback, also sets a copy without `Secure`. */
 export const setCookie = (reply: FastifyReply, cookie: string): FastifyReply => {
   reply.header('set-cookie', cookie);
   if (!isLoopbackHttp(reply.request)) return reply;
@@ -41,7 +42,7 @@ const withCopiesRenamed = (header: string): string => {
   return pairs.map((pair) => (standsIn(pair) ? `${prefix}${pair}` : pair)).join('; ');
 };
 
-/** Lets the copy of a cookie stand in for a missing original, before anything reads the cookies of a request. */
+/** Adds an early hook that substitutes a cookie's loopback copy if the original cookie is missing. */
 export const useLoopbackCookies = (server: FastifyInstance, publicUrl: string | null): void => {
   server.decorate('allowsLoopbackCookies', publicUrl === null || new URL(publicUrl).protocol === 'http:');
   server.addHook('onRequest', (request, _reply, done) => {

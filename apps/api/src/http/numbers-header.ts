@@ -7,7 +7,7 @@ export const asksForExactNumbers = ({ [numbersHeader]: given }: IncomingHttpHead
   typeof given === 'string' &&
   (given === exactNumbers || given.split(',').every((value) => value.trim().toLowerCase() === exactNumbers));
 
-/** A mistyped value must not change numbers silently. Throws `validation_failed`. */
+/** Throws `validation_failed` for an unknown `Spool-Numbers` value. Otherwise a typo could silently change numbers. */
 export const checkNumbersHeader = (headers: IncomingHttpHeaders): void => {
   if (headers[numbersHeader] === undefined || asksForExactNumbers(headers)) return;
   const message = `Spool-Numbers must be "${exactNumbers}": send that value, or leave the header out.`;

@@ -11,13 +11,13 @@ const largestInt32 = 2 ** 31 - 1;
 
 const withSentence = ({ description = '', ...schema }: JsonSchema, sentence: string): JsonSchema => ({
   ...schema,
-  // A description of several paragraphs can end with a list.
+  // Start a new paragraph after a multi-line description, because it may end with a list.
   description: [description, sentence].join(description.includes('\n') ? '\n\n' : ' ').trim(),
 });
 
 /**
- * Joins a choice such as "0, or 1000 to 9000" into one range. Code generators would make a class of it, and check only
- * one of its choices.
+ * Merges a union such as "0, or 1000 to 9000" into one range. Code generators would turn the union into a class, and
+ * validate only one of its alternatives.
  */
 const withJoinedNumbers = (given: JsonSchema): JsonSchema => {
   const { anyOf = [], ...schema } = given;
@@ -34,7 +34,10 @@ const withJoinedNumbers = (given: JsonSchema): JsonSchema => {
   return others.length === 0 ? { ...joined, ...schema } : { ...schema, anyOf: [joined, ...others] };
 };
 
-/** Lets a response have unknown members and values. A later version may add some, and generated clients would throw. */
+/**
+ * Allows unknown fields and enum values in a response schema. A later version may add some, which would otherwise make
+ * generated clients throw.
+ */
 const opened = (given: JsonSchema): JsonSchema => {
   if (given.properties !== undefined) return { ...given, additionalProperties: true };
   const { enum: values, ...schema } = given;
@@ -46,11 +49,11 @@ const opened = (given: JsonSchema): JsonSchema => {
   );
 };
 
-/** One level of a schema in the form from which generators make the right types. */
+/** Rewrites the top level of a schema so that code generators produce the right types. */
 const forGenerators = (given: JsonSchema, direction: Direction): JsonSchema => {
   const { default: byDefault, ...plain } = withJoinedNumbers(given);
   let schema: JsonSchema = direction === 'output' ? opened(plain) : plain;
-  // Generators make a member with a default a required one, or send the default.
+  // Move the default into the description. Otherwise generators make the field required, or always send the default.
   if (direction === 'input' && byDefault !== undefined && typeof byDefault !== 'object')
     schema = withSentence(schema, `Default: \`${JSON.stringify(byDefault)}\`.`);
   // Generators would turn a boolean constant into an enumeration of strings.
@@ -84,7 +87,7 @@ export class SchemaComponents {
     return Object.fromEntries([...this.byName].sort(([left], [right]) => (left < right ? -1 : 1)));
   }
 
-  /** The schema with references in place of its named parts, which become components. */
+  /** Registers a schema's named parts as components, and returns the schema with `$ref`s in their place. */
   add(given: JsonSchema, place: Place): JsonSchema {
     const { title, description, ...schema } = forGenerators(given, place.direction);
     const content = this.withReferences(
@@ -107,14 +110,14 @@ export class SchemaComponents {
     return { $ref: `#/components/schemas/${name}` };
   }
 
-  /** An optional member of a request, in a form that generated clients leave out when it is not set. */
+  /** Adds an optional request field, in a form that generated clients omit when it is unset. */
   private addOptional(given: JsonSchema, place: Place): JsonSchema {
     const added = this.add(given, place);
-    // oapi-codegen would send null.
+    // Without `x-omitempty`, oapi-codegen would send null for an unset field.
     if (allowsNull(given) || (given.type ?? given.anyOf) === undefined)
       return { ...added, 'x-omitempty': true };
     if (given.type !== 'array' && !isSchema(given.additionalProperties)) return added;
-    // openapi-generator for Java would send an empty list or map.
+    // Wrap the type in `allOf`. Otherwise openapi-generator for Java sends an empty list or map for an unset field.
     const { description, ...container } = added;
     const member = `${place.member}${given.type === 'array' ? 'List' : 'Map'}`;
     const allOf = [this.referenceTo(container, { ...place, member })];
@@ -144,7 +147,7 @@ export class SchemaComponents {
     return result;
   }
 
-  /** A schema that differs between responses and requests is two components, such as `Backoff` and `BackoffInput`. */
+  /** Picks an unused component name. If a request schema's name is taken, it gets a suffix, as in `BackoffInput`. */
   private freeName(wanted: string, direction: Direction): string {
     const base = direction === 'input' && this.byName.has(wanted) ? `${wanted}Input` : wanted;
     let name = base;

@@ -44,9 +44,11 @@ const patchOf = (setting: JsonSchema, isRemovable: boolean, isRequired = false):
 const withoutAnyNull = (schema: JsonSchema): JsonSchema => withMembers(withoutNull(schema), withoutAnyNull);
 
 /**
- * The body of a PATCH, by media type. If the path also has a PUT, the patch is validated after it is merged, so the
- * types of its members come from `whole`, the PUT's body. Generators take the first form, which allows no null. Some
- * generated clients send null for every unset member that allows it, and would thereby remove a queue's limits.
+ * Returns a map from media type to the schema of a PATCH body. If the path also has a PUT, the field types come from
+ * the PUT's body (`whole`), because a patch is validated after it is merged.
+ *
+ * Generators use the first media type, so its schema forbids null. Some generated clients send null for every unset
+ * nullable field, which would remove settings such as a queue's limits.
  */
 export const describePatch = (body: z.ZodType, whole: z.ZodType | undefined): Record<string, JsonSchema> => {
   const { title, ...patch } = describeSchema(body, 'input');

@@ -7,10 +7,9 @@ export type JsonSchema = z.core.JSONSchema.BaseSchema;
 /** Whether a schema describes a request or a response. */
 export type Direction = 'input' | 'output';
 
-/** A name with a capital first letter. */
 export const capitalized = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
-/** The export `newTask` of the contracts is the component `NewTask`. */
+/** A map from each exported schema to its component name. For example, `newTask` becomes `NewTask`. */
 const exportedNames = new Map<unknown, string>(
   Object.entries(contracts).map(([name, value]) => [value, capitalized(name)]),
 );
@@ -35,8 +34,8 @@ export const withoutNull = ({ anyOf, ...schema }: JsonSchema): JsonSchema => {
 };
 
 /**
- * The schema without references; `title` marks its exported parts. The output of a transformation is described by its
- * input: JSON Schema cannot describe functions.
+ * Converts a Zod schema to JSON Schema without references. Parts that the contracts export get a `title`. A transform
+ * is described by its input type, because JSON Schema cannot describe functions.
  */
 export const describeSchema = (schema: z.core.$ZodType, direction: Direction): JsonSchema => {
   const { $schema: _, ...described } = z.toJSONSchema(schema, {

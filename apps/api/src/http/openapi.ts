@@ -29,7 +29,7 @@ type Section = Record<string, unknown>;
 
 const catalogue: readonly [name: string, route: Route][] = Object.entries(routes);
 
-/** The routes of the export `deadTaskRoutes` of the contracts have the tag `Dead task`. */
+/** One tag for each exported group of routes. For example, `deadTaskRoutes` gets the tag `Dead task`. */
 const tags = Object.entries(contracts).flatMap(([exported, group]) => {
   if (!exported.endsWith('Routes')) return [];
   const words = exported.replace(/Routes$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
@@ -66,7 +66,7 @@ const requestHeaders = {
   },
 };
 
-/** The header is no parameter, because that would add an argument to the methods of a generated Java client. */
+/** `Spool-Numbers` is described in prose. As a parameter, it would add an argument to generated Java methods. */
 const exactNumbersNote = `With the header \`Spool-Numbers: ${exactNumbers}\`, each number of a payload, result or progress is stored with the characters that were sent, up to ${limits.numberCharacters} of them.`;
 
 const responseHeaders = {
@@ -99,7 +99,7 @@ const exampleBodies = new Map<Route, unknown>([
   [routes.putSchedule, { queue: 'reports', task: { payload: null }, specs: [{ cron: '30 2 * * *' }] }],
 ]);
 
-/** The names whose conditions hold. */
+/** Returns the keys whose value is true. */
 const namesWhere = (conditions: Readonly<Record<string, boolean | undefined>>): string[] =>
   Object.keys(conditions).filter((name) => conditions[name] === true);
 
@@ -153,7 +153,7 @@ const headersOf = (status: number, hasEntityTag = false): Section => {
   return Object.fromEntries(names.map((name) => [name, { $ref: `#/components/headers/${name}` }]));
 };
 
-/** A page of `Queue` is a `QueuePage`. */
+/** Names a page schema after its items. For example, a page of `Queue` becomes `QueuePage`. */
 const withPageTitle = (schema: JsonSchema): JsonSchema => {
   const { items, nextCursor } = Object.fromEntries(propertiesOf(schema));
   const item = items?.items;
@@ -246,7 +246,7 @@ const permissionText = ({ permission }: Route): string => {
 };
 
 const pathsOf = (schemas: SchemaComponents): Record<string, Section> => {
-  // The first use of a schema names it, and the responses of reads have the plainest names.
+  // A schema is named after its first use. Process GET routes first, because they give the simplest names.
   const readsFirst = [...catalogue.filter(([, { method }]) => method === 'GET'), ...catalogue];
   const responses = new Map(
     [...new Set(readsFirst)].map(([name, route]) => [name, responsesOf(name, route, schemas)]),
@@ -268,10 +268,7 @@ const pathsOf = (schemas: SchemaComponents): Record<string, Section> => {
   return paths;
 };
 
-/**
- * oapi-codegen declares a type `DequeueResponse` for the operation `dequeue`, so such a schema needs another name in
- * Go.
- */
+/** Renames schemas for Go if they clash with a type that oapi-codegen generates, such as `DequeueResponse`. */
 const withGoNames = (schemas: Record<string, JsonSchema>): Record<string, JsonSchema> => {
   const taken = new Set(
     catalogue.flatMap(([name]) => ['Response', 'Params'].map((end) => capitalized(name) + end)),
@@ -284,7 +281,7 @@ const withGoNames = (schemas: Record<string, JsonSchema>): Record<string, JsonSc
   );
 };
 
-/** The OpenAPI 3.1 document of the catalogue of routes, from the schemas that validate requests. */
+/** Builds the OpenAPI 3.1 document for all routes, from the same schemas that validate requests. */
 export const openApiDocument = (): Section => {
   const schemas = new SchemaComponents();
   const responses = problemResponses(schemas);

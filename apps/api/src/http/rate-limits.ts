@@ -15,13 +15,13 @@ interface Bucket {
 const maxSubjects = 50_000;
 
 /**
- * Limits the requests per second of each subject with a token bucket in memory that holds one second's allowance.
- * Settling is rejected only when it exceeds the limit by another second's allowance, since it frees capacity.
+ * Limits each subject's requests per second with an in-memory token bucket, which holds one second's allowance.
+ * Requests that settle tasks free up capacity, so they may overdraw the bucket by another second's allowance.
  */
 export class RateLimit {
   private readonly buckets = new Map<string, Bucket>();
 
-  /** No limit when `perSecond` is 0. `subjectKind` ends the message of a rejection. */
+  /** A `perSecond` of 0 disables the limit. `subjectKind`, such as "address", is used in the error message. */
   constructor(
     private readonly perSecond: number,
     private readonly subjectKind: string,
@@ -41,7 +41,7 @@ export class RateLimit {
     if (isExceeded) throw this.exceeded(least - bucket.tokens);
   }
 
-  /** Sets the RateLimit headers, unless another limit has less left. */
+  /** Sets the RateLimit headers, unless another limit has already reported fewer remaining requests. */
   private report({ tokens }: Bucket, reply: FastifyReply): void {
     const remaining = Math.max(0, Math.floor(tokens));
     if (remaining > Number(reply.getHeader('ratelimit-remaining') ?? Infinity)) return;
@@ -52,9 +52,7 @@ export class RateLimit {
     });
   }
 
-  /**
-   * The subject's bucket, filled up to now. The least recently seen subject is dropped beyond the limit of subjects.
-   */
+  /** Refills and returns the subject's bucket. Evicts the least recently used bucket if there are too many. */
   private bucketOf(subject: string): Bucket {
     const now = this.readClockMs();
     const bucket = this.buckets.get(subject) ?? { tokens: this.perSecond, filledAtMs: now };
@@ -88,12 +86,12 @@ export class RateLimits {
     this.byCaller = new RateLimit(config.callerRequestsPerSecond, 'API key or operator');
   }
 
-  /** Counts a request from an address; health checks do not count. Throws `rate_limited`. */
+  /** Counts a request against its address's limit, and throws `rate_limited` if over. Health checks are exempt. */
   admitAddress(address: string, route: Route | undefined, reply: FastifyReply): void {
     if (!healthRoutes.has(route)) this.byAddress.take(addressGroupOf(address), loadClassOf(route), reply);
   }
 
-  /** Counts a request of an authenticated caller. Throws `rate_limited`. */
+  /** Counts a request against its caller's limit, and throws `rate_limited` if the limit is exceeded. */
   admitCaller({ name }: Caller, route: Route, reply: FastifyReply): void {
     this.byCaller.take(name, loadClassOf(route), reply);
   }

@@ -48,7 +48,7 @@ const visitMarks = (
   }
 };
 
-/** A payload as a member of its request, so that pointers are those of the request. */
+/** Parses a payload and wraps it as `{ payload }`, so that JSON Pointers in errors start with `/payload`. */
 const asPayload = (text: string): Container => ({ payload: parseExact(text) });
 
 const pointerText = (pointer: Pointer): string =>
@@ -62,7 +62,7 @@ export class Redaction {
     this.paths = paths.flatMap((path) => [parseRedactionPath(path) ?? []]);
   }
 
-  /** Throws `validation_failed` for a search whose matches would tell hidden values. */
+  /** Throws `validation_failed` for a payload search while redaction is on, as matches would reveal hidden values. */
   checkSearch(q: string | undefined, path = '/q'): void {
     if (this.paths.length === 0 || !parseFilter(q ?? '').some(({ key }) => key === 'payload')) return;
     const message =
@@ -70,7 +70,7 @@ export class Redaction {
     throw validationFailed([{ path, message }]);
   }
 
-  /** A JSON text with the mark in place of each hidden value. */
+  /** Replaces each hidden value in a JSON text with `redactionMark`. */
   redact(text: string): string {
     if (this.paths.length === 0) return text;
     const root = parseExact(text);
@@ -80,8 +80,8 @@ export class Redaction {
   }
 
   /**
-   * An edited payload with the original values in place of their marks, so that no mark reaches a worker. Throws
-   * `validation_failed` for a mark at a place where no value is hidden.
+   * Replaces the redaction marks in an edited payload with the original values, so that no mark reaches a worker.
+   * Throws `validation_failed` if a mark appears where no value was hidden.
    */
   async restore(edited: string, readOriginal: () => Promise<string>): Promise<string> {
     if (this.paths.length === 0 || !edited.includes(redactionMark)) return edited;

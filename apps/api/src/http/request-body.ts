@@ -36,9 +36,9 @@ export interface ArrivingBody {
 }
 
 /**
- * Reads a body to its end, and scans it while it arrives. Rejects with `payload_too_large` at its limit, without
- * keeping the rest, with `request_timeout` when it arrives too slowly, with `validation_failed` when it ends early, and
- * with errors of the scan and of `addBytes`.
+ * Reads a whole body, and scans it as it arrives. Rejects with `payload_too_large` as soon as the body exceeds its
+ * limit, `request_timeout` if it arrives too slowly, or `validation_failed` if it is cut short. Errors from the scan
+ * and from `addBytes` are passed on.
  */
 export const readBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): Promise<Buffer> =>
   new Promise((resolve, reject) => {
@@ -144,7 +144,7 @@ const readAndParse = async (request: FastifyRequest, stream: IncomingMessage): P
   return await (scansLater ? parseUnscanned(bytes, scan) : parseBody(bytes, scan));
 };
 
-/** Reads bodies of JSON and of its merge patch, with any parameters. Other types get 415. */
+/** Registers the parser for JSON and JSON Merge Patch, with any parameters such as `charset`. Other types get 415. */
 export const useBodyParser = (server: FastifyInstance): void => {
   server.removeAllContentTypeParsers();
   server.addContentTypeParser(['application/json', 'application/merge-patch+json'], readAndParse);

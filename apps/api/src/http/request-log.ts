@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { isWaitingRoute, type RoutedRequest } from './load-class.js';
 
-/** The parts of a request that its line in the log is made of. */
+/** The request fields that are needed for logging. */
 interface LoggedRequest
   extends
     RoutedRequest,
@@ -20,10 +20,7 @@ const lineOf = (isSlow: boolean, status: number): readonly ['debug' | 'info' | '
   return ['debug', 'A request ended'];
 };
 
-/**
- * Logs a response: slow ones as a warning, those to callers without the permission as information, others for
- * debugging.
- */
+/** Logs a response at level `warn` if it was slow, `info` if it was a 403, and `debug` otherwise. */
 export const logResponse = (
   request: LoggedRequest,
   reply: Pick<FastifyReply, 'statusCode' | 'elapsedTime'>,

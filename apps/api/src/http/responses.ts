@@ -21,13 +21,13 @@ const opaquePart = /"[^"]*"/g;
 /** A version as the `ETag` header writes it. */
 export const entityTagOf = (version: number): string => `"${version}"`;
 
-/** Whether the `If-None-Match` of a read names an entity tag, weak or not. */
+/** Whether an `If-None-Match` header matches an entity tag, using weak comparison. */
 const namesEntityTag = (header: string | undefined, entityTag: string): boolean =>
   header === '*' || (header?.match(opaquePart)?.includes(entityTag.replace(/^W\//, '')) ?? false);
 
 /**
- * Reads `If-None-Match: *`, `If-Match: *` and `If-Match` with entity tags; a tag that no resource ever had is one
- * that does not match. Throws `validation_failed` for anything else in these headers.
+ * Parses `If-None-Match: *`, `If-Match: *`, or `If-Match` with entity tags. A well-formed but unknown tag is accepted
+ * here, and simply fails to match. Throws `validation_failed` for any other value.
  */
 export const readPrecondition = (headers: IncomingHttpHeaders): Precondition => {
   const noneMatch = headers['if-none-match'];
@@ -46,13 +46,13 @@ export const readPrecondition = (headers: IncomingHttpHeaders): Precondition => 
   return { kind: 'versions', tags: match.match(opaquePart) ?? [] };
 };
 
-/** The resource that a precondition is about, with its version; null while it does not exist. */
+/** The resource that a precondition applies to. `version` is null if the resource does not exist. */
 export interface Versioned {
   readonly noun: 'queue' | 'schedule';
   readonly version: number | null;
 }
 
-/** Checks the version of a resource against a precondition. Throws `precondition_failed`. */
+/** Throws `precondition_failed` unless the resource's version satisfies the precondition. */
 export const checkPrecondition = (precondition: Precondition, { noun, version }: Versioned): void => {
   switch (precondition.kind) {
     case 'none':
@@ -93,7 +93,7 @@ export const hasLocation = (status: number): boolean => status === 201 || status
 
 const offeredTypes = [`${json}; charset=utf-8`, 'application/problem+json'];
 
-/** Throws `not_acceptable` where `Accept` excludes JSON. The usual values are not parsed. */
+/** Throws `not_acceptable` if the `Accept` header excludes JSON. Common values skip the parser. */
 export const checkAccept = (route: Route, request: FastifyRequest): void => {
   const { accept = '' } = request.headers;
   if (accept === json || accept === '*/*' || accept === '' || !isNegotiated(route)) return;
@@ -105,7 +105,7 @@ export const checkAccept = (route: Route, request: FastifyRequest): void => {
 };
 
 const compress = promisify(gzip);
-/** A smaller body fits into one packet as it is. */
+/** Smaller bodies are not compressed, because they already fit into one packet. */
 const leastCompressedCharacters = 1_024;
 
 /** The tag is weak, because it stands for both the compressed and the plain body. */
@@ -130,7 +130,7 @@ const sendRead = async (request: FastifyRequest, reply: FastifyReply, body: unkn
 const memberOf = (source: unknown, name: string): unknown =>
   typeof source === 'object' && source !== null ? Reflect.get(source, name) : undefined;
 
-/** Makes the function that writes the `Location` of a route. Every second piece of the template is a name. */
+/** Returns a function that builds a route's `Location` header. The odd entries of `pieces` are parameter names. */
 const locatorOf = ({ method, path, location }: Route): ((params: unknown, body: unknown) => string) => {
   const pieces = (location ?? (method === 'POST' ? `${path}/:id` : path)).split(/:(\w+)/);
   return (params, body) =>
@@ -142,8 +142,8 @@ const locatorOf = ({ method, path, location }: Route): ((params: unknown, body: 
 };
 
 /**
- * Adds `Location` to creations, and `ETag`, 304 and compression to reads. The hooks belong to these routes alone, so
- * the calls of workers pass none of them (ADR 41).
+ * Adds `Location` to routes that create something, and `ETag`, 304 and compression to reads. The hooks are attached
+ * only to those routes, so they add no cost to workers' calls (ADR 41).
  */
 export const useResponseHeaders = (server: FastifyInstance): void => {
   server.addHook('onRoute', (options) => {

@@ -18,7 +18,10 @@ const contentSecurityPolicy = {
   },
 };
 
-/** The response to a write is data. Helmet's other headers only affect pages, and every caller would pay for them. */
+/**
+ * The smaller set of headers for responses to writes, which are never pages. Helmet's other headers affect only pages,
+ * and would add overhead to every call.
+ */
 const headersOfData = {
   'content-security-policy': "default-src 'none';frame-ancestors 'none'",
   'cross-origin-resource-policy': 'same-origin',
@@ -29,7 +32,7 @@ const headersOfData = {
 
 /** Adds headers that restrict browsers to the features that the console uses. */
 export const useSecurityHeaders = (server: FastifyInstance): void => {
-  // Fastify's plugin would parse these options again for each request.
+  // Use Helmet directly, because its Fastify plugin would parse these options again for each request.
   const setHeadersOfPage = helmet({
     contentSecurityPolicy,
     frameguard: { action: 'deny' },
@@ -37,7 +40,7 @@ export const useSecurityHeaders = (server: FastifyInstance): void => {
     crossOriginEmbedderPolicy: false,
   });
   server.addHook('onRequest', (request, reply, done) => {
-    // Pages and the redirects of a sign-in are all reads.
+    // Only GET and HEAD can return a page or a sign-in redirect.
     if (request.method === 'GET' || request.method === 'HEAD')
       return setHeadersOfPage(request.raw, reply.raw, () => done());
     reply.headers(headersOfData);

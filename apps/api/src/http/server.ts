@@ -38,7 +38,7 @@ const errorOfClient = (code: string | undefined): SpoolError => {
   return validationFailed([{ path: '', message }]);
 };
 
-/** Responds to bytes that are not HTTP. There is no request yet, so the response goes to the socket. */
+/** Responds to malformed HTTP. There is no request object yet, so the response is written directly to the socket. */
 const respondToClientError = (error: Error & { code?: string }, socket: Socket): void => {
   if (error.code === 'ECONNRESET' || socket.destroyed || !socket.writable) return;
   const problem = problemOf(errorOfClient(error.code), randomUUID());
@@ -49,7 +49,7 @@ const respondToClientError = (error: Error & { code?: string }, socket: Socket):
   );
 };
 
-/** Headers of which Node keeps the first only. A second one may have another meaning for a proxy before the service. */
+/** Headers that must not be repeated. Node keeps only the first value, but a proxy in front may act on another. */
 const singleHeaders: ReadonlySet<string> = new Set(['authorization', 'content-type', 'host']);
 
 const refuseHeader = (message: string): never => {
@@ -70,10 +70,7 @@ const checkQuery = (url: string): void => {
   }
 };
 
-/**
- * Refuses a request whose headers or query are ambiguous, or that demands what the service cannot do. Throws
- * `validation_failed`.
- */
+/** Throws `validation_failed` if a request's headers or query are ambiguous or ask for an unsupported feature. */
 export const checkHead = ({ headers, rawHeaders, httpVersion, url = '' }: IncomingMessage): void => {
   checkQuery(url);
   if (headers.host === undefined && httpVersion !== '1.0') refuseHeader('Send one Host header.');
@@ -95,7 +92,7 @@ export const admitExpectations = (server: Server): void => {
   server.on('checkExpectation', (request, response) => server.emit('request', request, response));
 };
 
-/** The form of a caller's `X-Request-Id` that is kept. It is safe in logs and in exported tables. */
+/** A caller's `X-Request-Id` is used only if it matches this pattern, which is safe in logs and exported tables. */
 const requestIdForm = new RegExp(`^[A-Za-z0-9][A-Za-z0-9._:/+=-]{0,${limits.requestIdCharacters - 1}}$`);
 
 const requestIdOf = ({ headers: { 'x-request-id': given } }: Pick<IncomingMessage, 'headers'>): string =>
@@ -104,7 +101,7 @@ const requestIdOf = ({ headers: { 'x-request-id': given } }: Pick<IncomingMessag
 /** The options of the HTTP server. */
 export const fastifyOptions = (config: Config, logger: Logger) => ({
   loggerInstance: logger,
-  // A logger per request costs more than the few lines that name a request.
+  // Share one logger. Few requests log anything, so a child logger per request is not worth its cost.
   childLoggerFactory: (parent: FastifyBaseLogger) => parent,
   logController: new LogController({ disableRequestLogging: true, requestIdLogLabel: 'requestId' }),
   genReqId: requestIdOf,
@@ -114,7 +111,7 @@ export const fastifyOptions = (config: Config, logger: Logger) => ({
   routerOptions: { maxParamLength },
   return503OnClosing: false,
   forceCloseConnections: 'idle' as const,
-  // A request without a Host gets a problem document.
+  // Let `checkHead` refuse a missing Host header, so that the response is a problem document.
   http: { requireHostHeader: false },
   keepAliveTimeout: keepAliveTimeoutMs,
   requestTimeout: requestTimeoutMs,
@@ -123,7 +120,7 @@ export const fastifyOptions = (config: Config, logger: Logger) => ({
   skipMiddie: true,
 });
 
-/** Lets pages of these origins call with an API key. Never with the console's session: credentials are not allowed. */
+/** Enables CORS for these origins. They must use an API key, because cookies are not allowed cross-origin. */
 export const useCors = async (server: FastifyInstance, origins: readonly string[]): Promise<void> => {
   if (origins.length === 0) return;
   await server.register(cors, {
@@ -136,7 +133,7 @@ export const useCors = async (server: FastifyInstance, origins: readonly string[
   });
 };
 
-/** The most open requests of one connection. HTTP responds to them in order, so more gain nothing. */
+/** The maximum number of pipelined requests per connection. Responses go out in order, so more would not help. */
 export const mostPipelined = 16;
 
 const tooManyPipelined = (): SpoolError =>
@@ -146,12 +143,15 @@ const tooManyPipelined = (): SpoolError =>
     { retryAfterSeconds: 1 },
   );
 
-/** A client such as `nc -N` closes its sending side at once. A caller that gives up has waited for a while first. */
+/**
+ * A client that closes its sending side within this time, as `nc -N` does, is assumed to still want the response. A
+ * later close means that the client has given up.
+ */
 const promptHangUpMs = 100;
 
 /**
- * A response that is not finished. Node 20 and 22 emit no `close` on a response that waits behind another one of its
- * connection, so the connection decides whether the caller is still there.
+ * Tracks an unfinished response. Disconnects are detected on the connection, because Node 20 and 22 emit no `close` on
+ * a pipelined response that is still waiting for its turn.
  */
 export class OpenResponse {
   private callbacks: (() => void)[] = [];
@@ -160,7 +160,7 @@ export class OpenResponse {
   private readonly openedAtMs = performance.now();
   private hungUpAtMs: number | null = null;
 
-  /** `previous` is the response before it on the connection, which is sent first. */
+  /** `previous` is the response that must be sent before this one on the same connection. */
   constructor(
     readonly response: ServerResponse,
     private previous: OpenResponse | undefined,
@@ -175,12 +175,12 @@ export class OpenResponse {
     return this.controller.signal;
   }
 
-  /** Fires when the connection closes before the response is sent. Each read makes a new signal. */
+  /** Fires when the connection closes before the response is sent. Each access creates a new signal. */
   get closed(): AbortSignal {
     return this.abortedOnClose().signal;
   }
 
-  /** Fires like {@link disconnected}, but not for a caller that closes its sending side right behind its request. */
+  /** Fires like {@link disconnected}, but not for a caller that closes its sending side right after its request. */
   get givenUp(): AbortSignal {
     const { disconnected } = this;
     const controller = this.abortedOnClose();
@@ -193,8 +193,8 @@ export class OpenResponse {
   }
 
   /**
-   * The caller has closed its sending side. It may still read, or be gone: only a write would tell. So it gets its
-   * response, but nothing waits or is claimed for it.
+   * Records that the caller has closed its sending side. Only a write would reveal whether the caller is still reading.
+   * So the response is still sent, but Spool stops waiting and claims no tasks for this caller.
    */
   hangUp(): void {
     this.hungUpAtMs = performance.now();
@@ -207,9 +207,7 @@ export class OpenResponse {
     else this.callbacks.push(callback);
   }
 
-  /**
-   * Waits until the connection has sent the responses before this one. Throws `unavailable` when it is gone by then.
-   */
+  /** Waits until the earlier responses on the connection are sent. Throws `unavailable` if the caller has left. */
   async turn(): Promise<void> {
     const { previous } = this;
     if (previous !== undefined) await new Promise<void>((resolve) => previous.onEnd(resolve));
@@ -220,7 +218,7 @@ export class OpenResponse {
   end(): void {
     if (this.hasEnded) return;
     this.hasEnded = true;
-    // Otherwise a connection that is never idle would keep all its responses in memory.
+    // Unlink the previous response, or a busy connection would keep its whole chain of responses in memory.
     this.previous = undefined;
     const { callbacks } = this;
     this.callbacks = [];
@@ -249,13 +247,13 @@ export class OpenConnections {
     server.prependListener('request', (request, response) => this.addResponse(request, response));
   }
 
-  /** The open response of a request. Throws `rate_limited` for one too many on its connection. */
+  /** Finds a request's open response. Throws `rate_limited` if the connection has too many pipelined requests. */
   responseTo({ socket }: IncomingMessage, response: ServerResponse): OpenResponse {
     const responses = this.open.get(socket) ?? [];
     const found = responses.findLast((open) => open.response === response);
     if (found === undefined) throw unavailable('The caller has left.');
     const size = responses.length;
-    // A client that goes on in spite of refusals is cut off, because each refusal takes memory until its turn.
+    // Disconnect a client that keeps pipelining, because each refusal stays in memory until it can be sent.
     if (size > 2 * mostPipelined) socket.destroy();
     if (size > mostPipelined) throw tooManyPipelined();
     return found;

@@ -28,7 +28,7 @@ const pointerOf = (path: readonly PropertyKey[]): string =>
 const absentMessage = (path: readonly PropertyKey[]): string =>
   path.length === 0 ? 'A JSON body is required.' : `"${String(path.at(-1))}" is required.`;
 
-/** Whether the value at a path of the input is absent. The message is then plainer than that for a wrong type. */
+/** Whether the input has no value at this path. If so, the error says "is required" instead of naming a type. */
 const isAbsent = (input: unknown, path: readonly PropertyKey[]): boolean => {
   let value = input;
   for (const segment of path) {
@@ -57,8 +57,8 @@ const issuesOf = (issue: z.core.$ZodIssue, input: unknown): RequestIssue[] => {
 };
 
 /**
- * Parses a part of a request with its schema. Throws `validation_failed`, or `payload_too_large` when every issue is
- * one of size. The error has a hundred issues at most, each with a JSON Pointer into that part. Each unknown key is an
+ * Parses a part of a request with its schema. Throws `validation_failed`, or `payload_too_large` if all issues are
+ * about size. The error has a hundred issues at most, each with a JSON Pointer into that part. Each unknown key is an
  * issue of its own.
  */
 export const validate = <Schema extends z.ZodType>(schema: Schema, input: unknown): z.output<Schema> => {
@@ -82,7 +82,7 @@ type Sent<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Name in keyof Value]: Sent<Value[Name]> }
     : Value;
 
-/** A text may be sent as a stream. */
+/** A handler may return a stream in place of a string. */
 type BodyOf<Schema> = Schema extends z.ZodString
   ? string | Readable
   : Schema extends z.ZodType
@@ -97,11 +97,14 @@ export interface Call<Called extends Route> {
   readonly params: PartOf<Called, 'params'>;
   readonly query: PartOf<Called, 'query'>;
   readonly body: PartOf<Called, 'body'>;
-  /** Throws `unauthenticated` in a public route. */
+  /** The authenticated caller. Reading this in a public route throws `unauthenticated`. */
   readonly caller: Caller;
   /** The audit context of a call that changes something. Throws `unauthenticated` in a public route. */
   readonly audit: Called extends ChangingRoute ? AuditContext : never;
-  /** Null without an `Idempotency-Key`, and in a route that takes none. Throws `validation_failed`. */
+  /**
+   * The request's `Idempotency-Key`. Null if the header is absent, or if the route does not support it. Reading this
+   * throws `validation_failed` if the key is malformed.
+   */
   readonly idempotency: Idempotency | null;
   /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
@@ -110,7 +113,7 @@ export interface Call<Called extends Route> {
   readonly headers: IncomingHttpHeaders;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
-  /** Sets another success status than the default one. */
+  /** Overrides the route's default success status. */
   setStatus(status: keyof Called['responses'] & number): void;
 }
 
@@ -118,7 +121,7 @@ const empty = z.strictObject({}).optional();
 
 const compiledBodies = new Map<Route, z.ZodType>();
 
-/** The schema of a route's body, compiled at its first call. Zod leaves invalid input to the usual parser. */
+/** Returns a route's body schema, compiled on first use. For invalid input, Zod falls back to its regular parser. */
 const bodySchemaOf = (route: Route): z.ZodType => {
   const schema = compiledBodies.get(route) ?? z.compile(route.body ?? empty);
   compiledBodies.set(route, schema);
@@ -132,7 +135,7 @@ class ParsedCall implements Record<keyof Call<Route>, unknown> {
   readonly body: unknown;
   readonly headers: IncomingHttpHeaders;
 
-  /** Throws `validation_failed`. */
+  /** Throws `validation_failed` if the path parameters, query or body do not match the route's schemas. */
   constructor(
     private readonly route: Route,
     readonly request: FastifyRequest,
@@ -184,7 +187,7 @@ const CallOf = createParamDecorator<Route>((route, context) => {
   return new ParsedCall(route, http.getRequest<FastifyRequest>(), http.getResponse<FastifyReply>());
 });
 
-/** The default success status of a route: 201 for a POST that has it, else the first one. */
+/** A route's default success status: 201 for a POST that declares it, and otherwise the first declared status. */
 const statusOf = (route: Route): number => {
   const statuses = Object.keys(route.responses).map(Number);
   const [first] = statuses;

@@ -6,18 +6,17 @@ import { withDeadline } from '../shared/time.js';
 import { touchSession } from '../store/access/sessions.js';
 import { LOGGER } from '../telemetry/logger.js';
 
-/** A touch prolongs a session. A request waits this long for it, so that the response usually shows the new end. */
+/** How long a request waits for its session to be extended, so that the response usually shows the new expiry. */
 const touchWaitMs = 250;
 
 /**
- * Prolongs sessions that are in use. A touch that fails or hangs does not fail its request: the next request repeats
- * it.
+ * Extends ("touches") sessions in use. If that fails or hangs, the request still succeeds, and the next one retries.
  */
 @Injectable()
 export class SessionTouches {
   private readonly open = new Set<string>();
 
-  /** Touches use the main pool, so that a hanging commit takes no connection from the checks of credentials. */
+  /** Uses the main pool, so that a hanging commit cannot tie up a connection that authentication needs. */
   constructor(
     private readonly database: Database,
     @Inject(LOGGER) private readonly logger: Logger,

@@ -33,7 +33,7 @@ export class StoredApiKeys {
 
   /** Records the use of a key; never throws. */
   noteUse(id: string): void {
-    // A commit may hang, and must not take a connection from the checks of credentials.
+    // Use the main pool, so that a hanging commit cannot tie up a connection that authentication needs.
     this.main
       .write((sql) => touchApiKey(sql, id))
       .catch((error: unknown) =>

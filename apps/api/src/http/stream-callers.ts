@@ -29,7 +29,7 @@ interface StoredCredentials {
   readonly sessions: ReadonlyMap<string, SessionRecord>;
 }
 
-/** Finds the callers of requests that stay open. It reads the database, and uses no cache. */
+/** Rechecks the credentials of long-lived requests, such as event streams. It bypasses the API key cache. */
 @Injectable()
 export class StreamCallers {
   constructor(
@@ -38,8 +38,8 @@ export class StreamCallers {
   ) {}
 
   /**
-   * The callers of requests, in their order: null when the key was revoked or has expired, or the session has ended.
-   * Sessions are not prolonged. It runs two statements at most, for any number of requests.
+   * Returns the caller of each request, in order. An entry is null if the key was revoked or has expired, or if the
+   * session has ended. Sessions are not extended. Any number of requests takes at most two statements.
    */
   async of(requests: readonly FastifyRequest[]): Promise<(Caller | null)[]> {
     const credentials = requests.map(credentialOf);

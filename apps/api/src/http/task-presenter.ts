@@ -66,7 +66,7 @@ export const toAttributesResponse = (
     priority,
     limitKey: limitKey ?? undefined,
     tags: parseTags(tags) ?? undefined,
-    // This service wrote it from the contract's own type.
+    // The cast is safe, because the service serialised this value from the same type.
     schedule: schedule === null ? undefined : (JSON.parse(schedule) as ScheduledBy),
     followsFrom: followsFrom ?? undefined,
     joinId: joinId ?? undefined,
@@ -99,7 +99,7 @@ export const toTaskSummaryResponse = (task: TaskRecord): TaskSummary => ({
   ...optional('restartedFrom', task.restartedFrom),
   ...optional('restartedAs', task.state === 'RESTARTED' ? task.successorId : null),
   ...optional('forwardedAs', task.state === 'FORWARDED' ? task.successorId : null),
-  // This service wrote the record from the contract's own type.
+  // The cast is safe, because the service serialised this record from the same type.
   ...optional(
     'deadLetter',
     task.deadLetter === null ? null : (JSON.parse(task.deadLetter) as DeadLetterRecord),
@@ -125,7 +125,7 @@ export const toDeadTaskResponse = (task: TaskRecord, holds?: DeathHold): DeadTas
   holds,
 });
 
-/** The attempts of a task, first to last: those that failed, then the one that runs or completed it. */
+/** Lists a task's attempts in order: the failed attempts, and then the running or completed attempt. */
 export const toAttemptResponses = (task: TaskRecord, failed: readonly FailedAttempt[]): TaskAttempt[] => [
   ...failed.map(toFailedAttemptResponse),
   ...lastAttempt(task),
@@ -159,9 +159,8 @@ const lastAttempt = ({ attempt, lease, completion, endedAtMs }: TaskRecord): Tas
 };
 
 /**
- * The event after which a thread's head (or a task without a thread) runs: the end of the task in progress, its own
- * time, the resuming of its queue, the end of a hold, or none. The response names no task or time that the caller may
- * not read.
+ * Describes what a thread's head (or a task without a thread) is waiting for: the running task, its due time, a paused
+ * queue, a hold, or nothing. Task ids and times that the caller may not read are left out.
  */
 export const toNextStepResponse = (
   { head, inProgress, hold }: Pick<ThreadView, 'head' | 'inProgress' | 'hold'>,
@@ -188,7 +187,10 @@ const nextStepOf = (head: TaskRecord, inProgress: TaskRecord | null): NextStep =
   }
 };
 
-/** A hold for a caller that covers these queues (null for all). The hold of another queue shows only its times. */
+/**
+ * Formats a hold. `queueIds` lists the queues that the caller may access, or is null for all queues. A hold from any
+ * other queue shows only its times.
+ */
 export const toHoldResponse = (
   hold: HoldRecord,
   queueIds: readonly number[] | null,
@@ -210,7 +212,7 @@ export const toHoldResponse = (
 const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined =>
   traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
 
-/** A call that claims tasks, and its arrival by `performance.now()`. */
+/** A call that claims tasks. `arrivedAtMs` is a `performance.now()` timestamp. */
 export interface DequeueCall {
   readonly queue: string;
   readonly caller: Caller;
@@ -220,7 +222,7 @@ export interface DequeueCall {
 const waitedMsOf = (confirmedAtMs: number, { arrivedAtMs }: DequeueCall): number =>
   Math.max(0, Math.floor(confirmedAtMs - arrivedAtMs));
 
-/** The result of a member that a worker named as running. */
+/** Formats the result for a reserved task that a worker has reported as running. */
 export const toRunningResponse = (
   result: Confirmation | ItemRefusal,
   call: DequeueCall,
@@ -258,7 +260,7 @@ export const toLeasedTaskResponse = (
   ...toAttributesResponse(task, task.attributes),
 });
 
-/** The refusal of an item as the error of a call on one task. */
+/** Converts a batch item's refusal to the error that a single-task call throws. */
 export const errorOfRefusal = ({ code, detail, outcome }: ItemRefusal): SpoolError =>
   new SpoolError(code, detail, { facts: { outcome } });
 

@@ -10,7 +10,7 @@ import { type Config, CONFIG } from '../config/config.js';
 import { SpoolError } from '../shared/spool-error.js';
 
 const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
-/** The package `spool` has a copy of these files, and may not look for a package that it does not declare. */
+/** The `spool` package bundles a copy of Swagger UI here, because it does not depend on `swagger-ui-dist`. */
 const copiedFolder = path.join(ownFolder, 'swagger-ui');
 const swaggerFolder = existsSync(copiedFolder)
   ? copiedFolder
@@ -25,8 +25,8 @@ const docsFiles: ReadonlyMap<string, readonly [folder: string, name: string]> = 
 ]);
 
 /**
- * Sends a page that shows the API's description; false for any other path. The pages are public, also where the
- * description itself is not.
+ * Sends a Swagger UI file, or returns false for any other path. These files are public even if the OpenAPI document is
+ * not.
  */
 const sendDocsPage = async (urlPath: string, reply: FastifyReply): Promise<boolean> => {
   const file = docsFiles.get(urlPath);
@@ -68,7 +68,7 @@ const matches = (pattern: readonly string[], segments: readonly string[]): boole
 const entries: readonly { readonly segments: readonly string[]; readonly method: HttpMethod }[] =
   Object.values<Route>(routes).map((route) => ({ segments: segmentsOf(route.path), method: route.method }));
 
-/** The methods of the catalogue for a path without its query; empty for an unknown path. */
+/** The HTTP methods that a path supports, or none for an unknown path. `urlPath` must not include a query. */
 export const methodsOf = (urlPath: string): string[] => {
   const segments = segmentsOf(urlPath);
   const methods = new Set<string>(
@@ -78,7 +78,7 @@ export const methodsOf = (urlPath: string): string[] => {
   return [...methods];
 };
 
-/** Responds to requests that no route serves: with files of the console and of the API's description, or an error. */
+/** Handles requests that match no API route. It serves the console and Swagger UI, and otherwise sends an error. */
 @Injectable()
 export class UnknownRoutes {
   private readonly consoleFolder: string;
@@ -97,7 +97,7 @@ export class UnknownRoutes {
     const urlPath = request.url.split('?', 1)[0] ?? '';
     const methods = methodsOf(urlPath);
     if (methods.length === 0 && (await this.sendFile(urlPath, request, reply))) {
-      // A browser that disconnects within a file leaves the reply unsent, and nothing else may send it.
+      // If the browser disconnects mid-file, the reply counts as unsent. Hijack it, so that nothing sends it again.
       if (!reply.sent) reply.hijack();
       return;
     }
@@ -120,7 +120,7 @@ export class UnknownRoutes {
     return true;
   }
 
-  /** The file of a path, or the console's page for a path of the console. Only files listed at the start are served. */
+  /** Maps a URL path to a console file, or to `index.html` for a page. Only files found at startup are served. */
   private consoleFileOf(urlPath: string, accept: string): string | null {
     const name = urlPath.slice(1);
     if (name !== '' && this.consoleFiles.has(name)) return name;

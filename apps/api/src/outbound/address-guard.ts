@@ -38,7 +38,8 @@ const refusalIn = (check: Promise<unknown>): Promise<string | null> =>
   );
 
 /**
- * Decides which addresses pushes and alerts may reach. Callers must connect only to addresses that the guard returns.
+ * Decides which IP addresses pushes and alerts may reach. Callers must connect only to addresses that the guard
+ * returns.
  */
 export class AddressGuard {
   /**
@@ -54,7 +55,7 @@ export class AddressGuard {
     private readonly resolver: Resolver = systemResolver,
   ) {}
 
-  /** The allowed addresses of a host, at least one. Throws {@link AddressRefused}, or the error of the resolver. */
+  /** Returns a host's allowed addresses. Throws {@link AddressRefused} if there are none, and passes on DNS errors. */
   async addressesOf(host: string, port: number): Promise<LookupAddress[]> {
     if (!mayBeAllowed({ allowed: this.config.pushAllow }, host)) throw new AddressRefused(notAllowed(host));
     const found = await this.resolve(host);

@@ -30,7 +30,7 @@ export interface Destination {
 }
 
 const neverRanges: ReadonlySet<string> = new Set(['linkLocal', 'unspecified', 'multicast', 'broadcast']);
-/** The metadata services of clouds that lie outside the link-local networks. */
+/** Cloud metadata addresses that are outside the link-local ranges. */
 const metadataAddresses: ReadonlySet<string> = new Set([
   '100.100.100.200',
   '168.63.129.16',
@@ -64,7 +64,7 @@ const isInNetworks = (entries: readonly AllowedEntry[], address: Address): boole
       entry.kind === 'network' && entry.range[0].kind() === address.kind() && address.match(...entry.range),
   );
 
-/** Whether a list has the host of a URL, by its name or as an IP address. No name is resolved. */
+/** Whether a list contains a host, by name or by IP address. It does no DNS lookup. */
 export const listsHost = (entries: readonly AllowedEntry[], host: string): boolean =>
   isListedHost({ allowed: entries }, host) || (isIP(host) !== 0 && isInNetworks(entries, unmapped(host)));
 
@@ -79,7 +79,7 @@ const isOwnPort = (own: OwnPort, address: Address, localAddresses: readonly stri
 export const notAllowed = (host: string): string =>
   `${host} is not in SPOOL_PUSH_ALLOW: add its name or its network to that setting of every replica.`;
 
-/** Why a connection must not be opened; null if it may. */
+/** Returns why a destination is refused, or null if it is allowed. */
 export const refusalOf = (rules: AddressRules, { host, address: text, port }: Destination): string | null => {
   const address = unmapped(text);
   const named = host === text ? host : `${host} (${address.toString()})`;

@@ -23,7 +23,7 @@ export interface Answer {
 export interface NoAnswer {
   readonly kind: 'refused' | 'unreachable' | 'timeout' | 'broken';
   readonly message: string;
-  /** Set where the connection had closed before a byte of the request was written. */
+  /** True if the connection closed before any of the request was written. */
   readonly isUnsent?: boolean;
 }
 
@@ -41,7 +41,7 @@ const decoders: Readonly<Record<string, typeof gunzipSync>> = {
   br: brotliDecompressSync,
 };
 
-/** Some servers compress although `identity` was asked for. A body that cannot be decoded is left out. */
+/** Decompresses the body, because some servers ignore `Accept-Encoding: identity`. An undecodable body is dropped. */
 const decoded = (answer: Answer): Answer => {
   const encoding = answer.headers['content-encoding']?.trim().toLowerCase() ?? '';
   if (!Object.hasOwn(decoders, encoding) || answer.body.length === 0) return answer;

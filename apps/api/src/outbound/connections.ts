@@ -32,8 +32,8 @@ const nothing = (): void => undefined;
 
 /**
  * The connections to one origin. Each connection goes to an address that the guard has just allowed, or through the
- * proxy. Connections are reused only after a trial has shown that the server keeps them open. A request on a connection
- * that is being closed may have reached its handler, so it would cost the task an attempt.
+ * proxy. Connections are reused only after a trial has shown that the server keeps them open. The reason is that a
+ * request that fails on a closing connection may have reached the handler, and so costs the task an attempt.
  */
 export class Connections {
   readonly proxy: URL | null;

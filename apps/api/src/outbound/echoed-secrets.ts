@@ -1,10 +1,10 @@
-/** Removes the secrets of a request from its response. Redirects, error pages and debuggers repeat them. */
+/** Removes a request's secrets from its response, because redirects, error pages and debug output often echo them. */
 import { unescape } from 'node:querystring';
 import { hideInJson, hideInText, isJson } from './hide-secrets.js';
 
 /**
- * Shorter values are not hidden, because that would garble the text. The minimum is higher for a result, which is data
- * that must not be damaged.
+ * Secrets shorter than this are not hidden, because accidental matches would garble the text. The minimum is higher for
+ * results, where a false match would corrupt data.
  */
 const minLength = { error: 4, result: 8 } as const;
 /** A long secret is matched in parts, which keeps each pattern small. */

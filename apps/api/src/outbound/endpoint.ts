@@ -15,7 +15,7 @@ export interface Post {
   readonly timeoutMs: number;
 }
 
-/** What an endpoint keeps secret, beside the credentials and the query of its URL. */
+/** An endpoint's secrets, in addition to the credentials and query in its URL. */
 export interface EndpointSecrets {
   /** Headers that are sent with every request. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -52,7 +52,7 @@ export class Endpoint {
     return this.guard.refusalOfUrl(this.url);
   }
 
-  /** Never throws. */
+  /** Sends a request. Failures are returned as results, and never thrown. */
   async post(post: Post): Promise<PostResult> {
     const endsAtMs = performance.now() + post.timeoutMs;
     let result = await this.send(post, this.connections.lend());

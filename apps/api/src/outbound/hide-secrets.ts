@@ -1,4 +1,6 @@
-/** Hides secrets in a text, so that JSON stays JSON. The texts are UTF-8 read as Latin-1, as the patterns expect. */
+/**
+ * Redacts secrets without breaking JSON syntax. The inputs are UTF-8 bytes decoded as Latin-1, as the patterns expect.
+ */
 import { hiddenValue } from '@spool/contracts';
 
 /** Matches a string, a number or a word such as `true` in valid JSON. The match of a key includes its colon. */

@@ -52,7 +52,7 @@ const workUntil = async <Item extends OfQueue>(
   return done;
 };
 
-/** Works through a backlog in batches, in which each queue has an equal share. An empty backlog costs one read. */
+/** Works through a backlog in batches, giving each queue an equal share. An empty backlog costs one read. */
 export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item>): Promise<void> => {
   for (;;) {
     const startedAtMs = performance.now();
@@ -68,7 +68,7 @@ export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item
   }
 };
 
-/** Does one transaction of some work, and returns whether more may be left. */
+/** Runs one transaction's worth of work, and returns whether more may be left. */
 export type Turn = () => Promise<boolean>;
 
 /**

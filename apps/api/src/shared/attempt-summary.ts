@@ -1,4 +1,6 @@
-/** How the latest attempts of a queue ended, in a bounded size. The summaries of replicas merge in any order. */
+/**
+ * A size-limited summary of how a queue's latest attempts ended. Summaries from replicas can be merged in any order.
+ */
 import { errorSummary, limits, type RootCause } from '@spool/contracts';
 import { groupBy } from './collections.js';
 import { dayMs } from './time.js';
@@ -33,11 +35,13 @@ export interface Streak {
 
 /** The recent failures of a queue, stored as JSON. The lists are newest first. */
 export interface Failures {
-  /** As of the last merge. Another replica may have completed a task since: read it with {@link streakOf}. */
+  /**
+   * The streak at the last merge. Read it through {@link streakOf}, as another replica may have completed a task since.
+   */
   readonly streak: Streak | null;
   readonly latest: readonly AttemptMark[];
   readonly errors: readonly ErrorTally[];
-  /** The last death that left no dead task to look at. */
+  /** The most recent task that died but was not kept in the DLQ. */
   readonly unkeptDeath: (AttemptMark & ListedError) | null;
 }
 
@@ -60,16 +64,16 @@ export interface AttemptSummary {
 export const noAttempts: AttemptSummary = { lastCompletedAtMs: null, failures: null, responses: [] };
 
 /**
- * A queue's tasks count as dying for this long after a death. An alert that lasted as long as the dead tasks stay would
- * hide the next outage.
+ * How long after a death a queue is reported as having dying tasks. If the alert stayed on for as long as the dead
+ * tasks are kept, it would hide the next outage.
  */
 export const dyingMs = 5 * 60_000;
 
-/** An error is listed as recent for so long. */
+/** How long an error is listed as recent. */
 export const recentMs = dayMs;
 
 const keptMarks = 20;
-/** Failures that are so far apart belong to different outages. */
+/** Failures that are further apart than this count as separate outages. */
 const gapMs = 3_600_000;
 
 /** A message as one short line. */
@@ -98,7 +102,7 @@ export const streakOf = (failures: Failures | null, lastCompletedAtMs: number | 
   return first === undefined ? null : { count: after.length, sinceMs: first.atMs };
 };
 
-/** Adds up runs of failures, which are newest first. It leaves out those that ended over `gapMs` before the rest. */
+/** Merges failure streaks, given newest first. Skips a streak that ended more than `gapMs` before the newer ones. */
 const joined = (runs: readonly (Streak & { readonly atMs: number })[]): Streak | null =>
   runs.reduce<Streak | null>((sum, { count, sinceMs, atMs }) => {
     if (sum === null) return { count, sinceMs };
@@ -133,7 +137,7 @@ const mergeFailures = (all: readonly Failures[], lastCompletedAtMs: number | nul
   };
 };
 
-/** The type and the message that name an error: those of its root cause, where that is known. */
+/** The type and message to show for an error. They come from its root cause, if that is known. */
 export const namedError = (error: ListedError): ListedError => {
   const { type, message } = error.rootCause ?? error;
   return { type, message };
@@ -169,7 +173,7 @@ export const mergeSummaries = (summaries: readonly AttemptSummary[]): AttemptSum
 
 const removedError: ListedError = { type: null, message: '(deleted)' };
 
-/** The entries that hold a task's error. */
+/** Returns the entries of a summary that quote a task's error text. */
 export const quotesOf = ({ failures, responses }: AttemptSummary): AttemptMark[] => {
   const death = failures?.unkeptDeath ?? null;
   const isQuoted = death !== null && (death.type !== null || death.message !== removedError.message);
@@ -180,7 +184,10 @@ export const quotesOf = ({ failures, responses }: AttemptSummary): AttemptMark[]
   ];
 };
 
-/** Removes the given errors from a summary. A death keeps its time, because its alert stands for other tasks too. */
+/**
+ * Removes the given errors from a summary. `unkeptDeath` loses only its text and keeps its time, because the alert that
+ * it triggers also covers other tasks.
+ */
 export const withoutQuotes = (
   { lastCompletedAtMs, failures, responses }: AttemptSummary,
   quotes: ReadonlySet<AttemptMark>,

@@ -3,17 +3,17 @@ import { queueNotFound, SpoolError } from './spool-error.js';
 
 /** The caller of a request with its permissions: an API key, or a signed-in operator. */
 export interface Caller {
-  /** `key:<id>`, `operator:<username>` or `system`, as operations and the audit log have it. */
+  /** The name stored in operations and the audit log: `key:<id>`, `operator:<username>` or `system`. */
   readonly name: string;
   readonly actor: AuditActor;
   readonly permissions: ReadonlySet<Permission>;
   /** Queue names in which `*` stands for any characters. */
   readonly queuePatterns: readonly string[];
-  /** Whether its tasks may be members of threads that span queues, where a task can hold back those of other queues. */
+  /** Whether the caller may use threads that span queues. A task in such a thread can block tasks in other queues. */
   readonly sharesThreads: boolean;
 }
 
-/** The service itself, for work that no request asks for. */
+/** The caller for background work that the service starts itself. */
 export const systemCaller: Caller = {
   name: 'system',
   actor: { type: 'system', id: null, name: 'system' },
@@ -22,7 +22,7 @@ export const systemCaller: Caller = {
   sharesThreads: true,
 };
 
-/** Matches each part at its first occurrence. A regular expression could try every way to divide the name. */
+/** Matches a name against a pattern with `*` wildcards. It avoids a regular expression, which could backtrack badly. */
 export const patternMatches = (pattern: string, name: string): boolean => {
   const [start = '', ...parts] = pattern.split('*');
   const end = parts.pop();
@@ -38,7 +38,7 @@ export const patternMatches = (pattern: string, name: string): boolean => {
   return true;
 };
 
-/** Whether a caller covers a queue. A queue that it does not cover does not exist for it. */
+/** Whether a caller may access a queue. To the caller, any other queue appears not to exist. */
 export const coversQueue = (caller: Caller, queueName: string): boolean =>
   coversEveryQueue(caller) || caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));
 
@@ -48,7 +48,7 @@ export const coversEveryQueue = (caller: Caller): boolean => caller.queuePattern
 /** Whether a caller may see stored payloads and errors, which the responses to some changes contain. */
 export const mayRead = (caller: Caller): boolean => caller.permissions.has('read');
 
-/** Whether a caller may set every secret of queues and schedules, so that it may learn whether one would change. */
+/** Whether a caller may learn if a value equals a stored secret. This requires the right to set all such secrets. */
 export const mayCompareSecrets = (caller: Caller): boolean =>
   caller.permissions.has('admin') && coversEveryQueue(caller);
 
@@ -58,7 +58,7 @@ export interface AuditContext {
   readonly caller: Caller;
   readonly requestId: string | null;
   readonly address: string | null;
-  /** Whether the audit log records it. The daily calls of producers and workers are not recorded. */
+  /** Whether the call goes into the audit log. Routine calls from producers and workers do not. */
   readonly isAudited: boolean;
 }
 
@@ -110,8 +110,8 @@ const queueOf = (params: unknown): string | undefined => {
 };
 
 /**
- * Checks that a caller may use a route with these path parameters. Throws `forbidden` with the missing permission, and
- * `queue_not_found` for a queue that the caller does not cover (`forbidden` for its creation).
+ * Checks that a caller may use a route with these path parameters. Throws `forbidden` if a permission is missing. If
+ * the caller may not access the queue, throws `queue_not_found`, or `forbidden` for a PUT.
  */
 export const authorize = (route: Route, caller: Caller, params: unknown): void => {
   checkPermission(route, caller);
@@ -122,15 +122,15 @@ export const authorize = (route: Route, caller: Caller, params: unknown): void =
 };
 
 /**
- * Checks that a caller covers every queue. The management of keys and operators requires it, since the caller could
- * create one that covers every queue, and so does the audit log. Throws `forbidden`.
+ * Throws `forbidden` unless the caller may access every queue. The audit log requires this. So does managing keys and
+ * operators, because a restricted caller could otherwise create an unrestricted key or operator.
  */
 export const requireEveryQueue = (caller: Caller): void => {
   if (coversEveryQueue(caller)) return;
   throw new SpoolError('forbidden', 'This needs an administrator or a key that covers every queue ("*").');
 };
 
-/** Checks that a caller may add or move tasks in threads that span queues. Throws `forbidden`. */
+/** Throws `forbidden` unless the caller may add or move tasks in threads that span queues. */
 export const requireSharedThreads = (caller: Caller): void => {
   if (caller.sharesThreads) return;
   throw new SpoolError(
@@ -140,7 +140,6 @@ export const requireSharedThreads = (caller: Caller): void => {
   );
 };
 
-/** The permissions of each role of operators. */
 export const permissionsOfRole: Readonly<Record<Role, readonly Permission[]>> = {
   viewer: ['read'],
   operator: ['read', 'operate'],
@@ -155,7 +154,6 @@ export interface SessionOperator {
   readonly queuePatterns: readonly string[];
 }
 
-/** An operator as a caller. */
 export const operatorCaller = ({ id, username, role, queuePatterns }: SessionOperator): Caller => ({
   name: `operator:${username}`,
   actor: { type: 'operator', id, name: username },

@@ -1,4 +1,4 @@
-/** How many of the first items have a total size within a limit; at least one, where there is one. */
+/** Counts how many leading items fit within a total size. The first item always counts, even if it is too large. */
 export const countWithin = <Item>(
   items: readonly Item[],
   limit: number,
@@ -13,8 +13,8 @@ export const countWithin = <Item>(
 };
 
 /**
- * Divides items, in order, into batches whose total size is within a limit; a larger item is a batch of its own. It
- * reads the items as the batches are taken.
+ * Splits items into batches within a size limit, keeping their order. An oversized item gets its own batch. The items
+ * are read lazily.
  */
 export const batchesWithin = function* <Item>(
   items: Iterable<Item>,
@@ -41,7 +41,7 @@ export const batchesWithin = function* <Item>(
 export const idsOf = (records: Iterable<{ readonly id: string }>): string[] =>
   [...records].map(({ id }) => id);
 
-/** Groups items by a key, in the order of first appearance (`Map.groupBy` of later Nodes). */
+/** Groups items by a key, in the order of first appearance (like `Map.groupBy` in newer Node versions). */
 export const groupBy = <Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> => {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -23,7 +23,7 @@ export const parseApiKey = (text: string): ParsedApiKey | null => {
 export const bearerToken = (authorization: string): string | null =>
   bearerForm.exec(authorization)?.[1] ?? null;
 
-/** The whole key, as its owner stores it. */
+/** Formats the full API key that is given to its owner. */
 export const writeApiKey = ({ id, secret }: ParsedApiKey): string => `spool_${id}_${secret}`;
 
 /** A new key with a secret of 256 random bits. */
@@ -32,7 +32,7 @@ export const generateApiKey = (): ParsedApiKey => ({
   secret: randomBytes(secretBytes).toString('hex'),
 });
 
-/** The stored hash of the secret of a key or a session. Random secrets need no slow hash. */
+/** Hashes an API key's secret or a session token for storage. A fast hash is enough, because they are random. */
 export const hashSecret = (secret: string): Buffer => Buffer.from(digest('sha256', secret, 'hex'), 'hex');
 
 /** Compares a secret with a stored hash in constant time. */
@@ -48,7 +48,7 @@ export const signInCookieName = '__Host-spool-sign-in';
 const tokenForm = /^[A-Za-z0-9_-]{43}$/;
 const cookieAttributes = 'Path=/; Secure; HttpOnly; SameSite=Strict';
 
-/** A header with two cookies of one name is ambiguous, and yields none. */
+/** Reads a token from a Cookie header. Returns null if the cookie appears twice, because that is ambiguous. */
 const readToken = (name: string, header: string | undefined): string | null => {
   const tokens = (header ?? '')
     .split(';')
@@ -69,7 +69,7 @@ export const sessionCookie = (token: string): string => `${sessionCookieName}=${
 /** The Set-Cookie header that ends a session. */
 export const endedSessionCookie = (): string => `${sessionCookieName}=; Max-Age=0; ${cookieAttributes}`;
 
-/** The token of a sign-in at the identity provider in a Cookie header; null when there is none, or more than one. */
+/** Reads the identity provider sign-in token from a Cookie header. Null unless there is exactly one. */
 export const readSignInToken = (header: string | undefined): string | null =>
   readToken(signInCookieName, header);
 
@@ -77,7 +77,7 @@ export const readSignInToken = (header: string | undefined): string | null =>
 export const signInCookie = (token: string, maxAgeSeconds: number): string =>
   `${signInCookieName}=${token}; Max-Age=${maxAgeSeconds}; ${cookieAttributes}`;
 
-/** The Set-Cookie header after a sign-in at the identity provider. */
+/** The Set-Cookie header that clears the sign-in cookie. */
 export const endedSignInCookie = (): string => `${signInCookieName}=; Max-Age=0; ${cookieAttributes}`;
 
 /** argon2id with the parameters that OWASP recommends: 19 MiB, 2 passes, 1 lane. */
@@ -93,8 +93,8 @@ export const generatePassword = (): string => randomBytes(passwordBytes).toStrin
 let unknownUserHash: Promise<string> | undefined;
 
 /**
- * Whether a password belongs to a stored hash. Without a hash (an unknown user) the result is false after the same
- * time, so that the time does not reveal which users exist.
+ * Checks a password against a stored hash. For an unknown user (`storedHash` is null), it checks a dummy hash and
+ * returns false, so that timing does not reveal which users exist.
  */
 export const passwordMatches = async (password: string, storedHash: string | null): Promise<boolean> => {
   unknownUserHash ??= hashPassword(generatePassword());
@@ -118,7 +118,7 @@ let commonPasswords: Promise<ReadonlySet<string>> | undefined;
 const namesIn = (username: string): string[] =>
   [username, username.split('@')[0] ?? ''].filter(({ length }) => length >= leastNameCharacters);
 
-/** The reason why a chosen password is easy to guess, or null. Upper and lower case are the same. */
+/** Returns why a password is easy to guess, or null. The checks ignore case. */
 export const weaknessOf = async (password: string, username: string): Promise<string | null> => {
   const folded = password.toLowerCase();
   if (namesIn(username.toLowerCase()).some((name) => folded.includes(name)))

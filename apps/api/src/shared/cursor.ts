@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { decrypt, encrypt } from './encryption.js';
 import { validationFailed } from './spool-error.js';
 
-/** Parses a value in a cursor; null for a text of another form. */
+/** Parses one value of a cursor. Returns null if the text is malformed. */
 export type CursorValue<Value> = (text: string) => Value | null;
 
 const largestId = 9_223_372_036_854_775_807n;
@@ -20,7 +20,7 @@ export const textValue =
 export const idValue: CursorValue<string> = (text) =>
   /^(0|[1-9][0-9]{0,18})$/.test(text) && BigInt(text) <= largestId ? text : null;
 
-/** A number as large as an id. */
+/** A non-negative integer in the same range as an id. */
 export const numberValue: CursorValue<number> = (text) => (idValue(text) === null ? null : Number(text));
 
 /** A time in milliseconds: a DATETIME. */
@@ -41,7 +41,7 @@ type ListQuery = Readonly<Record<string, unknown>> & {
 
 const cursorSchema = z.array(z.string());
 
-/** Plain texts are padded to a multiple of this, so that the length of a cursor reveals nothing. */
+/** Cursors are padded to a multiple of this length before encryption, so that their length reveals nothing. */
 const blockCharacters = 48;
 
 const parseJson = (text: string): unknown => {
@@ -53,17 +53,15 @@ const parseJson = (text: string): unknown => {
 };
 
 /**
- * Encrypts positions in lists with a key that all replicas have, so that a cursor reveals nothing to its holder, not
- * even about an item that the list hides. A cursor is valid only for its list and its filters.
+ * Encrypts list positions into cursors, with a key that all replicas share. Encryption keeps a cursor from leaking
+ * anything about items that the caller may not see. A cursor is valid only for the same list and filters.
  */
 @Injectable()
 export class Cursors {
   /** `key` has 32 bytes. */
   constructor(private readonly key: Buffer) {}
 
-  /**
-   * The page of a list that a query asks for. Throws `validation_failed` for a cursor of another list or other filters.
-   */
+  /** Starts the page that a query asks for. Throws `validation_failed` if the cursor is for another list or filter. */
   page<const Position extends readonly (string | number)[]>(
     list: string,
     query: ListQuery,
@@ -72,14 +70,14 @@ export class Cursors {
     return new ListPage({ cursors: this, scope: scopeOf(list, query) }, query, shape);
   }
 
-  /** Encrypts the texts of a position. The same position has the same cursor, as the nonce is made from the text. */
+  /** Encrypts a position. Equal positions give equal cursors, because the nonce is derived from the plaintext. */
   seal(scope: string, texts: readonly string[]): string {
     const text = JSON.stringify(texts);
     const plain = text.padEnd(Math.ceil(text.length / blockCharacters) * blockCharacters);
     return encrypt(this.key, scope, plain).toString('base64url');
   }
 
-  /** The texts of a position; null for a text that is no cursor of this scope. */
+  /** Decrypts a cursor. Returns null if it is invalid or belongs to another scope. */
   open(scope: string, cursor: string): readonly string[] | null {
     const plain = decrypt(this.key, scope, Buffer.from(cursor, 'base64url'));
     return plain === null ? null : (cursorSchema.safeParse(parseJson(plain)).data ?? null);
@@ -90,7 +88,7 @@ export class Cursors {
 export class ListPage<const Position extends readonly (string | number)[]> {
   /** The position that the page starts after; null for the first page. */
   readonly after: Position | null;
-  /** The rows to read: one more than the page holds shows that the list continues. */
+  /** How many rows to read: the page size plus one, to detect whether there is a next page. */
   readonly rows: number;
 
   /** Throws `validation_failed` for a cursor that this list with these filters did not return. */
@@ -108,7 +106,9 @@ export class ListPage<const Position extends readonly (string | number)[]> {
     return this.source.cursors.seal(this.source.scope, position.map(String));
   }
 
-  /** The page of the rows that were read. A search that ended early continues after `searchedTo`. */
+  /**
+   * Builds the page from the rows that were read. If a search stopped early, the next page starts after `searchedTo`.
+   */
   of<Row, Item>(
     rows: readonly Row[],
     toItem: (row: Row) => Item,
@@ -127,13 +127,13 @@ export class ListPage<const Position extends readonly (string | number)[]> {
   private parse(cursor: string, shape: readonly CursorValue<string | number>[]): Position {
     const texts = this.source.cursors.open(this.source.scope, cursor) ?? [];
     const position: readonly unknown[] = shape.map((parse, index) => parse(texts[index] ?? ''));
-    // The parsers of the shape make the members; a mapped type keeps no tuple.
+    // The cast is safe, because each element comes from its parser in `shape`. `map` just loses the tuple type.
     if (texts.length === shape.length && !position.includes(null)) return position as Position;
     const message = 'This cursor is not from this list with these filters: start without one.';
     throw validationFailed([{ path: '/cursor', message }]);
   }
 }
 
-/** A list and its filters, in any order. */
+/** Identifies a list and its filters, regardless of the order of the filters. */
 const scopeOf = (list: string, { limit: _limit, cursor: _cursor, ...filters }: ListQuery): string =>
   JSON.stringify(Object.entries({ list, ...filters }).sort(([left], [right]) => (left < right ? -1 : 1)));

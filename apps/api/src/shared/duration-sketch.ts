@@ -10,8 +10,8 @@ interface Bin {
 }
 
 /**
- * Durations in narrow bins, of which only the used ones take room. Each bin keeps its longest duration, so every
- * quantile is one that was observed. Sketches add up without a further loss.
+ * A sparse histogram of durations with narrow bins. Each bin keeps its longest duration, so every quantile is an
+ * observed value. Merging sketches loses no further precision.
  */
 export class DurationSketch {
   private readonly bins = new Map<number, Bin>();

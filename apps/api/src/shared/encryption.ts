@@ -10,7 +10,8 @@ const seal = (key: Buffer, scope: string, plain: string, nonce: Buffer): Buffer 
 };
 
 /**
- * Encrypts a text for a scope with a key of 32 bytes. Equal texts have equal bytes, as the nonce is made from the text.
+ * Encrypts a text with a 32-byte key, and binds it to a scope. The output is deterministic, because the nonce is
+ * derived from the scope and the text.
  */
 export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
   const nonce = createHmac('sha256', key)
@@ -20,11 +21,11 @@ export const encrypt = (key: Buffer, scope: string, plain: string): Buffer => {
   return seal(key, scope, plain, nonce);
 };
 
-/** The same with a random nonce, which costs less. */
+/** Like {@link encrypt}, but with a random nonce, which is faster. */
 export const encryptRandomly = (key: Buffer, scope: string, plain: string): Buffer =>
   seal(key, scope, plain, randomBytes(nonceBytes));
 
-/** The text of encrypted bytes; null for another key, another scope, or changed bytes. */
+/** Decrypts bytes. Returns null if the key or scope is wrong, or if the bytes were modified. */
 export const decrypt = (key: Buffer, scope: string, bytes: Buffer): string | null => {
   if (bytes.length <= nonceBytes + tagBytes) return null;
   const nonce = bytes.subarray(0, nonceBytes);

@@ -1,8 +1,8 @@
 let pending: Promise<void> | null = null;
 
 /**
- * Resolves when the event loop has read all sockets that are ready. Everybody who waits gets the same promise, so their
- * next steps run side by side, and not one caller after the other.
+ * Resolves when the event loop has read all sockets that are ready. All callers share one promise, so they resume
+ * together and advance in lockstep.
  */
 export const endOfTurn = (): Promise<void> =>
   (pending ??= new Promise((resolve) => {

@@ -21,27 +21,30 @@ export interface ErrorTraits {
 }
 
 const fingerprintBytes = 8;
-/** How many functions of a trace count. Three get past a helper for requests and a helper for retries. */
+/** How many stack frames go into a fingerprint. Three are enough to see past a request helper and a retry helper. */
 const callerCount = 3;
 const wrappersWithCodes = 3;
 
 const overflow = /^(?:StackOverflow|RecursionError|RangeError Maximum call stack)/;
-/** A `raise` with its whole text in the line. */
+/** Matches a Python `raise` whose message is a string literal on the same line. */
 const literalRaise = /^raise [\w.]+\(f?["'][^"'].*\)(?: from \w+)?$/;
-/** A variable that passes on the words of another error. */
+/** Matches an interpolated variable that probably holds another error's text, such as `{err}`. */
 const passedReason =
   /(?:[{.[_]|[%+,] )["'(]?(?:str\()?(?:e|ex|exc|err|errors?|reason|cause|code|status|msg|message|detail|text|body|stderr|field)["']?[\]})!,]/;
 const bundleHash = /[-.](?=[a-z]{0,20}[\dA-Z])\w{6,64}$/;
 
 const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];
 
-/** A function with its file, but without the hash of a bundle, and without a name that a minifier has chosen. */
+/** Identifies a frame by file and function. Bundle hashes and minified function names are left out. */
 const functionOf = ({ name, place }: TraceFrame): string => {
   const file = /^(.*)\.(?:[cm]?[jt]sx?|py)\b/.exec(place)?.[1] ?? '';
   return `${file.replace(bundleHash, '')} ${name.length > 2 ? name : ''}`;
 };
 
-/** The innermost functions of each owner of frames. An unknown library then cannot hide the application's functions. */
+/**
+ * Takes the innermost functions separately for each frame `owner`, so that frames from an unrecognised library cannot
+ * crowd out the application's frames.
+ */
 const innermostFunctions = (frames: readonly TraceFrame[], count: number): string[] =>
   [...groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
     distinct(own.map(functionOf)).slice(0, count),
@@ -74,7 +77,7 @@ const signatureOf = (error: ErrorTraits, chain: CauseChain, printedCodes: readon
   return [type, codes, wording, functions, frame.source.replaceAll(/[\s\d"']/g, '')];
 };
 
-/** The group of an error, by its queue and its root causes: 16 hexadecimal digits. */
+/** Computes an error's group id from its queue and root causes. The id has 16 hexadecimal digits. */
 export const fingerprintOf = (error: ErrorTraits): string => {
   const { chains, codes } = parseTrace(error.stack ?? '');
   const signatures = chains.map((chain) => JSON.stringify(signatureOf(error, chain, [...codes.keys()])));

@@ -1,6 +1,7 @@
 /**
- * Parses and writes JSON without changing a number. Node 20 cannot read the source of a number, so such a number passes
- * through the native parser as a marked string. Strings and the order of keys thus come out as they do for any request.
+ * Parses and writes JSON without changing any number. `JSON.parse` in Node 20 does not expose a number's source text,
+ * so a number that parsing would change is first wrapped in a marked string. The native parser does the rest, so
+ * strings and key order come out the same as for any other request.
  */
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
@@ -10,10 +11,10 @@ import { isPlainNumber, PreparedJson, replaceNumbers, withComparableNumbers } fr
 const mark = randomBytes(12).toString('base64url');
 const markedNumbers = new RegExp(`"${mark}([^"]+)"`, 'g');
 
-/** Until this process has marked a number, no request has an exact one, and no text needs to be searched for one. */
+/** Whether this process has ever marked a number. Until then, searches for exact numbers can be skipped. */
 let hasMarked = false;
 
-/** A valid JSON text with a marked string for each number that parsing would change or Spool would refuse. */
+/** Wraps a number in a marked string if parsing would change it or Spool would refuse it. `json` must be valid. */
 export const markNumbers = (json: string): string =>
   replaceNumbers(json, (number) => {
     if (isPlainNumber(number)) return number;
@@ -21,19 +22,19 @@ export const markNumbers = (json: string): string =>
     return `"${mark}${number}"`;
   });
 
-/** Parses a valid JSON text. Only {@link writeExact} may write the value. */
+/** Parses valid JSON, keeping exact numbers as marked strings. Serialise the result only with {@link writeExact}. */
 export const parseExact = (json: string): unknown => JSON.parse(markNumbers(json));
 
-/** The compact text of a value with marked numbers. */
+/** Serialises a value, and turns marked strings back into numbers. */
 export const writeExact = (value: unknown): string => JSON.stringify(value).replace(markedNumbers, '$1');
 
-/** A value with marked numbers as the schema of a payload, result or progress takes it. */
+/** Wraps a value with marked numbers, so that it can be validated as a payload, result or progress. */
 export const prepareExact = (value: unknown): PreparedJson => new PreparedJson(value, writeExact);
 
 /** Whether a text from a request has a number that only `Spool-Numbers: exact` keeps. */
 export const hasExactNumber = (json: string): boolean => hasMarked && markNumbers(json) !== json;
 
-/** A text from a request as it goes into a digest (N4). */
+/** Normalises the numbers in a request's JSON text before it is hashed (N4). */
 export const comparableText = (json: string): string => (hasMarked ? withComparableNumbers(json) : json);
 
 /** Whether two valid JSON texts have the same value, whatever their white space, escapes and order of keys. */

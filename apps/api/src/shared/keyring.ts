@@ -5,7 +5,10 @@ import { SpoolError } from './spool-error.js';
 /** The entry of `SPOOL_ENCRYPTION_KEY` that stands for plain text. */
 export const noKey = 'none';
 
-/** No URL, JSON or signing secret begins like this, so no release takes an encrypted value for a plain one. */
+/**
+ * Marks an encrypted value. No URL, JSON or signing secret starts like this, so no version of Spool can mistake an
+ * encrypted value for plain text.
+ */
 const prefix = '$aes-256-gcm$';
 const idCharacters = 8;
 
@@ -20,13 +23,13 @@ export const isKeyEntry = (entry: string): boolean => entry === noKey || bytesOf
 export const keyIdOf = (stored: string): string =>
   stored.startsWith(prefix) ? stored.slice(prefix.length, prefix.length + idCharacters) : noKey;
 
-/** A secret as the database has it. Its scope names its row and column, so it cannot be copied to another. */
+/** A secret as stored in the database. `scope` names its row and column, so a copy elsewhere fails to decrypt. */
 export interface StoredSecret {
   readonly scope: string;
   readonly stored: string;
 }
 
-/** The start of the reason of every {@link UnreadableSecret}. */
+/** The words with which every {@link UnreadableSecret} message starts. */
 export const unreadableWords = 'A secret cannot be decrypted';
 
 /** A stored secret that the keys of this replica do not decrypt. */
@@ -45,7 +48,8 @@ export const nullIfUnreadable = (error: unknown): null => {
 };
 
 /**
- * Encrypts and decrypts stored secrets. The first entry encrypts, all entries decrypt, and plain text is always read.
+ * Encrypts and decrypts stored secrets. It encrypts with the first key, and decrypts with any of its keys. Unencrypted
+ * values are always readable.
  */
 export class Keyring {
   /** The ids of the entries, in their order. An id reveals nothing of its key. */
@@ -67,14 +71,14 @@ export class Keyring {
     return this.ids[0] ?? noKey;
   }
 
-  /** The value to store. */
+  /** Encrypts a secret with the first key. Returns the secret unchanged if encryption is off. */
   seal(scope: string, plain: string): string {
     const key = this.#keys.get(this.firstId);
     if (key === undefined) return plain;
     return `${prefix}${this.firstId}$${encrypt(key, scope, plain).toString('base64url')}`;
   }
 
-  /** The plain text; null where no key decrypts it. */
+  /** Decrypts a secret. Returns null if no key can decrypt it. */
   tryOpen({ scope, stored }: StoredSecret): string | null {
     const id = keyIdOf(stored);
     if (id === noKey) return stored;
@@ -83,14 +87,14 @@ export class Keyring {
     return key === undefined ? null : decrypt(key, scope, bytes);
   }
 
-  /** The plain text. Throws {@link UnreadableSecret}. */
+  /** Decrypts a secret. Throws {@link UnreadableSecret} if no key can decrypt it. */
   open(secret: StoredSecret): string {
     const plain = this.tryOpen(secret);
     if (plain === null) throw new UnreadableSecret(this.whyUnreadable(secret));
     return plain;
   }
 
-  /** The value as the first key stores it. A value that cannot be read stays as it is. */
+  /** Re-encrypts a secret with the first key. An unreadable secret is returned unchanged. */
   convert(secret: StoredSecret): string {
     const plain = this.tryOpen(secret);
     return plain === null ? secret.stored : this.seal(secret.scope, plain);

@@ -1,7 +1,7 @@
 import { parseTrace, type RootCause, rootCauseOf } from '@spool/contracts';
 import { listedMessage } from './attempt-summary.js';
 
-/** Undefined where the trace adds nothing to the reported error. */
+/** Returns an error's root cause for display in lists, or undefined if the stack trace adds no information. */
 export const listedCauseOf = (
   error: Pick<RootCause, 'type' | 'message'> & { readonly stack: string | null },
 ): RootCause | undefined => {

@@ -1,11 +1,11 @@
 import type { ConfigurationCheck } from '@spool/contracts';
 import { SpoolError } from './spool-error.js';
 
-/** Runs the checks of a change one after the other, and collects what they throw instead of ending at the first. */
+/** Collects the refusals from a series of checks, instead of stopping at the first refusal. */
 export class Refusals {
   readonly issues: ConfigurationCheck['issues'] = [];
 
-  /** The result of a check; undefined if it refuses. `path` is the place of a refusal that names none. */
+  /** Runs a check and returns its result, or undefined if it refuses. `path` is used for a refusal without a path. */
   async of<Result>(path: string, check: () => Result | Promise<Result>): Promise<Result | undefined> {
     try {
       return await check();

@@ -1,11 +1,11 @@
-/** A result is kept for `factor` times the duration of its read, so that reading is a small part of the load. */
+/** A result is cached for `factor` times as long as it took to read, so that slow reads run less often. */
 export interface Freshness {
   readonly factor: number;
   readonly leastMs: number;
   readonly mostMs: number;
 }
 
-/** One costly read for all callers that ask at about the same time. A failure is not kept. */
+/** Shares an expensive read among concurrent callers, and briefly caches its result. Failures are not cached. */
 export class SharedRead<Result> {
   private result: Promise<Result> | null = null;
   private freshUntilMs = Infinity;

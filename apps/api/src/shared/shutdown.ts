@@ -12,10 +12,13 @@ export class Shutdown {
   /** Fires when the stop begins: new requests are rejected, streams end, jobs start no run. */
   readonly signal: AbortSignal = this.stopController.signal;
 
-  /** The migrations that this replica lacks, once it has retired; else null. */
+  /** Once the replica has retired, the newer migrations that it does not know. Otherwise null. */
   retiredBy: readonly string[] | null = null;
 
-  /** Stops a replica that is too old for the schema. The process stays to report why, as it could not start again. */
+  /**
+   * Stops a replica that is too old for the schema. The process stays alive to report why, because a restart would
+   * fail.
+   */
   retire(newerMigrations: readonly string[], drainDelayMs: number): void {
     this.retiredBy = newerMigrations;
     this.drain();

@@ -1,6 +1,6 @@
 import type { ProblemCode, SettledOutcome } from '@spool/contracts';
 
-/** One issue of a request: `path` is a JSON Pointer into it. */
+/** A validation error. `path` is a JSON Pointer into the request. */
 export interface RequestIssue {
   readonly path: string;
   readonly message: string;
@@ -10,9 +10,9 @@ export interface RequestIssue {
 export interface SpoolErrorExtras {
   readonly errors?: readonly RequestIssue[];
   readonly retryAfterSeconds?: number;
-  /** The methods of the path, for a request with another method. */
+  /** The methods to list in the `Allow` header of a 405 response. */
   readonly allowedMethods?: readonly string[];
-  /** Members of the problem document about the earlier outcome of the task. */
+  /** Extra fields for the problem document, which say what has already happened to the task. */
   readonly facts?: {
     readonly outcome?: SettledOutcome | undefined;
     readonly newId?: string | undefined;
@@ -44,7 +44,7 @@ const withIssues = (code: ProblemCode, issues: readonly RequestIssue[]): SpoolEr
 export const validationFailed = (issues: readonly RequestIssue[]): SpoolError =>
   withIssues('validation_failed', issues);
 
-/** The request is well-formed, but has values beyond their limits of size. */
+/** The request is well-formed, but a value exceeds its size limit. */
 export const payloadTooLarge = (issues: readonly RequestIssue[]): SpoolError =>
   withIssues('payload_too_large', issues);
 

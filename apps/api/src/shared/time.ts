@@ -5,7 +5,7 @@ export const dayMs = 24 * hourMs;
 
 const mostTexts = 256;
 
-/** Writing a time costs more than a microsecond, and the tasks of a batch share most of theirs. */
+/** Caches formatted times. Formatting takes over a microsecond, and tasks in a batch mostly share their timestamps. */
 const cached = (write: (ms: number) => string): ((ms: number) => string) => {
   const texts = new Map<number, string>();
   return (ms) => {
@@ -30,7 +30,7 @@ export const sqlTime = cached((ms) => new Date(ms).toISOString().replace('T', ' 
 /** The same for a time that may be absent. */
 export const sqlTimeOrNull = (ms: number | null): string | null => (ms === null ? null : sqlTime(ms));
 
-/** The result of work, or an Error when it takes longer than `timeoutMs`. The work itself continues. */
+/** Awaits `work`, but rejects after `timeoutMs`. The work itself is not cancelled. */
 export const withDeadline = async <Result>(work: Promise<Result>, timeoutMs: number): Promise<Result> => {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {

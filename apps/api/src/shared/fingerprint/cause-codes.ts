@@ -1,4 +1,4 @@
-/** Finds the numbers in a message that name a cause. All other numbers are ids and amounts. */
+/** Finds the numeric codes in an error message, such as HTTP statuses. Other numbers are treated as ids or amounts. */
 import { STATUS_CODES } from 'node:http';
 
 const between = String.raw`["']?[ :=_(\[#]{0,3}["']?`;
@@ -9,7 +9,7 @@ const reasons = Object.values(STATUS_CODES).join('|');
 const labels = [
   String.raw`HTTP(?:/[\d.]{1,3})?(?: error)?|SMTP|status|errno|WinError|signal|SQL ?(?:state|code|error)`,
   '(?:error|err|status|exit|response|reply|result|return|reason|decline|vendor|http|with)[ _]?(?:code|number)',
-  // The word "code" counts only if no word precedes it, because it could be a postal code.
+  // Ignore "code" after any other word, as in "postal code".
   '(?<![a-z] )code',
 ].join('|');
 const statusVerbs =
@@ -31,9 +31,7 @@ const patterns = [
   /^(\d\d[\dP]\d\d): [a-z]/g,
 ];
 
-/**
- * HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. A code in letters counts as a word of the message.
- */
+/** Extracts HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. Alphabetic codes are treated as words. */
 export const causeCodesOf = (message: string): string[] =>
   /\d/.test(message)
     ? patterns.flatMap((pattern) => Array.from(message.matchAll(pattern), ([, code = '']) => code))

@@ -1,4 +1,4 @@
-/** The words of error messages. Where a message could have a name, a word that is not among these is taken for one. */
+/** Words that are common in error messages. Any other word is assumed to be a name if it appears where a name could. */
 
 export const wordSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 

@@ -14,7 +14,7 @@ const legalForms = wordSet('co corp gmbh inc llc ltd plc');
 const saidOfName =
   /^(?:has|have|had|owes|lacks|exceeded|is (?:over|blocked|suspended|not (?:allowed to|active))|corp|gmbh|inc|llc|ltd|Name or service|Temporary failure in)\b/;
 
-/** The words around a field, a state or an action. */
+/** Words that typically precede a field, a state or an action, rather than a name. */
 const beforeCause = wordSet(
   'bad column constraint declined error field invalid missing property reason refused rejected state status',
 );
@@ -36,7 +36,7 @@ const textOf = (tokens: readonly Token[]): string => tokens.map(({ text }) => te
 const isCapitalised = ({ text }: Token): boolean => /^\p{Lu}/u.test(text);
 const beginsSentence = ({ token, before }: Place): boolean => before.length === 0 || /[.:\n]/.test(token.gap);
 
-/** The first word of a sentence has a capital anyway, so the next words decide. */
+/** Whether a capitalised word is a name. At the start of a sentence, this depends on the words that follow. */
 const isCapitalisedName = (place: Place): boolean => {
   const { before, after, isBold } = place;
   const [next] = after;
@@ -83,14 +83,14 @@ const extendNames = (tokens: readonly Token[]): void => {
   }
 };
 
-/** In another language every word is unknown, and a capital need not mean a name. */
+/** Whether a message seems not to be in English. Unknown or capitalised words then do not suggest a name. */
 const isForeign = (tokens: readonly Token[]): boolean =>
   !tokens.some(
     ({ kind, text }) => beforeName.has(text.toLowerCase()) || (kind === 'common' && /\p{Ll}/u.test(text)),
   ) &&
   tokens.some((token) => token.kind === 'unknown' && !isCapitalised(token) && !withinName.has(token.text));
 
-/** The tokens that are neither values nor names. It marks the names as values. */
+/** Returns the tokens that are neither values nor names. As a side effect, names get the kind `value`. */
 export const withoutNames = (tokens: readonly Token[], hasFrame: boolean): Token[] => {
   if (!isForeign(tokens)) {
     for (const [index, token] of tokens.entries()) {

@@ -1,15 +1,18 @@
-/** Splits a message into words, and sorts them by their spelling. */
+/** Splits a message into words, and classifies them by their spelling. */
 import { isCommonWord } from './common-words.js';
 
 export interface Token {
   readonly text: string;
   /** The characters between this token and the previous token, without spaces. */
   readonly gap: string;
-  /** Whether an `unknown` word is a name depends on its place. */
+  /** An `unknown` word may later be classified as a name, depending on the words around it. */
   kind: 'common' | 'symbol' | 'unknown' | 'value';
 }
 
-/** A host, a path and an e-mail address are one token each. Scripts without blanks end a token at a digit. */
+/**
+ * A host, a path and an e-mail address are one token each. In scripts that use no spaces, such as Chinese, a digit ends
+ * a token.
+ */
 const tokenPattern =
   /\p{Lo}[\p{Lo}\p{Lm}\p{M}]*|[/\\]?[\p{LC}\p{M}\p{N}_$]+(?:(?:[-./\\+%?&'’]{1,3}|@(?!\d+\.\d))[\p{LC}\p{M}\p{N}_$]+)*/gu;
 const errno = /^(?:E[A-Z]{4,}|EIO|SIG[A-Z]{3,4})$/;

@@ -1,6 +1,6 @@
-/** Removes the values that a message marks by their form: quotes, URLs, dates, and `key=value`. */
+/** Removes the values that can be recognised by their syntax: quoted text, URLs, dates and `key=value` pairs. */
 
-/** Replaces a value. It has a digit, so later steps treat it like the values that remain in the text. */
+/** The placeholder for a removed value. It contains a digit, so later steps classify it as a value. */
 const mark = ' 0 ';
 
 /** Keys whose value says what went wrong. */
@@ -14,7 +14,7 @@ const assignment =
 /** An apostrophe within a word neither opens nor closes a quote. */
 const quoted =
   /"[^"]*"|`[^`]*`|“[^“”]*”|«[^«»]*»|‘[^‘’]*’|(?<![\p{L}\p{N}])b?'(?:[^']|(?<=\p{L})'(?=\p{L}))*'/gu;
-/** A quote beside these words is a part of the program or its schema, and no data. */
+/** Quoted text next to these words is an identifier, such as a property or column name, rather than data. */
 const beforeSymbol =
   /\b(?:reading|setting|attribute|property|field|column|constraint|for key|relation|table|module|module named|invoke|because|argument|parameter|variable|of type):? $/i;
 const afterSymbol = /^ (?:object|is (?:a )?required|is not defined|must)\b/;
@@ -32,8 +32,8 @@ const sqliteColumn = /(?<=constraint failed: )[\w.]+/g;
 const keyValue = /=\([^()]*\)/g;
 
 /**
- * Turns a quoted identifier into one word with an underscore, which no later step takes for a name. A leading schema is
- * dropped, because it can differ by tenant.
+ * Turns a quoted identifier into one word with an underscore, so that later steps do not mistake it for a name. A
+ * leading schema is dropped, because it can differ by tenant.
  */
 const symbolOf = (quote: string): string =>
   ` _${quote
@@ -44,7 +44,7 @@ const symbolOf = (quote: string): string =>
 const memberOf = (key: string, value: string): string =>
   causeKey.test(key) ? `: ${value.replaceAll('\\"', '"')}, ` : mark;
 
-/** `source` is the line of code that failed, if it is known. A quote that it contains is no data. */
+/** `source` is the failing line of code, if known. Quoted text that also appears there is a literal, so it is kept. */
 export const withoutValues = (message: string, source: string): string =>
   message
     // Spring puts a response's body between quotes without escaping it.

@@ -7,10 +7,13 @@ import { withoutValues } from './message-values.js';
 const readCharacters = 1_000;
 const keptWords = 24;
 
-/** A first line that only announces the following ones. */
+/** Matches a first line that only introduces the following lines, such as one that ends with a colon. */
 const announcement = /[:[{]$|^$|validation errors? for /;
 
-/** The part of a message that says what went wrong. Later lines mostly have details of the single case. */
+/**
+ * The part of a message that says what went wrong. This is usually the first line, because later lines tend to vary
+ * between occurrences.
+ */
 export const gistOf = (message: string): string => {
   const text = errorSummary(message).slice(0, readCharacters);
   const [first = ''] = text.split('\n', 1);
@@ -21,7 +24,7 @@ export const gistOf = (message: string): string => {
 export const wordingOf = (message: string, frame?: Pick<TraceFrame, 'source'>): string => {
   const tokens = tokensOf(withoutValues(gistOf(message), frame?.source ?? ''));
   const words = withoutNames(tokens, frame !== undefined)
-    // A count decides between "item" and "items", and how often the words of a list repeat.
+    // Drop plural endings here and repeated words below, because both vary with the number of items.
     .map(({ text }) => text.toLowerCase().replace(/(?<=.{2}[^s])s$/, ''));
   return [...new Set(words)].slice(0, keptWords).join(' ');
 };
