@@ -18,9 +18,7 @@ import { SignInThrottle } from './sign-in-throttle.js';
 
 export const accessJobs = [ForgetFirstPassword];
 
-/**
- * Who may call Spool: API keys, operators, their sessions and single sign-on. It also serves the audit log.
- */
+/** Controls who may call Spool: API keys, operators, their sessions and single sign-on. Also serves the audit log. */
 @Module({
   imports: [CoreModule, HttpModule],
   controllers: [

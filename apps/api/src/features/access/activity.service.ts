@@ -22,8 +22,8 @@ import { readCoveredQueues } from '../../store/operations/operations.js';
 import { findVisibleQueue } from '../../store/queues/queues.js';
 
 /**
- * The actions that the activity list shows. Only administrators see the others, so a new action reveals nothing by
- * default.
+ * The actions that the activity list shows. Only administrators can see other actions, so a newly added action is
+ * hidden by default.
  */
 const shownActions: ReadonlySet<AuditAction> = new Set([
   'queue.put',
@@ -68,12 +68,12 @@ const shownActions: ReadonlySet<AuditAction> = new Set([
 ]);
 
 /**
- * The audit log has no index by queue, so a page filters batches of these sizes in turn. The first batch fills most
- * pages.
+ * The audit log has no index by queue, so the list reads and filters batches of these sizes until a page is full. The
+ * first batch is usually enough.
  */
 const windowEntries = [300, 2_000, 4_000, 4_000];
 
-/** Reads the part of the audit log that tells a reader what was done to its queues. */
+/** Reads the audit entries that show callers what was done to their queues. */
 @Injectable()
 export class ActivityService {
   constructor(private readonly cursors: Cursors) {}
@@ -105,8 +105,8 @@ const operationOf = ({ target }: AuditHead): string | null =>
   target.type === 'operation' ? target.id : null;
 
 /**
- * The entries that the caller may see. An entry with unknown queues may be about any queue, so only a caller with
- * access to every queue sees it.
+ * Returns the entries that the caller may see. If an entry's queues are unknown, it could be about any queue, so only
+ * callers with access to every queue see it.
  */
 const visibleOf = async (
   sql: Sql,
@@ -130,8 +130,8 @@ const visibleOf = async (
 };
 
 /**
- * Removes from an entry's state what the caller may not see. A schedule's former queue and an operation's side effects
- * may be outside the caller's queues. Holds and pending operations contain the names of their authors.
+ * Removes what the caller may not see from an entry's `before` or `after` state. A schedule's former queue and an
+ * operation's side effects may be outside the caller's queues. Holds and pending operations name their authors.
  */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
   if (state === null) return null;
@@ -141,7 +141,10 @@ const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry[
   return typeof queue === 'string' && !coversQueue(caller, queue) ? { queue: hiddenValue } : shown;
 };
 
-/** A username is half of a sign-in, so an API key sees the names of actors only if it could read the audit log. */
+/**
+ * A username is half of the credentials for a sign-in, so an API key sees actors' names only if the key may also read
+ * the audit log.
+ */
 const seesNames = (caller: Caller): boolean =>
   caller.actor.type === 'operator' || (caller.permissions.has('admin') && coversEveryQueue(caller));
 

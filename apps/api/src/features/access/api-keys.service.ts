@@ -65,8 +65,8 @@ export class ApiKeysService {
   }
 
   /**
-   * Gives a key a new secret; the previous one works for `overlapMs` more. Throws `not_found`, or `conflict` while the key
-   * has two secrets, unless `overlapMs` is 0.
+   * Gives a key a new secret. The previous secret stays valid for `overlapMs`. Throws `not_found` for an unknown key,
+   * and `conflict` if the key already has two secrets and `overlapMs` is not 0.
    */
   async rotate(
     id: string,

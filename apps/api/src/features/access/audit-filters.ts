@@ -1,18 +1,18 @@
 /**
- * Turns the filters of the audit log into stored values. A filter may spell actors and targets as the console and the
- * command line show them.
+ * Translates the filters of the audit log into the values that the log stores. Users may write actors and targets the
+ * way the console and the command line display them.
  */
 import { auditTargetLabels, taskId as taskIdSchema } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { findKeysNamed } from '../../store/access/audit-log.js';
 import { selectOperationsOfTask } from '../../store/operations/operation-tasks.js';
 
-/** The most operations whose entries are listed with a task. Each costs a statement. */
+/** A search for a task includes the entries of at most this many operations. Each operation costs a statement. */
 const mostOperations = 20;
-/** The most API keys of one name that are searched. Each key costs a statement. */
+/** A search by key name covers at most this many API keys with that name. Each key costs a statement. */
 const mostKeys = 20;
 
-/** The text after one of these words and a colon or a space. */
+/** If the text begins with one of `words` followed by a colon or a space, returns the rest of the text. */
 const idsAfter = (words: readonly string[], text: string): string[] =>
   words.flatMap((word) =>
     text.startsWith(`${word}:`) || text.startsWith(`${word} `) ? text.slice(word.length + 1) : [],
@@ -31,12 +31,12 @@ const storedTargetsOf = (text: string): string[] => {
   if (types.some(([type]) => text.startsWith(`${type}:`))) return [text];
   return types.flatMap(([type, label]) => [
     ...[text, ...idsAfter([type, label], text)].map((id) => `${type}:${id}`),
-    // An entry about several targets has only their type.
+    // An entry about several targets stores only their type, without an id.
     ...(text === label ? [type] : []),
   ]);
 };
 
-/** A task also matches the entries of the operations that covered it. */
+/** Returns the stored targets that a filter can mean. A task id also matches the operations that included the task. */
 export const targetsOf = async (
   sql: Sql,
   text: string | undefined,

@@ -2,8 +2,8 @@ import { type ClientAuth, ClientSecretPost, type ServerMetadata } from 'openid-c
 import { isClientRejection, reasonOf, RejectedClientError } from './provider-errors.js';
 
 /**
- * Replaces the method of `openid-client`, which also encodes `-`, `_` and `.`. That fails at providers that do not
- * decode the header.
+ * Replaces `openid-client`'s Basic authentication, which also percent-encodes `-`, `_` and `.`. Providers that do not
+ * decode the header reject that encoding.
  */
 const clientSecretBasic =
   (secret: string): ClientAuth =>
@@ -26,8 +26,8 @@ export class ClientAuthentication {
   private accepted: Method | null = null;
 
   /**
-   * Runs a token request, and again with the other method when the provider rejects the client. That rejection does not
-   * use up the code. Throws {@link RejectedClientError} when both are rejected.
+   * Runs a token request. If the provider rejects the client, the authorization code is still valid, so the request is
+   * retried with the other authentication method. Throws {@link RejectedClientError} if both methods are rejected.
    */
   async attempt<Result>(secret: string, request: (auth: ClientAuth) => Promise<Result>): Promise<Result> {
     const rejections: string[] = [];
@@ -36,8 +36,8 @@ export class ClientAuthentication {
       const other = sent[0] === 'client_secret_post' ? 'client_secret_basic' : 'client_secret_post';
       const method = sent.length === 0 ? (this.accepted ?? listedMethod(server)) : other;
       sent.push(method);
-      // The method is remembered before the outcome is known. The next sign-in then works even if this provider did use
-      // up the code.
+      // Remember the method before the outcome is known. If this provider did use up the authorization code on the
+      // rejected request, the next sign-in still starts with the right method.
       this.accepted = method;
       methods[method](secret)(server, ...rest);
     };

@@ -51,7 +51,7 @@ const storedCredentials = z.object({
 
 type StoredCredentials = z.output<typeof storedCredentials>;
 
-/** Replaces the file in one step: no reader sees half of it, and no other user can read it. */
+/** Replaces the file atomically, so that nobody reads a partial file. Only the file's owner may read it. */
 const writeFileOf = async (directory: string, credentials: StoredCredentials): Promise<void> => {
   await mkdir(directory, { recursive: true });
   const temporary = path.join(directory, `${fileName}.${randomUUID()}`);
@@ -72,10 +72,11 @@ const writeFirst = async (directory: string, credentials: FirstCredentials): Pro
 };
 
 /**
- * At the first start of an installation, creates the operator `admin` and an API key with every scope, and stores both
- * in the data directory. The file is written before the commit, so that no credentials exist that nobody knows. Runs
- * under the lock of the migrations. Returns null when there are operators. Throws a {@link ConfigError} when the data
- * directory cannot be written.
+ * At an installation's first start, creates the operator `admin` and an API key with every scope, and saves both in the
+ * data directory. The file is written before the commit, so the database never has credentials that nobody knows. The
+ * caller holds the migration lock.
+ *
+ * Returns null if operators already exist. Throws a {@link ConfigError} if the data directory is not writable.
  */
 export const makeFirstCredentials = async (
   database: Database,
@@ -170,7 +171,7 @@ export class FirstCredentialsFile {
     }
   }
 
-  /** The content of the file; null when there is none, or another program wrote it. */
+  /** Reads the file. Returns null if the file is missing or not in Spool's format. */
   private async read(): Promise<StoredCredentials | null> {
     try {
       const text = await readFile(path.join(this.config.dataDirectory, fileName), 'utf8');
@@ -212,9 +213,9 @@ const makeAdministrator = async (sql: Sql, username: string, passwordHash: strin
 };
 
 /**
- * Recovers access for the owner of the database: makes an operator an enabled administrator of every queue with a new
- * random password, ends its sessions, and returns the password. The audit log records it. Throws a ConfigError for an
- * operator of OpenID Connect, and for an invalid name.
+ * Lets the owner of the database regain access. Makes the operator an enabled administrator of every queue, ends the
+ * operator's sessions, and returns a new random password. The reset is recorded in the audit log. Throws a ConfigError
+ * if the name is invalid, or if the operator signs in with OpenID Connect.
  */
 export const resetAdmin = async (
   database: Database,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { FirstCredentialsFile } from './first-credentials.js';
 
-/** Removes the first password from its file after it was changed. */
+/** Removes the initial password from `first-credentials.json` once the password has been changed. */
 @Injectable()
 export class ForgetFirstPassword implements Job {
   readonly name = 'forget-first-password';

@@ -5,7 +5,10 @@ const algorithm = 'aes-256-gcm';
 const nonceBytes = 12;
 const tagBytes = 16;
 
-/** The database has only a hash of the session's token, so a dump does not reveal this key. */
+/**
+ * Derives the encryption key from the session token. The database has only the token's hash, so a dump does not reveal
+ * the key.
+ */
 const keyOf = (sessionToken: string): Buffer =>
   createHmac('sha256', sessionToken).update('id token').digest();
 
@@ -17,7 +20,7 @@ export const sealIdToken = (idToken: string, sessionToken: string): Buffer | nul
   return Buffer.concat([nonce, cipher.update(idToken, 'utf8'), cipher.final(), cipher.getAuthTag()]);
 };
 
-/** Decrypts an ID token; null when it was changed or belongs to another session. */
+/** Decrypts an ID token. Returns null if the token was tampered with or belongs to another session. */
 export const openIdToken = (sealed: Buffer, sessionToken: string): string | null => {
   try {
     const decipher = createDecipheriv(algorithm, keyOf(sessionToken), sealed.subarray(0, nonceBytes), {

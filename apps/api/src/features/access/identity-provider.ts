@@ -16,8 +16,8 @@ const claimOf = (claims: object, path: string): unknown =>
   memberOf(claims, path) ?? path.split('.').reduce<unknown>(memberOf, claims);
 
 /**
- * The groups in a claim; null without the claim, or when it is no list of groups. The claim is found by its name, which
- * may contain dots, or by its path, such as `realm_access.roles`.
+ * Returns the groups in a claim, or null if the claim is missing or is neither a string nor a list. `path` is either
+ * the claim's name, which may contain dots, or a nested path such as `realm_access.roles`.
  */
 export const groupsIn = (claims: object, path: string): readonly string[] | null => {
   const found = claimOf(claims, path);
@@ -25,10 +25,10 @@ export const groupsIn = (claims: object, path: string): readonly string[] | null
   return Array.isArray(found) ? found.filter((group) => typeof group === 'string') : null;
 };
 
-/** `overage`: the provider has groups, but only refers to them, as Entra ID does above 200 groups. */
+/** `overage` means that the provider left the groups out because there are too many (over 200 in Entra ID). */
 export type GroupsClaim = 'present' | 'absent' | 'overage';
 
-/** Whether claims list the groups. */
+/** Tells whether the claims list the person's groups. */
 export const groupsClaimIn = (claims: object, path: string): GroupsClaim => {
   if (groupsIn(claims, path) !== null) return 'present';
   const isElsewhere = memberOf(memberOf(claims, '_claim_names'), path) !== undefined;
@@ -67,7 +67,7 @@ export interface ProviderIdentity {
   /** Empty when none of the groups has a role. */
   readonly grants: readonly GroupGrant[];
   readonly groupsClaim: GroupsClaim;
-  /** Identifies the sign-in to the provider at the sign-out. */
+  /** Sent back at sign-out, so that the provider knows which sign-in to end. */
   readonly idToken: string;
 }
 
@@ -89,7 +89,7 @@ export interface ProviderSettings {
   readonly redirectUri: URL;
 }
 
-/** The validation of the settings guarantees that all of these are set, or none. */
+/** Returns null if no provider is configured. Validation ensures that these settings are all set or all unset. */
 const providerSettings = ({
   oidcIssuer,
   oidcClientId,
@@ -132,7 +132,10 @@ export class IdentityProvider {
     throw new SpoolError('not_found', 'No identity provider is set up: SPOOL_OIDC_ISSUER is not set.');
   }
 
-  /** The address to which the browser goes, and the secrets that the response must match. Throws `unavailable`. */
+  /**
+   * Begins a sign-in. Returns the provider URL for the browser, and the secrets that the provider's response must
+   * match. Throws `unavailable` if the provider does not respond.
+   */
   async begin(): Promise<{ readonly address: string; readonly secrets: SignInSecrets }> {
     return await this.call(async (settings) => {
       const secrets = {
@@ -188,8 +191,8 @@ export class IdentityProvider {
   }
 
   /**
-   * Logs the person's groups too. The usual cause of a refusal is that the provider spells a group differently, such as
-   * `/on-call`.
+   * Logs a refused sign-in with the person's groups. The usual cause is that the provider spells a group differently,
+   * such as `/on-call`.
    */
   logRefusal({ name, groups }: ProviderIdentity, reason: string): void {
     this.logger.warn(
@@ -199,14 +202,14 @@ export class IdentityProvider {
   }
 
   /**
-   * The address at which the browser signs out at the provider, which then returns it to the sign-in page. Null when
-   * switched off, when the session is from another provider, or when the provider offers no sign-out or does not respond.
+   * Returns the provider's sign-out URL, which redirects the browser to Spool's sign-in page. Returns null if provider
+   * sign-out is switched off, the session came from another provider, or the provider has no sign-out or is down.
    */
   async signOutAddress(issuer: string, idToken: string | null): Promise<string | null> {
     if (this.settings === null || this.config.oidcSignOut === 'off') return null;
     try {
       const client = await this.discover(this.settings);
-      // Only the origins are compared, because a provider with tenants has a placeholder in the issuer of its metadata.
+      // Compare only the origins, because a multi-tenant provider publishes an issuer URL that contains a placeholder.
       if (new URL(client.serverMetadata().issuer).origin !== new URL(issuer).origin) return null;
       return endSessionAddress(client, new URL(afterSignOutPath, this.settings.redirectUri).href, idToken);
     } catch (error) {

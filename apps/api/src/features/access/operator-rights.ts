@@ -9,8 +9,9 @@ export type Rights = Queues & Pick<OperatorRecord, 'role'>;
 const everyQueue: Queues = { queuePatterns: ['*'], ownQueuePatterns: null };
 
 /**
- * The highest role of the grants, on the queues of the grants with that role. A grant without patterns stands for the
- * operator's own queues, so it never widens what an administrator has set. Null without a grant.
+ * Computes an operator's rights: the highest role among the grants, on the queues for which that role is granted. A
+ * grant without queue patterns applies to the operator's own queues, so it never widens what an administrator has set.
+ * Returns null if there are no grants.
  */
 export const rightsOf = (grants: readonly GroupGrant[], before = everyQueue): Rights | null => {
   const highest = role.options.findLast((option) => grants.some((grant) => grant.role === option));
@@ -24,7 +25,7 @@ export const rightsOf = (grants: readonly GroupGrant[], before = everyQueue): Ri
   return { role: highest, queuePatterns, ownQueuePatterns: own };
 };
 
-/** Whether a queue pattern was removed. That is no loss if the new patterns cover all queues. */
+/** Whether the operator loses a queue pattern. Always false if the new patterns include `*`. */
 export const losesQueues = (before: Queues, after: Queues): boolean =>
   !after.queuePatterns.includes('*') &&
   before.queuePatterns.some((pattern) => !after.queuePatterns.includes(pattern));

@@ -28,8 +28,8 @@ import { losesRights } from './operator-rights.js';
 const nameValue = textValue(/^[^]+$/);
 
 /**
- * Creates, lists, changes and deletes operators. When a call that removes rights responds, the rights have ended on
- * every replica.
+ * Creates, lists, changes and deletes operators. A removal of rights is in effect on every replica by the time the call
+ * responds.
  */
 @Injectable()
 export class OperatorsService {
@@ -48,13 +48,16 @@ export class OperatorsService {
     return page.of(rows, toOperatorResponse, ({ username }) => [username]);
   }
 
-  /** An operator. Throws `not_found`. */
+  /** Returns an operator, or throws `not_found`. */
   async get(id: string, caller: Caller): Promise<Operator> {
     requireEveryQueue(caller);
     return toOperatorResponse(await this.database.read((sql) => findById(sql, id)));
   }
 
-  /** Creates an operator. Only this response contains a generated password. Throws `conflict`, or `validation_failed` for a weak password. */
+  /**
+   * Creates an operator. A generated password appears only in this response. Throws `conflict` if the username is
+   * taken, and `validation_failed` for a weak password.
+   */
   async create(
     request: NewOperator,
     audit: AuditContext,
@@ -134,7 +137,7 @@ export class OperatorsService {
 const isAdministrator = ({ role, isEnabled, queuePatterns }: OperatorRecord): boolean =>
   role === 'admin' && isEnabled && queuePatterns.includes('*');
 
-/** Refuses a change of one operator (null: its deletion) that would leave no administrator. Throws `conflict`. */
+/** Throws `conflict` if changing this operator would leave no administrator. `after` is null for a deletion. */
 const requireAdministrator = (
   all: readonly OperatorRecord[],
   id: string,

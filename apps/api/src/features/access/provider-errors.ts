@@ -16,7 +16,10 @@ export class RejectedClientError extends Error {
   override readonly name = 'RejectedClientError';
 }
 
-/** Providers use different error codes for a client that fails to authenticate. Auth0 says so only with the status. */
+/**
+ * Whether the provider rejected the client's credentials. Error codes differ among providers, and with Auth0 only the
+ * HTTP status shows the rejection.
+ */
 export const isClientRejection = (error: unknown): boolean => {
   if (error instanceof ResponseBodyError)
     return error.status === 401 || ['invalid_client', 'unauthorized_client'].includes(error.error);
@@ -24,7 +27,7 @@ export const isClientRejection = (error: unknown): boolean => {
   return error instanceof ClientError && error.cause instanceof Response && error.cause.status === 401;
 };
 
-/** An error and its causes. `openid-client` ends the chain with the data that it refused. */
+/** Lists an error and its causes. In errors from `openid-client`, the last cause is the data that was rejected. */
 const chainOf = (error: unknown): unknown[] =>
   isNativeError(error) && error.cause !== undefined ? [error, ...chainOf(error.cause)] : [error];
 
@@ -62,7 +65,7 @@ const detailsOf = async (error: unknown): Promise<unknown[]> => {
 
 const maxReasonCharacters = 1_500;
 
-/** The reason of a failure for the log, with the provider's own error and without the client secret. */
+/** Describes a failure for the log. The text includes the provider's own error, with the client secret redacted. */
 export const reasonOf = async (error: unknown, clientSecret: string): Promise<string> => {
   const advice = signatureAdvice(error);
   if (advice !== null) return `The provider ${advice}`;
@@ -91,11 +94,11 @@ const describeRefusal = (error: AuthorizationResponseError, name: string): strin
   }
   if (error.error !== 'access_denied')
     return `${name} refused the sign-in: ${description ?? error.error.slice(0, maxDescriptionCharacters)}`;
-  // Okta and Auth0 give the same code to an operator who is not assigned to the application.
+  // Okta and Auth0 also send `access_denied` if the operator is not assigned to the application.
   return `The sign-in was cancelled or refused at ${name}. ${description ?? ''}`.trim();
 };
 
-/** The error for the operator who signs in; the provider's own error is its cause. */
+/** Wraps a provider's error in an error that can be shown to the operator who is signing in. */
 export const asProviderFailure = (error: unknown, name: string): SpoolError => {
   if (error instanceof AuthorizationResponseError) return refused(describeRefusal(error, name), error);
   if (error instanceof RejectedClientError) {

@@ -43,8 +43,8 @@ export class ProviderSignInService {
   ) {}
 
   /**
-   * Begins a sign-in: the browser goes to the address, and the token binds the sign-in to it. Throws `rate_limited`,
-   * `unavailable`, or `not_found` without a provider.
+   * Begins a sign-in. Returns the provider URL for the browser, and a token that ties the sign-in to that browser.
+   * Throws `not_found` if no provider is configured. May also throw `rate_limited` or `unavailable`.
    */
   async begin(
     returnTo: string,
@@ -101,7 +101,9 @@ export class ProviderSignInService {
     );
   }
 
-  /** The enabled operator of an identity. Throws `forbidden`. */
+  /**
+   * Finds or creates the operator for an identity. Throws `forbidden` if the operator is disabled or gets no rights.
+   */
   private async operatorOf(identity: ProviderIdentity, client: SignInClient): Promise<OperatorRecord> {
     const stored = await this.database.write((sql) => storeOperator(sql, identity, client));
     if ('isEnabled' in stored && stored.isEnabled) return stored;
@@ -128,7 +130,10 @@ const tooManyPatterns = (count: number): string =>
   `your groups give you ${count} queue patterns, and the limit is ${limits.queuePatterns}. ` +
   'An administrator can combine patterns with * in SPOOL_OIDC_ROLES.';
 
-/** Creates or updates the operator of an identity. The operator keeps its name, and its rights follow its groups. */
+/**
+ * Creates or updates the operator for an identity. An existing operator keeps the same username, but the rights are
+ * recomputed from the groups.
+ */
 const storeOperator = async (
   sql: Sql,
   identity: ProviderIdentity,

@@ -10,8 +10,8 @@ const oktaPath = /^\/oauth2\/([^/]+\/)?v1\/logout$/;
 const cognitoIssuer = /^https:\/\/[^/]*cognito-idp\.[^/]+\.amazonaws\.com\//;
 
 /**
- * The address of the provider's sign-out, with the ID token as its hint where that fits. Null when the provider has no
- * such address, or would show an error for it.
+ * Builds the provider's sign-out URL, with the ID token as `id_token_hint` unless that makes the URL too long. Returns
+ * null if the provider has no sign-out endpoint, or would show an error for the URL.
  */
 export const endSessionAddress = (
   client: Configuration,
@@ -20,7 +20,7 @@ export const endSessionAddress = (
 ): string | null => {
   const { issuer, end_session_endpoint: endpoint } = client.serverMetadata();
   if (endpoint === undefined) return null;
-  // Cognito publishes the endpoint, but takes a parameter of its own.
+  // Cognito publishes the standard endpoint, but expects the non-standard parameter `logout_uri`.
   if (cognitoIssuer.test(issuer)) return buildEndSessionUrl(client, { logout_uri: returnTo }).href;
   const parameters = { post_logout_redirect_uri: returnTo };
   const { pathname } = new URL(endpoint);
@@ -28,6 +28,6 @@ export const endSessionAddress = (
     const { href } = buildEndSessionUrl(client, { id_token_hint: idToken, ...parameters });
     if (href.length <= (entraPath.test(pathname) ? maxEntraCharacters : maxAddressCharacters)) return href;
   }
-  // Okta requires the hint.
+  // Okta rejects a sign-out without `id_token_hint`.
   return oktaPath.test(pathname) ? null : buildEndSessionUrl(client, parameters).href;
 };

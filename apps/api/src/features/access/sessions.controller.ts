@@ -21,7 +21,10 @@ import { IdentityProvider } from './identity-provider.js';
 import { ProviderSignInService } from './provider-sign-in.service.js';
 import { SessionsService, type SignInClient, toSessionResponse } from './sessions.service.js';
 
-/** The session's token. A cookie beside an API key does not count: a key has no session. Throws `forbidden`. */
+/**
+ * Returns the session token from the cookie. Throws `forbidden` if the request uses an API key, even if it also has a
+ * cookie, because API keys have no session.
+ */
 const tokenOf = (request: FastifyRequest): string => {
   const token = request.headers.authorization === undefined ? readSessionToken(request.headers.cookie) : null;
   if (token === null) throw new SpoolError('forbidden', 'An API key has no session: sign in to get one.');
@@ -112,7 +115,7 @@ export class ProviderSignInController {
   }: Call<typeof routes.getSignInWays>): Promise<ResponseOf<typeof routes.getSignInWays>> {
     const { name } = this.provider;
     const ways = { local: this.config.localSignIn === 'on', provider: name === null ? null : { name } };
-    // Strangers need not learn that the first password still works.
+    // Only a caller on this machine is told that the initial password still works.
     const isOnMachine =
       isLoopbackHttp(request) && (request.address.startsWith('127.') || request.address === '::1');
     return ways.local && isOnMachine && (await this.credentials.hasPassword())

@@ -39,7 +39,7 @@ import { FirstCredentialsFile } from './first-credentials.js';
 import { openIdToken, sealIdToken } from './id-token-seal.js';
 import { SignInThrottle } from './sign-in-throttle.js';
 
-/** The client of a request to sign in. */
+/** Who sent a sign-in request. */
 export interface SignInClient {
   readonly address: string;
   readonly userAgent: string | null;
@@ -48,7 +48,7 @@ export interface SignInClient {
   readonly token: string | null;
 }
 
-/** The audit context of a request that no session authenticates. */
+/** The audit context for a sign-in request, which has no authenticated session yet. */
 export const signInAuditContext = (
   action: AuditContext['action'],
   caller: AuditContext['caller'],
@@ -77,7 +77,10 @@ export class SessionsService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** Starts a session with a password. Throws `rate_limited`, or `unauthenticated` for an unknown user as for a wrong password. */
+  /**
+   * Signs in with a password. Throws `rate_limited` after too many attempts. An unknown user and a wrong password both
+   * get the same `unauthenticated` error.
+   */
   async signIn(credentials: Credentials, client: SignInClient): Promise<StartedSession> {
     const attempt = { username: credentials.username, address: client.address };
     return await this.throttle.attempt(attempt, async () => {
@@ -107,7 +110,7 @@ export class SessionsService {
     throw new SpoolError('unauthenticated', 'This operator was changed at this moment: sign in again.');
   }
 
-  /** The session of a token. Throws `unauthenticated`. */
+  /** Returns the session for a token. Throws `unauthenticated` if the session has ended. */
   async get(token: string): Promise<Session> {
     const session = await this.find(token);
     if (session === null) throw sessionEnded();
@@ -119,7 +122,7 @@ export class SessionsService {
     return await this.database.read((sql) => findSession(sql, hashSecret(token)));
   }
 
-  /** The ID token with which the session of a token began; null when it has none. */
+  /** Returns the provider's ID token that was stored with a session, or null if there is none. */
   async findIdToken(token: string): Promise<string | null> {
     const sealed = await this.database.read((sql) => findSealedIdToken(sql, hashSecret(token)));
     return sealed === null ? null : openIdToken(sealed, token);

@@ -13,8 +13,8 @@ import {
 } from '../../store/access/sign-ins.js';
 
 /**
- * Limits concurrent work and the calls that wait for it. The waiting calls of each address are a queue of their own, and
- * the queues take turns, so that many calls of one address do not keep another one waiting.
+ * A semaphore that limits both running and waiting calls. Each client address has its own queue of waiting calls. The
+ * queues are served round-robin, so one busy address cannot starve the others.
  */
 export class FairSemaphore {
   private running = 0;
@@ -30,8 +30,8 @@ export class FairSemaphore {
   ) {}
 
   /**
-   * Runs work for an address. Throws its error, `rate_limited` when too many calls of the address wait, and `unavailable`
-   * when too many wait in all.
+   * Runs `work` once a slot is free. Throws `rate_limited` if too many calls from this address are waiting, and
+   * `unavailable` if too many are waiting in total.
    */
   async run<Result>(address: string, work: () => Promise<Result>): Promise<Result> {
     if (this.running < this.limits.running) this.running += 1;
@@ -79,18 +79,18 @@ interface SignInAttempt {
   readonly address: string;
 }
 
-/** Attempts of one address on one user. */
+/** The limit on sign-in attempts from one address for one username. */
 const attemptsPerPair = 5;
-/** Attempts of one address on all users. */
+/** The limit on sign-in attempts from one address, across all usernames. */
 const attemptsPerAddress = 30;
 /**
- * Attempts of all unknown addresses on one user. Addresses from which the operator has signed in do not count, because
- * strangers could otherwise lock the operator out.
+ * The limit on sign-in attempts for one username, across all unknown addresses. Addresses from which the operator has
+ * signed in before are exempt, so that strangers cannot lock the operator out.
  */
 const attemptsPerUsername = 100;
 /**
- * Sign-ins of one address at the identity provider. The limit is high, because these guess no password and an office
- * may share the address.
+ * The limit on identity provider sign-ins from one address. It is high because these sign-ins cannot be used to guess
+ * passwords, and a whole office may share an address.
  */
 const providerSignInsPerAddress = 100;
 /**
@@ -108,7 +108,10 @@ const subjectsOf = ({ username, address }: SignInAttempt) => ({
   username: subjectOf('username', username),
 });
 
-/** Limits sign-ins over all replicas: by user and address, by address, and from unknown addresses by user. */
+/**
+ * Rate-limits sign-ins across all replicas. There are three limits: per username and address, per address, and per
+ * username for attempts from unknown addresses.
+ */
 @Injectable()
 export class SignInThrottle {
   private readonly passwords = new FairSemaphore(concurrency);
@@ -117,8 +120,9 @@ export class SignInThrottle {
   constructor(private readonly database: Database) {}
 
   /**
-   * Runs an attempt. It is counted before it runs, so that concurrent attempts count as well; a refused attempt does not
-   * count. Throws `rate_limited` after too many attempts, `unavailable` while too many wait.
+   * Runs a sign-in attempt. The attempt is counted first, so that concurrent attempts cannot exceed the limit.
+   * Throttled attempts are not counted. Throws `rate_limited` after too many attempts, and `unavailable` if too many
+   * are waiting.
    */
   async attempt<Result>(attempt: SignInAttempt, work: () => Promise<Result>): Promise<Result> {
     const subjects = subjectsOf(attempt);
@@ -141,9 +145,9 @@ export class SignInThrottle {
   }
 
   /**
-   * Clears the attempts of a user at an address after a right password, and makes the address known. The counts by
-   * address and by username lose only this attempt. Otherwise the owner of an account could reset them, and go on
-   * guessing the passwords of other accounts.
+   * After a correct password, resets the counter for this username and address, and marks the address as known. The
+   * per-address and per-username counters only go down by one. If they were reset too, anyone with an account could
+   * keep guessing the passwords of other accounts.
    */
   async succeeded(sql: Sql, attempt: SignInAttempt): Promise<void> {
     const { pair, address, username } = subjectsOf(attempt);

@@ -80,7 +80,7 @@ const requireRoom = async (sql: Sql): Promise<void> => {
     );
 };
 
-/** Manages the channels of alerts. Every method throws `forbidden` unless the caller covers every queue. */
+/** Manages alert channels. Every method throws `forbidden` unless the caller has access to every queue. */
 @Injectable()
 export class AlertChannelsService {
   constructor(
@@ -95,7 +95,7 @@ export class AlertChannelsService {
     return (await this.database.read(listChannels)).map(toChannelResponse);
   }
 
-  /** Throws `not_found`. */
+  /** Throws `not_found` if the channel does not exist. */
   async get(name: string, caller: Caller): Promise<AlertChannel> {
     requireEveryQueue(caller);
     return toChannelResponse(existing(name, await this.database.read((sql) => findChannel(sql, name))));
@@ -149,7 +149,7 @@ export class AlertChannelsService {
       storeSigningSecrets(sql, keyring, channel.name, { secret, previous: null });
   }
 
-  /** Throws `not_found`. */
+  /** Throws `not_found` if the channel does not exist. */
   async delete(name: string, audit: AuditContext): Promise<void> {
     requireEveryQueue(audit.caller);
     await this.database.write(async (sql) => {
@@ -159,7 +159,7 @@ export class AlertChannelsService {
     });
   }
 
-  /** Throws `not_found`, and `conflict` for a channel that signs nothing. */
+  /** Returns a webhook's signing secret. Throws `not_found`, or `conflict` if the channel is not a webhook. */
   async readSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);
     return await this.database.write(async (sql) => {
@@ -170,8 +170,8 @@ export class AlertChannelsService {
   }
 
   /**
-   * Throws as {@link readSecret} does. A secret that cannot be decrypted is replaced only if the channel's address can
-   * be decrypted. Otherwise the replica may just have the wrong key.
+   * Gives a webhook a new signing secret, and throws the same errors as {@link readSecret}. An undecryptable secret is
+   * replaced only if the channel's URL can be decrypted. Otherwise this replica may simply have the wrong key.
    */
   async rotateSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);

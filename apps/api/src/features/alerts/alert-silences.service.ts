@@ -25,7 +25,7 @@ const toAuditState = ({ queue, kind, untilMs }: Omit<SilenceRecord, 'id'>) => ({
   until: isoTime(untilMs),
 });
 
-/** Manages the silences of alerts. Every method throws `forbidden` unless the caller covers every queue. */
+/** Manages alert silences. Every method throws `forbidden` unless the caller has access to every queue. */
 @Injectable()
 export class AlertSilencesService {
   constructor(private readonly database: Database) {}
@@ -59,7 +59,7 @@ export class AlertSilencesService {
     });
   }
 
-  /** Throws `not_found`, also for a silence that has ended. */
+  /** Ends a silence. Throws `not_found` if the silence does not exist or has already ended. */
   async delete(id: string, audit: AuditContext): Promise<void> {
     requireEveryQueue(audit.caller);
     await this.database.write(async (sql) => {

@@ -1,4 +1,7 @@
-/** Groups problems into alerts: one for each queue and cause, however many threads, workers or errors have it. */
+/**
+ * Groups problems into alerts. There is one alert per queue and cause, however many threads, workers or errors are
+ * affected.
+ */
 import type { HealthProblem, HealthProblemKind, HealthProblemSeverity } from '@spool/contracts';
 import { dyingMs } from '../../shared/attempt-summary.js';
 import { groupBy } from '../../shared/collections.js';
@@ -7,7 +10,7 @@ import { groupBy } from '../../shared/collections.js';
 export interface Findings {
   readonly nowMs: number;
   readonly problems: readonly HealthProblem[];
-  /** When the latest dead task of each queue died. */
+  /** A map from queue name to the time of the queue's most recent task death. */
   readonly lastDeathsMs: ReadonlyMap<string, number | null>;
   readonly lastCompletionsMs: ReadonlyMap<string, number | null>;
 }
@@ -21,7 +24,9 @@ export interface Alert extends AlertIdentity {
   readonly severity: HealthProblemSeverity;
   /** False if the trouble has stopped and only its traces remain, such as dead tasks. */
   readonly isActive: boolean;
-  /** A lingering alert is never announced, but it keeps an announced alert from ending. */
+  /**
+   * A lingering alert is never announced as new. If the alert was announced earlier, it is not yet reported as over.
+   */
   readonly isLingering?: true;
   readonly problems: readonly HealthProblem[];
 }
@@ -48,7 +53,7 @@ const identityOf = (problem: HealthProblem): AlertIdentity => ({
 const isOutageOfDeaths = ({ kind, severity }: HealthProblem): boolean =>
   kind === 'dead-tasks' && severity === 'critical';
 
-/** A message lists only a few problems. The outage comes first, so that rising errors do not push it out. */
+/** Sorts an outage to the front. A message lists only a few problems, and rising errors could crowd the outage out. */
 const outageFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   problems.toSorted((left, right) => Number(isOutageOfDeaths(right)) - Number(isOutageOfDeaths(left)));
 
@@ -68,7 +73,10 @@ const ofProblems = ({ problems: all, nowMs, lastDeathsMs }: Findings): Alert[] =
     return isDying ? alert : { ...alert, isActive: false, problems: unresolved };
   });
 
-/** An outage is not over just because its tasks have died. */
+/**
+ * Keeps a queue's `failing-attempts` alert open if a task has died recently and none has completed since. An outage is
+ * not over just because the failing tasks have all died.
+ */
 const lingeringOutages = ({ nowMs, lastDeathsMs, lastCompletionsMs }: Findings): Alert[] =>
   [...lastDeathsMs].flatMap(([queue, diedAtMs]) =>
     diedAtMs !== null && nowMs - diedAtMs < dyingMs && diedAtMs > (lastCompletionsMs.get(queue) ?? -Infinity)

@@ -12,7 +12,7 @@ import {
 
 const lostSecretRemedy = 'Start Spool with the right key, or rotate the secret of the channel.';
 
-/** Throws `UnreadableSecret`. */
+/** Decrypts a channel's URL and signing secrets. Throws `UnreadableSecret` if they cannot be decrypted. */
 export const openChannel = (keyring: Keyring, channel: ChannelRecord): ChannelTarget => {
   const url = urlOf(keyring, channel);
   try {
@@ -22,7 +22,7 @@ export const openChannel = (keyring: Keyring, channel: ChannelRecord): ChannelTa
   }
 };
 
-/** The result of a read of secrets; null where they cannot be decrypted. */
+/** Returns the result of `read`, or null if a secret cannot be decrypted. */
 export const ifReadable = <Result>(read: () => Result): Result | null => {
   try {
     return read();

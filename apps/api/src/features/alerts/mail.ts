@@ -1,4 +1,4 @@
-/** Sends a message as an e-mail of plain text. */
+/** Sends an alert message as a plain-text e-mail. */
 import { isIP, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { unescape } from 'node:querystring';
@@ -43,7 +43,7 @@ const open = async (url: URL, guard: AddressGuard, signal: AbortSignal): Promise
   return socket;
 };
 
-/** A password travels only over TLS, unless the address says otherwise. */
+/** Chooses the TLS and login options. A login requires TLS, unless the URL has `?tls=off`. */
 const securityOf = (url: URL) => {
   const isTlsOff = url.searchParams.has('tls');
   const hasUser = url.username !== '';
@@ -103,11 +103,11 @@ const explain = (error: unknown, url: URL): string => {
 export interface Mail {
   readonly id: string;
   readonly message: AlertMessage;
-  /** Fires when the attempt has ended, or must end. */
+  /** Fires when the attempt to send has finished or timed out. */
   readonly signal: AbortSignal;
 }
 
-/** Never throws. The error in the result can contain the channel's secret address. */
+/** Sends the mail, and never throws. The returned error text may contain the channel's URL, which is a secret. */
 export const sendMail = async (
   guard: AddressGuard,
   { url: text, settings: { from, to } }: ChannelTarget,

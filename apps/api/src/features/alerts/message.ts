@@ -1,4 +1,4 @@
-/** The message of a channel, as a webhook receives it. The texts for Slack and e-mail are made from it. */
+/** Builds the alert message that a webhook receives. The Slack and e-mail texts are derived from this message. */
 import {
   formatFilterPart,
   harmOf,
@@ -34,7 +34,7 @@ export interface AlertMessage {
     readonly url: string;
     readonly began: readonly MessageItem[];
     readonly ended: readonly MessageItem[];
-    /** Set where the lists are left out, because the receiver refused the whole message. */
+    /** Set if `began` and `ended` were emptied because the receiver refused the full message. */
     readonly shortened?: true;
   };
 }
@@ -117,8 +117,8 @@ const itemOf = (item: NewsItem, origin: string): MessageItem => ({
 });
 
 /**
- * Removes the error texts of tasks from an item. The problem of an error group begins with the error, so its whole
- * message is replaced.
+ * Removes task error texts from an item. For an error group, the problem's message begins with the error text, so that
+ * message is replaced entirely.
  */
 export const withoutErrors = (item: MessageItem): MessageItem => ({
   ...item,
@@ -133,11 +133,11 @@ export const withoutErrors = (item: MessageItem): MessageItem => ({
 
 const harmsOfSeverities = { critical: 'degraded', warning: 'review', info: 'note' } as const;
 
-/** The word with which the console's Overview rates the same problems. */
+/** Rates an alert with the same word that the console's Overview uses for its problems. */
 const harmWordOf = ({ severity, problems: [problem, ...related] }: MessageItem): string =>
   harmWords[problem === undefined ? harmsOfSeverities[severity] : harmOf({ problem, related, severity })];
 
-/** An alert for people to read. */
+/** An alert as human-readable text. */
 export interface Paragraph {
   readonly heading: string;
   readonly lines: readonly string[];

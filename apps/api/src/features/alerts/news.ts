@@ -12,15 +12,15 @@ import type { SilenceRecord } from '../../store/alerts/alert-silences.js';
 import { type Alert, type AlertIdentity, alertKindOf, keyOf } from './alerts.js';
 
 export interface Pace {
-  /** The least time between two messages of a channel. */
+  /** The minimum time between two messages to a channel. */
   readonly gapMs: number;
-  /** How long an alert must be gone before it is over. */
+  /** How long an alert must stay absent before it is reported as over. */
   readonly quietMs: number;
 }
 
 export const usualPace: Pace = { gapMs: 30_000, quietMs: 30_000 };
 
-/** Each time that an alert returns soon after its end, it must be gone four times as long, so flapping dies down. */
+/** Damps flapping. Each time an alert returns soon after it ended, its `quietMs` is multiplied by this factor. */
 const quietFactor = 4;
 const mostReturns = 3;
 const rememberedMs = 3_600_000;
@@ -57,7 +57,7 @@ export interface Situation {
   readonly alerts: readonly Alert[];
   readonly silences: readonly Pick<SilenceRecord, 'queue' | 'kind'>[];
   readonly settings: Pick<ChannelSettings, 'minSeverity' | 'queues'>;
-  /** Whether the last message is still on its way. */
+  /** Whether the previous message is still waiting to be delivered. */
   readonly isSending: boolean;
   readonly pace: Pace;
 }
@@ -82,7 +82,10 @@ const isWanted = (alert: Alert, situation: Situation): boolean =>
   isCovered(alert, situation) &&
   !isSilenced(alert, situation);
 
-/** A later release may have stored alerts of new kinds. Only its replicas can tell whether such an alert has ended. */
+/**
+ * A newer release may have stored kinds of alerts that this release does not know. Only the newer replicas can tell
+ * whether such an alert has ended.
+ */
 const isKnownKind = (kind: string): boolean => healthProblemKind.safeParse(kind).success;
 
 const isOver = (
@@ -112,7 +115,7 @@ const observe = (
     return { ...alert, goneSinceMs: isActive || isLingering ? null : (alert.goneSinceMs ?? nowMs) };
   });
 
-/** The news for a channel, if a message is due, and the channel's state afterwards. */
+/** Returns the alerts to announce as begun or ended, and the channel's new state. `news` is null if nothing is due. */
 export const newsFor = (
   state: ChannelState,
   situation: Situation,

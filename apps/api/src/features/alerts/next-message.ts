@@ -3,8 +3,8 @@ import { type Envelope, alertMessageOf } from './message.js';
 import { newsFor, type Situation, type ChannelState } from './news.js';
 
 /**
- * The next message of a channel as JSON, if a message is due, and the channel's state afterwards. Alerts that do not
- * fit are left for the following message.
+ * Returns a channel's next message as JSON (null if none is due), and the channel's new state. Alerts that do not fit
+ * are left for the following message.
  */
 export const nextMessage = (
   before: ChannelState,

@@ -42,8 +42,8 @@ export interface AlertDependencies {
 }
 
 /**
- * The lease on a message is renewed during the sending, so it can be shorter than a slow mail. A crash delays a message
- * by at most this time.
+ * How long a replica leases a message for sending. The lease is renewed while sending, so a slow mail may take longer.
+ * A crash delays a message by at most this time.
  */
 const leaseMs = 30_000;
 const firstBackoffMs = 5_000;
@@ -54,9 +54,8 @@ const needsCheck = ({ checkedAtMs, nowMs }: ChannelRecord, { gapMs }: Pace): boo
   checkedAtMs === null || nowMs - checkedAtMs >= gapMs / 10;
 
 /**
- * Writes and delivers the messages of channels. A channel's state is committed together with its message, under the
- * lock of the channel's row, so only one replica writes each message. Without channels, a run only reads an empty
- * table.
+ * Composes and delivers alert messages. A message is committed together with the channel's state while the channel's
+ * row is locked, so only one replica composes each message. Without channels, a run only reads an empty table.
  */
 export class SendAlerts implements Job {
   readonly name = 'send-alerts';
@@ -69,8 +68,8 @@ export class SendAlerts implements Job {
     const channels = await database.read(listChannels);
     if (channels.length === 0) return;
     await noteUnreadable(this.service, channels);
-    // No message is written for a channel that this replica cannot decrypt, because it would be outdated when the key
-    // is back.
+    // Skip the channels that this replica cannot decrypt. A message composed now would be out of date by the time the
+    // encryption key is restored.
     const readable = channels.filter((channel) => ifReadable(() => openChannel(keyring, channel)) !== null);
     try {
       for (const channel of channels)
@@ -138,7 +137,7 @@ export class SendAlerts implements Job {
       const channel = await lockChannel(sql, name);
       if (channel === null || channel.messageId === null || !channel.isDue) return null;
       const target = ifReadable(() => openChannel(keyring, channel));
-      // The message waits for a replica that has the key.
+      // Leave the message for a replica that has the encryption key.
       if (target === null) return null;
       const text = await leaseMessage(sql, name, leaseMs);
       return text === null ? null : { channel, target, id: channel.messageId, text };

@@ -14,10 +14,7 @@ import { slackBodyOf } from './slack.js';
 
 const ipAddress = /\b\d{1,3}(?:\.\d{1,3}){3}\b|(?<![\w:])[\da-f]{0,4}(?::[\da-f]{0,4}){2,8}(?![\w:])/gi;
 
-/**
- * Removes the host and the credentials of a channel's address from an error, because every reader of problems sees that
- * error.
- */
+/** Removes the host and credentials of a channel's URL from an error, because anyone who can list problems sees it. */
 export const withoutAddress = (error: string, address: string): string => {
   const url = new URL(address);
   const secrets = [hostOf(url), url.username, url.password]
@@ -40,7 +37,8 @@ const blameOf = (status: number): SendResult['blame'] => {
 };
 
 /**
- * A response body can repeat the secret address, so the error shows only a code such as Slack's `channel_is_archived`.
+ * Converts an HTTP result into a send result. The response body could echo the secret URL, so the error quotes the body
+ * only if it is a short code, such as Slack's `channel_is_archived`.
  */
 const deliveryOf = (result: PostResult, url: string): SendResult => {
   if (result.kind !== 'answered') {
@@ -70,7 +68,7 @@ export class AlertSender {
     return this.guard.refusalOf(host, port);
   }
 
-  /** Makes one attempt, and never throws. Every attempt of a message has the same id. */
+  /** Tries once to send a message, and never throws. `id` stays the same when a message is retried. */
   async send(channel: ChannelTarget, id: string, message: AlertMessage): Promise<SendResult> {
     const { error, ...result } = await (channel.settings.type === 'email'
       ? this.mail(channel, id, message)

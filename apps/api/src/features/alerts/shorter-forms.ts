@@ -2,7 +2,7 @@
 import type { AlertDelivery } from '@spool/contracts';
 import type { AlertMessage } from './message.js';
 
-/** What came of one attempt to send a message. */
+/** The outcome of one attempt to send a message. */
 export interface SendResult extends AlertDelivery {
   /**
    * Whether the message itself may have caused the failure: `likely` for a 413, `possible` for a 500, and undefined if
@@ -12,19 +12,25 @@ export interface SendResult extends AlertDelivery {
 }
 
 /**
- * A message that is only possibly to blame is shortened after this many attempts. Until then, an outage of the receiver
- * is more likely.
+ * If `blame` is only `possible`, the message is not shortened until this many attempts have failed. Before that, an
+ * outage of the receiver is the more likely cause.
  */
 const attemptsBeforeDoubt = 2;
 
-/** The shortest form names no queue, so it contains nothing that is particular to this message. */
+/**
+ * Returns two fallback messages: the summary alone, and a fixed text that takes nothing from the alerts, not even a
+ * queue name.
+ */
 const shorterFormsOf = (message: AlertMessage): AlertMessage[] =>
   [message.data.summary, 'There are alerts that this channel refused'].map((summary) => ({
     ...message,
     data: { ...message.data, summary, began: [], ended: [], shortened: true },
   }));
 
-/** Sends a message, and then ever shorter forms for as long as the message may be to blame. Each form has its own id. */
+/**
+ * Sends a message. As long as its content may be the cause of a failure, tries shorter and shorter versions, each with
+ * its own id.
+ */
 export const sendOrShorten = async (
   send: (id: string, message: AlertMessage) => Promise<SendResult>,
   {

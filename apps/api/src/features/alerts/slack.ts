@@ -1,4 +1,4 @@
-/** A message as the blocks of Slack's incoming webhooks. */
+/** Formats an alert message as blocks for Slack's incoming webhooks. */
 import { type AlertMessage, paragraphsOf } from './message.js';
 
 /** Slack refuses a message with over 50 blocks, or with a text of over 3,000 characters. */

@@ -5,7 +5,7 @@ import { findQueue } from '../../store/queues/queues.js';
 import { hasErasedSince } from '../../store/monitoring/recent-attempts.js';
 import { type AlertMessage, type MessageItem, withoutErrors } from './message.js';
 
-/** A message is written from cached facts, so it may quote a task that was deleted up to this long before. */
+/** Messages are composed from cached facts, so a message may quote a task that was deleted up to this long earlier. */
 const lagMs = 15_000;
 
 const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Promise<boolean> => {
@@ -16,8 +16,8 @@ const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Pro
 };
 
 /**
- * Removes the errors of deleted tasks from a message that still waits (R8). A message does not say which task an error
- * came from. If any task of a queue was deleted, all errors of that queue are removed.
+ * Removes the errors of deleted tasks from an unsent message (R8). The message does not record which task an error came
+ * from, so if any task in a queue was deleted, all of that queue's errors are removed.
  */
 export const dropUnsentErrors = async (sql: Sql, channel: ChannelRecord): Promise<void> => {
   const stored = await readMessage(sql, channel.name);

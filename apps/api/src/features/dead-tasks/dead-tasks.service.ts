@@ -76,8 +76,9 @@ export class DeadTasksService {
   }
 
   /**
-   * Restarts dead tasks, each at most once however many requests race (R9), in the order of their first runs (R29).
-   * Returns a result for each id. For a task that is already restarted, the result names the new id that it got then.
+   * Restarts dead tasks in the order in which they first ran (R29). Each task is restarted at most once, even if
+   * requests race (R9). Returns a result for each id. If a task was restarted earlier, its result has the new id from
+   * that restart.
    */
   restart(request: RestartRequest, audit: AuditContext): Promise<(RestartResult | ItemRefusal)[]> {
     return this.transactions.run({ kind: 'restart' }, (transaction) =>
@@ -85,7 +86,7 @@ export class DeadTasksService {
     );
   }
 
-  /** Permanently deletes those of these tasks that are dead. Returns a result for each id. */
+  /** Permanently deletes the given tasks if they are dead. Returns a result for each id. */
   delete(ids: readonly string[], audit: AuditContext): Promise<(DeleteResult | ItemRefusal)[]> {
     return this.transactions.run({ kind: 'delete_dead' }, (transaction) => deleteIn(transaction, ids, audit));
   }
@@ -135,7 +136,10 @@ export class DeadTasksService {
     });
   }
 
-  /** The new payload of the request, or null. Redaction marks in it are replaced by the values of the dead task. */
+  /**
+   * Returns the request's replacement payload, or null if it has none. Redacted values are filled in from the dead
+   * task's payload.
+   */
   private async payloadOf(sql: Sql, { ids, payload }: RestartRequest): Promise<string | null> {
     if (payload === undefined) return null;
     const [id = ''] = ids;
@@ -147,8 +151,8 @@ export class DeadTasksService {
 }
 
 /**
- * A dead task that holds its thread restarts at the thread's front (R23). Postponing it would hold up the thread's
- * tasks in every queue, so the caller must be allowed to share threads. Throws `forbidden`.
+ * Throws `forbidden` if the caller may not postpone these restarts. A dead task that holds its thread restarts at the
+ * front of the thread (R23). Postponing it delays the thread's tasks in every queue, which needs `sharesThreads`.
  */
 const checkPostponement = async (
   sql: Sql,
@@ -164,7 +168,7 @@ const checkPostponement = async (
   if (dead.some(({ id }) => holdingIds.has(id))) requireSharedThreads(caller);
 };
 
-/** The new ids of tasks that were restarted before and that the caller may read. */
+/** Returns a map from old id to new id for tasks that were already restarted, in queues that the caller may read. */
 const readSuccessors = async (
   sql: Sql,
   ids: readonly string[],

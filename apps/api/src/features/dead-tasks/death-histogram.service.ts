@@ -13,8 +13,8 @@ const roundStepsMs = [
 ].map((seconds) => seconds * secondMs);
 
 /**
- * Chooses the shortest round bucket width with which a histogram spans both times, and returns the range of the
- * buckets.
+ * Lays out the histogram's buckets from `firstMs` to `lastMs`, using the smallest round width that stays within the
+ * limit on buckets.
  */
 const bucketsBetween = (firstMs: number, lastMs: number) => {
   const countOf = (step: number): number => Math.floor(lastMs / step) - Math.floor(firstMs / step) + 1;
@@ -29,7 +29,10 @@ const bucketsBetween = (firstMs: number, lastMs: number) => {
 export class DeathHistogramService {
   constructor(private readonly redaction: Redaction) {}
 
-  /** If the filter has no start or no end, the matching deaths determine it. Throws `queue_not_found`. */
+  /**
+   * Returns the histogram. If the filter has no `from` or no `to`, the missing bound is chosen to include the matching
+   * dead tasks. Throws `queue_not_found`.
+   */
   get(filter: DeadTaskFilter, caller: Caller, reads: Reads): Promise<DeadTaskHistogram> {
     this.redaction.checkSearch(filter.q);
     return reads.readSnapshot(async (sql) => {
@@ -37,7 +40,8 @@ export class DeathHistogramService {
       const entries = selection.texts === undefined ? limits.histogramTasks : limits.histogramTextTasks;
       const window = await readDeathWindow(sql, selection, entries);
       const nowMs = await readClock(sql);
-      // If the count stopped at its limit, the histogram begins there. Earlier buckets would show false zeros.
+      // If counting stopped at its row limit, the histogram starts at the time it reached. Earlier buckets would
+      // wrongly show zero.
       const firstMs = window.stoppedAtMs ?? filter.from ?? window.oldestMs;
       const openEndMs = Math.max(window.newestMs ?? nowMs, filter.from === undefined ? 0 : nowMs);
       const lastMs = filter.to === undefined ? openEndMs : filter.to - 1;

@@ -62,7 +62,7 @@ export class ErrorGroupsService {
     });
   }
 
-  /** Throws `not_found`. */
+  /** Throws `not_found` if the group does not exist or the caller has no access to its queue. */
   async get(group: string, caller: Caller, reads: Reads): Promise<DeadTaskGroup> {
     await this.database.beforeRead(this.folding.catchUp());
     return await reads.read(async (sql) => {

@@ -15,7 +15,7 @@ import type { WholeDeadTask } from '../../store/dead-tasks/dead-task-export.js';
 
 type Exported = ExportedTask & { readonly payload: RawJson };
 
-/** A dead task as an export has it. */
+/** Converts a dead task into its exported form, with a redacted payload and its attempts. */
 export const toExported = ({ task, payload, attempts }: WholeDeadTask, redaction: Redaction): Exported => {
   const shown = redaction.redact(payload);
   return Object.assign(toDeadTaskResponse(task), {
@@ -52,13 +52,13 @@ const csvLineOf = (cells: readonly (string | number | null | undefined)[]): stri
     'always',
   );
 
-/** The text of an export: its beginning, then a line for each task. */
+/** Formats an export file: a header, then one line per task. */
 export interface ExportWriter {
   readonly head: string;
   lineOf(task: Exported): string;
 }
 
-/** The writer of each format. Excel reads CSV as UTF-8 only behind a byte order mark. */
+/** The writer for each format. CSV starts with a byte order mark, which Excel needs to read the file as UTF-8. */
 export const exportWriters: Readonly<Record<ExportFormat, ExportWriter>> = {
   jsonl: { head: '', lineOf: (task) => `${writeJson(task)}\n` },
   csv: {
@@ -70,13 +70,13 @@ export const exportWriters: Readonly<Record<ExportFormat, ExportWriter>> = {
   },
 };
 
-/** The closing quote or bracket of a line, and its line break. */
+/** Enough characters to cover a line's closing quote or bracket and its line break. */
 const closingCharacters = 3;
 
 /**
- * Holds back the last characters of each part until the next part is sent. An interrupted file then ends within a line
- * and cannot be parsed in either format. A reader thus notices the interruption even if a proxy turns it into a regular
- * end.
+ * Holds back the last characters of each chunk until the next chunk is sent. An interrupted download then ends in
+ * mid-line and fails to parse, as CSV or as JSON Lines. The reader notices the interruption even if a proxy ends the
+ * response normally.
  */
 export async function* withOpenEnds(parts: AsyncIterable<string>): AsyncGenerator<string> {
   let closing = '';

@@ -13,9 +13,9 @@ const tasksPerRead = 20_000;
 
 type Line = Pick<SizedTask, 'id' | 'bytes'>;
 
-/** A thread with several dead tasks, whose last death the export has not reached yet. */
+/** A thread with several dead tasks, some of which the export has not reached yet. */
 interface OpenThread {
-  /** The lines that are still to write, the next one last. */
+  /** The lines that remain to be written, in reverse order. */
   readonly lines: Line[];
   /** The task that died last. */
   readonly lastId: string | undefined;
@@ -31,17 +31,14 @@ const openThreadOf = (tasks: readonly (SizedTask & FirstRun)[]): OpenThread => (
 });
 
 /**
- * Orders the lines of an export, which reads the deaths from the oldest on. The tasks of one thread swap lines with
- * each other, so that they appear in the order of their first runs. A file that is enqueued again then keeps the order
- * of each thread (R29).
+ * Orders the lines of an export. Dead tasks are read by time of death, oldest first, but tasks in the same thread swap
+ * places to appear in the order in which they first ran. Enqueueing the file again then preserves each thread's order
+ * (R29).
  */
 export class ExportOrder {
   private readonly open = new Map<string, OpenThread>();
 
-  /**
-   * Reads the threads that first appear in this window of deaths. The method changes no state, so the read can be
-   * repeated.
-   */
+  /** Reads the threads that first appear in this batch of dead tasks. Changes no state, so the read can be retried. */
   async readNewThreads(
     sql: Sql,
     range: ExportedRange,
@@ -62,7 +59,7 @@ export class ExportOrder {
     return threads;
   }
 
-  /** The lines to write for a window. */
+  /** Returns the lines to write for one batch of dead tasks. */
   linesOf({ tasks, end }: ExportWindow, newThreads: ReadonlyMap<string, OpenThread>): Line[] {
     for (const [key, thread] of newThreads) this.open.set(key, thread);
     const lines = tasks.flatMap((task) => this.linesAt(task));
@@ -76,7 +73,10 @@ export class ExportOrder {
     return death.id === thread.lastId ? this.close(key) : thread.lines.splice(-1);
   }
 
-  /** Returns all remaining lines. A thread has more lines than deaths once one of its tasks has left the DLQ. */
+  /**
+   * Returns all of a thread's remaining lines, and forgets the thread. Several lines can remain if one of the thread's
+   * tasks left the DLQ during the export.
+   */
   private close(key: string): Line[] {
     const lines = this.open.get(key)?.lines.toReversed() ?? [];
     this.open.delete(key);

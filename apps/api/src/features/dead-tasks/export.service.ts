@@ -24,7 +24,7 @@ import { readClock } from '../../store/sql/clock.js';
 import { type ExportWriter, exportWriters, toExported, withOpenEnds } from './export-formats.js';
 import { ExportOrder } from './export-order.js';
 
-/** The bytes of payloads and errors that are read at once. */
+/** How many bytes of payloads and errors one read fetches. */
 const partBytes = 1024 * 1024;
 const callerCheckMs = 1_000;
 
@@ -42,7 +42,7 @@ interface Export {
  */
 @Injectable()
 export class DeadTaskExportService {
-  /** The open exports, with the names of their callers. */
+  /** A map from each open export stream to its caller's name. */
   private readonly streams = new Map<Readable, string>();
 
   constructor(
@@ -82,7 +82,7 @@ export class DeadTaskExportService {
     const parts = withOpenEnds(this.partsOf({ selection, writer: exportWriters[format], reads, check }));
     const stream = Readable.from(parts, { objectMode: false });
     this.streams.set(stream, caller.name);
-    // An error may come before the response listens for it.
+    // The stream may fail before the HTTP response has attached its own error listener.
     stream.on('error', () => undefined).once('close', () => this.streams.delete(stream));
     try {
       await this.record(query, audit);

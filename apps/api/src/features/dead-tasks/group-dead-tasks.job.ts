@@ -9,7 +9,10 @@ import { findUngrouped, groupDead, lockUngrouped } from '../../store/dead-tasks/
 /** Transactions are small, because each task may have 40 KiB of text. */
 const tasksPerTransaction = 100;
 
-/** Counts deaths and removals in the error groups, and assigns a group to tasks that died before groups existed. */
+/**
+ * Updates the error groups' counts as tasks enter and leave the DLQ. Also assigns a group to tasks that died before
+ * Spool had error groups.
+ */
 @Injectable()
 export class GroupDeadTasks implements Job {
   readonly name = 'group-dead-tasks';

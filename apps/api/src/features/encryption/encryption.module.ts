@@ -4,7 +4,7 @@ import { ConvertSecrets } from './convert-secrets.job.js';
 
 export const encryptionJobs = [ConvertSecrets];
 
-/** Converts the stored secrets when an encryption key is added or replaced. */
+/** Re-encrypts the stored secrets when an encryption key is added or replaced. */
 @Module({
   imports: [CoreModule],
   providers: encryptionJobs,

@@ -10,11 +10,11 @@ export interface SecretOwner {
   readonly name: string;
 }
 
-/** How the secrets of all pushes and channels are stored. */
+/** A summary of how the secrets of all push queues and alert channels are encrypted. */
 export interface SecretSurvey {
-  /** The number of stored values by the id of their key. */
+  /** A map from encryption key id to the number of secrets stored with that key. */
   readonly valuesByKey: Readonly<Record<string, number>>;
-  /** The owners of a secret that is readable, but not yet stored with the first key. */
+  /** The queues and channels with a readable secret that is not yet stored with the first configured key. */
   readonly unconverted: readonly SecretOwner[];
   readonly unreadable: readonly (SecretOwner & { readonly reason: string })[];
 }

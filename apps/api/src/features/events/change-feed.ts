@@ -6,7 +6,10 @@ import { Database } from '../../database/database.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
 import { type PartVersion, readChangeSnapshot } from '../../store/events/changes.js';
 
-/** The name under which changes outside any queue are listed; only callers that cover every queue get them. */
+/**
+ * The placeholder queue name for changes that belong to no queue. Only callers with access to every queue get these
+ * changes.
+ */
 export const noQueue = '';
 
 /** The names of the changed queues, by kind of change. */
@@ -20,7 +23,7 @@ export const mergeChanges = (one: Changes, other: Changes): Changes => {
   return merged;
 };
 
-/** The changes in queues that a caller covers. */
+/** Filters changes down to the queues that the caller may access. */
 export const changesFor = (caller: Caller, changes: Changes): Changes => {
   if (coversEveryQueue(caller)) return changes;
   const visible = new Map<ChangeKind, ReadonlySet<string>>();
@@ -42,7 +45,7 @@ export const toChangeEvent = (changes: Changes): ChangeEvent => ({
   }),
 });
 
-/** Five minutes, at one event a second. */
+/** Enough events for five minutes, at one event per second. */
 const maxKeptEvents = 300;
 
 interface Snapshot {
@@ -56,7 +59,7 @@ interface Snapshot {
  */
 @Injectable()
 export class ChangeFeed {
-  /** The prefix of this process's event ids. It tells them from the ids of other replicas and of earlier runs. */
+  /** A random prefix that distinguishes this process's event ids from those of other replicas and earlier processes. */
   private readonly epoch = randomBytes(8).toString('hex');
   private readonly events: Changes[] = [];
   private eventCount = 0;
@@ -74,7 +77,7 @@ export class ChangeFeed {
     return `${this.epoch}-${this.eventCount}`;
   }
 
-  /** Takes a first snapshot, unless there is one: changes after this call are found by the next poll. */
+  /** Takes the first snapshot if none exists yet, so that the next poll finds every change made after this call. */
   async prepare(): Promise<void> {
     if (this.last === null) await this.poll();
   }
@@ -105,7 +108,7 @@ export class ChangeFeed {
 
 const keyOf = ({ kind, queueId, version }: PartVersion): string => `${kind} ${queueId} ${version}`;
 
-/** The parts that only one of the snapshots has: new, deleted, or of another version. */
+/** Compares two snapshots, and returns a change for each entry that was added, was removed or has a new version. */
 const changesBetween = (before: Snapshot, after: Snapshot): Changes => {
   const changes = new Map<ChangeKind, Set<string>>();
   for (const [key, { kind, queueId }] of [...after.parts, ...before.parts]) {

@@ -31,7 +31,8 @@ export class EventsController {
     reply.headers(streamHeaders);
     if (request.method === 'HEAD') return '';
     const stream = await this.events.open(request, caller);
-    // Without this, a closed connection would keep its slot until the second heartbeat fails.
+    // Free the stream's slot as soon as the client disconnects. Otherwise it would stay taken until the second
+    // heartbeat fails.
     if (disconnected.aborted) reply.raw.destroy();
     else disconnected.addEventListener('abort', () => reply.raw.destroy());
     return stream;

@@ -5,7 +5,7 @@ import { ChangeFeed } from './change-feed.js';
 import { EventsController } from './events.controller.js';
 import { EventsService } from './events.service.js';
 
-/** Streams notices of changes, so that the console knows when to read again (ADR 18). */
+/** Streams change notifications, so that the console knows when to reload its data (ADR 18). */
 @Module({
   imports: [CoreModule, HttpModule],
   controllers: [EventsController],

@@ -19,12 +19,12 @@ import {
 
 /** The delay after which a browser reopens a broken stream. */
 const reopenAfterMs = 2_000;
-/** The longest time that a reader may accept nothing. */
+/** A stream is closed if its client has read nothing for this long. */
 const stallTimeoutMs = 30_000;
 
 /**
- * One listener's stream of events, as text. While the reader does not keep up, changes are merged instead of queued, so
- * the memory that a stream takes is bounded by the number of queues.
+ * One client's event stream, as text. While the client is too slow, changes are merged instead of queued, so the
+ * stream's memory use is bounded by the number of queues.
  */
 export class EventStream extends Readable {
   private pending: Changes = noChanges;
@@ -52,26 +52,26 @@ export class EventStream extends Readable {
     this.sendEvent('reset', {}, id);
   }
 
-  /** Applies the caller's present rights, to pending changes as well. */
+  /** Updates the caller's rights, and drops any pending changes that the caller may no longer see. */
   updateCaller(caller: Caller): void {
     this.caller = caller;
     this.pending = changesFor(caller, this.pending);
   }
 
-  /** Sends the changes that the caller may see, now or when the reader accepts them. */
+  /** Sends the changes that the caller may see. If the client is not reading, they are sent once it resumes. */
   publish(changes: Changes, id: string): void {
     this.pending = mergeChanges(this.pending, changesFor(this.caller, changes));
     this.pendingId = id;
     if (this.pending.size > 0 && this.blockedSinceMs === null) this.sendPending();
   }
 
-  /** Sends a heartbeat. It keeps proxies from closing the stream, and reports whether the changes are current. */
+  /** Sends a heartbeat, which keeps proxies from closing the stream and tells the client whether it is up to date. */
   sendHeartbeat(isCurrent: boolean): void {
     if (this.blockedSinceMs !== null) return;
     this.send(isCurrent ? ': alive\nevent: alive\ndata: {}\n\n' : ': open\n\n');
   }
 
-  /** Whether the reader has accepted nothing for too long. */
+  /** Whether the client has read nothing for too long. */
   isStalled(nowMs: number): boolean {
     return this.blockedSinceMs !== null && nowMs - this.blockedSinceMs > stallTimeoutMs;
   }
@@ -114,7 +114,10 @@ const retryAfterSeconds = 10;
 class StreamSlots {
   private readonly taken = new Set<{ readonly callerName: string }>();
 
-  /** Takes a slot and returns its release. Throws `rate_limited` for a caller with too many streams, else `unavailable`. */
+  /**
+   * Takes a slot, and returns a function that releases it. Throws `rate_limited` if the caller has too many streams,
+   * and `unavailable` if the replica has too many.
+   */
   take(callerName: string): () => void {
     const own = [...this.taken].filter((slot) => slot.callerName === callerName).length;
     if (own >= limits.eventStreamsPerCaller) {
@@ -135,7 +138,7 @@ class StreamSlots {
 }
 
 const pollIntervalMs = 1_000;
-/** A stream ends within a second of the end of its key or session, on every replica. */
+/** Short enough that every replica closes a stream within a second after its API key or session becomes invalid. */
 const accessCheckIntervalMs = 500;
 const heartbeatIntervalMs = 2_000;
 
@@ -166,9 +169,9 @@ export class EventsService {
   }
 
   /**
-   * Opens a stream. A caller that names the last event it received gets the changes since then, or a `reset` when that
-   * event is unknown here. Throws `rate_limited`, `unavailable`, and `unauthenticated` for a caller that was authenticated
-   * from a cache and has lost its rights.
+   * Opens a stream. A caller that sends `Last-Event-ID` gets the changes since that event, or a `reset` if this replica
+   * does not know the id. Throws `rate_limited` or `unavailable` if too many streams are open. Throws `unauthenticated`
+   * if the caller was authenticated from the cache but has since lost access.
    */
   async open(request: FastifyRequest, caller: Caller): Promise<EventStream> {
     const release = this.slots.take(caller.name);
@@ -209,7 +212,7 @@ export class EventsService {
     if (this.timers.length > 0) return;
     this.timers = [
       this.repeat(pollIntervalMs, () => this.publishChanges()),
-      // Access has its own timer, so that a slow poll does not delay the end of a caller's rights.
+      // Access is checked on a separate timer, so that a slow poll does not keep a revoked caller's stream open.
       this.repeat(accessCheckIntervalMs, () => this.checkAccess()),
       setInterval(() => this.sendHeartbeats(), heartbeatIntervalMs),
     ];
@@ -240,8 +243,9 @@ export class EventsService {
   }
 
   /**
-   * Checks access after the changes were read, so that a listener never gets changes made after its rights ended. A stream
-   * that opened meanwhile started with an id that includes these changes.
+   * Polls for changes and publishes them. Access is checked after the poll, so a client never gets changes made after
+   * it lost access. A stream that opens during the check misses nothing, because its first event id includes these
+   * changes.
    */
   private async publishChanges(): Promise<void> {
     this.unpublished = mergeChanges(this.unpublished, await this.feed.poll());
@@ -265,10 +269,7 @@ export class EventsService {
     });
   }
 
-  /**
-   * Authenticates the open requests again, and returns their callers in order. A caller that may no longer listen is
-   * null.
-   */
+  /** Authenticates the open requests again. Returns each request's caller, or null if the caller has lost access. */
   private async callersOf(requests: readonly FastifyRequest[]): Promise<(Caller | null)[]> {
     const callers = await this.callers.of(requests);
     return callers.map((caller) => (caller !== null && mayListen(caller) ? caller : null));

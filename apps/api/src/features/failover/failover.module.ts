@@ -26,14 +26,13 @@ const primaryServer: Provider = {
 export const failoverJobs = [FollowPrimary];
 
 /**
- * Follows the database to its new primary server.
+ * Follows the database to its new primary server after a failover.
  *
- * `features/failover/primary-server.ts` knows the server that its replica writes to, and the pools lend a
- * connection for a write only if it leads there. While the address leads to another server, writes pause
- * (`write-refusals.ts`), and the engine's `failover.ts` decides when to change to that server.
- * The change is one transaction, which raises every counter and stores the server in `primary_server`
- * (ADR 54). The prover runs real workers through failovers on a pair of MySQL servers
- * (`libs/test-bed/src/mysql-pair.ts`).
+ * `features/failover/primary-server.ts` tracks the server that this replica writes to, and the pools allow writes only
+ * on connections to that server. While the database's address leads to another server, writes pause
+ * (`write-refusals.ts`), and the engine's `failover.ts` decides when to switch. The switch is one transaction, which
+ * raises every id counter and records the server in `primary_server` (ADR 54). The prover runs real workers through
+ * failovers on a pair of MySQL servers (`libs/test-bed/src/mysql-pair.ts`).
  */
 @Module({
   imports: [CoreModule],

@@ -8,7 +8,7 @@ import { Database, UrgentDatabase } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { PrimaryServer } from './primary-server.js';
 
-/** The time between two checks of the database's address while a decision is pending, whatever the setting says. */
+/** How often the database's address is checked while a failover is undecided, regardless of `primaryCheckMs`. */
 const undecidedIntervalMs = 500;
 
 /**
@@ -37,8 +37,8 @@ export class FollowPrimary implements Job, OnModuleInit {
   }
 
   /**
-   * The first check may write, so it runs here and not in a provider's factory. When a start fails, Nest does not wait
-   * for factories, and the write would outlive the start.
+   * The first check may write, so it runs here and not in a provider factory. If startup fails, Nest does not wait for
+   * factories, so the write would still be running after the failure.
    */
   async onModuleInit(): Promise<void> {
     for (const database of this.databases) database.guardWith(this.primary);
@@ -69,8 +69,8 @@ export class FollowPrimary implements Job, OnModuleInit {
   }
 
   /**
-   * Asks whether the replica's own server has been made read-only. Nothing waits for the answer, because that server
-   * may be frozen or gone.
+   * Checks whether the server that this replica writes to has been made read-only. The check is not awaited, because
+   * that server may be frozen or gone.
    */
   private checkForFence(database: Database): void {
     if (this.checkingForFence.has(database)) return;

@@ -10,18 +10,21 @@ import {
   storeLoss,
 } from '../../store/failover/primary-server.js';
 
-/** A confirmed commit that the server lacked when the replica changed to it. */
+/** A confirmed commit that was missing on the new database server when the replica switched to that server. */
 export interface MissingCommit {
   readonly commit: ConfirmedCommit;
   readonly server: string;
-  /** By the database's clock. */
+  /** When the replica switched servers, by the database's clock. */
   readonly changedAtMs: number;
 }
 
 /** How long a missing commit may take to arrive. A promoted standby may still be applying what it has received. */
 const arrivalMs = 10_000;
 
-/** Returns the start of the lost period, or null if the commit has arrived. */
+/**
+ * Records a commit as lost, and returns the time from which commits are missing. Returns null if the commit has arrived
+ * after all.
+ */
 const recordLoss = async (
   sql: Sql,
   { commit, server, changedAtMs }: MissingCommit,
@@ -38,8 +41,8 @@ const recordLoss = async (
 };
 
 /**
- * Reports a missing commit as lost if it does not arrive in time. All replicas share one report, so no replica can
- * withdraw it later.
+ * Reports a missing commit as lost if it does not arrive in time. The wait is needed because all replicas share one
+ * report, which no replica can withdraw.
  */
 export class MissingCommits {
   private readonly dueAtMs = new Map<MissingCommit, number>();

@@ -34,7 +34,7 @@ export interface PrimarySettings {
   readonly logger: Logger;
 }
 
-/** A look at an unresponsive address must time out soon, so that the next look can find the standby. */
+/** A check of an unresponsive address must time out quickly, so that the next check can find the standby. */
 const lookTimeoutMs = 3_000;
 /**
  * Writes pause when the address has led to a former primary for this long. If the address stays there, all further
@@ -43,28 +43,26 @@ const lookTimeoutMs = 3_000;
 const pauseForStaleAfterMs = 3_000;
 
 /**
- * The database server that this replica writes to, called its own server (ADR 54). A pooled connection only compares
- * its server with that server. Every change is decided in {@link follow} by a look, which opens a fresh connection to
- * see where the database's address leads.
+ * Tracks the database server that this replica writes to, called its own server (ADR 54). Pooled connections are only
+ * checked against that server. Switching servers is left to {@link follow}, which opens a fresh connection to see where
+ * the database's address leads. The code calls this check a look.
  *
- * One look that finds another writable server pauses the writes, and one look that finds the own server resumes them. A
- * change of server cannot be undone, so it waits until the address has stayed with the other server for a while.
+ * Writes pause as soon as a look finds another writable server, and resume as soon as a look finds the replica's own
+ * server. A switch cannot be undone, so it waits until the address has led to the other server for a while.
  */
 export class PrimaryServer implements ServerGate {
-  /**
-   * Increases each time that the replica leaves a server. It starts at 1, because a pool without a gate is in epoch 0.
-   */
+  /** Incremented each time the replica leaves a server. Starts at 1, because a pool without a `ServerGate` uses 0. */
   epoch = 1;
   confirmations = 0;
   private own: OwnPrimary | null = null;
   private isOwnReadOnly = false;
-  /** Since when neither a look nor a commit has reached the replica's own server; null while the looks find it. */
+  /** Since when no address check or commit has reached this replica's database server. Null while checks reach it. */
   private missedSinceMs: number | null = null;
   private hasLeft = false;
   private isChanging = false;
   private lastCommit: ConfirmedCommit | null = null;
   private lastUserCommit: ConfirmedCommit | null = null;
-  /** The database's clock less `performance.now()`. */
+  /** The database's clock minus `performance.now()`. */
   private clockOffsetMs = 0;
   private stale: { readonly server: string; readonly sinceMs: number } | null = null;
   private following: Promise<void> | null = null;
@@ -86,12 +84,15 @@ export class PrimaryServer implements ServerGate {
     return this.refusals.current;
   }
 
-  /** Whether further looks are needed to decide about a pause, a former primary or a missing commit. */
+  /**
+   * Whether more address checks are needed, because writes are paused, the address leads to a former primary, or a
+   * commit is missing.
+   */
   get isUndecided(): boolean {
     return this.isPaused || this.stale !== null || !this.missing.isEmpty;
   }
 
-  /** The nodes of Galera and OceanBase agree on every commit, so it does not matter which of them a connection leads to. */
+  /** False for Galera and OceanBase. Their nodes agree on every commit, so a connection may lead to any node. */
   private get isFollowed(): boolean {
     const { kind, isClustered } = this.settings.type;
     return kind !== 'oceanbase' && !isClustered;
@@ -130,14 +131,16 @@ export class PrimaryServer implements ServerGate {
     if (!this.isFollowed) return 'current';
     if (access === 'read' && (await this.isOwn(sql))) return 'current';
     const standing = standingOf(this.own, await onPathOfWrites(sql, () => this.readFacts(sql)));
-    // During a pause, the job already looks often. If this look fails, the job repeats it and logs the error.
+    // Check the address now, unless writes are paused and the job is already checking often. A failure is ignored here,
+    // because the job repeats the check and logs the error.
     if ((standing === 'new' || standing === 'stale') && !this.isPaused) this.follow().catch(() => undefined);
     return standing;
   }
 
   /**
-   * Asks the replica's own server whether it has been fenced (made read-only), over a pooled connection that may still
-   * lead there. An idle replica could otherwise miss the fence, and would delay a switchover.
+   * Checks whether the server that this replica writes to has been fenced (made read-only). Uses a pooled connection,
+   * which may still lead to that server. Without this check, an idle replica could miss the fence and delay a
+   * switchover.
    */
   async checkForFence(sql: Sql): Promise<void> {
     const wasReadOnly = this.isOwnReadOnly;
@@ -158,7 +161,9 @@ export class PrimaryServer implements ServerGate {
     for (const listener of this.listeners[event]) listener();
   }
 
-  /** Whether a session leads to the replica's own server. Also notes whether that server is read-only. */
+  /**
+   * Whether a connection leads to the server that this replica writes to. If so, also notes whether it is read-only.
+   */
   private async isOwn(sql: Sql): Promise<boolean> {
     if (!this.isFollowed || this.settings.isPrivate) return true;
     const { server, isWritable } = await onPathOfWrites(sql, () => readServerIdentity(sql));
@@ -172,22 +177,22 @@ export class PrimaryServer implements ServerGate {
     commit = this.lastCommit,
   ): Promise<ServerFacts> {
     const seen = await readServerFacts(sql, commit);
-    // A private database keeps its stored identity. It has no standby, and MariaDB's identity would change with the
-    // random port.
+    // For a private database, use the stored server identity. Such a database has no standby, and MariaDB's identity
+    // would change with each random port.
     return this.settings.isPrivate ? { ...seen, server: seen.stored?.server ?? seen.server } : seen;
   }
 
   private async readAddress(): Promise<ServerFacts> {
     const { server, type } = this.settings;
     const startedAtMs = performance.now();
-    // The last commit is taken before the read, because the read's snapshot may lack a later commit.
+    // Capture `lastCommit` before the read, because a later commit might be missing from the read's snapshot.
     const { lastCommit } = this;
     try {
       return await withPlainConnection(server, lookTimeoutMs, (rows) =>
         this.readFacts({ rows, serverKind: type.kind }, lastCommit),
       );
     } catch (error) {
-      // A locked table or a limit of the account does not suggest that the server is gone.
+      // An error sent by the server, such as a locked table or an account limit, does not mean that the server is gone.
       if (!isServerError(error)) this.missedSinceMs ??= startedAtMs;
       throw error;
     }
@@ -215,13 +220,13 @@ export class PrimaryServer implements ServerGate {
   }
 
   /**
-   * Decides what to do after a look that has not found the replica's own server. While it waits, it may pause the
-   * writes.
+   * Decides whether to switch servers or wait, after an address check has not found the expected server. May pause
+   * writes for the wait.
    */
   private decide(seen: ServerFacts, standing: ServerStanding, nowMs: number): 'wait' | 'change' {
     const missedMs = nowMs - (this.missedSinceMs ??= nowMs);
     if (standing === 'read-only') {
-      // A replica can start on a read-only server, so its start must not go on waiting.
+      // A replica is allowed to start on a read-only server, so end any pause that is holding up its startup.
       if (this.own === null) this.refusals.resume();
       return 'wait';
     }
@@ -254,7 +259,7 @@ export class PrimaryServer implements ServerGate {
   private async record(seen: ServerFacts): Promise<RecordedChange> {
     const { own: from } = this;
     const { kind, primary } = changeTo(from, seen);
-    // A start that finds nothing changed writes nothing, so it also works while commits hang.
+    // If the server is unchanged at startup, write nothing. A replica can then start even while commits hang.
     if (from === null && kind === 'join')
       return {
         primary: { ...primary, name: seen.name, firstId: seen.firstId },

@@ -17,8 +17,8 @@ import type { MissingCommit } from './missing-commits.js';
 export interface OwnPrimary extends Primary {
   readonly name: string;
   /**
-   * The id to which the id counters were last raised. The replica remembers it, because a new server may have lost that
-   * raise and may have a clock that is behind.
+   * The value to which the id counters were last raised. The replica keeps it in memory, because a new server may have
+   * lost that update, and its clock may be behind.
    */
   readonly firstId: bigint;
 }
@@ -35,9 +35,9 @@ export interface Departure {
 
 export interface RecordedChange {
   readonly primary: OwnPrimary;
-  /** The name of the server that Spool wrote to before; null at a start that finds nothing changed. */
+  /** The name of the server that Spool wrote to before. Null if the replica is starting and the server is unchanged. */
   readonly previousName: string | null;
-  /** Null unless the server lacks the replica's last commit that changed a user's data. */
+  /** The replica's last commit of user data, if the new server lacks that commit. Otherwise null. */
   readonly missing: MissingCommit | null;
 }
 

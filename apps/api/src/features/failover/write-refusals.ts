@@ -16,11 +16,11 @@ const reasons = {
 type Cause = keyof typeof reasons;
 
 /**
- * Writes wait for this long after a pause begins, which covers a five-second glitch of the address and the next check.
- * Later writes are refused at once.
+ * For this long after a pause begins, writes wait instead of failing. That is enough for the database's address to be
+ * wrong for five seconds, plus the next check. Later writes are refused at once.
  */
 const longestWaitMs = 6_500;
-/** An address that keeps alternating between two servers must not flood the log. */
+/** Each reason is logged at most this often, so that an address flapping between servers cannot flood the log. */
 const logAgainMs = 60_000;
 
 interface Pause {
@@ -28,7 +28,7 @@ interface Pause {
   readonly waiting: Set<() => void>;
 }
 
-/** Knows why a replica takes no writes, logs the reason, and lets writes wait for the end of a pause. */
+/** Tracks and logs why this replica refuses writes, and lets writes wait until a pause ends. */
 export class WriteRefusals {
   current: WriteRefusal | null = null;
   private pause: Pause | null = null;
@@ -41,22 +41,22 @@ export class WriteRefusals {
     return this.pause !== null;
   }
 
-  /** Stops all writes until {@link resume}. `server` is where the address leads. */
+  /** Pauses all writes until {@link resume}. `server` is the server that the database's address now leads to. */
   pauseFor(cause: Cause, server: string): void {
     this.pause ??= { waitsUntilMs: performance.now() + longestWaitMs, waiting: new Set() };
     this.set(cause, { server });
   }
 
   /**
-   * Pauses the writes for a change of server. The change usually takes only moments, so the time for which writes wait
-   * starts again.
+   * Pauses writes while the replica switches servers. A switch is usually quick, so the period in which writes wait
+   * instead of failing starts again.
    */
   pauseForChange(server: string): void {
     this.pauseFor('changing', server);
     if (this.pause !== null) this.pause.waitsUntilMs = performance.now() + longestWaitMs;
   }
 
-  /** Notes why a single write was refused. A pause keeps its own reason. */
+  /** Records why a single write was refused. Does nothing during a pause, so that the pause's reason is kept. */
   note(cause: Cause): void {
     if (this.pause === null) this.set(cause, {});
   }
@@ -89,7 +89,7 @@ export class WriteRefusals {
     for (const goOn of pause.waiting) goOn();
   }
 
-  /** Notes that writes work, unless they are paused. */
+  /** Clears the current refusal, because writes work again. Does nothing during a pause. */
   end(): void {
     if (this.current === null || this.pause !== null) return;
     if (this.isLogged)
@@ -98,10 +98,7 @@ export class WriteRefusals {
     this.isLogged = false;
   }
 
-  /**
-   * Ends a refusal only if its reason is a read-only server. Finding the server writable says nothing about the other
-   * reasons.
-   */
+  /** Clears the current refusal only if a read-only server caused it. Other causes can persist on a writable server. */
   endReadOnly(): void {
     if (this.current?.reason === reasons['read-only']) this.end();
   }

@@ -30,7 +30,7 @@ import { Metrics } from '../../telemetry/metrics.js';
 const joinsPerRead = 500;
 const walkEveryMs = 500;
 const transactionsAtOnce = 4;
-/** After this many joins, a run checks for further joins that have ended meanwhile. */
+/** After closing this many joins, a run checks whether more joins have ended in the meantime. */
 const joinsPerRound = 100;
 
 type DueJoin = Pick<JoinRecord, 'id' | 'queueId' | 'finalQueueId'>;
@@ -39,8 +39,8 @@ const isOver = ({ state, waitsForDead }: JoinRecord, totals: JoinTotals): boolea
   isJoinOver({ ...totals, waitsForDead: waitsForDead && state === 'open' });
 
 /**
- * Enqueues the final tasks of joins (J2). A replica looks at the joins whose counts it has changed. It also scans all
- * joins, because a replica may stop between a change and its look.
+ * Enqueues the final tasks of joins (J2). Each replica checks the joins whose counts it has changed. It also scans all
+ * joins, because another replica may have stopped after changing a join but before checking it.
  */
 @Injectable()
 export class CloseJoins implements Job {
@@ -133,7 +133,7 @@ const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: n
     readJoinTotals(sql, [id]).then((found) => found.get(id)),
   ]);
   if (totals === undefined) return false;
-  // The join is already closed or gone. Deleting one of its dead tasks still writes counts, which are removed here.
+  // The join is already closed or deleted. Deleting one of its dead tasks still writes count rows, so clean them up.
   if (join?.closedAtMs !== null) {
     deleteJoinCounts(sql, id);
     return false;
@@ -157,8 +157,8 @@ const enqueueFinalTask = async (
   if (queue === undefined)
     throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
   const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
-  // The final task carries the join's creation time, because an erasure selects by that time even after the join is
-  // gone (R32).
+  // Store the join's creation time on the final task. An erasure filters by that time, even after the join has been
+  // deleted (R32).
   const attributes = { ...arrival.attributes, endedJoin: JSON.stringify({ ...ended, createdAtMs }) };
   const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
   const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();

@@ -27,7 +27,7 @@ const joinNotFound = (id: string): SpoolError =>
     `There is no join ${id}: it never existed, was deleted, or its retention ended.`,
   );
 
-/** A join is visible to the callers that cover the queue of its batch. */
+/** Reads, explains and deletes joins. A caller sees a join only with access to the queue of the join's batch. */
 @Injectable()
 export class JoinsService {
   constructor(
@@ -35,7 +35,7 @@ export class JoinsService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** Throws `queue_not_found`. */
+  /** Returns a page of joins. Throws `queue_not_found` if the query names an unknown queue. */
   list(query: JoinQuery, caller: Caller, reads: Reads): Promise<Page<Join>> {
     const page = this.cursors.page('joins', query, [idValue]);
     return reads.readSnapshot(async (sql) => {
@@ -56,7 +56,7 @@ export class JoinsService {
     });
   }
 
-  /** Throws `join_not_found`. */
+  /** Throws `join_not_found` if the join does not exist or the caller may not see it. */
   get(id: string, caller: Caller): Promise<Join> {
     return this.database.readSnapshot(
       async (sql) => await findVisible(sql, id, (await readJoins(sql, [id])).get(id), caller),
@@ -82,7 +82,7 @@ export class JoinsService {
     });
   }
 
-  /** Throws `join_not_found`, and `conflict` for a closed join. */
+  /** Deletes an open join. Throws `join_not_found`, or `conflict` if the join is already closed. */
   async delete(id: string, audit: AuditContext): Promise<void> {
     await this.database.write(async (sql) => {
       const { state, queue, name, counts } = await findVisible(

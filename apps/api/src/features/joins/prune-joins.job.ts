@@ -10,7 +10,7 @@ import { readQueuesNow } from '../../store/queues/queues.js';
 const joinsPerTransaction = 100;
 const rowsPerTransaction = 1_000;
 
-/** Deletes each closed join after the time for which its queue keeps completed tasks. */
+/** Deletes closed joins. A closed join is kept for as long as its queue keeps completed tasks. */
 @Injectable()
 export class PruneJoins implements Job {
   readonly name = 'prune-joins';
@@ -39,7 +39,7 @@ export class PruneJoins implements Job {
   }
 }
 
-/** Deletes the rows that list each join's tasks, up to a limit. A join is deleted together with its last row. */
+/** Deletes the joins' task lists, up to `rowsPerTransaction` rows. A join itself is deleted once its list is empty. */
 const pruneSome = async (sql: Sql, ids: readonly string[]): Promise<void> => {
   let rowsLeft = rowsPerTransaction;
   for (const id of ids) {

@@ -18,7 +18,7 @@ const joinsPerRun = 100;
 export class RecountJoins implements Job {
   readonly name = 'recount-joins';
   readonly intervalMs = 60_000;
-  /** The counts of the joins that the last run saw. */
+  /** A map from join id to the counts that the previous run read, as JSON. */
   private seen = new Map<string, string>();
   private afterId = '0';
 
@@ -28,7 +28,7 @@ export class RecountJoins implements Job {
     @Inject(LOGGER) private readonly logger: Logger,
   ) {}
 
-  /** Recounts the joins of the last run that have not changed since, and notes the next joins. */
+  /** Recounts the joins whose counts have not changed since the previous run, then reads the next page of joins. */
   async run(): Promise<void> {
     for (const [id, counts] of await this.readCounts([...this.seen.keys()]))
       if (counts === this.seen.get(id)) await this.recount(id);
@@ -42,7 +42,10 @@ export class RecountJoins implements Job {
     return new Map([...totals].map(([id, counts]) => [id, JSON.stringify(counts)]));
   }
 
-  /** The lock keeps two replicas from making the same correction. A task that has vanished counts as removed. */
+  /**
+   * Corrects a join's counts, treating vanished tasks as removed. The join is locked, so that two replicas cannot both
+   * apply the correction.
+   */
   private async recount(joinId: string): Promise<void> {
     const miscount = await this.transactions.run({ kind: 'repair' }, async ({ sql, joins }) => {
       const join = await lockJoin(sql, joinId);

@@ -15,17 +15,17 @@ import { Shutdown } from '../../shared/shutdown.js';
 /** A caller that claims tasks. */
 export interface Claimant extends Pick<ClaimRequest, 'leaseMsOf'> {
   readonly audit: AuditContext;
-  /** Set where the caller gave its call an id. */
+  /** The hash of the dequeue id, if the caller sent an id. */
   readonly dequeueDigest?: string | undefined;
-  /** Whether the leases get the queue's keepalive timeout, whatever the request names. */
+  /** Whether the leases use the queue's keepalive timeout, even if the request specifies another timeout. */
   readonly usesQueueTimeout?: boolean;
   /** Aborts when the caller disconnects, or cancels the call. */
   readonly disconnected: AbortSignal;
-  /** Whether the caller's credentials are still valid: they may have ended while it waited. Never throws. */
+  /** Checks whether the caller's credentials are still valid after a long poll. Never throws. */
   readonly isStillKnown: () => Promise<boolean>;
 }
 
-/** A response within this time needs no second authentication: the caller was authenticated as the call began. */
+/** A dequeue that responds within this time does not authenticate its caller a second time. */
 const authenticatedForMs = 500;
 
 /** Claims tasks for callers of dequeue, at once or when some become ready. */
@@ -40,9 +40,8 @@ export class DequeueService {
   }
 
   /**
-   * Claims up to `max` tasks, waiting up to `waitMs` for the first. When the caller disconnects before its response,
-   * or its credentials end while it waits, its tasks are handed back and the attempts do not count (R11). Throws
-   * `queue_not_found`, `unauthenticated`.
+   * Claims up to `max` tasks, waiting up to `waitMs` for the first. If the caller disconnects or loses access while
+   * waiting, the tasks are handed back without using up an attempt (R11). Throws `queue_not_found`, `unauthenticated`.
    */
   async dequeue(
     queueName: string,
@@ -52,8 +51,8 @@ export class DequeueService {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
     const wanted = claimRequestOf(request, claimant);
-    // To yield is to leave a slot to other task types for a moment (L9). A caller with a short wait does not yield,
-    // because it could get nothing although tasks could start.
+    // Yielding briefly leaves a free slot to other task types (L9). A caller with a short `waitMs` never yields,
+    // because it could time out empty-handed even though tasks could start.
     const mayYield = wanted.types !== undefined && request.waitMs > yieldMs.longest;
     const waiter = new Waiter(mayYield ? { mayYield, ...wanted } : wanted, request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter);
@@ -71,8 +70,8 @@ export class DequeueService {
   }
 
   /**
-   * Adapts the claim of an exchange to the callers that wait in a long poll. If they wait on an empty queue, a worker
-   * that exchanges gets only the successors of its own tasks.
+   * Adjusts an exchange's claim to be fair to long-polling callers. While such callers wait on an empty queue, the
+   * exchange claims only if its own transaction has made tasks ready.
    */
   besideWaiting(queueName: string, wanted: ClaimRequest): ClaimRequest {
     const request: ClaimRequest = wanted.types === undefined ? wanted : { mayYield: true, ...wanted };

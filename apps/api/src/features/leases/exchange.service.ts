@@ -11,11 +11,11 @@ import { TaskTransactions } from '../../core/transaction/task-transactions.js';
 import { type Claimant, claimRequestOf, DequeueService } from './dequeue.service.js';
 import { completeItems, completeResultOf, failItems, failResultOf } from './settle.service.js';
 
-/** The results of an exchange: of the items that it settled, and the tasks that it claimed. */
+/** The result of an exchange: an outcome for each settled task, and the newly claimed tasks. */
 export interface Exchanged {
   readonly complete: readonly (CompleteResult | ItemRefusal)[];
   readonly fail: readonly (FailResult | ItemRefusal)[];
-  /** Undefined if the call named no reserved task as running. */
+  /** The results for the reserved tasks that the call reported as running. Undefined if it reported none. */
   readonly running: ReportResults['running'] | undefined;
   readonly tasks: readonly ClaimedTask[];
 }
@@ -58,8 +58,8 @@ export class ExchangeService {
     if (request.dequeue === undefined || wanted === null || tasks.length > 0) return { ...exchanged, tasks };
     if (!hasSettled)
       return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
-    // A yield (L9) or a locked limit can postpone a claim. Spool's libraries then go on with a long poll. Other
-    // programs may take an empty response for an empty queue, so the claim is repeated for them.
+    // A claim can be postponed because it yielded to other task types (L9) or the queue's limits were locked. Spool's
+    // libraries then long-poll. Other clients might conclude that the queue is empty, so the claim is retried for them.
     const isPutOff = claim?.remainder === 'yielded' || claim?.remainder === 'locked';
     if (!isPutOff || isExchanging(wanted) || named.length > 0) return { ...exchanged, tasks };
     await pause(Math.min(claim.retryInMs ?? 0, yieldMs.longest));

@@ -37,7 +37,7 @@ const lapseType = 'KEEPALIVE_LAPSED';
 
 const possiblyRunOf = ({ id, lease }: LockedTask): string[] => possiblyRunIds(id, lease?.reservation ?? null);
 
-/** The error message of a lapsed lease. `maxRunMs` does not limit the lease of a push, so it is ignored there. */
+/** Builds the error message for a lapsed lease. Ignores `maxRunMs` in push queues, where it does not limit leases. */
 const messageOf = (locked: LockedTasks, task: LockedTask): string => {
   if (task.lease === null) throw new Error(`Task ${task.id} has lapsed without a lease.`);
   const { maxRunMs, push } = queueOf(locked, task).configuration;
@@ -81,8 +81,8 @@ export class ExpireLeases implements Job {
       for await (const page of pages) {
         const due = page.filter((lease) => !this.grace.covers(lease, lease.foundAtMs));
         if (due.length === 0) continue;
-        // A commit must succeed first. If commits had just begun to hang, a lapse would be decided now and take effect
-        // after the outage.
+        // Check that commits work first. If they had just begun to hang, a lease would be expired now, and that
+        // decision would take effect after the outage.
         await this.grace.requireCommitWithin(0);
         const count = await this.batches.run(due);
         expired += count;
@@ -97,7 +97,8 @@ export class ExpireLeases implements Job {
   private async expireTogether(taskIds: readonly string[], watch: LockWatch): Promise<number> {
     const expired = await this.transactions.run({ kind: 'expire', ...watch }, async (transaction) => {
       const locked = await loadLockedTasks(transaction, taskIds, { areLeased: true });
-      // The grace for outages is checked again, because an outage may have come between the search and the locks.
+      // Check the outage grace period again, because an outage may have occurred between finding and locking the
+      // leases.
       const lapsed = [...locked.tasks.values()].filter(
         ({ lease }) =>
           lease !== null && lease.expiresAtMs <= locked.nowMs && !this.grace.covers(lease, locked.nowMs),

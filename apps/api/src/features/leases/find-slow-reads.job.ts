@@ -11,30 +11,31 @@ import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
 /**
- * A queue gets a bookmark when reads from its start take this long, and loses it when they take less than half as long.
+ * A queue gets a bookmark when reading its ready index from the start takes this long. The bookmark is removed when
+ * that read takes less than half as long.
  */
 const slowReadMs = 2;
 /**
- * How many timings in a row must agree. The server normally purges deleted rows about once a second, so a read just
- * before a purge is slow too. Under an old snapshot, a read may be quick by chance if it ends at a task that has just
- * arrived.
+ * How many consecutive measurements must be slow to add a bookmark, or quick to remove it. A single measurement can
+ * mislead. A healthy server purges deleted rows about once a second, so a read just before a purge is slow. Under an
+ * old snapshot, a read can be quick by chance if it stops at a newly arrived task.
  */
 const timingsInRow = { slow: 6, quick: 4 } as const;
-/** If reads take this long, two timings are enough. */
+/** If a read takes this long, two slow measurements are enough to add a bookmark. */
 const certainMs = 100;
-/** The reads of a queue are timed once work on it has taken this long. */
+/** A queue's read time is measured only after the replica has spent this much time working on the queue. */
 const usedForMs = 100;
 const queuesPerRun = 2;
-/** This is no multiple of the server's purge interval, so the timings fall on different points of that interval. */
+/** Deliberately not a multiple of the server's purge interval, so that measurements hit different points of it. */
 const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
 /**
- * The pause between timings while no queue has a bookmark. An old snapshot slows all queues, so timing one queue is
- * enough to notice it.
+ * The pause between measurements while no queue has a bookmark. An old snapshot slows all queues, so measuring one
+ * queue is enough to notice it.
  */
 const calmPauseMs = 1_000;
 
-/** The last slow timing of a queue that has a bookmark. */
+/** The latest slow measurement of a bookmarked queue, and when to measure again. */
 interface Timing {
   readonly readMs: number;
   readonly againAtMs: number;
@@ -51,7 +52,7 @@ export class FindSlowReads implements Job {
   readonly name = 'find-slow-reads';
   readonly intervalMs = 300;
   private readonly timings = new Map<number, Timing>();
-  /** For each queue without a bookmark, how many timings in a row were slow. */
+  /** A map from queue id to the number of consecutive slow measurements, for queues without a bookmark. */
   private readonly candidates = new Map<number, number>();
   private reportAtMs = 0;
   private calmUntilMs = 0;

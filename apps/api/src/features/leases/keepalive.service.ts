@@ -27,12 +27,12 @@ import { locateTasks } from '../../store/tasks/tasks.js';
 
 type Result = KeepaliveResult | ItemRefusal;
 
-/** Null for an item whose lease another transaction has locked. */
+/** The result of one keepalive item, or null if another transaction has locked the item's lease. */
 type Attempted = Result | null;
 
 /**
- * How long a call retries locked leases. The wait is shorter if other leases were extended, because the worker learns
- * that only from the response.
+ * How long a call keeps retrying locked leases. If the call has already extended other leases, it gives up sooner,
+ * because the worker needs the response to learn of those extensions.
  */
 export const lockedLeaseWaitMs = { besideExtended: 1_000, otherwise: 6_000 } as const;
 const retryDelayMs = { first: 5, longest: 200 } as const;
@@ -110,14 +110,14 @@ const keepaliveIn = async (
   const extensions = new Map<string, LeaseExtension>();
   const results = presented.map((item): Attempted => {
     const check = checkToken(item.state, item.leaseToken);
-    // The item is retried, because the transaction with the lock may be settling the task or passing its lease on. A
-    // wrong token stays wrong, so it needs no retry.
+    // Retry a locked lease later, because the other transaction may be settling the task or passing the lease to the
+    // next task. An item with a wrong token is refused without a retry.
     if (locked.busyTokens.get(item.id) === item.leaseToken && check.kind !== 'task_not_found') return null;
     if (check.kind === 'lease_lost' && locked.reservedTokens.get(item.id) === item.leaseToken)
       return notRunning(item.id);
     if (check.kind !== 'current') return refusalOf(item.id, check);
     const extension = extensionOf(item, locked);
-    // A second item on a lease keeps the progress that the first reported, unless it reports its own.
+    // If two items extend the same lease and the second reports no progress, keep the first item's progress.
     const progress = extension.progress ?? extensions.get(extension.key)?.progress ?? null;
     extensions.set(extension.key, { ...extension, progress });
     const leaseMs = Math.max(0, extension.expiresAtMs - locked.nowMs);
@@ -146,9 +146,9 @@ const notRunning = (id: string): ItemRefusal => ({
 });
 
 interface LockedHolders {
-  /** The token of each lease that another transaction has locked, by the ids of the tasks that name the lease. */
+  /** A map from task id to lease token, for leases that another transaction has locked. */
   readonly busyTokens: ReadonlyMap<string, string>;
-  /** The token of the lease that reserves a task, by the task's id. */
+  /** A map from task id to lease token, for tasks that a lease has reserved. */
   readonly reservedTokens: ReadonlyMap<string, string>;
   readonly holders: ReadonlyMap<string, LeaseHolder>;
   readonly queues: ReadonlyMap<number, QueueRecord>;
@@ -156,8 +156,8 @@ interface LockedHolders {
 }
 
 /**
- * Locks the leases of tasks. A task's lease key never changes, so it is read without a lock. A task without a lease
- * may have been deleted meanwhile, so it is read once more.
+ * Locks the leases of these tasks. The tasks are read without a lock, because a task's lease key never changes. Tasks
+ * without a lease are read again, in case they were deleted in the meantime.
  */
 const lockHolders = async (sql: Sql, ids: readonly string[]): Promise<LockedHolders> => {
   const locations = await locateTasks(sql, ids);

@@ -8,11 +8,11 @@ import { type Timed, timed } from '../../store/claim/timed-reads.js';
 
 /** A busy server can make any single search slow, so searches count as slow only after several slow ones in a row. */
 const slow = { searches: 3, ms: 5 } as const;
-/** How long searches go untimed after a quick search, because timing a search costs two more statements. */
+/** After a quick search, searches are not timed for this long, because timing costs two extra statements. */
 const untimedMs = 2_000;
 /**
- * A search that continues the previous search goes back this far, because a lease may have lapsed before its
- * transaction committed.
+ * An incremental search overlaps the previous search by this much, because a lease can lapse before the transaction
+ * that wrote it commits.
  */
 const openCommitMs = 1_000;
 
@@ -23,10 +23,10 @@ const openCommitMs = 1_000;
  */
 export class LapseSearch {
   private slowSearches = 0;
-  /** By `performance.now()`. */
+  /** When the next search from the start of the index is due, by `performance.now()`. */
   private fromStartAtMs = 0;
   private timeAtMs = 0;
-  /** By the database's clock. */
+  /** The time up to which lapsed leases have been searched, by the database's clock. */
   private searchedUntilMs = 0;
 
   constructor(

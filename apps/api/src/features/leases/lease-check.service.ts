@@ -10,7 +10,10 @@ interface CheckCall extends LeaseCheck {
   readonly caller: Caller;
 }
 
-/** Finds lost leases between keepalives. It writes and locks nothing, and calls that arrive together share one read. */
+/**
+ * Lets workers check for lost leases between keepalives. A check neither writes nor locks, and concurrent calls share
+ * one read.
+ */
 @Injectable()
 export class LeaseCheckService {
   private readonly batcher = new CallBatcher((calls: readonly CheckCall[]) => this.findAll(calls), {
@@ -23,7 +26,7 @@ export class LeaseCheckService {
 
   constructor(private readonly database: Database) {}
 
-  /** The ids of the tasks whose tokens are not current (R12), or whose queues the caller does not cover. */
+  /** Returns the ids of tasks whose lease token is no longer valid (R12), or whose queue the caller may not access. */
   findLost({ items }: LeaseCheck, caller: Caller): Promise<string[]> {
     return this.batcher.submit({ items, caller });
   }

@@ -3,8 +3,8 @@ import type { ClaimedTask } from '../../core/claim/lease-tasks.js';
 import { isoTime } from '../../shared/time.js';
 
 /**
- * What a response says about its leases, counted from the arrival of its request by `performance.now()` (R31). The tasks
- * of a response come from one claim, so their leases have the same times.
+ * Computes the lease durations for a response. They are measured from the request's arrival, by `performance.now()`
+ * (R31). All tasks in a response come from one claim, so the first task's times apply to all of them.
  */
 export const leaseTermsOf = ([task]: readonly ClaimedTask[], arrivedAtMs: number): LeaseTerms => {
   if (task === undefined) return {};

@@ -21,7 +21,7 @@ import { asksForQueueTimeout } from './queue-timeout.js';
 import { SettleService } from './settle.service.js';
 import { TakeBackService } from './take-back.service.js';
 
-/** The calls about tasks that workers hold. */
+/** The routes that extend, check and end leases. */
 @Controller()
 export class LeasesController {
   constructor(
@@ -100,7 +100,7 @@ const toResponses = (tasks: readonly ClaimedTask[], dequeue: DequeueCall, { head
   return tasks.map((task) => toLeasedTaskResponse(task, dequeue, timeoutMs));
 };
 
-/** The calls of workers that claim tasks. */
+/** The routes through which workers claim tasks. */
 @Controller()
 export class ClaimController implements OnApplicationShutdown {
   private readonly named: NamedDequeues;
@@ -147,7 +147,10 @@ export class ClaimController implements OnApplicationShutdown {
     this.named.stop();
   }
 
-  /** Runs a call, which can be cancelled if it has an id. Throws `validation_failed` for a malformed id. */
+  /**
+   * Runs a dequeue or an exchange, which is cancellable if it has a dequeue id. Throws `validation_failed` for a
+   * malformed id.
+   */
   private claim<Result>(call: ClaimingCall, run: (claimant: Claimant) => Promise<Result>): Promise<Result> {
     const claimant = this.claimantOf(call);
     const header = call.headers[dequeueIdHeader];
@@ -163,7 +166,7 @@ export class ClaimController implements OnApplicationShutdown {
     );
   }
 
-  /** If the query that authenticates the caller again fails, the caller still counts as authenticated. */
+  /** Describes the caller of a claim. If the query that rechecks the credentials fails, they count as still valid. */
   private claimantOf({ audit, disconnected, request, headers }: ClaimingCall): Claimant {
     const isStillKnown = async (): Promise<boolean> =>
       (await this.access.authenticateAgain(request).catch(() => audit.caller)) !== null;

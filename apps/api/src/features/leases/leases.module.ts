@@ -19,14 +19,15 @@ import { WorkersService } from './workers.service.js';
 export const leasesJobs = [ExpireLeases, FindSlowReads, MoveBookmarks, ProbeCommits, RecordWorkers];
 
 /**
- * The calls of workers: dequeue, keepalive, complete, fail and exchange. Its jobs end the leases of silent workers.
+ * Serves the calls of workers: dequeue, keepalive, complete, fail and exchange. A job ends the leases of silent
+ * workers.
  *
- * `tasks.lapses` counts how many times in a row a task's lease has lapsed (R33). A task with repeated lapses is a
- * suspect, because it may be crashing its workers. A claim recognises a suspect from the task rows that it has already
- * locked. Only if it finds a suspect does the claim lock the rows of its holders in `suspect_holders`
- * (`core/claim/suspects.ts`). A holder is a worker, or a queue with push. If a holder may not get a suspect, the claim
- * reads the queue again and skips the suspects, as it would skip tasks of other types. Suspects stay among the ordinary
- * ready tasks (the main lane), where replicas of earlier releases can find them.
+ * `tasks.lapses` counts how many times in a row a task's lease has lapsed (R33). A task with repeated lapses is called
+ * a suspect, because it may be crashing its workers. A claim recognises suspects from the task rows that it has already
+ * locked. Only when it finds a suspect does it lock rows in `suspect_holders` (`core/claim/suspects.ts`). A holder is
+ * the worker or push queue that would run the task. If the holder may not take a suspect, the claim reads the queue
+ * again and skips suspects, just as it skips tasks of other types. Suspects stay among the ordinary ready tasks (the
+ * main lane), where replicas of earlier releases can find them.
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -8,11 +8,11 @@ import { findFirstDue } from '../../store/claim/bookmarked-reads.js';
 import { type Bookmark, indexStart } from '../../store/claim/ready-index.js';
 
 const intervalMs = 100;
-/** A bookmark moves up when a read from there takes this long. */
+/** A bookmark is advanced when a read that starts at the bookmark takes this long. */
 const slowLookMs = 0.7;
 const longestLookPauseMs = 1_600;
 const shortestSweepPauseMs = 1_000;
-/** A safety margin. The next sweep must end before the previous sweep is too old, even if it starts late. */
+/** A safety margin, so that even a sweep that starts late finishes within `maxDelayMs` of the previous sweep. */
 const reserveMs = 1_000;
 
 /** When the next reads of a queue are due, by `performance.now()`. */
@@ -23,9 +23,9 @@ interface Pace {
 }
 
 /**
- * Maintains this replica's bookmarks, the positions in the ready index at which claims begin to read. A look reads from
- * a bookmark, and moves it up past deleted rows. A sweep reads from the start of the index, and moves the bookmark back
- * if other replicas have put tasks before it.
+ * Maintains this replica's bookmarks, the positions in the ready index at which claims begin to read. `look` reads from
+ * a bookmark and advances it past deleted rows. `sweep` reads from the start of the index, and moves the bookmark back
+ * if other replicas have inserted tasks before it.
  */
 @Injectable()
 export class MoveBookmarks implements Job {

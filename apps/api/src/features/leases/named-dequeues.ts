@@ -10,17 +10,20 @@ import { findLeasesOfDequeues } from '../../store/leases/leases.js';
 import { findQueue } from '../../store/queues/queues.js';
 
 /**
- * The digest of a dequeue's id that its leases store: 8 bytes in hex. A space is a safe separator, because no queue's
- * name contains one.
+ * Hashes a dequeue id to 8 bytes in hex, which are stored with the dequeue's leases. A space is a safe separator,
+ * because queue names contain no spaces.
  */
 export const dequeueDigestOf = (queueName: string, dequeueId: string): string =>
   hash('sha256', `${queueName} ${dequeueId}`, 'hex').slice(0, 16);
 
-/** How long a cancelled id is watched: the longest wait of a call, and as long again for the network and the claim. */
+/**
+ * How long to watch for late leases after a dequeue is cancelled. This is twice the longest long poll, to allow for
+ * network delays and the claim itself.
+ */
 const watchMs = 2 * limits.waitMs;
-/** Half of the shortest lease. */
+/** How often to check for the leases of cancelled dequeues: twice within the shortest possible lease. */
 const sweepEveryMs = limits.minKeepaliveTimeoutMs / 2;
-/** Keeps the sweeps of queues with very many leases to a tenth of the time. */
+/** The pause after a sweep is this many times its duration, which limits the load when queues have many leases. */
 const restFactor = 10;
 const maxWatched = 5_000;
 
@@ -37,10 +40,10 @@ interface Watched {
 }
 
 /**
- * Cancels dequeues and exchanges by their id (R11). If the call runs on this replica, the cancel waits for its end and
- * then releases its leases. Any other call may still claim tasks, because it runs on another replica or is delayed in
- * the network. This replica therefore watches for the leases of such a call for a while. Checking for cancels in the
- * claim would cost every dequeue a statement.
+ * Cancels dequeues and exchanges by their id (R11). If the call is running on this replica, cancelling waits for the
+ * call to end and then releases its leases. A call on another replica, or one delayed in the network, may still claim
+ * tasks later, so this replica watches for its leases for a while. Checking for cancellations inside the claim would
+ * cost every dequeue a statement.
  */
 export class NamedDequeues {
   private readonly running = new Map<string, RunningCall>();
@@ -68,7 +71,7 @@ export class NamedDequeues {
     }
   }
 
-  /** Ends calls and releases their leases; returns the ids of these tasks. Throws `queue_not_found`. */
+  /** Cancels the calls with these ids, and returns the ids of the tasks that it released. Throws `queue_not_found`. */
   async cancel(queueName: string, dequeueIds: readonly string[], audit: AuditContext): Promise<string[]> {
     const queue = await this.read((sql) => findQueue(sql, queueName));
     if (queue === null) throw queueNotFound(queueName);
@@ -80,7 +83,7 @@ export class NamedDequeues {
     try {
       return await this.release(queue.id, digests, audit);
     } catch (error) {
-      // The ids need no watching, because the caller repeats a cancel that failed.
+      // Stop watching these ids, because the caller will retry the failed cancellation.
       for (const digest of digests)
         if (this.watched.get(digest)?.audit === audit) this.watched.delete(digest);
       throw error;
@@ -99,7 +102,7 @@ export class NamedDequeues {
       released.push(
         ...(await undoClaim(this.transactions, leases.slice(from, from + limits.batchItems), audit)),
       );
-    // A call claims only once, so these calls can get no further leases.
+    // Stop watching these calls. A call claims only once, so they cannot get more leases.
     for (const { digest } of leases) this.watched.delete(digest);
     return released;
   }
@@ -123,8 +126,8 @@ export class NamedDequeues {
   private async sweep(): Promise<void> {
     const startedAtMs = performance.now();
     let restMs = 0;
-    // An operator's cancel runs separately, because it has its own audit entry. The other cancels of a queue share one
-    // read.
+    // Each cancellation by an operator runs separately, because it has its own audit entry. All other cancellations in
+    // a queue share one read.
     const groups = groupBy([...this.watched.values()], ({ audit, queueId }) =>
       audit.isAudited ? audit : queueId,
     );
@@ -136,7 +139,7 @@ export class NamedDequeues {
       try {
         await this.release(first.queueId, digests, first.audit);
       } catch {
-        // The database is away, and the next sweep tries again.
+        // The database is unavailable. The next sweep tries again.
         continue;
       }
       restMs += restFactor * (performance.now() - sentAtMs);

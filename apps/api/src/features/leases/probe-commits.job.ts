@@ -13,7 +13,7 @@ export class ProbeCommits implements Job {
 
   async run(): Promise<void> {
     await this.grace.requireCommitWithin(1_500).catch((error: unknown) => {
-      // Finding an outage is no failure of this job, and readiness already reports it.
+      // An outage is not a failure of this job, and the readiness check already reports it.
       if (!(error instanceof SpoolError && error.code === 'unavailable')) throw error;
     });
   }

@@ -2,7 +2,10 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { keepaliveTimeoutHeader } from '@spool/contracts';
 import { validationFailed } from '../../shared/spool-error.js';
 
-/** Whether a call asks for its queue's keepalive timeout in place of its own. Throws `validation_failed`. */
+/**
+ * Whether the request's header asks to use the queue's keepalive timeout instead of the timeout in the body. Throws
+ * `validation_failed` for any header value other than `queue`.
+ */
 export const asksForQueueTimeout = ({ [keepaliveTimeoutHeader]: value }: IncomingHttpHeaders): boolean => {
   if (value === undefined || value === 'queue') return value !== undefined;
   const message =

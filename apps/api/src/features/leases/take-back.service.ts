@@ -6,7 +6,7 @@ import type { AuditContext } from '../../shared/caller.js';
 
 type Results = readonly (TakeBackResult | ItemRefusal)[];
 
-/** Rolls back the transaction of a dry run, and carries its results. */
+/** Thrown to roll back a dry run's transaction and pass its results out. */
 class Previewed extends Error {
   constructor(readonly results: Results) {
     super('A preview was rolled back.');

@@ -21,7 +21,7 @@ export class WorkersService {
     private readonly recorder: QueueStatsRecorder,
   ) {}
 
-  /** A page of workers, by name, on one queue or on all that the caller covers. Throws `queue_not_found`. */
+  /** A page of workers, sorted by name, for one queue or all of the caller's queues. Throws `queue_not_found`. */
   async list(
     query: {
       queue?: string | undefined;

@@ -1,4 +1,4 @@
-/** The helpers that the checks for problems share. */
+/** Helpers shared by the problem checks. */
 import type { HealthProblem } from '@spool/contracts';
 import { hourMs, isoTime } from '../../shared/time.js';
 import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-facts.js';
@@ -22,7 +22,7 @@ export const ofQueue = (
 export const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
   pausedSinceMs === null && openBreaker === null;
 
-/** No problem of a queue is older than the queue, although its tasks may be scheduled earlier. */
+/** When a problem began. This is never before the queue was created, even if its tasks were scheduled earlier. */
 export const sinceOf = ({ ageMs }: QueueFacts, nowMs: number, lastedMs: number): string =>
   isoTime(nowMs - Math.min(ageMs, lastedMs));
 

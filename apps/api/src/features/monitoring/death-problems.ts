@@ -1,4 +1,4 @@
-/** The problems of tasks that have died. */
+/** Finds problems related to dead tasks. */
 import type { HealthProblem } from '@spool/contracts';
 import { dyingMs, type ListedError, namedError } from '../../shared/attempt-summary.js';
 import { hourMs, isoTime, minuteMs } from '../../shared/time.js';
@@ -14,10 +14,13 @@ const risingFactor = 2;
 
 const leastOutageDeaths = 5;
 const outageDeathPart = 0.9;
-/** The deaths stay in the counts for ten minutes, but the outage is over once tasks complete and none dies. */
+/**
+ * An outage is over once a task has completed and none has died for this long, even though the deaths stay in the
+ * statistics for ten minutes.
+ */
 const recoveredAfterMs = minuteMs;
 
-/** Makes the problem of a queue's deaths critical if nearly every task that ended lately has died. */
+/** Upgrades a `dead-tasks` problem to critical if nearly all of the queue's recently ended tasks died. */
 const asOutage = (
   { name, flow: { died, finished }, attempts, newestDeadAtMs, deadToLookAt }: QueueFacts,
   error: Pick<ListedError, 'type' | 'message'> | null | undefined,
@@ -41,7 +44,7 @@ export const findDeadTasks: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => {
     const { deadToLookAt, oldestDeadAtMs } = queue;
     if (deadToLookAt === 0) return [];
-    // A short retention can remove the dead task between its count and the read of its error.
+    // With a short retention, a dead task may be deleted after it was counted but before its error is read.
     const error = queue.newestDeadError ?? queue.attempts.failures?.unkeptDeath;
     return ofQueue(queue, {
       kind: 'dead-tasks',
@@ -89,14 +92,19 @@ const errorOf = ({ group: { errorType: type, message }, rootCause }: ErrorFacts)
 
 const nameOf = (facts: ErrorFacts): string => errorOf(facts).type ?? errorText(errorOf(facts));
 
-/** Empty for an error without a type, because `nameOf` already shows its text. */
+/**
+ * The error text to append to a problem's message. Empty if the error has no type, because the message then already
+ * uses the text as the error's name.
+ */
 const textOf = (facts: ErrorFacts): string =>
   errorOf(facts).type === null ? '' : lastErrorText(errorOf(facts));
 
 const isResolved = ({ group: { resolvedAtMs, lastSeenAtMs } }: ErrorFacts): boolean =>
   resolvedAtMs !== null && lastSeenAtMs <= resolvedAtMs;
 
-/** An error rises while it still occurs, and the last two hours had more than twice the usual deaths. */
+/**
+ * An error is rising if it still occurs, and it killed more than twice the usual number of tasks in the last two hours.
+ */
 export const findRisingErrors: Check = ({ errors, nowMs }) =>
   errors.flatMap((error) => {
     const { group, deathsPerHour } = error;

@@ -1,4 +1,4 @@
-/** The problem of a queue whose attempts fail, long before its tasks die. */
+/** Detects a queue whose attempts are failing, long before its tasks die. */
 import type { HealthProblem } from '@spool/contracts';
 import { type Streak, streakOf } from '../../shared/attempt-summary.js';
 import { isoTime, minuteMs, secondMs } from '../../shared/time.js';
@@ -36,8 +36,8 @@ const hasFailedSince = ({ lastAtMs }: FailingTask, { lastCompletedAtMs }: Failin
   lastAtMs > (lastCompletedAtMs ?? -Infinity);
 
 /**
- * The failures since the last completion. The tasks' rows are counted too, because an older release or a killed replica
- * may not have recorded its failures.
+ * Counts the failed attempts since the queue last completed a task. Besides the recorded failures, this checks the task
+ * rows, because an older release or a killed replica may not have recorded its failures.
  */
 const longestStreakOf = (queue: QueueFacts, work: FailingWork, tasks: readonly FailingTask[]): Streak => {
   const recorded = streakOf(queue.attempts.failures, work.lastCompletedAtMs);
@@ -71,7 +71,10 @@ const everyAttemptFails: Rule = (queue, work, nowMs) => {
   return { severity: isOfSeveral ? 'critical' : 'warning', count, sinceMs, text, task };
 };
 
-/** A busy queue is judged by its last minutes, so that the problem begins and ends soon. */
+/**
+ * Finds a queue in which most attempts fail. For a busy queue only the last few minutes count, so that the problem
+ * appears and clears quickly.
+ */
 const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
   const period = periods.find(({ failed, completed }) => failed + completed >= leastAttempts);
   const [task] = tasks;
@@ -87,8 +90,8 @@ const mostAttemptsFail: Rule = (queue, { tasks, periods }, nowMs) => {
 };
 
 /**
- * Finds a task that has been failing for long. A single failure with a long backoff is an ordinary retry if other tasks
- * have completed since.
+ * Finds a task that has been failing for a long time. A task that failed once and has a long backoff is not reported if
+ * other tasks have completed since.
  */
 const taskKeepsFailing: Rule = (queue, work, nowMs) => {
   const [task, ...others] = work.tasks
@@ -101,7 +104,7 @@ const taskKeepsFailing: Rule = (queue, work, nowMs) => {
   return { severity: 'warning', count: task.failures, sinceMs: task.firstAtMs, text, task };
 };
 
-/** Whether all or most attempts of a queue fail, and not only those of one task. */
+/** Whether all or most of a queue's attempts are failing. A single failing task is not an outage. */
 export const hasOutage = (queue: QueueFacts, { failing, nowMs }: ProblemFacts): boolean => {
   const work = failing.get(queue.id);
   if (work === undefined) return false;
@@ -112,8 +115,8 @@ export const hasOutage = (queue: QueueFacts, { failing, nowMs }: ProblemFacts): 
 };
 
 /**
- * The problem is derived from tasks that are still in the queue. It therefore outlasts any backoff, and ends when those
- * tasks are gone.
+ * Finds failing attempts by looking at the tasks that are still in the queue. The problem therefore persists through
+ * any backoff, and clears when those tasks are gone.
  */
 export const findFailingAttempts: Check = ({ queues, failing, nowMs }) =>
   queues.flatMap((queue) => {

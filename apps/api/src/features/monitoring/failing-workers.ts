@@ -1,4 +1,4 @@
-/** The problem of a worker that fails far more than the others of its queue. */
+/** Detects a worker that fails far more often than the other workers of its queue. */
 import type { HealthProblem } from '@spool/contracts';
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerFacts } from '../../store/leases/worker-attempts.js';
@@ -8,12 +8,13 @@ import { formatCount } from './problem-words.js';
 const leastAttempts = 10;
 const leastShare = 0.2;
 const factor = 3;
-/** Every worker is judged every few seconds, so the usual two standard errors would often accuse an unlucky one. */
+/**
+ * Every worker is tested every few seconds, so the usual threshold of two standard errors would cause many false
+ * alarms.
+ */
 const leastStandardErrors = 4;
 const stoppedMs = 5 * minuteMs;
-/**
- * The most failing workers that are examined in each queue, because each of them is compared with all other workers.
- */
+/** At most this many failing workers are examined per queue, because each is compared with all other workers. */
 const mostSuspects = 20;
 
 type Period = 'whole' | 'recent';
@@ -35,9 +36,9 @@ const isBeyondChance = (own: AttemptCounts, others: AttemptCounts): boolean => {
 };
 
 /**
- * Sums the attempts of the workers that fail far less often than this worker. Returns null unless they do most of the
- * other workers' work. A sum of all others would let two broken workers hide each other. Workers with few attempts
- * count together as one worker.
+ * Sums the attempts of the healthy workers, meaning those that fail far less often than this worker. Comparing with all
+ * other workers would let two broken workers hide each other. Workers with few attempts are pooled as one worker.
+ * Returns null if the healthy workers did less than half of the others' work, or the difference could be chance.
  */
 const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): AttemptCounts | null => {
   const peers = [

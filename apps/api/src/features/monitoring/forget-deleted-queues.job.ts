@@ -4,7 +4,10 @@ import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { readQueues } from '../../store/queues/queues.js';
 
-/** Drops this replica's counters of deleted queues, which no metric shows. Any replica may have deleted a queue. */
+/**
+ * Frees this replica's in-memory counters for deleted queues, which no metric shows. The job checks the database,
+ * because another replica may have deleted the queue.
+ */
 @Injectable()
 export class ForgetDeletedQueues implements Job {
   readonly name = 'forget-deleted-queues';

@@ -61,14 +61,14 @@ export class Readiness {
     private readonly shutdown: Shutdown,
   ) {}
 
-  /** Checks now; never throws. */
+  /** Runs the readiness check. Never throws. */
   async check(): Promise<ReadinessReport> {
     if (this.shutdown.retiredBy !== null) return tooNew(this.shutdown.retiredBy);
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
       const { status, checks } = reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
-      // An obstacle to writes does not make the replica unready. It hits all replicas, so a load balancer would cut off
-      // reads and the console too.
+      // The replica stays ready when writes are blocked. That affects all replicas at once, so a load balancer would
+      // otherwise cut off reads and the console too.
       return { status, checks: { ...checks, ...this.obstacleToWrites() } };
     } catch (error) {
       return { status: 'unavailable', checks: { database: reasonOf(error) } };
@@ -82,8 +82,8 @@ export class Readiness {
   }
 
   /**
-   * Concurrent checks share one read, because anybody can call them and they use the connections reserved for
-   * credentials and keepalives.
+   * Concurrent checks share one read. The endpoint is public, and it uses the connections that are reserved for
+   * authentication and keepalives.
    */
   private inspect(): Promise<Schema> {
     this.reading ??= this.read().finally(() => {
@@ -103,7 +103,7 @@ export class Readiness {
 
 type Health = ResponseOf<typeof routes.ready>;
 
-/** Responds whether the process runs, and whether it can work. */
+/** Serves the liveness and readiness probes. */
 @Controller()
 export class HealthController {
   constructor(private readonly readiness: Readiness) {}

@@ -15,10 +15,10 @@ import { ProblemsService } from './problems.service.js';
 const freshMs = 5_000;
 /** While a scrape waits for its numbers, it probes the database at this interval and with this timeout. */
 const probe = { everyMs: 50, timeoutMs: 400 } as const;
-/** Older numbers are left out of a scrape. */
+/** Cached numbers older than this are left out of a scrape. */
 const longestAgeMs = 60_000;
 
-/** Each part is null when its last read is more than a minute ago. */
+/** The data for one scrape. A field is null if it has not been read successfully in the last minute. */
 interface Scraped {
   readonly numbers: InstallationNumbers | null;
   readonly problems: readonly HealthProblem[] | null;
@@ -30,7 +30,7 @@ const succeedsWithin = (work: Promise<unknown>, timeoutMs: number): Promise<bool
     () => false,
   );
 
-/** The numbers of the installation, read from the database at scrapes and cached. */
+/** Caches the installation-wide metrics, which are read from the database when Prometheus scrapes. */
 @Injectable()
 export class InstallationCache {
   private latest: { readonly numbers: InstallationNumbers; readonly atMs: number } | null = null;
@@ -48,9 +48,9 @@ export class InstallationCache {
   }
 
   /**
-   * The numbers, and the problems that the caller may see. A scrape waits up to `waitMs` for a slow read, but not for a
-   * database that does not respond. It then gets the results of the previous read. Reading in the background instead
-   * would load installations that nobody scrapes.
+   * Returns the metrics and the problems that the caller may see. Waits up to `waitMs` for a fresh read, and then falls
+   * back to the previous results. The wait ends early if the database does not respond. There is no background refresh,
+   * because that would put load on installations that nobody scrapes.
    */
   async read(caller: Caller, waitMs: number): Promise<Scraped> {
     const reads = [this.problems.refresh(), ...(this.ageMs() > freshMs ? [this.refresh()] : [])];
@@ -63,7 +63,7 @@ export class InstallationCache {
 
   private async whileDatabaseResponds(waiting: Promise<unknown>): Promise<void> {
     while (!(await succeedsWithin(waiting, probe.everyMs))) {
-      // Scrapes share one probe, because it takes one of the few connections of keepalives.
+      // Scrapes share one probe, because the probe uses one of the few connections reserved for keepalives.
       this.probing ??= this.urgent.read(readClock).finally(() => {
         this.probing = null;
       });
@@ -71,7 +71,7 @@ export class InstallationCache {
     }
   }
 
-  /** The last known queues, of any age: the metrics of this replica need only their names. */
+  /** The queues from the last read, however old. Per-replica metrics need them only for their names. */
   get lastKnownQueues(): InstallationNumbers['queues'] {
     return this.latest?.numbers.queues ?? [];
   }

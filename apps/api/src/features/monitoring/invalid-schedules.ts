@@ -4,7 +4,7 @@ import type { InvalidSchedule } from '../../store/monitoring/problem-facts.js';
 import { readSpecsAfter } from '../../store/schedules/schedules.js';
 
 const pageSize = 200;
-/** The search reads every schedule, so its result is kept for this many times its duration. */
+/** The search reads every schedule, so its result is cached for the search's duration times this factor. */
 const freshFactor = 100;
 const maxFreshMs = 60_000;
 

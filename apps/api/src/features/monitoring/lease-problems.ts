@@ -1,4 +1,4 @@
-/** The problems of tasks that run for too long, whose worker is silent, or whose expired lease stays. */
+/** Finds lease problems: tasks that run too long, silent workers, and expired leases that Spool has not ended. */
 import { type HealthProblem, type QueuePush } from '@spool/contracts';
 import { leaseMsOf } from '../../outbound/push-lease.js';
 import { groupBy } from '../../shared/collections.js';
@@ -8,25 +8,25 @@ import type { ProblemFacts, QueueFacts } from '../../store/monitoring/problem-fa
 import { type Check, ofQueue, sumOf } from './check-parts.js';
 import { counted, inWords } from './problem-words.js';
 
-/** A lease is long after this many times the 95th percentile of its queue's runs, at least a minute. */
+/** A lease counts as long after the queue's p95 run time multiplied by this factor, but never in under a minute. */
 const longLeaseFactor = 3;
 const shortestLongLeaseMs = minuteMs;
-/** A lease is long after this time in a queue whose usual run is not known. */
+/** If a queue's usual run time is unknown, a lease counts as long after this time. */
 const unknownLongLeaseMs = 10 * minuteMs;
 /**
- * A worker is silent after this part of the lease's timeout. Workers send a keepalive after a third, so after half of
- * it a keepalive is missing.
+ * A worker counts as silent after this fraction of the keepalive timeout. Workers send a keepalive after a third of the
+ * timeout, so by half they have missed one.
  */
 const silentPartOfTimeout = 0.5;
 const shortestSilenceMs = minuteMs;
 const boundStepMs = 5 * secondMs;
 
-/** Rounded up, so that many queues have the same bounds. */
+/** Rounds a threshold up, so that many queues share the same thresholds. */
 const roundBound = (ms: number): number => Math.ceil(ms / boundStepMs) * boundStepMs;
 
 /**
- * The bounds beyond which a lease of a queue is too long, or its worker silent. A push sends no keepalives, and its
- * timeout says how long a delivery may take.
+ * Returns a queue's thresholds for a long lease and for a silent worker. Push deliveries send no keepalives, so in a
+ * push queue both thresholds allow for a whole delivery.
  */
 export const leaseBoundsOf = (
   runP95Ms: number | null,
@@ -108,7 +108,7 @@ export const findBlockedThreads: Check = (facts) =>
         severity: 'critical',
         since: isoTime(lease.startedAtMs),
         queue: queue.name,
-        // If a thread belongs to one queue, all its tasks are in that queue, so the lease's queue is the scope.
+        // A queue-scoped thread has all its tasks in one queue, so the lease's queue is the thread's scope.
         subject: { type: 'thread', id: thread.id, scope: thread.scopeQueueId === 0 ? null : queue.name },
         taskId: lease.taskId,
         message:
@@ -172,8 +172,8 @@ export const findOverdueLeases: Check = (facts) =>
       {
         ...ofQueue(queue, {
           kind: 'long-lease',
-          // This is only a warning. A replica that starts after a long stop also finds such leases, while their results
-          // are still on the way.
+          // Only a warning, because a replica that starts after a long downtime also finds expired leases while the
+          // workers' results are still on their way.
           severity: 'warning',
           since: isoTime(lease.expiresAtMs),
           message:

@@ -16,13 +16,13 @@ interface Sighting {
 const standsStill = ({ pausedSinceMs, tasks, oldestReadyAgeMs, workers }: QueueFacts): boolean =>
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > stuckMs && workers + tasks.in_progress > 0;
 
-/** Finds the queues whose limits a frozen transaction has locked. It asks only about limited queues whose tasks wait. */
+/** Finds queues whose limits are locked by a frozen transaction. Checks only queues with limits and waiting tasks. */
 export class LockedLimits {
   private sightings = new Map<number, Sighting>();
 
   /**
-   * For how long each queue's limits have been locked, by queue id. The method looks repeatedly, because a lock in
-   * normal use is free or has a new holder at the next look.
+   * Returns a map from queue id to how long the queue's limits have been locked. Each lock is checked repeatedly,
+   * because a healthy lock is free or has a new holder by the next check.
    */
   async read(
     database: Database,

@@ -1,12 +1,12 @@
-/** The problems of work that is not done: tasks that expire, and enqueues that a full queue refuses. */
+/** Finds work that never gets done: tasks that expire, and enqueues that a full queue refuses. */
 import { secondMs } from '../../shared/time.js';
 import { type Check, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount } from './problem-words.js';
 
 const leastExpiries = 10;
 /**
- * A queue counts as refusing for this long after a refusal. While workers take tasks out, a full queue is often just
- * below its limit.
+ * A queue is still reported as refusing tasks for this long after its last refusal. A full queue often dips just below
+ * its limit as workers finish tasks.
  */
 const refusingMs = 30 * secondMs;
 

@@ -1,10 +1,10 @@
 import { dayMs, isoTime } from '../../shared/time.js';
 import { type Check, ofQueue } from './check-parts.js';
 
-/** How long a loss is shown. After a failover at night, operators must still see it in the morning. */
+/** How long lost commits are reported. After a failover at night, operators must still see them in the morning. */
 const shownMs = dayMs;
 
-/** Nothing says whose changes were lost, so each queue that existed then has the problem. */
+/** Reports lost commits for every queue that existed at the time, because Spool cannot tell which were affected. */
 export const findLostCommits: Check = ({ lostCommits: lost, queues, nowMs }) => {
   if (lost === null || nowMs - lost.noticedAtMs >= shownMs) return [];
   return queues

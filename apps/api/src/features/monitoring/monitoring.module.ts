@@ -17,8 +17,8 @@ import { StatisticsService } from './statistics.service.js';
 export const monitoringJobs = [CheckSchema, ForgetDeletedQueues, RecordStatistics];
 
 /**
- * The probes, the metrics, the statistics and the problems of the installation. The module is global, because
- * the strips of threads use the facts of the problems, and features do not import each other.
+ * Serves health probes, metrics, statistics and problems. The module is global because the threads feature needs
+ * `ProblemFactsSource`, and features may not import each other.
  */
 @Global()
 @Module({

@@ -1,6 +1,6 @@
 /**
- * Reports the limit keys that an operator has paused or limited. These reports replace the long waits that such keys
- * would cause.
+ * Reports the limit keys that an operator has paused or limited. Their waiting tasks are reported here instead of as
+ * `long-wait` problems.
  */
 import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';

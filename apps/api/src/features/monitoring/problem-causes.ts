@@ -1,4 +1,4 @@
-/** Finds the problems that follow from another one, so that a list can show one outage as one problem. */
+/** Finds problems that are caused by another problem, so that a list can show one outage as one entry. */
 import type { HealthProblem, HealthProblemKind } from '@spool/contracts';
 import { groupBy, indexBy } from '../../shared/collections.js';
 import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
@@ -55,7 +55,7 @@ const ofBlockedThread: Rule = ({ numbers, subject, queue }, own, { facts, byQueu
   return blocker.state === 'running-long' ? there.longRuns : there.standstill;
 };
 
-/** Deaths from before an outage have another cause. */
+/** Blames dead tasks on the queue's outage, unless the tasks began dying before the outage. */
 const ofDeaths: Rule = ({ since }, { outage }) =>
   outage !== undefined && since >= outage.since ? outage : undefined;
 
@@ -65,8 +65,8 @@ const ofError: Rule = (problem, own, scene) =>
     : ofDeaths(problem, own, scene);
 
 /**
- * How each kind of problem finds its cause. The rules must not form a cycle, except that a problem may be its own
- * cause, which ends the chain.
+ * The rule that finds the cause for each kind of problem. The rules must not form a cycle. A rule may return the
+ * problem itself, which makes that problem the root cause.
  */
 const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'lost-commits': (_problem, _own, { firstLoss }) => firstLoss,
@@ -83,7 +83,10 @@ const rules: Partial<Record<HealthProblemKind, Rule>> = {
   'regressed-error': ofError,
 };
 
-/** The same problems in the same order, with `group` and `folded` where several have one cause. */
+/**
+ * Gives problems with the same root cause the same `group`, and keeps their order. The root cause also gets `folded`,
+ * the number of other problems in its group.
+ */
 export const withCauses = (problems: readonly HealthProblem[], facts: ProblemFacts): HealthProblem[] => {
   const outages = indexBy(
     facts.queues.filter((queue) => hasOutage(queue, facts)),
@@ -115,13 +118,13 @@ const isFolded = ({ group, folded }: HealthProblem): boolean => group !== undefi
 
 const deathsOf = ({ numbers }: HealthProblem): number => numbers['recentDeaths'] ?? 0;
 
-/** Keeps the order of urgency. Among rising errors, the one with the most deaths comes first. */
+/** Sorts problems of the same severity and kind by recent deaths, most first. The order of urgency is kept. */
 const worstFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   [...groupBy(problems, ({ severity, kind }) => `${severity} ${kind}`).values()].flatMap((alike) =>
     alike.toSorted((left, right) => deathsOf(right) - deathsOf(left)),
   );
 
-/** The worst problem of each queue, then the second of each, and so on. */
+/** Interleaves the queues' problems: each queue's worst problem, then each queue's second worst, and so on. */
 const inTurns = (problems: readonly HealthProblem[]): HealthProblem[] =>
   [...groupBy(problems, ({ queue }) => queue).values()]
     .flatMap((own) => worstFirst(own).map((problem, turn) => ({ problem, turn })))

@@ -81,7 +81,7 @@ const checks: Readonly<Record<HealthProblemKind, Check>> = {
 
 const severities: readonly HealthProblemSeverity[] = ['critical', 'warning', 'info'];
 
-/** Finds the problems, by severity, then by kind; within a kind in the order of its check. */
+/** Finds all problems, sorted by severity and then by kind. Problems of one kind stay in their check's order. */
 export const findProblems = (facts: ProblemFacts): HealthProblem[] => {
   const found = healthProblemKind.options.flatMap((kind) => checks[kind](facts));
   return severities.flatMap((severity) => found.filter((problem) => problem.severity === severity));

@@ -32,10 +32,7 @@ const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts
   return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));
 };
 
-/**
- * Adds root causes to the errors that problems name. Stack traces are large, so the traces of other errors are not
- * read.
- */
+/** Adds root causes only to the errors that a problem mentions, because that means reading large stack traces. */
 export const withRootCauses = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts> => ({
   ...facts,
   errors: await nameGroups(sql, facts),

@@ -14,12 +14,15 @@ export const inWords = (ms: number): string => {
   return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} min` : `${Math.floor(ms / secondMs)} s`;
 };
 
-/** An error by its root cause, as the console names it. */
+/** Formats an error the way the console does, using its root cause. */
 export const errorText = (error: ListedError): string => {
   const { type, message } = namedError(error);
   return [type ?? '', listedMessage(message)].filter((part) => part !== '').join(': ') || 'no message';
 };
 
-/** This text must come last in a message, because an error has no full stop of its own, and alerts truncate the end. */
+/**
+ * Formats the last error for a problem's message. Append it at the very end, because the error has no closing full
+ * stop, and alerts truncate long messages.
+ */
 export const lastErrorText = (error: ListedError | null | undefined): string =>
   error === null || error === undefined ? '' : `${lastErrorWords}${errorText(error)}`;

@@ -27,13 +27,15 @@ import { mostTelling, withCauses } from './problem-causes.js';
 import { findFailingChannels, findProblems } from './problem-checks.js';
 import { withRootCauses } from './problem-root-causes.js';
 
-/** The usual duration of runs is cached: it changes slowly, and needs a day of statistics. */
+/** How long a queue's p95 run time is cached. It changes slowly, and computing it reads a day of statistics. */
 const usualRunsFreshMs = 300_000;
-/** How long `readPromptly` waits for fresh facts, and how old the cached facts may be that it returns instead. */
+/** `readPromptly` waits up to `waitMs` for fresh facts, then falls back to cached facts up to `maxAgeMs` old. */
 const prompt = { waitMs: 300, maxAgeMs: 60_000 } as const;
 const noFacts: ThreadFacts = { queues: [], leases: [], retries: [], stalls: [], isComplete: false };
 
-/** Reads the facts that problems follow from, at most once a second and less often when they are costly. */
+/**
+ * Caches the facts that the problem checks use. They are read at most once a second, and less often if reading is slow.
+ */
 @Injectable()
 export class ProblemFactsCache implements ProblemFactsSource {
   private readonly shared = new SharedRead<ProblemFacts>({ factor: 20, leastMs: 1_000, mostMs: 5_000 });
@@ -81,7 +83,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     const leases = stored.leases.flatMap((lease) => {
       if (lease.expiresAtMs > stored.nowMs) return lease;
       if (this.grace?.isOverdue(lease, stored.nowMs) === true) return { ...lease, isOverdue: true as const };
-      // A worker is not to blame for a lease that it could not extend.
+      // Skip leases in the grace period after an outage, because their workers had no chance to extend them.
       return this.grace?.covers(lease, stored.nowMs) === true ? [] : lease;
     });
     const lockedMs = await this.lockedLimits.read(this.database, records, stored.queues);
@@ -96,7 +98,7 @@ export class ProblemFactsCache implements ProblemFactsSource {
     const nowMs = performance.now();
     const ids = new Set(records.map(({ id }) => id));
     for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
-    // An unknown duration is not cached for a working queue, which can have enough runs at any moment.
+    // Do not cache an unknown p95 for a queue with running tasks, which may have enough samples at any moment.
     for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
       if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
     const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
@@ -144,7 +146,9 @@ const writesRefusedOf = ({ sinceMs, reason }: WriteRefusal): HealthProblems['wri
 
 type ProblemsOfQueues = Omit<HealthProblems, 'commitStall' | 'writesRefused'>;
 
-/** While a replica takes no writes, a list of problems waits this long for its facts. */
+/**
+ * While this replica cannot write, a request for problems waits this long for the facts, then responds without them.
+ */
 const factsWaitMs = 3_000;
 
 const noProblemsRead = (): ProblemsOfQueues => ({
@@ -165,7 +169,8 @@ export class ProblemsService {
   /** The problems in the queues that the caller covers. Throws `queue_not_found`. */
   async list(query: HealthProblemQuery, caller: Caller): Promise<HealthProblems> {
     let timer: NodeJS.Timeout | undefined;
-    // The lock that stops all writes can also stop the reads of the facts, and the operator must still learn why.
+    // A lock that blocks all writes may also block reading the facts. The operator must still get a response that
+    // explains why writes fail.
     const withoutFacts = new Promise<ProblemsOfQueues>((resolve) => {
       timer = setInterval(() => {
         if (this.takesNoWrites) resolve(noProblemsRead());
@@ -223,8 +228,8 @@ export class ProblemsService {
   }
 
   /**
-   * The problems of the last read in the queues that the caller covers, for metrics. Null if that read is older than
-   * `ageMs`.
+   * Returns the problems in the caller's queues from the cached facts, for metrics. Returns null if the facts are older
+   * than `ageMs`.
    */
   lastWithin(ageMs: number, caller: Caller): HealthProblem[] | null {
     const facts = this.cache.lastWithin(ageMs);

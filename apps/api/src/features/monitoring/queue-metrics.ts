@@ -5,7 +5,7 @@ import { type QueueStats, type StatsOfQueue, upperBoundsMs } from '../../store/m
 import type { MetricName } from '../../telemetry/declared-metrics.js';
 import { metricText, type Sample } from './metric-text.js';
 
-/** Queues that share a series: one queue, or all beyond the limit. */
+/** The queues behind one Prometheus series: a single queue, or all the queues beyond the `metricsQueues` limit. */
 interface QueueGroup {
   /** The value of the label `queue`. */
   readonly queue: string;
@@ -24,7 +24,7 @@ export const groupQueues = (queues: readonly QueueNumbers[], limit: number): Que
 
 const phases = ['ready', 'scheduled', 'backoff', 'waiting', 'in_progress', 'dead', 'completed'] as const;
 
-/** The limits of a queue with a series of its own; rates are tasks a second. */
+/** Returns a queue's configured limits as samples, with rates in tasks per second. The `(other)` group has none. */
 const limitSamples = ({ queue, queues: [first] }: QueueGroup): Sample[] => {
   if (first?.name !== queue) return [];
   const { maxLive } = first.limits;
@@ -89,7 +89,7 @@ export const installationMetrics = (
   ].join('\n');
 };
 
-/** The problems of the queues, by kind and severity; no samples when they are unknown. */
+/** Counts the problems by kind and severity. The metric has no samples if `problems` is null. */
 export const problemMetrics = (problems: readonly HealthProblem[] | null): string =>
   metricText(
     'spool_problems',
@@ -121,7 +121,7 @@ const histogramSamples = (queue: string, stats: StatsOfQueue, measured: Measured
   ];
 };
 
-/** Metrics of the work of this replica in queues since its start. */
+/** Per-queue metrics of the work that this replica has done since it started. */
 export const replicaMetrics = (sinceStart: QueueStats, groups: readonly QueueGroup[]): string => {
   const series = groups.map(({ queue, queues }) => ({
     queue,

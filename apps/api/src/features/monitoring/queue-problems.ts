@@ -1,4 +1,4 @@
-/** The problems of queues whose ready tasks do not start, or start late. */
+/** Finds queues whose ready tasks do not start, or start late. */
 import type { HealthProblemSeverity } from '@spool/contracts';
 import { longPauseMs, longWaitMs, noWorkersAfterMs } from '@spool/thread-engine';
 import { isoTime, minuteMs } from '../../shared/time.js';
@@ -7,7 +7,10 @@ import { lowerBoundOf } from '../../store/monitoring/queue-stats.js';
 import { type Check, criticalWaitMs, isFlowing, ofQueue, sinceOf } from './check-parts.js';
 import { counted, formatCount, inWords, lastErrorText } from './problem-words.js';
 
-/** A queue falls behind when, in ten minutes, this many more tasks arrive than end, and they wait. */
+/**
+ * The thresholds for `falling-behind`. Within `flowMinutes`, enqueued tasks must outnumber finished tasks by both
+ * `leastSurplus` and the fraction `leastSurplusPart`. Tasks must also have waited for `leastBacklogWaitMs`.
+ */
 const flowMinutes = 10;
 const leastSurplus = 10;
 const leastSurplusPart = 0.1;
@@ -76,11 +79,11 @@ const waitOf = (queue: QueueFacts): number => Math.max(queue.oldestReadyAgeMs, q
 const waitSeverity = (queue: QueueFacts): HealthProblemSeverity =>
   waitOf(queue) >= criticalWaitMs ? 'critical' : 'warning';
 
-/** The time that the backlog takes at the recent rate; Infinity where no task has ended. */
+/** How long the backlog would take to clear at the recent rate. Infinity if no task has ended recently. */
 const drainMsOf = (queue: QueueFacts): number =>
   (backlogOf(queue) * minutesOf(queue) * minuteMs) / queue.flow.finished;
 
-/** A batch that is worked off before any of its tasks has waited long is healthy. */
+/** Whether a queue is falling behind. A burst does not count if it will be cleared before any task has waited long. */
 const fallsBehind = (queue: QueueFacts): boolean =>
   waitOf(queue) + drainMsOf(queue) > longWaitMs &&
   isFlowing(queue) &&
@@ -89,7 +92,7 @@ const fallsBehind = (queue: QueueFacts): boolean =>
   backlogOf(queue) >= leastSurplus &&
   waitOf(queue) >= leastBacklogWaitMs;
 
-/** The minutes over which a queue's arrivals and ends were counted. A new queue has fewer. */
+/** How many minutes a queue's enqueued and finished counts cover. This is less than `flowMinutes` for a new queue. */
 const minutesOf = ({ ageMs }: QueueFacts): number => Math.min(flowMinutes, Math.max(1, ageMs / minuteMs));
 
 const waitNumbers = (queue: QueueFacts): Record<string, number> => ({

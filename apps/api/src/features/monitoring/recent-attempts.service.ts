@@ -48,7 +48,7 @@ export class RecentAttemptsService {
     });
   }
 
-  /** Throws `queue_not_found`. */
+  /** Returns the latest responses from a queue's push endpoint. Throws `queue_not_found`. */
   async pushResponses(name: string): Promise<PushResponses> {
     await this.recorder.flushIfStale();
     return await this.database.read(async (sql) => {
@@ -56,8 +56,8 @@ export class RecentAttemptsService {
       if (queue === null) throw queueNotFound(name);
       const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, [queue.id]), readClock(sql)]);
       const responses = summaries.get(queue.id)?.responses ?? [];
-      // Deliveries rest while the endpoint throttles them. A change of the queue ends the rest, so earlier responses do
-      // not count.
+      // Deliveries pause while the endpoint throttles them. Updating the queue ends that pause, so responses from
+      // before the update are ignored.
       const rests = responses.flatMap(({ atMs, restUntilMs = 0 }) =>
         atMs > queue.updatedAtMs && restUntilMs > nowMs ? restUntilMs : [],
       );

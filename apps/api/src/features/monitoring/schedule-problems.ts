@@ -6,7 +6,7 @@ import { inWords } from './problem-words.js';
 /** A schedule that is this late does not catch up by itself. */
 const criticalLatenessMs = 5 * minuteMs;
 
-/** Only schedules of the given queues count, which are those that the caller covers. */
+/** Finds late schedules. Skips those outside `queues`, which lists only the queues that the caller may access. */
 export const findLateSchedules: Check = ({ lateSchedules, queues, nowMs }) => {
   const names = new Map(queues.map(({ id, name }) => [id, name]));
   return lateSchedules.flatMap(({ name, queueId, runAtMs }): HealthProblem[] => {

@@ -4,7 +4,7 @@ const timeoutSeconds = { assumed: 5, most: 60 } as const;
 /** The part of the scraper's timeout that is spent waiting. The rest is left for the response. */
 const waitedPart = 0.8;
 
-/** How long a scrape waits for its numbers, given the header in which Prometheus states its timeout. */
+/** How long a scrape may wait for the database, based on the timeout header that Prometheus sends. */
 export const scrapeWaitMsOf = (header: unknown): number => {
   const seconds = Number(header);
   return (

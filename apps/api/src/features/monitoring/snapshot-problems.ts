@@ -4,7 +4,10 @@ import type { ProblemFacts } from '../../store/monitoring/problem-facts.js';
 import { type Check, ofQueue } from './check-parts.js';
 import { inWords } from './problem-words.js';
 
-/** Slow reads are reported only after this time, because the database needs a moment to purge the rows of a burst. */
+/**
+ * Slow reads are reported only after this time, because the database needs a moment to purge deleted rows after a burst
+ * of tasks.
+ */
 const shortestMs = 15 * secondMs;
 /** The problem becomes a warning after this time. A usual backup ends sooner, so it alerts nobody. */
 const warningMs = 15 * minuteMs;

@@ -39,7 +39,7 @@ import {
 import { listQueues, visibleQueueIds } from '../../store/queues/queues.js';
 import { readClock } from '../../store/sql/clock.js';
 
-/** Reads rates, durations and depths of queues over time, and notes the deploys among them. */
+/** Reads the queues' rates, durations and depths over time, and records deploys to show alongside them. */
 @Injectable()
 export class StatisticsService {
   constructor(
@@ -48,7 +48,7 @@ export class StatisticsService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** The statistics of a queue, or of all that the caller covers. Throws `queue_not_found`, `validation_failed`. */
+  /** Returns statistics for one queue or all of the caller's queues. Throws `queue_not_found`, `validation_failed`. */
   async get(query: StatisticsQuery, caller: Caller, reads: Reads): Promise<Statistics> {
     await this.recorder.flushIfStale();
     return await reads.read(async (sql) => {
@@ -63,7 +63,10 @@ export class StatisticsService {
     });
   }
 
-  /** Notes a deploy now. Throws `queue_not_found`, and `forbidden` without a queue unless the caller covers all. */
+  /**
+   * Records a deploy at the current time. Throws `queue_not_found` for an unknown queue. Throws `forbidden` if no queue
+   * is given and the caller lacks access to some queues.
+   */
   async noteDeploy(
     { note, queue }: NewDeploy,
     audit: AuditContext,
@@ -115,7 +118,7 @@ const toDeployResponse = ({ id, atMs, note, queue }: DeployRecord): Deploy => ({
 
 const searchedAuditEntries = 200;
 
-/** The pauses of a queue that reach into a time span, from its latest audit entries. */
+/** Returns a queue's pauses that overlap a time span. They are reconstructed from the queue's latest audit entries. */
 const readPauses = async (sql: Sql, queue: string, { fromMs, toMs }: Steps): Promise<PauseSpan[]> => {
   const entries = await selectAudit(sql, {
     target: `queue:${queue}`,
@@ -144,7 +147,7 @@ const toActivityResponse = (queue: string, activity: Activity): QueueActivity =>
   depths: [...activity.depths],
 });
 
-/** A time span in steps, each the sum of whole buckets of one width. */
+/** A time span divided into equal steps. Each step covers a whole number of stored buckets. */
 interface Steps {
   readonly width: StatisticsWidth;
   readonly fromMs: number;
@@ -159,8 +162,8 @@ const defaultSteps = 60;
 const roundUp = (ms: number, unitMs: number): number => Math.ceil(ms / unitMs) * unitMs;
 
 /**
- * Fits a query to the buckets that are kept: ten seconds wide for the last two hours, five minutes wide otherwise. Throws
- * `validation_failed` for an empty span or too many steps.
+ * Aligns a query with the stored buckets, which are ten seconds wide for the last two hours and five minutes wide
+ * otherwise. Throws `validation_failed` for an empty span or too many steps.
  */
 export const stepsOf = (query: Omit<StatisticsQuery, 'queue'>, nowMs: number): Steps => {
   const requestedToMs = query.to ?? nowMs + 1;

@@ -1,4 +1,4 @@
-/** The problems of due tasks that wait in their threads, behind something that does not run. */
+/** Finds due tasks that are stuck in their threads, for example behind a hold or a task that cannot start. */
 import type { HealthProblem } from '@spool/contracts';
 import { longPauseMs, longWaitMs } from '@spool/thread-engine';
 import { groupBy, indexBy } from '../../shared/collections.js';
@@ -61,7 +61,7 @@ export const findBlockingRetries: Check = ({ retries, queues, nowMs }) =>
 
 const threadKeyOf = ({ id, scopeQueueId }: StalledThread['thread']): string => `${scopeQueueId} ${id}`;
 
-/** Whether a thread's long wait needs its own problem, because no other problem of the task's queue reports it. */
+/** Whether a stalled thread needs to be reported: it has waited long, and no other problem in its queue covers it. */
 const isUntold = (
   { queueId, thread, blocker, dueAtMs }: StalledThread,
   queue: QueueFacts,
@@ -73,8 +73,7 @@ const isUntold = (
       blocker.state === 'not-due' &&
       !(isFlowing(queue) && retries.some((retry) => threadKeyOf(retry.thread) === threadKeyOf(thread)))
     );
-  // A blocking task that runs for its usual time is normal progress, unless the blocked task had waited long before
-  // that run began.
+  // Waiting behind a task that is running normally is fine, unless the wait was already long when that task started.
   return blocker.state !== 'running' || blocker.atMs - dueAtMs > longWaitMs;
 };
 
@@ -110,8 +109,8 @@ const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): st
 const isDeliberate = ({ blocker }: StalledThread): boolean => blocker.state === 'overridden';
 
 /**
- * The threads of a queue that are blocked by the same queue share one problem, which names the thread that has waited
- * longest.
+ * Finds stalled threads. Reports one problem for each pair of waiting queue and blocking queue, and names the thread
+ * that has waited longest.
  */
 export const findStalledThreads: Check = (facts) => {
   const { nowMs } = facts;

@@ -27,16 +27,16 @@ import {
 } from '../../store/threads/threads.js';
 import { type Action, failureOf, outcomeOf } from './operation-actions.js';
 
-/** Some tasks with their restarts, forwarded copies and originals. */
+/** A set of tasks, together with all tasks linked to them by a restart or a dead letter forward. */
 interface Chains {
   readonly tasks: readonly LinkedTask[];
-  /** The ids of these tasks, and of those that are gone already. */
+  /** The ids of `tasks`, plus the ids of chain members that no longer exist. */
   readonly ids: ReadonlySet<string>;
 }
 
 /**
- * Follows the restarts and forwards of tasks. A chain ends at a queue that no pattern matches, and at a task that the
- * operation will process later anyway.
+ * Follows the restart and forward links from these tasks. A chain stops at a queue that matches none of
+ * `queuePatterns`, and at a task that the operation will process later anyway.
  */
 const readChains = async (
   sql: Sql,
@@ -64,8 +64,8 @@ const readChains = async (
 };
 
 /**
- * The ids of the linked tasks that a preview counts and an operation lists. Chains are held in memory, so only the
- * first `limits.batchItems` chains are read here. The operation's steps follow all chains.
+ * Finds the tasks linked to a selection, so that a preview can count them and an operation can list them. To limit
+ * memory use, only the first `limits.batchItems` chains are read here. The erasure itself follows all chains.
  */
 export const findLinkedIds = async (
   sql: Sql,
@@ -79,7 +79,10 @@ export const findLinkedIds = async (
 const threadKeysOf = (tasks: readonly Pick<LinkedTask, 'threadKey'>[]): string[] =>
   tasks.flatMap(({ threadKey }) => threadKey ?? []);
 
-/** Ends holds, after locking their threads together with the rows that the deletion needs, in the lock order. */
+/**
+ * Ends the holds that these tasks caused. To keep the lock order, it first locks the held threads together with all the
+ * rows that the later deletion needs.
+ */
 const endHolds = async (
   transaction: TaskTransaction,
   { tasks, ids }: Chains,
@@ -108,7 +111,7 @@ const endHolds = async (
 
 const queueAndLinksOf = ({ id, queue, linkedIds }: LinkedTask): string => [id, queue, ...linkedIds].join(' ');
 
-/** Whether a task was restarted, forwarded or moved between its read and its lock. */
+/** Whether any of the tasks was restarted, forwarded or moved after it was read but before it was locked. */
 const hasChanged = async (sql: Sql, { tasks }: Chains): Promise<boolean> => {
   const before = new Set(tasks.map(queueAndLinksOf));
   return (await readLinkedTasks(sql, idsOf(tasks))).some((task) => !before.has(queueAndLinksOf(task)));
@@ -121,8 +124,7 @@ export const erase: Action = {
     const firstIds = pending.map(({ taskId }) => taskId);
     const chains = await readChains(sql, firstIds, operation.parameters?.queuePatterns ?? [], operation.id);
     const { tasks, ids } = chains;
-    // A task that died and was discarded can still hold its thread. Only the operation's own row still names that
-    // thread.
+    // A dead task that was discarded can still hold its thread. Its thread key then survives only in `pending`.
     const threadKeys = threadKeysOf([...tasks, ...pending]);
     const readCausedHolds = async () =>
       [...(await readHolds(sql, threadKeys)).values()].filter(({ deadTaskId }) => ids.has(deadTaskId ?? ''));

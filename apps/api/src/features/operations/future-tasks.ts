@@ -1,4 +1,7 @@
-/** The tasks that match an erasure before they are enqueued: final tasks of open joins, and those of schedules (R32). */
+/**
+ * Finds tasks that match an erasure but are not enqueued yet: the final tasks of open joins, and the tasks that
+ * schedules will create (R32).
+ */
 import {
   defaultPriority,
   type OperationFilter,
@@ -23,7 +26,7 @@ interface Template {
 
 const schedulesAtOnce = 1_000;
 
-/** Whether the task would match once it is enqueued. It has no id yet, and belongs to no join. */
+/** Whether a future task would match the filter. Filters by id or by join never match, because the task has neither. */
 const matches = (filter: OperationFilter, task: Template): boolean =>
   filter.ids === undefined &&
   filter.joinId === undefined &&
@@ -33,7 +36,7 @@ const matches = (filter: OperationFilter, task: Template): boolean =>
     (name) => filter[name] === undefined || filter[name] === task[name],
   );
 
-/** The final tasks that a request erases. Throws `queue_not_found`. */
+/** Finds the final tasks of open joins that this request would erase. Throws `queue_not_found`. */
 export const findFinalTasks = async (
   sql: Sql,
   { action, filter }: OperationRequest,
@@ -63,7 +66,7 @@ const findSchedules = async (
   return names;
 };
 
-/** The side effects of a request, with those of an erasure on tasks that are not enqueued yet. */
+/** Predicts a request's side effects. For an erasure, they include the matching final tasks and schedules. */
 export const sideEffectsOf = async (
   sql: Sql,
   request: OperationRequest,

@@ -34,7 +34,7 @@ import {
 import type { OperationRecord } from '../../store/operations/operations.js';
 import { readHolds } from '../../store/threads/thread-holds.js';
 
-/** Throws `validation_failed` for too many groups. */
+/** Stores the operation's error groups. Throws `validation_failed` if there are too many. */
 export const createGroups = async (sql: Sql, operationId: string): Promise<void> => {
   if ((await insertOperationGroups(sql, operationId)) <= limits.operationGroups) return;
   const message = `A restart with "canaryPerGroup" can have ${limits.operationGroups.toLocaleString('en')} error groups, and the filter matches more. Narrow it by queue, group or time.`;
@@ -43,7 +43,9 @@ export const createGroups = async (sql: Sql, operationId: string): Promise<void>
 
 const firstPageSize = 500;
 
-/** The next tasks to restart. It reads on past the tasks that must wait, in pages that double. */
+/**
+ * Picks the next tasks to restart. While all tasks read so far must wait, it reads more, doubling the total each time.
+ */
 export const findNextRestarts = async (
   sql: Sql,
   operationId: string,
@@ -66,8 +68,8 @@ export const findNextRestarts = async (
 };
 
 /**
- * Applies an operator's decision to a group of a locked operation. Returns the dead tasks that the caller must restart
- * in the same transaction. Throws `conflict`.
+ * Resumes one error group as the operator has requested. The operation must be locked. Returns the ids of dead tasks
+ * that the caller must restart in the same transaction. Throws `conflict` if the group cannot be resumed that way.
  */
 export const resumeGroupIn = async (
   sql: Sql,
@@ -95,12 +97,12 @@ export const resumeGroupIn = async (
   return [];
 };
 
-/** Blocked tasks are counted among at most this many pending tasks, so that polling the operation stays cheap. */
+/** Counting blocked tasks reads at most this many pending tasks, so that polling the operation stays cheap. */
 const maxCheckedTasks = 50_000;
 
 type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>;
 
-/** The errors come from the tasks, so that a deleted task leaves no copy of its text. */
+/** Reads each group's error from its sample task. Groups store no copy, so deleting the task also removes the text. */
 const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map<string, GroupError>> => {
   const errors = new Map<string, GroupError>();
   const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
@@ -134,7 +136,7 @@ const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: re
   };
 };
 
-/** The groups of an operation for a response, largest first. */
+/** Describes an operation's error groups for the API, largest first. */
 export const describeGroups = async (sql: Sql, id: string, size: number): Promise<OperationGroup[]> => {
   const groups = await readOperationGroups(sql, id);
   const countOf = await countGroupOutcomes(sql, id);

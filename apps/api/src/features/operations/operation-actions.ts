@@ -32,7 +32,7 @@ import { updateQueuesOfTasks } from '../../store/tasks/tasks.js';
 import type { HoldRecord } from '../../store/threads/thread-holds.js';
 import { type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 
-/** A step of a locked operation. */
+/** The context for one step of an operation. The transaction has locked the operation's row. */
 export interface Step {
   readonly transaction: TaskTransaction;
   readonly operation: OperationRecord;
@@ -49,10 +49,12 @@ export interface WorkDone {
   readonly lastRestartAtMs?: number;
 }
 
-/** Carries out one action of operations. Each method locks its subjects and checks them again. */
+/** Implements one bulk action. Each method locks its tasks or threads, and checks that the action still applies. */
 export interface Action {
   apply(step: Step, pending: readonly CoveredTask[]): Promise<WorkDone>;
-  /** Reverts the subjects that are still as the action left them, and marks them as undone; returns how many. */
+  /**
+   * Reverts the tasks or threads that have not changed since the action, and marks them as undone. Returns how many.
+   */
   undo?(step: Step, processed: readonly CoveredTask[]): Promise<number>;
 }
 
@@ -68,7 +70,7 @@ export const outcomeOf = (
   newGroup: null,
 });
 
-/** The outcome of a subject that cannot be processed. */
+/** The outcome for a task or thread that cannot be processed. */
 export const failureOf = (covered: CoveredTask, code: OperationFailureCode): SubjectOutcome => ({
   ...outcomeOf(covered, 'failed'),
   code,
@@ -76,12 +78,10 @@ export const failureOf = (covered: CoveredTask, code: OperationFailureCode): Sub
 
 const taskIdsOf = (covered: readonly CoveredTask[]): string[] => covered.map(({ taskId }) => taskId);
 
-/** The most bytes of payloads that one transaction restarts. */
+/** The maximum total payload size of the tasks that one transaction restarts. */
 const payloadBytesAtOnce = 8 * 1024 * 1024;
 
-/**
- * Restarts dead tasks in their order (R9). No task is scheduled before an earlier task, even if the clock steps back.
- */
+/** Restarts dead tasks in order (R9). Their scheduled times never decrease, even if the clock steps back. */
 const restart: Action = {
   async apply({ transaction, operation }, pending) {
     const { dead, queues } = await lockForRestart(transaction.sql, taskIdsOf(pending));
@@ -143,14 +143,17 @@ const goneOutcomes = async (
 /** The actions on dead tasks. */
 export const deadTaskActions = { restart, delete: deletion };
 
-/** A covered task that is locked and ENQUEUED. */
+/** One of the operation's tasks, locked and still ENQUEUED. */
 interface Enqueued {
   readonly covered: CoveredTask;
   readonly task: LockedTask;
   readonly queue: QueueRecord;
 }
 
-/** Locks covered tasks, and finds those that are ENQUEUED in the queue in which they were selected, or in `queueId`. */
+/**
+ * Locks the operation's tasks, and finds those that are still ENQUEUED in the expected queue. That is `queueId`, or by
+ * default the queue that the task was in when it was selected.
+ */
 const lockEnqueued = async (transaction: TaskTransaction, all: readonly CoveredTask[], queueId?: number) => {
   const locked = await loadLockedTasks(transaction, taskIdsOf(all), { areLeased: false });
   const enqueued: Enqueued[] = [];
@@ -178,7 +181,7 @@ const purge: Action = {
   },
 };
 
-/** Changes the state of those covered tasks that allow it. */
+/** Moves the given tasks to another state, and returns a failure for each task that cannot be moved. */
 type Transition = (
   transaction: TaskTransaction,
   all: readonly CoveredTask[],
@@ -221,7 +224,7 @@ type FieldWrite = (
   changes: readonly (Enqueued & { readonly value: number })[],
 ) => Promise<unknown>;
 
-/** The value that an operation gives a field of one of its tasks. */
+/** Returns the new value for the task field that an operation changes. */
 type NewValue = (operation: OperationRecord, covered: CoveredTask) => number;
 
 const parameterOf =
@@ -267,7 +270,7 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
     changes.map(({ task: { id, attempt }, value }) => ({
       kind: 'returned',
       id,
-      // Release 0.3.0 may have selected or replaced a time before 1970, which no claim finds.
+      // An operation from release 0.3.0 may have stored a time before 1970. No claim would find such a task.
       scheduledAtMs: Math.max(0, value),
       attempt,
     })),
@@ -275,7 +278,7 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
 
 const reschedule = fieldAction('scheduledAtMs', parameterOf('scheduledAt'), writeTimes);
 
-/** Each task got its time when it was selected, so the steps keep the order of a thread (R30). */
+/** Each task's new time was fixed when the operation selected it, so a thread keeps its order across steps (R30). */
 const retryNow = fieldAction('scheduledAtMs', (_operation, { sinceMs }) => sinceMs, writeTimes);
 
 const prioritize = fieldAction('priority', parameterOf('priority'), (transaction, _locked, changes) =>
@@ -372,7 +375,7 @@ const threadOf = ({ operationId, place, threadKey: key, threadId, queueId }: Cov
   return { key, threadId, scopeQueueId: key === threadKeyOf(0, threadId) ? 0 : queueId };
 };
 
-/** The hold of a covered thread before and after a decision. */
+/** A thread's hold before and after the operation's change. */
 interface Decided {
   readonly covered: CoveredTask;
   readonly before: HoldRecord | null;
@@ -384,7 +387,8 @@ const decideHolds = async (
   all: readonly CoveredTask[],
   decide: HoldDecision<CoveredTask>,
 ): Promise<Decided[]> => {
-  // A row has no thread if its dead task was erased. The erasure has already ended that hold (R32).
+  // Erasing a dead task clears `threadId` in the operation's row. Skip such rows, because the erasure has already ended
+  // the hold (R32).
   const remaining = all.filter(({ threadId }) => threadId !== null);
   const threads = remaining.map((covered) => ({ ...threadOf(covered), covered }));
   const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
@@ -443,8 +447,8 @@ const release: Action = {
   }),
   async undo(step, seen) {
     const { sql } = step.transaction;
-    // An erasure clears the hold that the undo would restore, so the operation's rows are read again after their dead
-    // tasks are locked.
+    // A concurrent erasure may clear the saved hold that this undo would restore. Lock the dead tasks first, and then
+    // read the operation's rows again.
     await lockDead(
       sql,
       taskIdsOf(seen).filter((id) => id !== noTaskId),
@@ -466,7 +470,7 @@ const release: Action = {
   },
 };
 
-/** The restart of the dead task ends the hold, and its undo holds the thread again (R23). */
+/** Restarts the dead task that holds a thread, which ends the hold. An undo holds the thread again (R23). */
 const retry: Action = {
   ...deadTaskActions.restart,
   async apply(step, pending) {
@@ -477,7 +481,7 @@ const retry: Action = {
     const failures = decided
       .filter((one) => !held.includes(one))
       .map(({ covered }) => failureOf(covered, 'hold_changed'));
-    // `lastRestartAtMs` is dropped from the result, so each task returns to its own scheduled time.
+    // Do not return `lastRestartAtMs`, so that the tasks of later steps also get their own scheduled times back.
     const { outcomes } = await deadTaskActions.restart.apply(
       step,
       held.map(({ covered }) => covered),

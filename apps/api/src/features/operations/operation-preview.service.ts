@@ -110,7 +110,7 @@ export class OperationPreviewService {
   }
 }
 
-/** Counts the final tasks of an erasure in the queues that would get them. */
+/** Adds the final tasks that an erasure removes to the counts, each under the queue that it would be enqueued in. */
 const withFinalTasks = async (
   sql: Sql,
   counted: readonly SelectedOfQueue[],
@@ -135,8 +135,8 @@ const withFinalTasks = async (
 };
 
 /**
- * Merges the counts of the selected tasks and of the tasks that may return to the queue. Neither count contains the
- * other, because a retry also selects the other failed members of its threads (R30).
+ * Merges two per-queue counts: the tasks selected now, and the matching tasks including those that may return to the
+ * queue. The first count can be the larger, because a retry also selects other failed tasks in the same threads (R30).
  */
 const withReturning = (
   counted: readonly SelectedOfQueue[],

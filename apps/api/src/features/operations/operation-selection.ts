@@ -1,4 +1,7 @@
-/** What a request selects. A preview and a creation select in the same way, so their counts can be compared. */
+/**
+ * Resolves which tasks or threads a request selects. Previews and real operations share this code, so their counts are
+ * comparable.
+ */
 import { actionTraits, compileDeadFilter, limits, type OperationRequest, unitOf } from '@spool/contracts';
 import type { Reads } from '../../database/long-reads.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -25,13 +28,14 @@ import { readClock } from '../../store/sql/clock.js';
 import { findLinkedIds } from './erasure.js';
 
 export interface SearchedRequest extends OperationRequest {
-  /** The dead tasks that match the texts of the filter's search; null without texts. */
+  /** The ids of the dead tasks that match the filter's text search. Null if the filter has no text search. */
   readonly searchedIds: readonly string[] | null;
 }
 
 /**
- * Finds the matches of a search by text, which reads every trace. The search runs once, before the transaction, so that
- * no snapshot stays open for long. Throws `validation_failed` for too many matches, and `forbidden`.
+ * Runs the filter's text search, and adds the matching ids to the request. The search reads every stack trace, so it
+ * runs once, before the transaction, to avoid keeping a snapshot open for long. Throws `validation_failed` for too many
+ * matches, and `forbidden` if the caller may not read the searched text.
  */
 export const withSearchedIds = async (
   reads: Reads,
@@ -73,8 +77,9 @@ export const resolveFilter = async (
 };
 
 /**
- * The subjects that a request selects in the queues that the caller covers. Throws `queue_not_found`, `forbidden` and
- * `conflict` for threads that the action may not change, and `validation_failed` for too many subjects.
+ * Resolves which tasks or threads a request selects in the caller's queues. Throws `queue_not_found` for an unknown
+ * queue, and `validation_failed` if too many match. Throws `forbidden` or `conflict` if the action may not change the
+ * affected threads.
  */
 export const selectionOf = async (
   sql: Sql,
@@ -115,7 +120,7 @@ export const selectionOf = async (
 export const canHoldUpOthers = (action: OperationRequest['action']): boolean =>
   unitOf(action) === 'thread' || ['reschedule', 'retry-now', 'restore', 'move', 'erase'].includes(action);
 
-/** The queues in which a selection has members of threads. */
+/** Returns the queues in which at least one selected task belongs to a thread. */
 const queuesWithThreads = async (sql: Sql, selection: OperationSelection): Promise<QueueRecord[]> => {
   const counted = await countByQueue(sql, selection);
   const names = new Set(

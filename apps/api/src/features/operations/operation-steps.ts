@@ -54,11 +54,11 @@ const actions: Readonly<Record<OperationAction, Action>> = {
   erase,
 };
 
-/** Whether an operation is verified only once the tasks that it ran again have ended. */
+/** Whether an operation must wait for its restarted tasks to end before it counts as verified. */
 export const awaitsEnds = ({ action }: Pick<OperationRecord, 'action'>): boolean =>
   traitsOf(action).awaitsEnds === true;
 
-/** An operation as the engine's decisions see it. */
+/** Converts an operation and its counts into the input for the engine's decisions. */
 export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): OperationSnapshot => ({
   ...operation,
   awaitsEnds: awaitsEnds(operation),
@@ -74,8 +74,8 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
 });
 
 /**
- * An operation's counts do not include further restarts of its dead canary tasks, so these restarts are read while the
- * operation waits for its canary.
+ * Like `snapshotOf`, but while the operation waits for its canaries, also counts the dead canary tasks that were
+ * restarted again. The operation's own counts do not include those restarts.
  */
 const readSnapshot = async (
   sql: Sql,
@@ -91,11 +91,11 @@ const readSnapshot = async (
 const rateLimitOf = ({ ratePerSecond, pacedUntilUs }: OperationRecord): RateLimit | null =>
   ratePerSecond === null ? null : { perSecond: ratePerSecond, usedUntilUs: pacedUntilUs };
 
-/** The time in microseconds until which the allowance of a new rate limit is used; 0 without a rate. */
+/** Returns the initial `usedUntilUs` for a rate limit that starts now, or 0 if there is no rate limit. */
 export const usedUntilUsFrom = (ratePerSecond: number | null, nowMs: number): number =>
   ratePerSecond === null ? 0 : newRateLimit(ratePerSecond, nowMs * 1_000).usedUntilUs;
 
-/** Keeps the operations that have a step to take now. Nothing is locked. */
+/** Returns the operations that are ready for their next step. Takes no locks. */
 export const withStepsToTake = async (
   sql: Sql,
   operations: readonly OperationRecord[],
@@ -106,7 +106,7 @@ export const withStepsToTake = async (
   const due: OperationRecord[] = [];
   for (const operation of operations) {
     const counted = counts.get(operation.id);
-    // An unknown action comes from a later release, whose replicas carry it out.
+    // Skip unknown actions. They come from a newer release, and the newer replicas carry them out.
     if (counted === undefined || !isKnownAction(operation.action)) continue;
     const snapshot = await readSnapshot(sql, operation, counted);
     if (decideOperation(snapshot, { nowUs, limit: 1 }).kind !== 'wait') due.push(operation);
@@ -114,7 +114,7 @@ export const withStepsToTake = async (
   return due;
 };
 
-/** The subjects that a step processed, by result. */
+/** How many tasks or threads a step processed, by result. */
 export interface StepCounts {
   readonly done?: number;
   readonly failed?: number;
@@ -140,7 +140,8 @@ export const stepOperation = async (
   if (counts === undefined) return 'idle';
   const nowMs = await readClock(sql);
   const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
-  // Event streams are told that tasks have changed too, because a new time, priority or hold may change no counter.
+  // Notify event streams about tasks explicitly. A new time, priority or hold may not change any counter that they
+  // watch.
   if (result !== 'idle') await markOperationChanged(sql, operationId, ['operations', 'tasks']);
   return result;
 };
@@ -213,7 +214,10 @@ const work = async (step: Step, limit: number): Promise<StepResult> => {
   return saveWork(step, await actions[operation.action].apply(step, pending));
 };
 
-/** `ends` is counted before the canary tasks are read, so a task that ends in between causes a further step. */
+/**
+ * Takes one step of a restart with `canaryPerGroup`. `ends` is the number of restarted tasks that have ended. It is
+ * counted before the canary tasks are read, so a task that ends in between triggers another step.
+ */
 const workByGroup = async (
   step: Step,
   options: { readonly size: number; readonly limit: number },

@@ -11,18 +11,18 @@ export const operationsJobs = [StepOperations];
 /**
  * Bulk changes. An operation records the tasks that its filter selects, and a job changes them in steps (ADR 40).
  *
- * A restart can try each error group with a canary of its own (`group-canaries.ts`). It follows the restarts of its
- * dead canary tasks, and keeps their threads back until those have ended. `restart-results.ts` follows the tasks that a
- * restart did not complete, so that the result shows their current state.
+ * A restart can first try a few canary tasks from each error group (`group-canaries.ts`). If a canary dies and is
+ * restarted again, the operation holds back the rest of that thread until the new task has ended. `restart-results.ts`
+ * looks up the current state of the tasks that a restart did not complete.
  *
- * A deletion goes through `core/change/note-deleted.ts`, and its transaction drops the task's errors from
- * `recent_attempts`. The task's error text leaves its error group when a job next updates that group.
- * `prune-quotes.job.ts` removes the text that remains elsewhere. `deleted-text.spec.ts` deletes tasks that contain a
- * marker text, and then searches every table for that text. The test therefore covers new tables too.
+ * Deleting a task also removes its error text. The deletion's transaction drops the text from `recent_attempts`
+ * (`core/change/note-deleted.ts`). The error group loses the text when a job next updates the group, and
+ * `prune-quotes.job.ts` removes any other copies. `deleted-text.spec.ts` deletes tasks that contain a marker, and then
+ * searches every table for the marker, so the test covers new tables too.
  *
- * An erasure selects from the three tables of tasks in one statement (`store/operations/erased-tasks.ts`), so it finds
- * each task exactly once, even if the task is moving between the tables. Each step (`features/operations/erasure.ts`)
- * follows restarts and forwards, ends the holds of its tasks, and deletes the tasks.
+ * An erasure selects from all three task tables in one statement (`store/operations/erased-tasks.ts`), so it finds each
+ * task exactly once, even if the task is moving between tables. Each step (`features/operations/erasure.ts`) follows
+ * restarts and forwards, ends the holds that the tasks caused, and deletes the tasks.
  */
 @Module({
   imports: [CoreModule, HttpModule],

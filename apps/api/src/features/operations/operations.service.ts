@@ -91,8 +91,8 @@ export class OperationsService {
   ) {}
 
   /**
-   * Creates an operation over what the filter selects now. That set is final when this returns (R25). Throws as
-   * {@link selectionOf} does, and `conflict` for more than `maxCount`.
+   * Creates an operation on whatever matches the filter now. The selection never changes afterwards (R25). Throws the
+   * errors of {@link selectionOf}, and `conflict` if more than `maxCount` tasks or threads match.
    */
   async create(
     request: OperationRequest,
@@ -107,7 +107,10 @@ export class OperationsService {
     return operation;
   }
 
-  /** A page of the operations whose every queue the caller covers, newest first. Throws `queue_not_found`. */
+  /**
+   * A page of operations, newest first. An operation is listed only if the caller may access all of its queues. Throws
+   * `queue_not_found`.
+   */
   list(query: OperationQuery, caller: Caller, reads: Reads): Promise<Page<Operation>> {
     const page = this.cursors.page('operations', query, [idValue]);
     const { rows } = page;
@@ -170,8 +173,8 @@ export class OperationsService {
   }
 
   /**
-   * Pauses, resumes, cancels or undoes an operation. The command takes the lock under which each step runs, so it is in
-   * effect on every replica when it responds. Throws `operation_not_found`, `conflict`.
+   * Pauses, resumes, cancels or undoes an operation. The command takes the same lock as the operation's steps, so it is
+   * in effect on every replica by the time it returns. Throws `operation_not_found`, `conflict`.
    */
   async command(id: string, command: OperationCommand, audit: AuditContext): Promise<Operation> {
     const operation = await this.database.write((sql) => commandIn(sql, { id, command, audit }));
@@ -179,7 +182,7 @@ export class OperationsService {
     return operation;
   }
 
-  /** Lets an error group go on, and resumes its operation. Throws `operation_not_found`, `conflict`. */
+  /** Resumes one error group of an operation, and the operation itself. Throws `operation_not_found`, `conflict`. */
   async resumeGroup(id: string, group: GroupCommand, audit: AuditContext): Promise<Operation> {
     const operation = await this.database.write((sql) =>
       commandIn(sql, { id, command: 'resume', group, audit }),
@@ -194,7 +197,7 @@ type GroupCommand = OperationGroupRequest & { readonly group: string };
 const operationNotFound = (id: string): SpoolError =>
   new SpoolError('operation_not_found', `There is no operation ${id}.`);
 
-/** An operation whose every queue the caller covers. Throws `operation_not_found`. */
+/** Returns an operation. Throws `operation_not_found` unless it exists and the caller may access all of its queues. */
 const findOperation = async (sql: Sql, id: string, caller: Caller): Promise<Operation> => {
   const record = await readOperation(sql, id);
   if (record === null) throw operationNotFound(id);
@@ -228,7 +231,10 @@ const toOperationResponses = async (
   return await Promise.all(operations.map((operation) => withoutHidden(sql, operation, caller)));
 };
 
-/** Hides the lists that were stored for the operation's creator, who may have access to more queues than the caller. */
+/**
+ * Hides the side effects and pending operations that the caller may not see. They were recorded for the operation's
+ * creator, who may have access to more queues.
+ */
 const withoutHidden = async (sql: Sql, operation: Operation, caller: Caller): Promise<Operation> => {
   if (coversEveryQueue(caller)) return operation;
   const { sideEffects, pendingIn, createdBy } = operation;
@@ -303,8 +309,8 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const rivals =
     actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
   const waiting = await findFinalTasks(sql, request, caller);
-  // The first erasure records that older releases must not run, which locks a row that all queues need. It takes that
-  // lock after its selection, unless it has joins to lock.
+  // An installation's first erasure records that older releases must not run, which locks a row that all queues need.
+  // That lock is normally taken after the selection, but it must come first if there are joins to lock.
   if (waiting.length > 0) requireReplicasWith(sql, 'erasure');
   // Final tasks are erased before the selection. If a join has closed meanwhile, the selection then finds its final
   // task.
@@ -338,8 +344,8 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
     Math.min(limits.operationTasks, maxCount + 1),
   );
   if (action === 'erase' && waiting.length === 0) requireReplicasWith(sql, 'erasure');
-  // Final tasks are searched again. The selection may include the tasks of a join that was created meanwhile, and
-  // erasing them would close that join.
+  // Look for final tasks again. A join may have been created in the meantime, and erasing its tasks would close the
+  // join and enqueue its final task.
   const erased = [...finalTasks, ...(await eraseFinalTasks(sql, await findFinalTasks(sql, request, caller)))];
   checkCount(request, covered + erased.length);
   listAsErased(sql, { id, createdAtMs }, covered, erased);
@@ -363,7 +369,7 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
   const ids = filter.ids?.slice(0, limits.auditIds);
   recordAudit(sql, audit, {
     target: { type: 'operation', id },
-    // A bulk action is audited under the same name as the single call.
+    // A bulk action has the same name in the audit log as the equivalent call for one task or thread.
     action: actionTraits[action].audit,
     queue: filter.queue ?? null,
     reason,
@@ -379,8 +385,8 @@ const recordCreation = (sql: Sql, audit: AuditContext, record: OperationRecord):
 };
 
 /**
- * Dead canary tasks are restarted by a new operation, which records how they end even if their queue does not keep
- * them.
+ * Restarts dead canary tasks through a new operation. That operation records their outcomes, even if their queue does
+ * not keep ended tasks.
  */
 const restartCanaries = async (
   sql: Sql,

@@ -1,5 +1,6 @@
 /**
- * Finds what has become of the tasks of a restart. The operation's own counts record only the first end of each task.
+ * Finds the current state of the tasks in a bulk restart. The operation's own counts record only each task's first
+ * outcome.
  */
 import {
   type CurrentCounts,
@@ -27,16 +28,19 @@ import { awaitsEnds } from './operation-steps.js';
 
 type FollowedTask = BriefTask & { readonly latest: LatestRestart };
 
-/** On average, a followed task may have been restarted this many times. */
+/** The average number of lookups allowed per task when following its chain of restarts. */
 const lookupsPerTask = 10;
-/** A list has many operations, so it follows a restart's tasks only if at most this many need following. */
+/**
+ * To keep the list of operations cheap, a restart gets current counts there only if that means looking up at most this
+ * many tasks.
+ */
 const maxFollowedInList = 100;
-/** Failing tasks are searched among at most this many restarted tasks. */
+/** At most this many restarted tasks are checked for failed attempts. */
 const maxWatchedTasks = 100;
 
 const pendingOf = ({ total, done, failed, undone }: Operation): number => total - done - failed - undone;
 
-/** The outcomes after which the operation no longer tracks a task, each with its number of tasks. */
+/** Returns a task count for each outcome after which the operation stops tracking a task. */
 const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])[] => [
   ['failed_again', operation.verified.failedAgain],
   ['undone', operation.undone],
@@ -45,7 +49,7 @@ const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])
   ['removed', operation.verified.deleted],
 ];
 
-/** An undo deletes the restarted task, so the dead task continues under its old id. */
+/** The task's latest id known to the operation. An undo deletes the restarted task, so the old id applies again. */
 const lastIdOf = ({ id, newId, outcome }: BriefTask): string => (outcome === 'undone' ? id : (newId ?? id));
 
 const followTasks = async (sql: Sql, operation: Operation): Promise<FollowedTask[]> => {
@@ -83,7 +87,7 @@ const countCurrent = (
 const currentOf = (operation: Operation, followed: readonly FollowedTask[]): CurrentCounts =>
   countCurrent(operation, hasEnded(operation) ? 0 : pendingOf(operation), followed);
 
-/** Adds the current counts to a listed operation, if it is a restart with only a few tasks to follow. */
+/** Adds current counts to an operation in a list, if it is a restart and only a few tasks need to be looked up. */
 export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise<Operation> => {
   const count = leftBehind(operation).reduce((sum, [, tasks]) => sum + tasks, 0);
   if (!awaitsEnds(operation) || count > maxFollowedInList) return operation;
@@ -109,7 +113,10 @@ const findPausedKeys = async (
     : [...indexBy(paused, (one) => `${one.queue} ${one.limitKey}`).values()];
 };
 
-/** What delays the first live tasks of a restart. Canary tasks come first, because the rest waits for them. */
+/**
+ * Finds the retries and paused keys that delay a restart, in a sample of its live tasks. Canary tasks are sampled
+ * first, because the other tasks wait for them.
+ */
 const findDelays = async (
   sql: Sql,
   { id, verified, groups = [] }: OperationDetail,
@@ -162,9 +169,7 @@ const withCurrentGroups = (
   }));
 };
 
-/**
- * Adds the current state of its tasks to a restart. The caller must read in one snapshot, so that the counts add up.
- */
+/** Adds the tasks' current states to a restart operation. Call it within one snapshot, so that the counts add up. */
 export const withResult = async (
   sql: Sql,
   operation: OperationDetail,

@@ -24,11 +24,11 @@ import {
 const tasksPerStep = 100;
 const pageSize = 100;
 const longestPauseMs = 200;
-/** A run ends after this time, so that a stop does not wait for a long operation. The next run continues. */
+/** A run ends after this time, so that a long operation does not delay shutdown. The next run continues the work. */
 const longestRunMs = 1_000;
 const verifyIntervalMs = 1_000;
 
-/** The operations of a page that have a step to take, and the last id of a full page. */
+/** Reads a page of operations, and returns those that are ready for a step. `lastId` is set if the page was full. */
 const findDue = async (sql: Sql, kind: number, afterId: string) => {
   const page = await findOperations(sql, { attention: kind, afterId, limit: pageSize });
   return { lastId: page[pageSize - 1]?.id, due: await withStepsToTake(sql, page) };
@@ -57,7 +57,8 @@ export class OperationStepper {
   /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
   async stepGently(id: string, action: OperationAction): Promise<StepResult> {
     const startedAt = performance.now();
-    // This step may complete the erasure, and then no error group should still quote its tasks.
+    // Update the error groups first. This step may complete the erasure, and by then no group should quote an erased
+    // task.
     if (action === 'erase') await this.errorGroups.catchUp();
     const progress = await this.step(id, tasksPerStep);
     if (progress !== 'idle') this.count(action, progress);
@@ -65,7 +66,7 @@ export class OperationStepper {
     return progress;
   }
 
-  /** Takes the last step of an ended operation, which changes no task. */
+  /** Marks an ended operation as verified. This last step changes no tasks. */
   async verify(id: string): Promise<void> {
     await this.transactions.run({ kind: 'operation' }, (transaction) => stepOperation(transaction, id, 1));
   }
@@ -91,18 +92,18 @@ export class OperationStepper {
 }
 
 /**
- * Takes the steps of operations: one step of each in turn, in small transactions, on any replica. One transaction changes
- * the tasks and saves the state of the operation, so a replica that dies leaves nothing to clean up.
+ * Runs operations round-robin, one small step at a time, on any replica. Each step changes the tasks and saves the
+ * operation's state in one transaction, so a crashed replica leaves nothing to clean up.
  */
 @Injectable()
 export class StepOperations implements Job {
   readonly name = 'step-operations';
   readonly intervalMs = 200;
-  /** The position and the time of the next page of ended operations. */
+  /** Where the next page of operations to verify starts, and when that page is due. */
   private verification = { afterId: '0', atMs: 0 };
   /**
-   * The last operation that had its turn. A run that ran out of time is continued there, so that later operations get a
-   * turn too.
+   * The id of the operation that was stepped last. If a run times out, the next run resumes after this id, so that
+   * later operations are not starved.
    */
   private steppedToId = '0';
 

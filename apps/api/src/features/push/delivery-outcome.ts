@@ -1,4 +1,4 @@
-/** What the response of a receiver means for its task. */
+/** Turns a push endpoint's response into the outcome of the task. */
 import {
   completeItem,
   type CompleteItem,
@@ -21,7 +21,7 @@ export interface DeliveryFailure {
 
 export type DeliveryOutcome =
   | (({ readonly kind: 'completed'; readonly result: CompleteItem['result'] } | DeliveryFailure) & {
-      /** Whether the handler may still run, so that the thread must wait. */
+      /** Whether the endpoint's handler may still be running, in which case the thread's next task must wait. */
       readonly mayStillRun: boolean;
     })
   | { readonly kind: 'refused'; readonly reason: string };
@@ -33,8 +33,8 @@ const shownBodyBytes = 1_024;
  */
 const gatewayStatuses: ReadonlySet<number> = new Set([502, 504, 520, 522, 524, 598, 599]);
 /**
- * Handlers send these statuses at once. Gateways such as Heroku's, Fastly and Envoy send them after a timeout, so a
- * late response counts as a gateway's.
+ * These statuses can come from the handler or from a gateway. A handler sends them at once, while gateways such as
+ * Heroku, Fastly and Envoy send them after a timeout. A late response is therefore treated as a gateway timeout.
  */
 const lateGatewayStatuses: ReadonlySet<number> = new Set([408, 503]);
 const lateMs = 1_000;
@@ -49,7 +49,10 @@ const errorTypes = {
 const textOf = ({ body }: Answer, bytes: number): string =>
   new TextDecoder().decode(body.subarray(0, bytes), { stream: true });
 
-/** The part of a body that is kept. Lists show an HTML page by its title, so more is kept if the title comes late. */
+/**
+ * Truncates a response body for storage. Lists show an HTML page by its title, so more of the body is kept if the title
+ * would be cut off.
+ */
 export const startOfBody = (answer: Answer): string => {
   const start = textOf(answer, shownBodyBytes);
   return isHtmlPage(start) && !/<\/title/i.test(start) ? textOf(answer, limits.errorMessageBytes) : start;
@@ -78,15 +81,18 @@ const parseResult = (body: Buffer, numbers: KeptNumbers): CompleteItem['result']
 };
 
 /**
- * The body becomes the task's result if a call of `complete` would accept it. The ordinary rules for numbers are
- * tried first, and then the rules that the header `Spool-Numbers` selects (N3).
+ * Parses the response body as the task's result, or returns undefined if `complete` would reject that result. Numbers
+ * are parsed by the default rules first, and then by the rules of the `Spool-Numbers` header (N3).
  */
 const resultOf = ({ body, isWhole }: Answer): CompleteItem['result'] => {
   if (!isWhole || body.length === 0) return undefined;
   return parseResult(body, 'none') ?? parseResult(body, 'all');
 };
 
-/** No gateway knows the header `Spool-Retry`, so a response with it is the handler's own. */
+/**
+ * Whether the handler may still be running after this response. Gateways never send `Spool-Retry`, so a response with
+ * that header comes from the handler itself.
+ */
 const mayStillRunAfter = ({ status, headers, hasEnded }: Answer, durationMs: number): boolean => {
   const isOfGateway =
     gatewayStatuses.has(status) || (lateGatewayStatuses.has(status) && durationMs >= lateMs);

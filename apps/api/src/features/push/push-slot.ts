@@ -11,24 +11,24 @@ import { leaseMsOf } from '../../outbound/push-lease.js';
 import type { DeliveryFailure, DeliveryOutcome } from './delivery-outcome.js';
 import type { Receiver } from './receiver.js';
 
-/** What one lease has to report, in order (A3). */
+/** The outcomes to report for the tasks delivered under one lease, in order (A3). */
 export interface SlotReport {
   readonly complete: readonly CompleteItem[];
   readonly fail: readonly FailItem[];
   /**
-   * The report waits until this time of `performance.now()`, because the handler may still be running. Meanwhile the
-   * lease keeps the thread waiting.
+   * The earliest time to send the report, by `performance.now()`. Until then the handler may still be running, so the
+   * lease is kept to block the thread.
    */
   readonly notBeforeMs?: number | undefined;
 }
 
 export const emptyReport: SlotReport = { complete: [], fail: [] };
 
-/** What a slot needs from the pusher of its queue. */
+/** What a delivery slot needs from its `QueuePusher`. */
 export interface SlotHost {
   /**
-   * The receiver at the queue's version that the task was claimed with, or a later version. Null if no delivery may
-   * start.
+   * Returns the receiver for a task, with queue settings at least as new as the task's claim. Returns null if the task
+   * must not be delivered.
    */
   receiverFor(task: ClaimedTask): Promise<Receiver | null>;
   deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome>;
@@ -39,11 +39,11 @@ export interface SlotHost {
   nameRunning(complete: readonly CompleteItem[], task: ClaimedTask): Promise<boolean>;
   handBack(task: ClaimedTask): Promise<void>;
   mayContinue(): boolean;
-  /** Fires when a stopping replica can wait no longer. */
+  /** Fires when the replica is shutting down and can no longer wait for deliveries. */
   readonly abandoned: AbortSignal;
 }
 
-/** If a handler ends within this time of its request, the next delivery of its thread never overlaps it. */
+/** How long a handler is given to finish. If it finishes in this time, the thread's next delivery cannot overlap it. */
 const handlerMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs;
 
 /**
@@ -54,8 +54,8 @@ export const leaseMsIn = ({ push, keepaliveTimeoutMs }: QueueConfiguration): num
   push === null ? keepaliveTimeoutMs : leaseMsOf(push);
 
 /**
- * How many further tasks of a thread to reserve, so that all of them start in time. It is 0 while the duration of
- * deliveries is unknown, and if `maxRunMs` would shorten the lease that passes to the next task.
+ * How many more tasks of a thread to reserve, such that all can start within `freshMs`. Returns 0 if the average
+ * delivery time is still unknown, or if `maxRunMs` would shorten the lease for the next task.
  */
 export const lookaheadFor = (averageMs: number | null, configuration: QueueConfiguration): number => {
   const { maxRunMs } = configuration;
@@ -65,7 +65,7 @@ export const lookaheadFor = (averageMs: number | null, configuration: QueueConfi
 
 const mayStillRun = (outcome: DeliveryOutcome): boolean => outcome.kind !== 'refused' && outcome.mayStillRun;
 
-/** The time that the thread waits for a handler counts towards the receiver's `Retry-After`. */
+/** Builds the failure report for a task. Time spent waiting for the handler is subtracted from `Retry-After`. */
 const failItemOf = (
   { id, leaseToken }: ClaimedTask,
   { error, retryable, retryAfterMs }: DeliveryFailure,

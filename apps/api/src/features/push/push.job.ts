@@ -21,7 +21,7 @@ import { leaseMsIn } from './push-slot.js';
 import { type PusherParts, QueuePusher } from './queue-pusher.js';
 import { Receiver } from './receiver.js';
 
-/** The service behind the exchange of workers. */
+/** The part of `ExchangeService` that push deliveries use. */
 interface Exchanges {
   exchange(
     queue: string,
@@ -57,16 +57,16 @@ const partOfStop = 0.8;
 const betweenReadsMs = 5_000;
 
 /**
- * Keeps a pusher for each queue that pushes. While no queue pushes, the job reads nothing until it is notified of such
- * a queue.
+ * Runs a `QueuePusher` for each push queue. If there are no push queues, the job stops reading the database until it is
+ * notified of a new push queue.
  */
 export class PushTasks implements Job, BeforeApplicationShutdown {
   readonly name = 'push-tasks';
   readonly intervalMs = 1_000;
   private readonly pushers = new Map<number, QueuePusher>();
-  /** The pushers that have stopped, until their last deliveries have ended. */
+  /** Stopped pushers that are still finishing their last deliveries. */
   private readonly ending = new Map<QueuePusher, Promise<void>>();
-  /** The queues whose secrets this replica cannot decrypt, as it last read them. */
+  /** The queues whose secrets this replica cannot decrypt, with the queue version and the time of the last try. */
   private readonly unreadable = new Map<number, { readonly version: number; readonly atMs: number }>();
   private readonly parts: PusherParts;
   private mustRead = true;
@@ -124,7 +124,10 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
     clearTimeout(timer);
   }
 
-  /** Secrets that cannot be read are tried again, since another replica may convert them. */
+  /**
+   * Starts a pusher for a queue. If the secrets cannot be decrypted, it retries later, because another replica may
+   * re-encrypt them.
+   */
   private async begin({ id, name, version }: PushQueue): Promise<void> {
     const last = this.unreadable.get(id);
     if (last?.version === version && performance.now() - last.atMs < betweenReadsMs) return;

@@ -5,19 +5,18 @@ import { PushController } from './push.controller.js';
 import { PushService } from './push.service.js';
 
 /**
- * Delivers tasks to an HTTP endpoint. `app.module.ts` provides its job, which needs the exchange of another
- * feature.
+ * Delivers tasks to HTTP endpoints. The push job is provided in `app.module.ts`, because it depends on
+ * `ExchangeService` from another feature.
  *
- * Each replica delivers the tasks of a push queue with a number of slots (`features/push`). A slot is a
- * worker inside the service that calls the exchange directly, so slots share transactions and obey every
- * rule. A slot's lease is long enough for a whole delivery, so the slot sends no keepalives.
+ * Each replica delivers a push queue's tasks through a number of slots. A slot is a worker inside the service that
+ * calls the exchange directly, so slots share transactions and follow the same rules as other workers. A slot's lease
+ * lasts for a whole delivery, so the slot sends no keepalives. The endpoint's handler may still be running after its
+ * request has failed, for example behind a gateway. The slot then delays its report, and the lease keeps the thread
+ * waiting.
  *
- * Sometimes the endpoint's handler may still run after its request has failed, for example behind a gateway.
- * The slot then delays its report, and the lease keeps the thread waiting.
- *
- * The queue's configuration holds the push settings, but the secrets are stored in `push_targets`. With an
- * encryption key, `shared/keyring.ts` encrypts those secrets, and a replica decrypts them once per version of
- * the queue.
+ * The push settings are part of the queue's configuration, but the secrets are stored in `push_targets`. If an
+ * encryption key is set, `shared/keyring.ts` encrypts those secrets, and a replica decrypts them once per queue
+ * version.
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -68,7 +68,10 @@ const testTaskOf = (queue: string, payload: string, nowMs: number): LeasedTask =
   leaseExpiresAt: isoTime(nowMs + testTimeoutMs),
 });
 
-/** The signing secrets and test requests of queues that push. Each call throws `queue_not_found` and `conflict`. */
+/**
+ * Manages the signing secrets of push queues, and sends test requests. Every method throws `queue_not_found` for an
+ * unknown queue, and `conflict` if the queue does not push.
+ */
 @Injectable()
 export class PushService {
   constructor(
@@ -87,8 +90,8 @@ export class PushService {
   }
 
   /**
-   * The queue gets a new version. Every replica sees that version at its next dequeue, and then signs with both
-   * secrets.
+   * Rotates the signing secret and increments the queue's version. Each replica sees the new version at its next
+   * dequeue, and then signs with both the old and the new secret.
    */
   async rotateSecret(name: string, audit: AuditContext): Promise<PushSecret> {
     const response = await this.database.write(async (sql) => {
@@ -103,7 +106,7 @@ export class PushService {
     return response;
   }
 
-  /** Posts a task that does not exist. Throws `forbidden` unless the caller covers every queue. */
+  /** Posts a dummy task to the endpoint. Throws `forbidden` unless the caller has access to every queue. */
   async test(name: string, payload: string | undefined, audit: AuditContext): Promise<PushTest> {
     if (!coversEveryQueue(audit.caller))
       throw new SpoolError('forbidden', 'Only an admin of every queue may send a test request.');

@@ -15,14 +15,11 @@ import { deliverLease, emptyReport, lookaheadFor, type SlotHost, type SlotReport
 import type { Receiver } from './receiver.js';
 import { Throttle } from './throttle.js';
 
-/** What the pushers of a replica share. */
+/** The dependencies that all pushers on a replica share. */
 export interface PusherParts {
   readonly workerId: string;
   readonly logger: Logger;
-  /**
-   * The exchange that workers call too. When `disconnected` fires, the call stops waiting and its tasks are handed
-   * back.
-   */
+  /** The same exchange call that workers use. When `disconnected` fires, it stops waiting and hands its tasks back. */
   exchange(
     queue: string,
     request: ExchangeRequest,
@@ -42,8 +39,8 @@ export interface PusherParts {
 
 const waitMs = 20_000;
 /**
- * How long after its lease's end a report is still retried. After an outage, Spool accepts a report for an expired
- * lease (R7).
+ * How long to keep retrying a report after its lease has expired. After an outage, Spool still accepts such reports
+ * (R7).
  */
 const longestOutageMs = 300_000;
 const afterErrorMs = 1_000;
@@ -62,11 +59,11 @@ const isQueueGone = (thrown: unknown): boolean =>
  */
 export class QueuePusher implements SlotHost {
   private readonly slots = new Set<Promise<void>>();
-  /** The number of slots that may send a request. Other slots only have a report left to make. */
+  /** The number of slots that may start a delivery. Any other slots are only finishing their last report. */
   private activeSlots = 0;
-  /** The waits that a change of the queue, a rest or a stop ends early. */
+  /** The waits in progress. They are aborted when the queue changes, the endpoint throttles, or the pusher stops. */
   private readonly waiting = new Set<AbortController>();
-  /** Leases that wait for a handler which may still run, and have given their slots back. */
+  /** Reports that are delayed because the handler may still be running. They no longer occupy a slot. */
   private readonly parked = new Set<Promise<void>>();
   /** The receiver of each running delivery, which may be older than the current receiver. */
   private readonly sending = new Map<ClaimedTask, Receiver>();
@@ -77,10 +74,7 @@ export class QueuePusher implements SlotHost {
   /** Resolves when the address guard allows the address again. Null while the address is allowed. */
   private refused: Promise<void> | null = null;
   private readonly throttle = new Throttle();
-  /**
-   * Set while deliveries rest because the endpoint throttles them. A change of the queue aborts it to end the rest
-   * early.
-   */
+  /** Set while deliveries are paused because the endpoint throttles them. Aborted early if the queue changes. */
   private resting: AbortController | null = null;
   private restUntilMs = 0;
   private rested = Promise.resolve();
@@ -98,7 +92,9 @@ export class QueuePusher implements SlotHost {
     return this.stopping.signal.aborted;
   }
 
-  /** Follows a change of the queue. The pusher stops if the queue no longer pushes. */
+  /**
+   * Reloads the queue's settings until they are at least at `version`. Stops the pusher if the queue no longer pushes.
+   */
   async follow(version: number): Promise<void> {
     while (!this.isStopped && this.receiver.queue.version < version)
       await (this.reading ??= this.read().finally(() => (this.reading = null)));
@@ -187,7 +183,7 @@ export class QueuePusher implements SlotHost {
     return this.refused !== null || this.resting !== null;
   }
 
-  /** After the concurrency was lowered, each slot that becomes free ends, until few enough are left. */
+  /** Whether there are too many slots because `concurrency` was lowered. Surplus slots exit as they become free. */
   private get hasSurplus(): boolean {
     return this.activeSlots > this.receiver.push.concurrency;
   }
@@ -213,8 +209,8 @@ export class QueuePusher implements SlotHost {
   }
 
   /**
-   * Takes no tasks while the address guard refuses the address, and keeps the stored reason for the problem
-   * `refused-push` up to date.
+   * Pauses deliveries while the address guard refuses the endpoint's URL. Meanwhile it keeps storing the current
+   * reason, which the `refused-push` problem shows.
    */
   private awaitAllowed(knownReason: string | null): void {
     const wait = async (): Promise<void> => {
@@ -243,8 +239,8 @@ export class QueuePusher implements SlotHost {
     let isActive = true;
     let report = emptyReport;
     let leaseEndsAtMs = 0;
-    // Set while a dequeue has no response. A call that fails at its commit may have leased a task, which is then
-    // cancelled by this digest.
+    // Identifies the dequeue in flight. A dequeue that fails while committing may still have leased a task, and this
+    // digest is then used to hand the task back.
     let dequeueDigest: string | undefined;
     for (;;) {
       const hasReport =
@@ -273,10 +269,10 @@ export class QueuePusher implements SlotHost {
   }
 
   /**
-   * Delays a report while the handler may still be running, and returns what the slot still has to report. The lease
-   * usually waits outside its slot (it is parked), so that a slow thread stops no other thread. Once as many leases are
-   * parked as there are slots, further leases keep their slots. Otherwise an outage would cost every task of the
-   * backlog an attempt at once.
+   * Delays a report while the handler may still be running, and returns what the slot still has to report. Usually the
+   * report is parked and the slot is freed, so that one slow thread does not block others. At most `concurrency`
+   * reports are parked, and further reports keep their slots. Without that limit, an outage would quickly cost every
+   * task in the backlog an attempt.
    */
   private async awaitHandler(report: SlotReport, leaseEndsAtMs: number): Promise<SlotReport> {
     const ended = sleep(Math.ceil((report.notBeforeMs ?? 0) - performance.now()), this.abandoned);

@@ -9,7 +9,7 @@ import type { Keyring } from '../../shared/keyring.js';
 import { type PushTarget, readPushTarget } from '../../store/push/push-targets.js';
 import { findQueue, type QueueRecord } from '../../store/queues/queues.js';
 
-/** The receiver of a queue's tasks, as one version of the queue describes it. */
+/** A queue's push endpoint, with the settings and secrets from one version of the queue. */
 export class Receiver {
   readonly endpoint: Endpoint;
   private readonly readAtMs = performance.now();
@@ -23,7 +23,10 @@ export class Receiver {
     this.endpoint = new Endpoint(target.url, guard, { headers: target.headers, others: this.secrets });
   }
 
-  /** Null where the queue is gone or does not push. The caller reads in one snapshot. Throws `UnreadableSecret`. */
+  /**
+   * Reads a queue's receiver, or returns null if the queue is gone or does not push. Call it within one snapshot.
+   * Throws `UnreadableSecret` if the secrets cannot be decrypted.
+   */
   static async read(
     sql: Sql,
     queueName: string,

@@ -5,10 +5,10 @@ const defaultRestMs = 1_000;
 
 /** Detects whether an endpoint throttles all tasks, or only the tasks of one customer. */
 export class Throttle {
-  /** The threads, and the tasks without a thread, that got a 429 since the last success or rest. */
+  /** The threads that got a 429 since the last success or pause. A task without a thread counts as its own thread. */
   private readonly throttled = new Set<string>();
 
-  /** Notes a delivery, and returns for how many milliseconds all deliveries should rest, or 0. */
+  /** Records a delivery's outcome. Returns how many milliseconds to pause all deliveries, or 0 for no pause. */
   restAfter(
     task: { readonly id: string; readonly threadId: string | null },
     outcome: DeliveryOutcome,

@@ -17,7 +17,7 @@ export class BacklogService {
 
   constructor(private readonly database: Database) {}
 
-  /** Throws `queue_not_found`. */
+  /** Throws `queue_not_found` if the queue does not exist. */
   async get(name: string): Promise<QueueBacklog> {
     const queue = await this.database.read((sql) => findQueue(sql, name));
     if (queue === null) throw queueNotFound(name);

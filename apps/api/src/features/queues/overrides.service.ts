@@ -36,7 +36,10 @@ import { readClock } from '../../store/sql/clock.js';
 
 type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => StoredOverride;
 
-/** Pauses and limits single limit keys of a queue (L10, L11). Each change throws `queue_not_found`. */
+/**
+ * Pauses individual limit keys, or gives them their own limits (L10, L11). Every method throws `queue_not_found` for an
+ * unknown queue.
+ */
 @Injectable()
 export class OverridesService {
   constructor(
@@ -45,11 +48,14 @@ export class OverridesService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** Throws `validation_failed` for an end in the past, and `conflict` if the queue has too many overrides. */
+  /**
+   * Pauses a limit key. Throws `validation_failed` if `until` is in the past, and `conflict` if the queue has too many
+   * overrides.
+   */
   pause(queueName: string, request: KeyPauseRequest, audit: AuditContext): Promise<KeyOverride> {
     return this.change(queueName, request, audit, (present, nowMs) => {
       const terms = termsOf(request, audit.caller, nowMs);
-      // A pause that is only extended keeps its beginning, and its reason unless the request has another.
+      // Extending a pause keeps its start time. The reason is kept too, unless the request gives a new one.
       const pause = {
         ...terms,
         sinceMs: present.pause?.sinceMs ?? nowMs,
@@ -63,7 +69,10 @@ export class OverridesService {
     return this.change(queueName, request, audit, (present) => ({ ...present, pause: null }));
   }
 
-  /** Throws the errors of {@link pause}, and `forbidden` for limits above `perKey` without the permission `admin`. */
+  /**
+   * Gives a key its own limits. Throws the errors of {@link pause}, and `forbidden` if a caller without `admin` asks
+   * for more than the queue's `perKey` limits.
+   */
   setLimits(queueName: string, request: KeyLimitsRequest, audit: AuditContext): Promise<KeyOverride> {
     const own = { maxInProgress: request.maxInProgress, rate: request.rate };
     return this.change(queueName, request, audit, (present, nowMs, { configuration }) => {

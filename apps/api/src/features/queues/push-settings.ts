@@ -1,4 +1,4 @@
-/** Checks the push settings of a request, and separates the secrets from the settings that a queue shows. */
+/** Validates a request's push settings, and separates the secrets from the settings that the API displays. */
 import { isDeepStrictEqual } from 'node:util';
 import {
   type ConfigurationCheck,
@@ -23,19 +23,22 @@ import {
 import type { QueueRecord } from '../../store/queues/queues.js';
 import type { SigningSecrets } from '../../store/encryption/secret-columns.js';
 
-/** A request to change a queue. `current` is null for a new queue, and is locked unless the request is only a check. */
+/**
+ * A request to change a queue. `current` is the stored queue, or null for a new queue. Its row is locked, except in a
+ * dry run.
+ */
 export interface QueueChange {
   readonly current: QueueRecord | null;
   readonly given: QueueConfiguration;
   readonly caller: Caller;
 }
 
-/** The push that a change leads to. */
+/** The push settings and secrets that result from a queue change. */
 interface PushPlan {
   readonly shown: QueuePush | null;
-  /** The stored secrets, where they were read. */
+  /** The secrets stored before the change. Null if there are none or they were not read. */
   readonly before: PushTarget | null;
-  /** Null where no secret is written. */
+  /** The secrets to store. Null if the change writes none. */
   readonly after: (PushAddress & SigningSecrets) | null;
 }
 
@@ -59,8 +62,8 @@ const giveAgain = (path: string, stored: PushAddress | null): RequestIssue => ({
 const missingValue = (path: string): RequestIssue => giveAgain(path, null);
 
 /**
- * Fills the hidden parts of an address with the stored secrets. Stored secrets are never reused for another origin.
- * Throws `validation_failed`.
+ * Replaces the placeholders in a push URL and its headers with the stored secrets. Throws `validation_failed` if a
+ * secret is not stored or the URL's origin has changed, because secrets are never reused for another origin.
  */
 const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress => {
   const url = new URL(given.url);
@@ -92,7 +95,7 @@ const addressOf = (given: QueuePush, stored: PushAddress | null): PushAddress =>
 const hiddenHeadersOf = (headers: PushAddress['headers']): Record<string, string> =>
   Object.fromEntries(Object.keys(headers).map((name) => [name, hiddenValue]));
 
-/** Throws `validation_failed`. */
+/** Throws `validation_failed` if `maxRunMs` is too short for a whole push delivery. */
 const checkMaxRun = ({ push, maxRunMs }: QueueConfiguration): void => {
   const leaseMs = push === null ? 0 : push.timeoutMs + push.graceMs;
   if (maxRunMs === 0 || maxRunMs >= leaseMs) return;
@@ -103,7 +106,9 @@ const checkMaxRun = ({ push, maxRunMs }: QueueConfiguration): void => {
 const isGiven = (secret: string | undefined): secret is string =>
   secret !== undefined && secret !== hiddenValue;
 
-/** Whether a request sends back the address and the headers as the API shows them, and gives no signing secret. */
+/**
+ * Whether a request leaves the secrets unchanged: it repeats the masked URL and headers, and sets no signing secret.
+ */
 const keepsSecrets = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): boolean =>
   Object.assign(new URL(url), { hash: '' }).href === shown.url &&
   (headers === undefined || isDeepStrictEqual(headers, shown.headers)) &&
@@ -112,14 +117,17 @@ const keepsSecrets = ({ url, headers, secret }: QueuePushRequest, shown: QueuePu
 const givesSecrets = ({ url, headers = {}, secret }: QueuePushRequest): boolean =>
   shownUrlOf(url) !== new URL(url).href || [secret, ...Object.values(headers)].some(isGiven);
 
-/** Throws `validation_failed`. */
+/**
+ * Returns the signing secrets to store, generating a secret if none is given or stored. Throws `validation_failed` if
+ * the request asks to keep a secret that does not exist.
+ */
 const signingSecretsOf = (given: string | undefined, stored: PushTarget | null): SigningSecrets => {
   if (stored !== null) return rotated(stored, isGiven(given) ? given : stored.secret, stored.nowMs);
   if (given === hiddenValue) throw validationFailed([missingValue('/push/secret')]);
   return { secret: given ?? newSigningSecret(), previous: null };
 };
 
-/** The parts that a request takes from the stored secrets. */
+/** Returns the paths of the fields for which a request relies on a stored secret. */
 const keptPartsOf = ({ url, headers, secret }: QueuePushRequest, shown: QueuePush): string[] => {
   const { username, search } = new URL(url);
   return [
@@ -131,7 +139,10 @@ const keptPartsOf = ({ url, headers, secret }: QueuePushRequest, shown: QueuePus
   ];
 };
 
-/** Secrets that cannot be decrypted are replaced only by a request that gives them all. Throws `validation_failed`. */
+/**
+ * Reads the stored push secrets. If they cannot be decrypted, the request must replace all of them, or this throws
+ * `validation_failed`.
+ */
 const readStored = async (
   sql: Sql,
   keyring: Keyring,
@@ -152,9 +163,9 @@ const readStored = async (
 };
 
 /**
- * Decides what a change does to a queue's push. A push address can reach the installation's whole network, so only a
- * caller with access to every queue may change a push. For other callers the secrets are not even read, so the result
- * cannot confirm a guess. Throws `validation_failed`, `forbidden`.
+ * Works out a queue's push settings after a change. A push URL can reach the installation's whole network, so only a
+ * caller with access to every queue may change these settings. For other callers the secrets are not even read, so the
+ * response cannot confirm a guessed secret. Throws `validation_failed`, `forbidden`.
  */
 const planPush = async (
   sql: Sql,
@@ -204,8 +215,8 @@ const unchangedPartsOf = ({ shown, before, after }: PushPlan): string[] => {
 };
 
 /**
- * Throws as {@link separateSecrets} does, and compares the secrets. For a caller who may not set them, nothing in the
- * result depends on their values.
+ * Validates push settings for a dry run, and reports which secrets are unchanged. If the caller may not set secrets,
+ * the result reveals nothing about their values. Throws the same errors as {@link separateSecrets}.
  */
 export const checkPush = async (
   sql: Sql,
@@ -225,8 +236,8 @@ export const checkPush = async (
 };
 
 /**
- * The configuration to store, the one to audit, and a function that stores the secrets. A queue without push costs no
- * statement. Throws `validation_failed`, `forbidden`.
+ * Splits the push secrets from a configuration. Returns the configuration to store, a version for the audit log, and a
+ * function that stores the secrets. Runs no SQL for a queue without push. Throws `validation_failed`, `forbidden`.
  */
 export const separateSecrets = async (
   sql: Sql,

@@ -19,14 +19,14 @@ import {
 interface Subject {
   readonly name: string;
   readonly current: QueueRecord | null;
-  /** Every queue, after the changes that the request assumes. */
+  /** All queues, with the request's `assumedQueues` applied. */
   readonly queues: readonly Forwarding[];
   readonly caller: Caller;
 }
 
 const nothingToNote = { warnings: [], unchangedSecrets: [] };
 
-/** Finds what would refuse the change of a queue. It only reads, and takes no lock. */
+/** Dry-runs a queue change, and reports why it would be refused. Only reads, and takes no locks. */
 @Injectable()
 export class QueueCheckService {
   constructor(
@@ -56,7 +56,8 @@ export class QueueCheckService {
   ): Promise<ConfigurationCheck> {
     const refusals = new Refusals();
     const url = given.push?.url;
-    // Only an admin's check looks up the host, because the result would tell a mere reader about the service's network.
+    // Resolve the host only for admins, because the result would reveal details of the service's network to other
+    // callers.
     if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));
@@ -70,7 +71,7 @@ export class QueueCheckService {
     return { issues: refusals.issues, ...(push ?? nothingToNote) };
   }
 
-  /** The queue's schedules do not count: the caller sees them all, and may delete them first. */
+  /** Checks whether a queue can be deleted. Ignores its schedules, which the caller can see and may delete first. */
   private async checkDeletion({ name, current, queues, caller }: Subject): Promise<ConfigurationCheck> {
     if (current === null) throw queueNotFound(name);
     const refusals = new Refusals();

@@ -4,10 +4,13 @@ import { CallBatcher } from '../../core/transaction/call-batcher.js';
 import { Database } from '../../database/database.js';
 import { type CountedQueue, countQueues } from '../../store/queues/counters.js';
 
-/** A count that is faster than this, or reads few tasks, is never cached, even on a busy machine. */
+/**
+ * Counts are not cached if counting was this quick. Nor are they cached if few tasks were read, even if a busy machine
+ * made that slow.
+ */
 const cheapCountMs = 50;
 const cheapCountTasks = 1_000;
-/** Other counts are cached for this many times their duration, so that counting stays a small part of the load. */
+/** An expensive count is cached for its duration times this factor, so that counting stays a small part of the load. */
 const cacheFactor = 10;
 const maxCacheMs = 4_500;
 /**
@@ -18,7 +21,7 @@ const keptStaleMs = 60_000;
 
 type Counts = ReadonlyMap<number, CountedQueue>;
 
-/** Counts the tasks of queues: current where counting is cheap, at most five seconds old otherwise. */
+/** Counts the tasks in queues. Cheap counts are always fresh, and expensive counts are up to five seconds old. */
 @Injectable()
 export class QueueCountsService {
   private readonly cache = new Map<

@@ -7,7 +7,7 @@ import { hasLiveTasks, hasTasks, type QueueRecord } from '../../store/queues/que
 import { findScheduleOfQueue } from '../../store/schedules/schedules.js';
 import { findOpenJoinOfQueue } from '../../store/joins/joins.js';
 
-/** A queue, as far as forwarding depends on it. */
+/** The parts of a queue that the checks for dead letter forwarding need. */
 export interface Forwarding {
   readonly name: string;
   readonly configuration: Pick<QueueConfiguration, 'deadLetter'>;
@@ -17,8 +17,8 @@ export const targetOf = ({ deadLetter }: Forwarding['configuration']): string | 
   deadLetter.mode === 'forward' ? (deadLetter.queue ?? null) : null;
 
 /**
- * Refuses a queue that would forward its dead tasks to an unknown queue, to itself, or in a cycle. A target that the
- * caller does not cover counts as unknown, unless the queue forwards to it already. Throws `validation_failed`.
+ * Throws `validation_failed` if a queue would forward its dead tasks to an unknown queue, to itself, or in a cycle. A
+ * target that the caller may not access counts as unknown, unless the queue already forwards to that target.
  */
 export const checkForwarding = (
   name: string,
@@ -45,7 +45,7 @@ export const checkForwarding = (
   }
 };
 
-/** Refuses to delete the queue of a schedule, whose tasks would have no place. Throws `conflict`. */
+/** Throws `conflict` if a schedule still enqueues into the queue that is to be deleted. */
 export const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
   const schedule = await findScheduleOfQueue(sql, id);
   if (schedule === null) return;
@@ -55,7 +55,7 @@ export const checkNoSchedule = async (sql: Sql, { id, name }: QueueRecord): Prom
   );
 };
 
-/** Throws `conflict` while a join needs the queue. */
+/** Throws `conflict` if an open join has its batch or its final task in the queue. */
 export const checkNoOpenJoin = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
   const joinId = await findOpenJoinOfQueue(sql, id);
   if (joinId === null) return;
@@ -66,8 +66,8 @@ export const checkNoOpenJoin = async (sql: Sql, { id, name }: QueueRecord): Prom
 };
 
 /**
- * Refuses to delete a queue to which another queue forwards its dead tasks. Throws `conflict`, which names only queues
- * that the caller covers.
+ * Throws `conflict` if another queue forwards its dead tasks to the queue that is to be deleted. The error names the
+ * other queue only if the caller may access it.
  */
 export const checkNoForwardingTo = (name: string, queues: readonly Forwarding[], caller: Caller): void => {
   const source = queues.find((queue) => queue.name !== name && targetOf(queue.configuration) === name);
@@ -78,7 +78,7 @@ export const checkNoForwardingTo = (name: string, queues: readonly Forwarding[],
   throw new SpoolError('conflict', `${subject} forwards its dead tasks to "${name}": change that first.`);
 };
 
-/** Throws `queue_not_empty`. */
+/** Throws `queue_not_empty` if the queue has live or dead tasks. */
 export const checkEmpty = async (sql: Sql, { id, name }: QueueRecord): Promise<void> => {
   if (!(await hasTasks(sql, id))) return;
   throw new SpoolError(
@@ -87,7 +87,7 @@ export const checkEmpty = async (sql: Sql, { id, name }: QueueRecord): Promise<v
   );
 };
 
-/** Throws `conflict` when live tasks would lose their threads. */
+/** Throws `conflict` if `threadScope` changes while the queue has live tasks, which would split their threads. */
 export const checkThreadScope = async (
   sql: Sql,
   current: QueueRecord,

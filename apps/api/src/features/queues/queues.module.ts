@@ -13,9 +13,10 @@ import { ReserveShards } from './reserve-shards.job.js';
 export const queuesJobs = [ReserveShards];
 
 /**
- * The settings, pauses, counts and backlogs of queues, and the overrides of their limit keys. An override is not a
- * setting of its queue. The queue's row only says which kinds of overrides exist, and a claim then reads the overrides
- * of the keys of the tasks that it finds (`core/claim/rooms.ts`).
+ * Manages queues: their settings, pauses, counts and backlogs, and the overrides for individual limit keys.
+ *
+ * Overrides are stored apart from the queue's settings. The queue's row only records which kinds of overrides exist. A
+ * claim then reads the overrides for the limit keys that it comes across (`core/claim/rooms.ts`).
  */
 @Module({
   imports: [CoreModule, HttpModule],

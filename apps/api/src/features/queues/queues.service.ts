@@ -180,7 +180,7 @@ export class QueuesService {
     });
   }
 
-  /** Opens or closes the breaker of a queue (B6). Throws `queue_not_found`, and `conflict` for a queue without one. */
+  /** Opens or closes a queue's breaker (B6). Throws `queue_not_found`, or `conflict` if the queue has no breaker. */
   async setBreaker(name: string, command: BreakerCommand, audit: AuditContext): Promise<Queue> {
     const record = await this.database.write(async (sql) => {
       const queue = await lockQueueShared(sql, name);
@@ -216,7 +216,10 @@ export class QueuesService {
     });
   }
 
-  /** A queue with its counts, the use of its limits, and the types that no worker asks for. Throws `queue_not_found`. */
+  /**
+   * Returns a queue with its counts, its limit usage, and the task types that no worker requests. Throws
+   * `queue_not_found`.
+   */
   async get(name: string): Promise<QueueDetail> {
     const { record, ...details } = await this.database.read(async (sql) => {
       const found = await findQueue(sql, name);
@@ -281,7 +284,7 @@ const findIn = (queues: readonly QueueRecord[], name: string): QueueRecord => {
 };
 
 /**
- * Locks the queue that is changed. If the change may make it forward its dead tasks, all queues are locked, so that
+ * Locks the queue to be changed. If the change may set up dead letter forwarding, locks all queues instead, so that
  * concurrent changes cannot create a cycle.
  */
 const lockForChange = async (
@@ -302,7 +305,7 @@ const readAgain = async (sql: Sql, name: string): Promise<QueueRecord> => {
   return record;
 };
 
-/** Creates a queue. Of two transactions that race, the second starts over and finds the queue. */
+/** Creates a queue. If another transaction creates it first, this transaction is retried and then finds the queue. */
 const insertQueue = async (sql: Sql, name: string, configuration: QueueConfiguration): Promise<void> => {
   try {
     await createQueue(sql, name, configuration);
@@ -314,7 +317,10 @@ const insertQueue = async (sql: Sql, name: string, configuration: QueueConfigura
   raiseFloorFor(sql, configuration);
 };
 
-/** What every replica must know once a queue uses a setting. Null if an older replica may ignore the setting. */
+/**
+ * A map from queue setting to the feature that all replicas must support once the setting is used. Null means that
+ * older replicas can safely ignore the setting.
+ */
 const featureOfSetting: Readonly<Record<LaterSetting, Feature | null>> = {
   lookahead: 'lookahead',
   push: 'push',
@@ -328,7 +334,7 @@ const raiseFloorFor = (sql: Sql, configuration: QueueConfiguration): void => {
   for (const feature of new Set(features)) requireReplicasWith(sql, feature);
 };
 
-/** Throws `conflict` when live tasks would lose their threads. */
+/** Stores a queue's new configuration. Throws `conflict` if `threadScope` changes while the queue has live tasks. */
 const replaceConfiguration = async (
   sql: Sql,
   current: QueueRecord,

@@ -5,12 +5,12 @@ import { Database } from '../../database/database.js';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { renewBlock, takeFreeBlock } from '../../store/queues/shard-blocks.js';
 
-/** A third of the time for which a block of shards stays reserved. */
+/** A shard reservation is renewed after a third of its lifetime. */
 const renewAfterMs = 20_000;
 
 /**
- * Moves this replica to a block of counter shards that no other replica uses, and keeps that block while tasks change.
- * An idle replica writes nothing. If it loses its block meanwhile, it takes another one when it has work again.
+ * Reserves a block of counter shards that no other replica uses, and renews the reservation while this replica changes
+ * tasks. An idle replica writes nothing and may lose its block. It reserves another block when it has work again.
  */
 @Injectable()
 export class ReserveShards implements Job {
@@ -25,7 +25,7 @@ export class ReserveShards implements Job {
     private readonly shards: CounterShards,
   ) {}
 
-  /** The first run starts with the replica, and does not delay the replica's start. */
+  /** Starts the first run immediately, in the background, so that it does not delay startup. */
   listenForWork(start: () => void): void {
     start();
   }

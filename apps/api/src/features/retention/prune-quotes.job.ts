@@ -9,8 +9,8 @@ const queuesPerRun = 500;
 const holdsPerRun = 1_000;
 
 /**
- * Removes the text of deleted tasks from the places that a deletion misses (R8). These are holds, rows that a replica
- * wrote during the deletion, the errors of tasks that were not kept, and rows of older releases.
+ * Removes leftover text from deleted tasks (R8). A deletion can miss text in holds, in rows written during the
+ * deletion, in the errors of tasks that were not retained, and in rows written by older releases.
  */
 @Injectable()
 export class PruneQuotes implements Job {

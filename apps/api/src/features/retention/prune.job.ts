@@ -40,9 +40,7 @@ import { pruneWorkerAttempts } from '../../store/leases/worker-attempts.js';
 import { pruneWorkers } from '../../store/leases/workers.js';
 
 const tasksPerTransaction = 500;
-/**
- * The most queues that one run looks at, so that an idle installation with many queues costs no more than one with few.
- */
+/** One run checks at most this many queues, so that the cost of an idle installation does not grow with its queues. */
 const queuesPerRun = 100;
 const finishedStates = Object.keys(finishedState) as FinishedState[];
 
@@ -52,10 +50,11 @@ interface Expired extends EndedBefore {
 }
 
 /**
- * Deletes finished and dead tasks whose retention has ended, in small transactions. Each run looks at the next hundred
- * queues. After the last queue it looks for the tasks of deleted queues, and the next run starts over. The queues take
- * turns, and a long run adds further queues at the usual interval. Transactions skip locked tasks, so replicas share a
- * backlog and never wait for a stalled replica.
+ * Deletes finished and dead tasks whose retention has ended, in small transactions. Each run checks the next hundred
+ * queues. After the last queue, it checks for tasks left by deleted queues, and the next run starts over.
+ *
+ * Queues are pruned round-robin, and a long run picks up more queues every `intervalMs`. Transactions skip locked
+ * tasks, so replicas share a backlog and never wait for a stalled replica.
  */
 @Injectable()
 export class PruneFinished implements Job {
@@ -63,8 +62,8 @@ export class PruneFinished implements Job {
   readonly intervalMs = 5_000;
   private afterQueueId = 0;
   /**
-   * Whether deleted queues may still have counters. A queue can be deleted while its tasks are pruned, and older
-   * releases count the tasks of deleted queues.
+   * Whether deleted queues may still have counter rows. Such rows appear if a queue is deleted while its tasks are
+   * being pruned, or if an older release updates a deleted queue's counters.
    */
   private mayHaveStrayCounters = true;
 
@@ -74,7 +73,7 @@ export class PruneFinished implements Job {
     private readonly notifier: Notifier,
   ) {}
 
-  /** Prunes what is due in the next queues; returns how many tasks. */
+  /** Prunes the next page of queues, and returns the number of deleted tasks. */
   async run(): Promise<number> {
     const total = { pruned: 0 };
     await takeTurns(() => this.findTurns(total), this.intervalMs);
@@ -88,8 +87,8 @@ export class PruneFinished implements Job {
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
         readClock(sql),
       ]);
-      // This is how a replica learns that the first push queue was set up on another replica. It saves the push job a
-      // read of its own.
+      // Tell the push job if any queue pushes. This is how it learns, without polling, that the first push queue was
+      // set up on another replica.
       if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
@@ -167,9 +166,7 @@ const allOf = (queueId: number, nowMs: number): Expired[] =>
 type Pruning = (sql: Sql, limit: number) => Promise<number>;
 
 const rowsPerTransaction = 1_000;
-/**
- * While an old snapshot is open, all commit markers are searched only this often, because that search takes seconds.
- */
+/** While an old snapshot is open, a full scan of the commit markers takes seconds, so it runs only this often. */
 const allMarkersEveryMs = 600_000;
 
 /**
@@ -198,8 +195,7 @@ export class PruneHousekeeping implements Job {
       async () => {
         const rows = await this.database.write((sql) => prune(sql, rowsPerTransaction));
         pruned += rows;
-        // A transaction deletes at most one operation, so even a few deleted rows mean that more operations may be
-        // left.
+        // `pruneOperations` deletes at most one operation per transaction, so it is repeated until it deletes nothing.
         return rows >= (prune === pruneOperations ? 1 : rowsPerTransaction);
       };
     await takeTurns(() => new Map(this.prunings().map(turnOf).entries()), this.intervalMs);

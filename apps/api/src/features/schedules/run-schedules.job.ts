@@ -12,12 +12,12 @@ import { payloadBytesAtOnce, runDueSchedules } from './schedule-runs.js';
 
 const schedulesPerTransaction = 100;
 const pageSize = 500;
-/** A run ends after this time, so that a stop does not wait for a backlog. The next run continues at once. */
+/** A run ends after this time, so that a backlog does not delay shutdown. The next run continues at once. */
 const longestRunMs = 1_000;
 
 /**
- * Enqueues the tasks of schedules at their times (R16). The job reads the index of due schedules once a second, and
- * sets a timer if a schedule is due sooner. The transactions of several replicas skip each other's schedules.
+ * Enqueues the schedules' tasks when they are due (R16). The job checks for due schedules once a second, and sets a
+ * timer if a schedule is due sooner. Each replica skips the schedules that another replica has locked.
  */
 @Injectable()
 export class RunSchedules implements Job {
@@ -69,7 +69,9 @@ export class RunSchedules implements Job {
     return passed;
   }
 
-  /** The schedules that are due, and the milliseconds until the next one; null when it is not due within a second. */
+  /**
+   * Returns the due schedules, and the wait until the next schedule is due. The wait is null if it is over a second.
+   */
   private async findDue(): Promise<{ due: DueSchedule[]; nextWaitMs: number | null }> {
     const due: DueSchedule[] = [];
     for (let after = firstDue; ;) {

@@ -24,7 +24,7 @@ import { findVisible, lockVisible } from './schedules.service.js';
 
 const purpose = { kind: 'schedule' } as const;
 
-/** Lists the runs of schedules, and makes runs on request. */
+/** Lists a schedule's runs, and creates runs on request (triggers and backfills). */
 @Injectable()
 export class ScheduleRunsService {
   constructor(
@@ -63,8 +63,8 @@ export class ScheduleRunsService {
   }
 
   /**
-   * Enqueues a task for each past time that has no task, or only lists those runs with `dryRun`. Throws
-   * `schedule_not_found`, and `validation_failed` for future times or too many times.
+   * Enqueues a task for each past due time in the range that has no task yet. With `dryRun`, only lists the runs.
+   * Throws `schedule_not_found`, or `validation_failed` if the range ends in the future or has too many due times.
    */
   backfill(name: string, request: BackfillRequest, audit: AuditContext): Promise<{ runs: ScheduleRun[] }> {
     return this.transactions.run(purpose, async (transaction) => {
@@ -108,8 +108,8 @@ const triggerIn = async (
 };
 
 /**
- * The times in a request's range that the schedule has already passed, and their recorded runs. Throws
- * `validation_failed`.
+ * Returns the schedule's past due times in the requested range, and the runs recorded for them. Throws
+ * `validation_failed` if the range ends in the future or has too many due times.
  */
 const pastTimes = async (sql: Sql, record: ScheduleRecord, { from, to }: BackfillRequest) => {
   const nowMs = await readClock(sql);

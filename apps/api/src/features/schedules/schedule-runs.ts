@@ -33,12 +33,12 @@ import { readClock } from '../../store/sql/clock.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
 import { nextTimeOf } from './schedule-times.js';
 
-/** The most due times that one transaction handles. */
+/** One transaction handles at most this many due times. */
 const timesAtOnce = 1_000;
-/** The most bytes of payloads that one transaction inserts, unless a single task has more. */
+/** The maximum total payload size that one transaction inserts. A single larger payload is still allowed. */
 export const payloadBytesAtOnce = 8 * 1024 * 1024;
 
-/** The part of a schedule that its decisions depend on. */
+/** Extracts the schedule settings that the engine needs to decide on runs. */
 export const recurrenceOf = ({ name, configuration }: ScheduleRecord): Recurrence => ({
   name,
   jitterMs: configuration.jitterMs,
@@ -47,7 +47,7 @@ export const recurrenceOf = ({ name, configuration }: ScheduleRecord): Recurrenc
   catchUpWindowMs: configuration.catchUpWindowMs,
 });
 
-/** Pairs a due time with the moment at which the schedule acts on it, which includes the jitter. */
+/** Pairs a due time with the time at which the schedule actually fires, after adding jitter. */
 export const tickOf = (schedule: Parameters<typeof runAtMsOf>[0], tickAtMs: number | null): ScheduleTick => ({
   tickAtMs,
   runAtMs: tickAtMs === null ? null : runAtMsOf(schedule, tickAtMs),
@@ -56,15 +56,15 @@ export const tickOf = (schedule: Parameters<typeof runAtMsOf>[0], tickAtMs: numb
 /** Runs of one schedule to be written. */
 export interface ScheduleTurn {
   readonly schedule: ScheduleRecord;
-  /** In the order of their times. */
+  /** Sorted by due time. */
   readonly runs: readonly DecidedRun[];
-  /** When the schedule acts next. Null leaves the stored time unchanged. */
+  /** When the schedule fires next. Null leaves the stored time unchanged. */
   readonly tick: ScheduleTick | null;
 }
 
 /**
- * Handles the due times of these schedules. Runs, tasks and each schedule's next time are written in one transaction,
- * so each time gets exactly one run on whichever replica (R16). Returns the number of due times that it has handled.
+ * Runs these schedules if they are due, and returns the number of due times handled. The runs, their tasks and each
+ * schedule's next time are written in one transaction, so each due time gets exactly one run across all replicas (R16).
  */
 export const runDueSchedules = async (
   transaction: TaskTransaction,
@@ -128,8 +128,8 @@ interface RunTask {
 }
 
 /**
- * Writes the runs of schedules that this transaction has locked, with their tasks; returns the runs. A run whose queue is
- * gone is missed. The caller has made sure that no time has a run already.
+ * Stores runs, enqueues their tasks, and returns the stored runs. If the queue is gone, a run is recorded as `missed`.
+ * The caller must have locked the schedules, and checked that none of the due times already has a run.
  */
 const writeTurns = async (
   transaction: TaskTransaction,
@@ -152,7 +152,10 @@ const writeTurns = async (
   return records;
 };
 
-/** The tasks of the runs whose queue exists. Those queues are locked against deletion until the transaction ends. */
+/**
+ * Returns the tasks to enqueue for these runs, skipping deleted queues. Locks the queues against deletion until the
+ * transaction ends.
+ */
 const tasksFor = async (sql: Sql, turns: readonly ScheduleTurn[]): Promise<RunTask[]> => {
   const running = turns.filter(({ runs }) => runs.some(hasTask));
   const queueIds = running.map(({ schedule }) => schedule.queueId);
@@ -223,8 +226,8 @@ const forgetOldRuns = (sql: Sql, records: readonly ScheduleRunRecord[]): void =>
   );
 
 /**
- * Writes a manual run of a locked schedule. The run gets the present time, or a later time if that is needed to make it
- * the newest run.
+ * Writes a manually triggered run for a locked schedule. Its due time is now, or just after the newest existing run if
+ * that is later.
  */
 export const writeTriggeredRun = async (
   transaction: TaskTransaction,
@@ -233,13 +236,16 @@ export const writeTriggeredRun = async (
 ): Promise<ScheduleRunRecord | undefined> => {
   const [newest] = await listRuns(transaction.sql, { scheduleId: schedule.id, dueAtMs: latestMs }, 1);
   const freeAtMs = Math.max(nowMs, (newest?.dueAtMs ?? 0) + 1);
-  // The schedule's next due time is left free for its own run.
+  // Avoid the schedule's next due time, which belongs to a regular run.
   const dueAtMs = freeAtMs === schedule.tickAtMs ? freeAtMs + 1 : freeAtMs;
   const turn = { schedule, tick: null, runs: [{ dueAtMs, outcome: 'enqueued' as const }] };
   return (await writeTurns(transaction, [turn]))[0];
 };
 
-/** Enqueues the tasks of past times of a locked schedule, in place of runs without a task; returns the new runs. */
+/**
+ * Enqueues tasks for a locked schedule's past due times, and returns the new runs. They replace the `known` runs, which
+ * have no task.
+ */
 export const writeBackfill = async (
   transaction: TaskTransaction,
   schedule: ScheduleRecord,

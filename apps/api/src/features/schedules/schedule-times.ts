@@ -2,7 +2,7 @@ import type { ScheduleSpec } from '@spool/contracts';
 import { cronTimesOf, joinTimes } from '@spool/contracts/cron';
 import { nextMultiple, type NextTime } from '@spool/thread-engine';
 
-/** Which times a schedule has: those of all its specifications, from `startAt` (included) to `endAt` (not included). */
+/** Defines when a schedule is due: whenever any spec matches, from `startAt` (inclusive) to `endAt` (exclusive). */
 export interface ScheduleTimes {
   readonly specs: readonly ScheduleSpec[];
   readonly startAt: number | null;
@@ -12,10 +12,10 @@ export interface ScheduleTimes {
 const timesOfSpec = (spec: ScheduleSpec): NextTime =>
   'cron' in spec ? cronTimesOf(spec) : (afterMs) => nextMultiple(afterMs, spec.everyMs, spec.anchor);
 
-/** The times of a schedule (R16). */
+/** Returns a function that finds the schedule's next due time after a given time (R16). */
 export const nextTimeOf = (times: ScheduleTimes): NextTime => joinTimes(times.specs.map(timesOfSpec), times);
 
-/** Up to `most` times from `fromMs` (included) to `toMs` (not included), oldest first. */
+/** Returns up to `most` due times from `fromMs` (inclusive) to `toMs` (exclusive), oldest first. */
 export const timesBetween = (
   nextTime: NextTime,
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },

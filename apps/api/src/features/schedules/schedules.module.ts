@@ -11,8 +11,8 @@ export const schedulesJobs = [RunSchedules];
 /**
  * Enqueues recurring tasks, and keeps a record of their runs.
  *
- * `libs/contracts/src/cron` computes and checks their times, for the service and for `MemorySpool`. It is a
- * separate entry of the contracts, so that the client and the console do not load croner.
+ * `libs/contracts/src/cron` validates cron expressions and computes their times, for the service and for `MemorySpool`.
+ * It is a separate entry point of the contracts package, so that the client and the console do not load croner.
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -112,7 +112,7 @@ export class SchedulesService {
     });
   }
 
-  /** Changes a part of a configuration. Throws as {@link put} does, and `schedule_not_found`. */
+  /** Changes part of a schedule's configuration. Throws `schedule_not_found`, and the errors of {@link put}. */
   async patch(
     name: string,
     patch: SchedulePatch,
@@ -130,7 +130,7 @@ export class SchedulesService {
     });
   }
 
-  /** Finds what would refuse a {@link put}. It only reads, and takes no lock. */
+  /** Dry-runs a {@link put}, and reports why it would be refused. Only reads, and takes no locks. */
   async check(name: string, request: ScheduleCheckRequest, caller: Caller): Promise<ConfigurationCheck> {
     const { configuration, assumedThreadScope } = request;
     const { found, queue } = await this.database.readSnapshot(async (sql) => {
@@ -150,10 +150,9 @@ export class SchedulesService {
       requireThread(name, configuration, threadScope, caller);
     });
     let isPayloadKept = false;
-    // Only admins get these checks. A reader must not learn of a schedule in another queue, or the size of a redacted
-    // value.
+    // These checks run only for admins. They could reveal a schedule in another queue, or the size of a redacted value.
     if (caller.permissions.has('admin')) {
-      // As in a put, only an otherwise valid request learns that the name is taken.
+      // Like `put`, reveal that the name is taken only if the request is otherwise valid.
       if (refusals.issues.length === 0) await refusals.of('', () => requireCovered(found, caller));
       const stored = before?.payload ?? 'null';
       const payload = await refusals.of('/task/payload', () =>
@@ -211,7 +210,7 @@ export class SchedulesService {
     }
   }
 
-  /** A page of the schedules of the queues that the caller covers, by name. Throws `queue_not_found`. */
+  /** A page of the schedules in the caller's queues, sorted by name. Throws `queue_not_found`. */
   list(query: ScheduleQuery, caller: Caller): Promise<Page<Schedule>> {
     const page = this.cursors.page('schedules', query, [nameValue]);
     return this.database.readSnapshot(async (sql) => {
@@ -223,17 +222,17 @@ export class SchedulesService {
     });
   }
 
-  /** A schedule. Throws `schedule_not_found`. */
+  /** Returns a schedule, or throws `schedule_not_found`. */
   async get(name: string, caller: Caller): Promise<Schedule> {
     return toScheduleResponse(await this.database.readSnapshot((sql) => findVisible(sql, name, caller)));
   }
 
-  /** Pauses a schedule, so that it acts on no due time after the response. Throws `schedule_not_found`. */
+  /** Pauses a schedule. Once this returns, the schedule no longer fires. Throws `schedule_not_found`. */
   async pause(name: string, note: string | null, audit: AuditContext): Promise<Schedule> {
     return await this.setPaused(name, { isPaused: true, note }, audit);
   }
 
-  /** Resumes a schedule from its next time on. Throws `schedule_not_found`. */
+  /** Resumes a schedule, starting with its next due time. Throws `schedule_not_found`. */
   async resume(name: string, audit: AuditContext): Promise<Schedule> {
     return await this.setPaused(name, { isPaused: false, note: null }, audit);
   }
@@ -269,7 +268,7 @@ export class SchedulesService {
     });
   }
 
-  /** The next times of specifications. Throws `validation_failed`. */
+  /** Lists the next due times for the given specs. Throws `validation_failed` if a spec is invalid. */
   async preview(request: PreviewRequest) {
     requireSpecs(request, null);
     const nextTime = nextTimeOf(request);
@@ -315,7 +314,9 @@ const lockVisibleQueue = async (
   return queue;
 };
 
-/** Checks that a caller may use the thread of a schedule's tasks. Throws `forbidden`. */
+/**
+ * Throws `forbidden` if the schedule's tasks would use a cross-queue thread and the caller may not use such threads.
+ */
 const requireThread = (
   name: string,
   { overlap, task }: ScheduleConfiguration,
@@ -336,7 +337,10 @@ const requireCovered = (before: WholeSchedule | null, caller: Caller): void => {
 
 const neverTick: ScheduleTick = { tickAtMs: null, runAtMs: null };
 
-/** A configuration that does not mention the pause leaves it as it is; a note is the reason of a pause. */
+/**
+ * Returns the pause state after a change. An omitted `paused` or `note` keeps its current value. The note explains the
+ * pause, so it is cleared if the schedule is not paused.
+ */
 const pauseAfter = (
   { paused, note }: Pick<ScheduleConfiguration, 'paused' | 'note'>,
   current: SchedulePause | null,
@@ -346,8 +350,8 @@ const pauseAfter = (
 };
 
 /**
- * A new schedule begins with its first time after now. A changed schedule keeps a pending due time if the new
- * configuration has that time too.
+ * Computes when a schedule fires next. A new schedule starts at its first due time after now. A changed schedule keeps
+ * a pending due time if the new configuration also includes that time.
  */
 const nextTick = async (
   sql: Sql,
@@ -371,7 +375,7 @@ const tickWhen = async (sql: Sql, record: ScheduleRecord, isPaused: boolean): Pr
   return tickOf(recurrence, nextTimeOf(record.configuration)(await readClock(sql)));
 };
 
-/** Creates a schedule. Of two transactions that race, the second starts over and finds the schedule. */
+/** Creates a schedule. If another transaction creates it first, this transaction is retried and then finds it. */
 const insertNew = async (sql: Sql, name: string, settings: ScheduleSettings): Promise<void> => {
   try {
     await createSchedule(sql, name, settings);
@@ -422,7 +426,7 @@ const visible = async (
   return whole;
 };
 
-/** A schedule whose queue the caller covers. Throws `schedule_not_found`. */
+/** Returns a schedule. Throws `schedule_not_found` unless it exists and the caller may access its queue. */
 export const findVisible = async (sql: Sql, name: string, caller: Caller): Promise<WholeSchedule> =>
   await visible(sql, name, { record: await findSchedule(sql, name), caller });
 
@@ -433,7 +437,7 @@ export const lockVisible = async (sql: Sql, name: string, caller: Caller): Promi
 const specOut = (spec: StoredScheduleConfiguration['specs'][number]) =>
   'cron' in spec ? spec : { everyMs: spec.everyMs, anchor: isoTime(spec.anchor) };
 
-/** A configuration as the API writes it, without the payload. */
+/** Converts a stored configuration to its API form, without the payload. */
 const configurationOut = ({ specs, startAt, endAt, ...rest }: StoredScheduleConfiguration) => ({
   ...rest,
   specs: specs.map(specOut),

@@ -16,14 +16,15 @@ import {
 } from '../../store/search/saved-views.js';
 
 /**
- * Keeps the saved searches of operators. A change locks the operators, so that concurrent changes keep the limits and
- * a deleted operator leaves no view. Every method throws `forbidden` for an API key.
+ * Manages operators' saved searches, called views. Each change locks the operator rows, so that concurrent changes
+ * cannot exceed the limits or leave a view behind for a deleted operator. Every method throws `forbidden` for an API
+ * key.
  */
 @Injectable()
 export class SavedViewsService {
   constructor(private readonly database: Database) {}
 
-  /** The caller's views and those that others share, by name. */
+  /** Returns the caller's own views and other operators' shared views, sorted by name. */
   async list(caller: Caller): Promise<SavedView[]> {
     const views = await this.database.read((sql) => readVisibleViews(sql, caller));
     return views
@@ -31,7 +32,7 @@ export class SavedViewsService {
       .sort((left, right) => left.name.localeCompare(right.name, 'en'));
   }
 
-  /** Saves a view, or replaces the caller's view of that name. Throws `conflict` at a limit. */
+  /** Saves a view, or replaces the caller's view with the same name. Throws `conflict` if there are too many views. */
   async save(view: NewView, audit: AuditContext): Promise<SavedView> {
     const operatorId = operatorIdOf(audit.caller);
     return await this.database.write(async (sql) => {
@@ -82,7 +83,7 @@ const operatorIdOf = ({ actor }: Caller): string => {
   throw new SpoolError('forbidden', 'Views belong to operators: sign in instead of using an API key.');
 };
 
-/** A shared view of a queue is hidden from operators who do not cover that queue. */
+/** Reads the caller's own views and all shared views, except those that filter on a queue the caller may not access. */
 const readVisibleViews = async (sql: Sql, caller: Caller): Promise<ViewRecord[]> => {
   const ownId = operatorIdOf(caller);
   const ofOthers = (await readSharedViews(sql)).filter(({ operatorId, filter }) => {

@@ -78,7 +78,7 @@ export class SearchService {
     return await this.pacer.pace(query, search);
   }
 
-  /** The tasks, queues and threads that a text may mean, of the queues that the caller covers. */
+  /** Suggests tasks, queues and threads that match the typed text, from the queues that the caller may access. */
   suggest(
     { text, limitKeys }: { readonly text: string; readonly limitKeys?: boolean | undefined },
     caller: Caller,
@@ -112,7 +112,7 @@ export class SearchService {
   }
 }
 
-/** Tasks with the tags that a text may mean: `order:4711` is also written `order 4711` and `4711`. */
+/** Finds the newest tasks with a tag that matches the text. `order 4711` and `4711` also match the tag `order:4711`. */
 const findNewestTagged = async (
   sql: Sql,
   text: string,
@@ -155,8 +155,8 @@ const isOneEditApart = (left: string, right: string): boolean => {
 
 const comparedIdsEachSide = 5_000;
 /**
- * The most ids that are looked up. This is more than are suggested, because the caller may not have access to some of
- * the threads.
+ * At most this many thread ids are looked up. That is more than the number of suggestions, because the caller may not
+ * have access to some of the threads.
  */
 const maxLookups = 20;
 
@@ -186,9 +186,7 @@ const findEndedThreads = async (
   return found.flat();
 };
 
-/**
- * Finds the thread whose id is the text. Then come ids that begin with the text, ids that contain it, and similar ids.
- */
+/** Finds threads by id. Exact matches come first, then prefix matches, substring matches and similar ids. */
 const findThreads = async (
   sql: Sql,
   text: string,

@@ -6,10 +6,10 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { addSpan, findNextSpan, lockSpans, pruneSpans } from '../../store/search/id-spans.js';
 
 const addedPerRun = 20;
-/** A run checks more spans than it adds, so that the spans of deleted tasks do not pile up. */
+/** A run checks more spans for deletion than it adds, so that the spans of deleted tasks do not pile up. */
 const checkedPerRun = 50;
 
-/** Records the enqueue times of each new span of ids, and deletes the spans whose tasks are gone (ADR 53). */
+/** Records when each new range (span) of task ids was enqueued, and deletes spans whose tasks are gone (ADR 53). */
 @Injectable()
 export class SpanIds implements Job {
   readonly name = 'span-ids';

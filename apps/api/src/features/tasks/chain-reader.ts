@@ -14,8 +14,8 @@ const linkTo = (kind: Link['kind'], id: string | undefined): Link[] =>
   id === undefined ? [] : [{ id, kind }];
 
 /**
- * The tasks that a task came from, the nearest first. A restarted task keeps the links of its dead task, so the chain
- * continues even if the dead task is gone.
+ * Returns links to the tasks that this task came from, nearest first. A restarted task inherits the dead task's links,
+ * so the chain stays connected even if the dead task is gone.
  */
 const originsOf = ({ restartedFrom, deadLetter, followsFrom }: TaskSummary): Link[] => [
   ...linkTo('restart', restartedFrom),
@@ -44,11 +44,14 @@ const shownOf = ({
 /** Few tasks are read at once, because each task can list 1,000 follow-ups. */
 const originsPerRead = 100;
 
-/** Reads one chain from a snapshot. A task of a queue that the caller may not read is treated as one that is gone. */
+/**
+ * Reads the chain of tasks linked to one task by follow-ups, restarts and forwards, from one snapshot. Tasks in queues
+ * that the caller may not read are treated as deleted.
+ */
 export class ChainReader {
   private readonly steps = new Map<string, ChainStep>();
   private readonly tasks = new Map<string, TaskSummary>();
-  /** The tasks that have a follow-up, a restart or a forward. */
+  /** The ids of tasks that have a successor: a follow-up, a restarted task or a forwarded copy. */
   private readonly leadingOn = new Set<string>();
 
   constructor(
@@ -56,7 +59,7 @@ export class ChainReader {
     private readonly caller: Caller,
   ) {}
 
-  /** Throws `task_not_found`. */
+  /** Reads a task's chain. Throws `task_not_found` if the task does not exist or the caller may not read it. */
   async read(id: string): Promise<TaskChain> {
     const own: ChainStep = { id };
     await this.add([own]);
@@ -89,7 +92,7 @@ export class ChainReader {
     }
   }
 
-  /** Returns the steps that led to a step, the nearest first. */
+  /** Adds a step's ancestors to the chain, and returns them, nearest first. */
   private async addEarlier(own: ChainStep): Promise<ChainStep[]> {
     const earlier: ChainStep[] = [];
     let origins: Link[] = [];
@@ -114,8 +117,8 @@ export class ChainReader {
     for (let depth = 0; level.length > 0; depth += 1) {
       const origins = level.filter(({ id }) => this.leadingOn.has(id));
       const next: ChainStep[] = [];
-      // The first level is read even if the chain is full. Its descendants may all be listed already, and then it must
-      // not be marked as continuing.
+      // Read the first level even if the chain is full. A step's children may all be listed already, and such a step
+      // must not be marked with `continues`.
       while (origins.length > 0 && depth < limits.chainDepth && (depth === 0 || this.room() > 0))
         next.push(...(await this.addNext(origins.splice(0, originsPerRead))));
       for (const step of origins) step.continues = true;
@@ -123,7 +126,10 @@ export class ChainReader {
     }
   }
 
-  /** A duplicate follow-up names an existing task, which may be an earlier step. So each task is added only once. */
+  /**
+   * Adds the direct successors of these steps. Skips tasks that are already in the chain, because a deduplicated
+   * follow-up can point to an earlier step.
+   */
   private async addNext(origins: readonly ChainStep[]): Promise<ChainStep[]> {
     const followUpIds = await readFollowUpIdsOfAll(this.sql, idsOf(origins));
     const added = new Map<string, ChainStep>();

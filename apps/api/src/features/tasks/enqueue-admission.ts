@@ -1,6 +1,6 @@
 /**
- * The checks of the enqueues that share a transaction. A refusal rolls the transaction back, so that a refused call
- * leaves no key behind.
+ * Validates the enqueue calls that share a transaction. Refusing a call rolls the transaction back, so that the call
+ * leaves no dedup key or idempotency key behind.
  */
 import type { KnownTask } from '@spool/thread-engine';
 import {
@@ -42,14 +42,17 @@ const namesOf = (calls: readonly EnqueueCall[]): string[] => [
   ...new Set(calls.map(({ queueName }) => queueName)),
 ];
 
-/** The queues of these calls from the replica's cache. Null unless all of them are cached. */
+/** Looks up the calls' queues in the replica's cache. Returns null if any queue is not cached. */
 export const seenQueuesOf = ({ cache }: TaskTransaction, calls: readonly EnqueueCall[]): Queues | null => {
   const names = namesOf(calls);
   const seen = names.flatMap((name) => cache.queueNamed(name) ?? []);
   return seen.length < names.length ? null : indexBy(seen, ({ name }) => name);
 };
 
-/** Locks the queues of calls against deletion. Refuses calls with `queue_not_found` and `forbidden`. */
+/**
+ * Locks the calls' queues against deletion. Refuses a call with `queue_not_found` if its queue is missing, and with
+ * `forbidden` if the caller may not use cross-queue threads.
+ */
 export const lockQueuesOf = async (
   { sql, cache }: TaskTransaction,
   calls: readonly EnqueueCall[],
@@ -74,15 +77,15 @@ export const lockQueuesOf = async (
   cache.noteQueues(queues.values());
   const missing = names.filter((name) => !queues.has(name));
   for (const name of missing) cache.forgetQueue(name);
-  // The transaction starts over without the cached queue, because a new queue may have the same name.
+  // A cached queue was deleted. Retry the transaction without the cache entry, because a new queue may have that name.
   if (seen !== null && missing.length > 0) throw new TransactionConflict(`Queue ${missing[0]} was deleted.`);
   CallsRefused.throwIfAny(calls.flatMap((call) => refusalsOfAccess(call, queues.get(call.queueName))));
   return queues;
 };
 
 /**
- * Returns the locked queue, which may have been paused or resumed since it was cached. Throws a conflict if its version
- * has changed.
+ * Returns the locked record for a cached queue, which may have been paused or resumed since. Throws
+ * `TransactionConflict` if the queue's version has changed.
  */
 export const requireUnchanged = (seen: QueueRecord, queues: Queues): QueueRecord => {
   const locked = queues.get(seen.name);
@@ -117,13 +120,13 @@ const byQueue = (queues: Queues, calls: readonly EnqueueCall[]) =>
 
 export const hasDedupKeys = ({ tasks }: EnqueueCall): boolean => tasks.some(hasDedupKey);
 
-/** Divides calls without dedup keys by their queues. */
+/** Groups calls by queue. The calls must have no dedup keys, so that all their tasks are new. */
 export const allNewByQueue = (queues: Queues, calls: readonly EnqueueCall[]): QueueEnqueues[] =>
   byQueue(queues, calls).map((part) => ({ queue: part.queue, calls: part.calls, ...allNew(part.tasks) }));
 
 /**
- * Locks the dedup keys of the calls, using the cached queues. The keys are applied once the locked queues prove to be
- * unchanged. Refuses calls with `dedup_conflict`.
+ * Groups calls by queue and deduplicates their tasks. The dedup keys are locked based on the cached queues, but applied
+ * only after the queues are locked and found unchanged. Refuses conflicting calls with `dedup_conflict`.
  */
 export const deduplicateByQueue = async (
   transaction: TaskTransaction,
@@ -144,8 +147,8 @@ export const deduplicateByQueue = async (
       });
     return deduplicated;
   } catch (error) {
-    // Trying the calls again one by one changes no task, because a call that replaces a task never shares its
-    // transaction.
+    // Check each call separately to find the conflict. This changes no tasks, because a call that replaces a task never
+    // shares its transaction.
     if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
     const failed = parts[deduplicated.length];
     throw error instanceof SpoolError && failed !== undefined && parts.length > 1
@@ -154,7 +157,10 @@ export const deduplicateByQueue = async (
   }
 };
 
-/** The calls that would be refused even alone. Two calls that conflict with each other have to run one after the other. */
+/**
+ * Finds the calls that would be refused even if they ran alone. Calls that conflict only with each other are not found
+ * here, and must run one after the other.
+ */
 const findConflicts = async (
   transaction: TaskTransaction,
   parts: readonly Pick<QueueEnqueues, 'queue' | 'calls'>[],

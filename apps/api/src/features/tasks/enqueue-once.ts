@@ -15,8 +15,8 @@ import { spellingsOf, withSpellings } from './number-spellings.js';
 export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
 
 /**
- * An `Idempotency-Key` that was assumed to be new already has a result. The transaction is rolled back, and must run
- * again without that assumption.
+ * Thrown if an `Idempotency-Key` that was assumed to be new already has a result. The transaction is rolled back, and
+ * must be retried without that assumption.
  */
 export class KeyRepeated extends Error {
   override readonly name = 'KeyRepeated';
@@ -25,14 +25,14 @@ export class KeyRepeated extends Error {
 export interface EnqueueOptions {
   readonly direct?: DirectClaims;
   /**
-   * Locks the queues and threads in the same round trip as the keys, and throws {@link KeyRepeated} if a key is not
-   * new. A repeated call then waits for locks that it does not need, so only a transaction whose lock waits are
-   * interrupted may set this.
+   * Saves a round trip by locking queues and threads together with the idempotency keys. If a key is not new, the
+   * enqueue throws {@link KeyRepeated}. A repeated call then waits for locks that it does not need, so set this only if
+   * the transaction's lock waits can be interrupted.
    */
   readonly assumesNewKeys?: boolean;
 }
 
-/** Enqueues calls of which some have an `Idempotency-Key`. A repetition gets the response of its first call. */
+/** Enqueues a batch of calls, some with an `Idempotency-Key`. A repeated call gets the original call's response. */
 export const enqueueOnce = async (
   transaction: TaskTransaction,
   calls: readonly EnqueueCall[],
@@ -46,7 +46,7 @@ export const enqueueOnce = async (
   const requireFirst = async (): Promise<void> => {
     if ((await locking).firstOf(calls).length < firstCalls.length) throw new KeyRepeated();
   };
-  // If all calls are repetitions, no queue is locked, so they get their responses even after the queue's deletion.
+  // If every call is a repeat, no queue is locked, so the calls get their stored responses even if the queue is gone.
   const firsts =
     firstCalls.length === 0
       ? new Map<EnqueueCall, EnqueuedTask[]>()
@@ -73,8 +73,8 @@ export const enqueueOnce = async (
 };
 
 /**
- * A repeated response gets its payload as the last property. The first response does too, so that both have the same
- * text.
+ * Moves `payload` to the last property, where a replayed response has it. The original response and its replays then
+ * have identical text.
  */
 const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return task;
@@ -83,8 +83,9 @@ const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
 };
 
 /**
- * Payloads are not stored with the key: a repetition has the same ones, except for the spelling of numbers. All other
- * properties must be stored, because replicas of 0.4.0 return them as they are.
+ * Strips the payload from a response before it is stored under its idempotency key. A repeated request brings the same
+ * payload, so only the spelling of its numbers is kept. All other properties must be stored, because 0.4.0 replicas
+ * return the stored response as it is.
  */
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return { id: task.id, deduplicated: true };

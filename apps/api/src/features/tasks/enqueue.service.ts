@@ -16,11 +16,11 @@ import { QueueFull } from './queue-full.js';
 
 /**
  * Whether a call needs its own transaction. A call that replaces a task depends on the calls before it, and a join
- * takes in all tasks of its transaction.
+ * would include every task in the transaction.
  */
 const runsAlone = ({ tasks, join }: EnqueueCall): boolean => join !== undefined || tasks.some(isReplacing);
 
-/** Enqueues tasks, all of a request or none. Concurrent requests share a transaction, whatever their queues. */
+/** Enqueues each request's tasks atomically. Concurrent requests share a transaction, even across queues. */
 @Injectable()
 export class EnqueueService {
   private readonly batcher: QueueBatcher<EnqueueCall, EnqueueOutcome>;
@@ -39,9 +39,9 @@ export class EnqueueService {
   }
 
   /**
-   * Enqueues tasks in order (R4). A task whose `dedupKey` was used within the queue's window is not enqueued: its result
-   * is the first task of that key. Throws `queue_not_found`, `queue_full`, `idempotency_key_reused`, or
-   * `dedup_conflict` for a key of another task.
+   * Enqueues tasks in order (R4). If a task's `dedupKey` was already used within the queue's dedup window, the original
+   * task is returned instead. Throws `dedup_conflict` if the key belongs to a different task. May also throw
+   * `queue_not_found`, `queue_full` or `idempotency_key_reused`.
    */
   async enqueue(
     queueName: string,
@@ -80,9 +80,9 @@ export class EnqueueService {
   }
 
   /**
-   * Runs calls in one transaction. A small batch of unblocked queues first tries two shortcuts: it claims tasks for
-   * waiting callers, and assumes that its idempotency keys are new. If a shortcut fails, the batch runs again without
-   * them.
+   * Runs calls in one transaction. If the batch is small and its queues are not blocked, two optimisations are tried:
+   * claiming the new tasks for long-polling workers, and assuming that all idempotency keys are new. If either fails,
+   * the batch is retried without them.
    */
   private async runTogether(calls: readonly EnqueueCall[], watch: LockWatch): Promise<EnqueueOutcome[]> {
     if (!watch.isWatched) return await this.runOnce(calls, watch);

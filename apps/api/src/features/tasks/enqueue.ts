@@ -37,10 +37,10 @@ import {
 import type { EnqueueCall } from './enqueue-call.js';
 import { openJoin, requireAllNew } from './open-join.js';
 
-/** The tasks of enqueues after their insert. */
+/** The result of inserting the tasks from a batch of enqueue calls. */
 interface Enqueued {
   readonly parts: readonly QueueEnqueues[];
-  /** The fresh tasks of all queues, in the order of the parts. */
+  /** The newly inserted tasks from all queues, in the order of `parts`. */
   readonly placed: readonly PlacedTask<Arrival>[];
   readonly ids: InsertedIds;
   readonly repeated: RepeatedTasks;
@@ -57,10 +57,9 @@ const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
   audit.isAudited || idempotency !== null || tasks.some((task) => hasDedupKey(task) || task.awaited === true);
 
 /**
- * A plain enqueue takes two round trips: the first locks, and the second writes and commits. Dedup keys and threads are
- * locked according to the cached queues, and the transaction starts over if a locked queue turns out to have changed.
- *
- * `checkEarlierLocks` runs after the first round trip. Its error takes precedence over a refusal of the calls.
+ * Enqueues the calls' tasks. A plain enqueue takes two round trips: the first locks, and the second writes and commits.
+ * Dedup keys and threads are locked based on the cached queues, and the transaction is retried if a queue has changed.
+ * `checkEarlierLocks` runs after the first round trip. If it throws, its error takes precedence over any refusal.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
@@ -96,8 +95,8 @@ export const enqueueIn = async (
     queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
-  // Only one insert of a transaction can wait until the commit to learn its ids. If a claim follows, its insert of
-  // leases must be that one.
+  // Only one insert per transaction can get its generated ids with the commit. If a claim follows, its lease insert
+  // needs that, so the task ids are fetched now.
   const isClaiming = direct?.takeCallersFor(placement.tasks) === true;
   const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain || isClaiming });
   const inserted = { parts, placed: placement.tasks, ids };
@@ -128,7 +127,7 @@ const byQueue = async ({ parts, placed, ids }: Omit<Enqueued, 'repeated'>): Prom
   }));
 };
 
-/** Divides a list with one item for each task among the calls that the tasks came from. */
+/** Splits a flat list with one item per task into one list per call. */
 const byCall = <Item>(calls: readonly EnqueueCall[], items: readonly Item[]): [EnqueueCall, Item[]][] =>
   divideByCall(
     calls.map(({ tasks }) => tasks),
@@ -138,7 +137,10 @@ const byCall = <Item>(calls: readonly EnqueueCall[], items: readonly Item[]): [E
 const idOf = (source: AcceptedTask, ids: readonly string[]): string =>
   source.kind === 'known' ? source.taskId : at(ids, source.index);
 
-/** Writes the rows that name the ids: dedup windows, awaited marks, audit entries. Returns the repeated tasks. */
+/**
+ * Writes the rows that refer to task ids: dedup windows, awaited marks and audit entries. Returns a lookup for the
+ * original tasks behind any duplicates.
+ */
 const recordIds = async (sql: Sql, parts: readonly EnqueuedInQueue[]): Promise<RepeatedTasks> => {
   const stored = parts.flatMap(({ queue, fresh, replaced, placed, ids }) => [
     ...replaced,
@@ -169,7 +171,10 @@ const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue):
   }
 };
 
-/** The ids of a plain enqueue arrive with its commit. Calling this before the commit costs a further round trip. */
+/**
+ * Builds each call's response. For a plain enqueue the task ids arrive with the commit, so calling this earlier costs
+ * an extra round trip.
+ */
 export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, EnqueuedTask[]>> =>
   new Map(
     (await byQueue(enqueued)).flatMap(({ queue, calls, sources, fresh, placed, ids }) => {
@@ -189,7 +194,7 @@ export const at = <Item>(items: readonly Item[], index: number): Item => {
   return item;
 };
 
-/** A new task from the inserted values, without a read. */
+/** Builds the response for a new task from the inserted values, without reading the row back. */
 const toEnqueuedResponse = (
   id: string,
   payload: string,

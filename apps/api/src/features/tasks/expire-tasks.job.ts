@@ -24,13 +24,13 @@ import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;
 /**
- * An expired task that a lease has reserved is checked this often, because the lease hands it back without writing to
- * the task.
+ * How often to recheck an expired task that a lease has reserved. Polling is needed because ending a reservation does
+ * not write to the task's row.
  */
 const listedAgainMs = 500;
 /**
- * Other expired tasks are checked this often, in case their queue's settings change. A task that returns or becomes a
- * head is checked at once.
+ * How often to recheck other expired tasks that cannot be removed yet, in case their queue's settings change. A task
+ * that returns to its queue or becomes its thread's head is rechecked at once.
  */
 const othersAgainMs = 60_000;
 const retryMs = 5_000;
@@ -100,7 +100,10 @@ const checkIn = async (transaction: TaskTransaction, ids: readonly string[]): Pr
   for (const outcome of outcomes) transaction.stats.add(changeOf(locked, outcome).queue.id, 'expired');
 };
 
-/** The end of a task, or its next check; null for a task that has no expiry any more. */
+/**
+ * Returns either the outcome that removes an expired task, or the time to check the task again. Returns null if the
+ * task no longer has an expiry time.
+ */
 const decide = (locked: LockedTasks, task: LockedTask): Outcome | { id: string; atMs: number } | null => {
   const { id, expiresAtMs, attempt } = task;
   if (expiresAtMs === null) return null;

@@ -1,8 +1,11 @@
-/** A repeated request may spell `19.90` as `19.9` (N4), and still gets the payload of the first response. */
+/**
+ * Preserves how a payload's numbers were written. A repeated request may write `19.90` as `19.9` (N4), but its response
+ * must have the same payload as the first response.
+ */
 import { replaceNumbers } from '@spool/contracts';
 import { comparableText } from '../../shared/exact-json.js';
 
-/** The limit for one task's spellings, so that the stored result of a full batch fits into its row. */
+/** The maximum length of one task's list of spellings, so that a full batch's stored response fits into its row. */
 const mostCharacters = 1_000;
 const tooMany = false;
 

@@ -7,7 +7,10 @@ import { queueNotFound, SpoolError } from '../../shared/spool-error.js';
 import { insertJoin } from '../../store/joins/joins.js';
 import { lockQueueShared, type QueueRecord, threadScopeOf } from '../../store/queues/queues.js';
 
-/** Creates the join of a batch whose queue is locked; returns its id. Throws `queue_not_found`, `forbidden`. */
+/**
+ * Creates the join for a batch, and returns the join's id. The batch's queue must already be locked. Throws
+ * `queue_not_found` or `forbidden` if the caller cannot use the final task's queue or thread.
+ */
 export const openJoin = async (
   transaction: TaskTransaction,
   queue: QueueRecord,
@@ -25,8 +28,8 @@ export const openJoin = async (
 };
 
 /**
- * A join takes no duplicates, because a duplicate may have ended already or belong to another join. Throws
- * `dedup_conflict` (J4).
+ * Throws `dedup_conflict` if a join's batch contains a duplicate (J4). The original task may already have ended, or may
+ * belong to another join.
  */
 export const requireAllNew = ({ sources }: Deduplicated): void => {
   const index = sources.findIndex(({ kind }) => kind !== 'new');

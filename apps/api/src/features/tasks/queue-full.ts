@@ -16,7 +16,7 @@ export class QueueFull extends SpoolError {
   }
 }
 
-/** The calls that a queue with so many live tasks does not admit, each with its error (L8). */
+/** Returns the calls that would exceed the queue's `maxLive`, each with its error (L8). */
 export const refusalsOfFull = <Call extends { readonly tasks: readonly unknown[] }>(
   queue: QueueRecord,
   live: number,

@@ -5,9 +5,9 @@ import { findSuspectsInTheWay } from '../../store/monitoring/waiting-suspects.js
 const shownHolders = 10;
 
 /**
- * Explains why a ready task waits if it is suspected of crashing workers, and the queue's workers already run other
- * suspects (R33). The cause reuses the code of a limit, because programs written for earlier releases would not know a
- * new code. Suspects of other queues are not named, because the caller may not see them.
+ * Explains the wait of a suspect, which is a task that may be crashing its workers. A suspect waits while the queue's
+ * workers are running other suspects (R33). The cause reuses the code `in_progress_limit`, because older clients would
+ * not know a new code. Suspects in other queues are not listed, because the caller may not have access to them.
  */
 export const causesOfSuspect = async (
   sql: Sql,

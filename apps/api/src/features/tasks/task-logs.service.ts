@@ -46,14 +46,17 @@ export class TaskLogsService {
     });
   }
 
-  /** Adds lines under the current lease (R12). Throws `lease_lost`, `already_settled`, `task_not_found`. */
+  /**
+   * Appends lines to a task's log, which requires the current lease token (R12). Throws `lease_lost`,
+   * `already_settled`, `task_not_found`.
+   */
   append(id: string, { leaseToken, lines }: NewLogLines, audit: AuditContext): Promise<void> {
     return this.transactions.run({ kind: 'other' }, async (transaction) => {
       const { sql } = transaction;
       const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
       const task = locked.tasks.get(id);
       const lease = locked.leases.get(task?.threadKey ?? '') ?? null;
-      // A task that a lease has reserved may be running before the worker reports that (A3).
+      // Reserved tasks may log too, because a worker can start such a task before reporting it as running (A3).
       const isReserved = task !== undefined && hasReserved(lease ?? undefined, id);
       const holders = isReserved ? new Map([[id, { queueId: task.queueId, lease }]]) : locked.tasks;
       for (const { state } of await withTokenStates(sql, holders, locked.queues, [

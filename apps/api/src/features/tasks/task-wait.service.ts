@@ -16,9 +16,7 @@ import { TasksService } from './tasks.service.js';
 
 const pollEveryMs = 50;
 const longestRestMs = 500;
-/**
- * The pause after a search is this many times its duration, so a search for many callers is followed by a longer pause.
- */
+/** The pause after a poll is the poll's duration times this factor, so polling slows down when many callers wait. */
 const restPerSearchTime = 4;
 
 interface EndWaiter {
@@ -26,7 +24,10 @@ interface EndWaiter {
   readonly wake: () => void;
 }
 
-/** The callers of this replica that wait for tasks to end. One search serves them all, and none runs without them. */
+/**
+ * Tracks the callers on this replica that are waiting for a task to end. They share one polling loop, which runs only
+ * while someone is waiting.
+ */
 @Injectable()
 export class EndWaiters {
   private readonly waiters = new Set<EndWaiter>();
@@ -45,7 +46,7 @@ export class EndWaiters {
     return this.waiters.size;
   }
 
-  /** Resolves when the task is no longer live, the time is over, the caller has left, or the replica drains. */
+  /** Resolves when the task ends, `waitMs` passes, the caller disconnects, or the replica starts to drain. */
   async wait(id: string, waitMs: number, disconnected: AbortSignal): Promise<void> {
     if (disconnected.aborted || this.shutdown.draining.aborted) return;
     await new Promise<void>((resolve) => {
@@ -88,7 +89,7 @@ export class EndWaiters {
   }
 }
 
-/** Reads tasks for callers that may wait for their end. */
+/** Reads a task, optionally waiting until the task has ended. */
 @Injectable()
 export class TaskWaitService {
   constructor(
@@ -99,8 +100,8 @@ export class TaskWaitService {
   ) {}
 
   /**
-   * A task once it has ended, or as it is after `waitMs`. Throws `task_not_found`, also for a task that is deleted
-   * meanwhile, and `unauthenticated` when the caller's credentials ended while it waited.
+   * Waits up to `waitMs` for a task to end, and returns the task. Throws `task_not_found` if the task is unknown or is
+   * deleted during the wait, and `unauthenticated` if the caller's credentials become invalid during the wait.
    */
   async get(call: Call<typeof routes.getTask>): Promise<TaskDetail> {
     const { id } = call.params;
@@ -117,8 +118,8 @@ export class TaskWaitService {
   }
 
   /**
-   * Marks a live task as awaited, so that its outcome stays readable. Returns false if the caller can see no such live
-   * task.
+   * Marks a live task as awaited, so that its outcome stays readable. Returns false if the task is not live or the
+   * caller may not see it.
    */
   private async prepareWait(id: string, caller: Caller): Promise<boolean> {
     const mark = await this.database.read(async (sql) => {

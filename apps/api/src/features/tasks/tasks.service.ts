@@ -112,7 +112,10 @@ export class TasksService {
     return this.pacer.pace(query, search);
   }
 
-  /** Why a task is not running: the causes from the nearest to the root, and the next step. Throws `task_not_found`. */
+  /**
+   * Explains why a task is not running, from the immediate cause to the root cause, and says what happens next. Throws
+   * `task_not_found`.
+   */
   async explain(id: string, caller: Caller): Promise<Explanation> {
     await this.database.beforeRead(this.workers.flush());
     return await this.database.readSnapshot(async (sql) => {
@@ -134,7 +137,7 @@ export class TasksService {
     });
   }
 
-  /** The tasks before and after a task. Throws `task_not_found`. */
+  /** Returns the tasks linked to this task by follow-ups, restarts and forwards. Throws `task_not_found`. */
   chain(id: string, caller: Caller, reads: Reads): Promise<TaskChain> {
     return reads.readSnapshot((sql) => new ChainReader(sql, caller).read(id));
   }
@@ -170,7 +173,7 @@ const findWholeTask = async (sql: Sql, id: string, caller: Caller) => {
   return whole;
 };
 
-/** The causes for a task behind the current member of its thread; its queue may be paused as well. */
+/** Explains the wait of a task that is behind `current` in its thread. Also reports if the task's queue is paused. */
 const causesOfWaiting = (task: TaskRecord, current: TaskRecord): Cause[] => {
   if (current.id === task.id) return [];
   const paused: Cause[] = task.phase === 'paused' ? [{ code: 'queue_paused', queue: task.queue }] : [];
@@ -195,7 +198,7 @@ const causesOfHold = async (sql: Sql, thread: ThreadView | null, caller: Caller)
 const causesOfPin = (thread: ThreadView | null): Cause[] =>
   thread?.pinned?.phase === 'backoff' ? [{ code: 'blocking_retry', taskId: thread.pinned.id }] : [];
 
-/** The causes for the current member of a thread, or for a task without a thread. */
+/** Explains what is holding up a task that is first in its thread, or has no thread. */
 const causesOf = async (sql: Sql, current: TaskRecord): Promise<Cause[]> => {
   const taskId = current.id;
   if (current.lease !== null) {
@@ -223,8 +226,8 @@ const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => 
 };
 
 /**
- * The event that a limited task waits for: the end of its key's pause, a probe, a slot, else the later of its rates. Null
- * if no limit holds it back.
+ * Returns what a limited task is waiting for, or null if no limit applies. In order of precedence, that is the end of
+ * its key's pause, a breaker probe, a free slot, or the rate limit that frees up last.
  */
 const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
   const pause = causes.find(({ code, limitKey }) => code === 'queue_paused' && limitKey !== undefined);
@@ -330,7 +333,7 @@ const countStates = (
   return counts;
 };
 
-/** The tasks that the caller may read, each with the name of its queue. */
+/** Returns a map from task id to queue name, for the tasks that the caller may read. */
 const visibleQueuesOf = async (
   sql: Sql,
   { locked, dead, finished }: DeletableTasks,

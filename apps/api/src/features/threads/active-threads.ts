@@ -17,14 +17,14 @@ import {
 import { threadKeyOf } from '../../store/threads/threads.js';
 
 export interface ActiveSample {
-  /** The time at which the sample judges whether threads are stuck. */
+  /** The time used to decide whether the sampled threads are stuck. */
   readonly nowMs: number;
   readonly facts: ThreadFacts;
   readonly longTaskIds: ReadonlySet<string>;
   readonly threads: readonly ThreadFront[];
-  /** By thread key, the queues whose tasks have waited long behind the thread's first task. */
+  /** A map from thread key to the queues whose tasks have waited a long time in that thread. */
   readonly waitingQueueIds: ReadonlyMap<string, readonly number[]>;
-  /** The queues that may have more running or stuck threads than the sample has. */
+  /** The queues for which the sample was truncated, so that it may be missing running or stuck threads. */
   readonly cut: Readonly<Record<'running' | 'stuck', ReadonlySet<number>>>;
 }
 
@@ -43,13 +43,16 @@ const mayHaveMoreStuck = ({ queues, retries }: ThreadFacts, cutReady: ReadonlySe
 
 const freshness: Freshness = { factor: 50, leastMs: 250, mostMs: 5_000 };
 
-/** No index finds the threads that are stuck or running, so all consoles of a replica share a bounded sample of them. */
+/**
+ * Caches a bounded sample of the stuck and running threads, because no index can find them all. All requests to this
+ * replica share the sample.
+ */
 @Injectable()
 export class ActiveThreads {
   private readonly sample = new SharedRead<ActiveSample>(freshness);
   /**
-   * A sample from incomplete facts is cached separately, so that it does not delay the full answer once the facts are
-   * there.
+   * A sample built from incomplete problem facts has its own cache, so that it is not served once the facts are
+   * complete.
    */
   private readonly sampleOfIncompleteFacts = new SharedRead<ActiveSample>(freshness);
 
@@ -70,7 +73,7 @@ export class ActiveThreads {
       thread === null ? [] : keyOf(thread),
     );
     const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
-    // The facts may be a few seconds old, so a queue that was empty then is read if it has workers.
+    // Skip idle queues. The facts may be a few seconds old, so an empty queue is still read if it has workers.
     const idle = facts.queues.filter(
       ({ tasks, workers, overridden }) =>
         workers + tasks.ready + tasks.in_progress + (overridden?.count ?? 0) === 0,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Job } from '../../scheduler/job-scheduler.js';
 import { ThreadHoldsService } from './thread-holds.service.js';
 
-/** Releases the threads whose hold has reached its end. */
+/** Releases threads whose hold has expired. */
 @Injectable()
 export class ExpireHolds implements Job {
   readonly name = 'expire-holds';

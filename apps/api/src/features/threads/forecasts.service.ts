@@ -63,7 +63,9 @@ const most = limits.lookAheadTasks;
  */
 @Injectable()
 export class ForecastsService {
-  /** The tasks that a queue hands out next, and the first that it holds back. Throws `queue_not_found`. */
+  /**
+   * Returns the tasks that a queue would hand out next, and the first tasks that must wait. Throws `queue_not_found`.
+   */
   next(queueName: string, limit: number, caller: Caller, reads: Reads): Promise<NextTasks> {
     return reads.readSnapshot(async (sql) =>
       readNextTasks(sql, await findVisibleQueue(sql, caller, queueName), limit),
@@ -99,7 +101,7 @@ const sideEffectsOf = async (
   caller: Caller,
 ): Promise<Forecast['sideEffects']> => {
   if (action === 'limits' || action === 'priority' || tasks.length === 0) return undefined;
-  // A forecast deletes live tasks, which an operation calls a purge.
+  // A forecast's `delete` applies to live tasks. The equivalent bulk action is `purge`.
   return await predictSideEffects(
     sql,
     {
@@ -111,7 +113,7 @@ const sideEffectsOf = async (
   );
 };
 
-/** A thread that a request names, with the tasks that it selects there. */
+/** A thread that the request affects, and the selected tasks in that thread. */
 interface SelectedThread extends Pick<ThreadForecast, 'threadId' | 'queue'> {
   readonly key: string;
   readonly tasks: readonly TaskRecord[];
@@ -135,7 +137,7 @@ const select = async (sql: Sql, request: ForecastRequest, caller: Caller): Promi
     sql,
     tasks.map(({ queueId }) => queueId),
   );
-  // A restarted task joins the thread that its thread id names under the queue's current `threadScope`.
+  // Compute each thread key from the queue's current `threadScope`, because a restarted task would join that thread.
   const members = (action === 'restart' ? await inOrderOfFirstRuns(sql, tasks) : tasks).flatMap((task) => {
     const queue = queues.get(task.queueId);
     if (task.threadId === null || queue === undefined) return [];
@@ -220,7 +222,7 @@ const selectThread = async (
   };
 };
 
-/** A selected thread with some of its tasks: the current task, the selected tasks and the first other tasks. */
+/** A partial copy of a thread to simulate on. It has the current task, the selected tasks and the first few others. */
 interface CopiedThread extends SelectedThread {
   readonly row: ThreadRecord | undefined;
   readonly hold: HoldRecord | undefined;
@@ -373,8 +375,8 @@ interface ReadyLine {
 }
 
 /**
- * How many extra ready tasks are read. A limited queue may begin with tasks whose keys are at their limits, and that no
- * claim has moved aside (parked) yet.
+ * How many extra ready tasks to read in a queue with limits. The first tasks may belong to keys that are at their
+ * limit, if no claim has moved those tasks aside (parked them) yet.
  */
 const unparkedTasks = 1_000;
 
@@ -391,8 +393,8 @@ const toLaterResponse = (task: TaskRecord, why: WhyLater): LaterTask => ({
 });
 
 /**
- * Simulates a dequeue of `max` tasks without a lock (R14, R20, R33, L1 to L3). `changed` has the ready tasks as the
- * proposed change would leave them.
+ * Simulates a dequeue of `max` tasks without taking locks (R14, R20, R33, L1 to L3). The tasks in `changed` replace
+ * their stored versions, to model a proposed change.
  */
 const playDequeue = async (
   sql: Sql,
@@ -425,8 +427,8 @@ const playDequeue = async (
 };
 
 /**
- * The first ready tasks. A limited queue parks the tasks of blocked keys in one lane for each key (ADR 37), so three
- * places are read: the main lane, the first lanes, and the lanes whose keys allow a task.
+ * Returns the ids of a queue's first ready tasks. A queue with limits moves a blocked key's tasks into a separate lane
+ * for that key (ADR 37). So this reads the main lane, the first key lanes, and the lanes of keys that may start a task.
  */
 const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
   const { reader, queue, room } = queueRoom;
@@ -470,7 +472,7 @@ const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise
   const whyNot = ({ threadKey, eligibleAtMs, attempt }: TaskRecord): Pick<LaterTask, 'reason' | 'at'> => {
     const hold = holds.get(threadKey ?? '');
     if (hold !== undefined) return { reason: 'thread_held', at: isoTimeOrNull(hold.untilMs) };
-    // The task was not ready when it was found, even if its time has come since.
+    // Treat the task as not ready, as it was when it was found, even if it has become due since.
     const phase = phaseOf({ isQueuePaused: false, eligibleAtMs, attempt, nowMs: -Infinity });
     if (phase === 'waiting') return { reason: 'behind_in_thread', at: null };
     return { reason: phase === 'backoff' ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };

@@ -40,8 +40,8 @@ export class ReconcileThreads implements Job {
   }
 
   /**
-   * While an old snapshot is open, each page scans the deleted rows of all ended tasks, so the job rests after each
-   * page.
+   * Reconciles the next page. While an old snapshot is open, each page has to scan the deleted rows of all ended tasks,
+   * so the job then pauses between pages.
    */
   async run(): Promise<number> {
     const startedAtMs = performance.now();

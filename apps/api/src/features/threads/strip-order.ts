@@ -6,8 +6,9 @@ import type { ThreadIdentity } from '../../store/threads/threads.js';
 import type { ActiveSample } from './active-threads.js';
 
 /**
- * The parts of the list, in their order. Threads that were paused or held on purpose come last among the stuck threads,
- * so that they do not hide real trouble. Holds are read from their table, and the other parts from the sample.
+ * The sections of the thread list, in display order. Threads that were paused or held on purpose come after the other
+ * stuck threads, so that they do not hide real trouble. `dead` and `held` come from the table of holds, and the other
+ * sections from the sample.
  */
 export const parts = { dead: 0, stuck: 1, paused: 2, held: 3, running: 4, next: 5 } as const;
 
@@ -21,7 +22,10 @@ export interface Listed {
 export const comparePositions = (left: StripPosition, right: StripPosition): number =>
   left[0] - right[0] || left[1] - right[1] || Number(left[2] > right[2]) - Number(left[2] < right[2]);
 
-/** Threads that make progress are sorted by key, so their order stays the same when tasks start or end. */
+/**
+ * Returns a thread's sort position, or null if the thread is not listed. Threads that are not stuck are sorted by key,
+ * so that their order is stable as tasks start and end.
+ */
 const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null => {
   const stuck = stuckOf(thread, nowMs);
   const { front, nextDueAtMs, key } = thread;
@@ -35,8 +39,8 @@ const positionOf = (thread: ThreadFront, nowMs: number): StripPosition | null =>
 };
 
 /**
- * `queueIds` is null for every queue. A thread whose hold belongs to one of these queues is left out, because holds are
- * listed from their table.
+ * Returns the sampled threads in `queueIds` (null means all queues), in display order. Leaves out threads with a hold
+ * in one of those queues, because holds are listed separately.
  */
 export const listSample = (
   threads: readonly ThreadFront[],

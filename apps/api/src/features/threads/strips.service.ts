@@ -49,11 +49,14 @@ interface Selection extends Pick<ThreadStripQuery, 'show'> {
 
 interface Found {
   readonly listed: readonly Listed[];
-  /** Where a search that ended early goes on. */
+  /** The position to resume from, if the search ended early. */
   readonly searchedTo: StripPosition | null;
 }
 
-/** The sample may have missed a thread that somebody looks for, so the first threads of a prefix are read as well. */
+/**
+ * Returns the threads to consider for the list. A search by prefix also reads the first matching threads from the
+ * database, because the sample may have missed them.
+ */
 const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds }: Selection) => {
   if (prefix === null) return { listed: listSample(sample.threads, sample, queueIds), isWhole: false };
   const keys = await sampleThreadsOfPrefix(sql, prefix);
@@ -63,7 +66,7 @@ const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds
   return { listed: listSample(threads, sample, queueIds), isWhole: keys.length < mostSampled.ofPrefix };
 };
 
-/** The holds of one part of the list that come after the cursor. */
+/** Reads the held threads for one section of the list, starting after the cursor. */
 const findHolds = async (sql: Sql, selection: Selection, part: number, kind: HoldKind): Promise<Listed[]> => {
   const { show, prefix, queueIds, after, rows } = selection;
   if (show === 'all' || !partsShown[show].includes(part) || (after?.[0] ?? 0) > part || rows <= 0) return [];
@@ -87,7 +90,7 @@ const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) 
     ({ position }) =>
       shown.includes(position[0]) && (after === null || comparePositions(position, after) > 0),
   );
-  // The counts spare the statement for a kind of hold that does not occur.
+  // Use the counts to skip the query for any kind of hold that does not occur.
   const hasDeliberate = holds.threads > holds.deaths;
   const dead =
     holds.deaths > 0 ? await findHolds(sql, selection, parts.dead, hasDeliberate ? 'deaths' : 'all') : [];
@@ -130,7 +133,7 @@ const idOf = (task: ThreadStrip['front'] | ThreadStrip['waiting'][number]): stri
 const isEmpty = ({ ended, front, hold }: ThreadStrip): boolean =>
   ended.length === 0 && front === null && hold === null;
 
-/** Hides the thread's current state from a caller whose queues have no live task and no hold in the thread. */
+/** Hides a thread's current state, unless the thread has a live task or a hold in one of the caller's queues. */
 const withinReach = async (
   sql: Sql,
   strip: ThreadStrip,
@@ -175,7 +178,7 @@ export class StripsService {
     private readonly problems: ProblemFactsSource,
   ) {}
 
-  /** Throws `queue_not_found`. */
+  /** Returns a page of thread strips, with the counts of stuck and running threads. Throws `queue_not_found`. */
   async list(query: ThreadStripQuery, caller: Caller, reads: Reads): Promise<ThreadStripPage> {
     const page = this.cursors.page('thread-strips', query, [numberValue, timeValue, hexValue]);
     const sample = await this.active.read();
@@ -215,7 +218,10 @@ export class StripsService {
     });
   }
 
-  /** A thread that has ended has a strip as long as its tasks are kept. Throws `thread_not_found`, `queue_not_found`. */
+  /**
+   * Returns one thread's strip. This also works for an ended thread, as long as its tasks are retained. Throws
+   * `thread_not_found`, `queue_not_found`.
+   */
   async get({ threadId, queue, taskId }: OneStripQuery, caller: Caller, reads: Reads): Promise<OneStrip> {
     const facts = await this.problems.readPromptly();
     return await reads.readSnapshot(async (sql) => {

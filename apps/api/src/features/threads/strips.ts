@@ -33,7 +33,7 @@ export interface StripRead {
   readonly facts: ThreadFacts;
   readonly nowMs: number;
   readonly period: Period;
-  /** The most tasks on each side of the front. */
+  /** The maximum number of ended tasks, and of waiting tasks, to show in a strip. */
   readonly tasks: number;
 }
 
@@ -94,7 +94,7 @@ const readParts = async (sql: Sql, threads: readonly ThreadIdentity[], read: Str
 
 type Obstacle = ThreadStrip['obstacle'];
 
-/** What is known to keep each due task from starting, by task id. */
+/** Returns a map from task id to the reason why that due task cannot start, if a reason is known. */
 const readObstacles = async (
   sql: Sql,
   ready: readonly TaskRecord[],
@@ -178,8 +178,8 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
 };
 
 /**
- * The caller must read in one snapshot, because tasks move between the tables. The strip of an ended thread has only
- * `ended`.
+ * Reads the strips for these threads. Call it within one snapshot, because tasks move between tables. For a thread that
+ * has ended, only `ended` is filled.
  */
 export const readStrips = async (
   sql: Sql,
@@ -188,8 +188,8 @@ export const readStrips = async (
 ): Promise<ThreadStrip[]> => {
   if (threads.length === 0) return [];
   const keys = threads.map(({ key }) => key);
-  // Each side reads one extra task, because the front may be among them. A second extra ended task shows whether there
-  // are more.
+  // Read one extra waiting task and one extra ended task, because either list may include the strip's front task. One
+  // more ended task is needed for `hasMoreEnded`.
   const [all, queues, members, ended] = await Promise.all([
     readParts(sql, threads, read),
     listQueues(sql),

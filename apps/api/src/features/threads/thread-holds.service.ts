@@ -43,12 +43,12 @@ import { findQueueOfMember } from '../../store/threads/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 import { findUntakenHolds } from '../../store/sql/untaken-work.js';
 
-/** When the holds of deaths are listed first, a cursor also says whether it is past those holds. */
+/** A cursor position. With `deaths-first`, it also records whether the list is past the holds caused by dead tasks. */
 type HoldPosition =
   | readonly [heldAtMs: number, key: string]
   | readonly [heldAtMs: number, key: string, isDeliberate: number];
 
-/** A thread as a request names it; `queue` is for a queue with its own threads. */
+/** Identifies a thread in a request. `queue` is needed if the queue has `threadScope: 'queue'`. */
 interface ThreadName {
   readonly threadId: string;
   readonly queue?: string | undefined;
@@ -56,7 +56,7 @@ interface ThreadName {
 
 const holdsPerTransaction = 200;
 
-/** Lists, holds and releases threads (R22), and resolves the holds of deaths (R23). */
+/** Lists, holds and releases threads (R22), and resolves holds caused by dead tasks (R23). */
 @Injectable()
 export class ThreadHoldsService {
   private readonly expiries: JobBatches<ThreadIdentity>;
@@ -79,7 +79,7 @@ export class ThreadHoldsService {
     });
   }
 
-  /** A page of the holds of queues that the caller covers. Throws `queue_not_found`. */
+  /** A page of the held threads in the caller's queues. Throws `queue_not_found`. */
   list(query: HeldThreadQuery, caller: Caller, reads: Reads): Promise<HeldThreadPage> {
     const areDeathsFirst = query.sort === 'deaths-first';
     const page = this.cursors.page<HoldPosition>(
@@ -156,7 +156,7 @@ export class ThreadHoldsService {
     });
   }
 
-  /** Ends the holds whose time has come by the database's clock. */
+  /** Releases the holds that have expired by the database's clock. */
   releaseExpired(): Promise<void> {
     return workOffInTurns({
       batchSize: holdsPerTransaction,
@@ -187,12 +187,15 @@ export class ThreadHoldsService {
 interface NamedThread extends ThreadIdentity {
   /** The name of the queue that the thread belongs to; null for a thread that spans queues. */
   readonly scope: string | null;
-  /** The queue under which its hold is listed. */
+  /** The queue under which the thread's hold is listed. */
   readonly queueId: number;
   readonly hold: HoldRecord | null;
 }
 
-/** A caller that covers only some queues must cover the thread's hold, or one of its members. */
+/**
+ * Resolves a thread's name and checks access. The caller needs access to the hold's queue or, if the thread is not
+ * held, to the queue of one of its tasks.
+ */
 const findThread = async (
   sql: Sql,
   { threadId, queue }: ThreadName,
@@ -212,7 +215,7 @@ const findThread = async (
   throw new SpoolError('forbidden', 'The hold of this thread belongs to a queue that you have no access to.');
 };
 
-/** Changes one hold. The transaction starts over if the hold is no longer the one that the caller was checked for. */
+/** Changes one hold. The transaction is retried if the hold has changed since the caller's access was checked. */
 const changeHold = async (
   transaction: TaskTransaction,
   thread: NamedThread,
@@ -239,8 +242,8 @@ const resolveDeath = async (
   if (meantId !== undefined && meantId !== id)
     throw new SpoolError('conflict', `The thread is now held by dead task ${id}: look at that task first.`);
   const { dead, queues } = await lockForRestart(transaction.sql, [id]);
-  // A restart ends the hold by itself, unless the queue's `threadScope` has changed, so that the task joins another
-  // thread.
+  // Normally the restart itself ends the hold. If the queue's `threadScope` has changed, the task joins a different
+  // thread, so the hold must be ended here.
   const returns =
     action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
   await changeHold(transaction, thread, (present) => (returns ? present : null));
@@ -270,11 +273,14 @@ const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentit
   });
 };
 
-/** The audit log outlives a dead task, so the type of the task's error is removed from the hold's reason (R8). */
+/** Removes the dead task's error type from a hold's reason, because the audit log outlives the task (R8). */
 const toAuditState = (hold: HoldRecord) =>
   toHoldResponse(hold.deadTaskId === null ? hold : { ...hold, reason: `task ${hold.deadTaskId} died` }, null);
 
-/** Writes the audit entries, and marks the change for event streams: a hold may change no counter. */
+/**
+ * Writes the audit entries and notifies event streams. The notice is explicit, because a hold may not change any
+ * counter that the streams watch.
+ */
 const recordChanges = async (
   sql: Sql,
   audit: AuditContext,

@@ -16,10 +16,10 @@ export const threadsJobs = [ExpireHolds, ReconcileThreads];
 /**
  * Shows threads, holds and releases them, and repairs their rows.
  *
- * No index finds the threads that are stuck or running. `features/threads/active-threads.ts` samples them
- * from the leases, the first ready tasks and the facts of the problems, and all callers of a replica share
- * that sample. A page lists the holds and then the sample, and `strips.ts` reads the tasks of its threads in
- * one snapshot. The engine's `stuck.ts` decides whether a thread is stuck.
+ * No index can find the threads that are stuck or running. `features/threads/active-threads.ts` therefore samples them
+ * from the leases, the first ready tasks and the facts that the problem checks collect. All callers on a replica share
+ * that sample. The thread list combines the holds with the sample, and `strips.ts` reads each page's tasks in one
+ * snapshot. The engine's `stuck.ts` decides whether a thread is stuck.
  */
 @Module({
   imports: [CoreModule, HttpModule],

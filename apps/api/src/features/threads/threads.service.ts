@@ -82,7 +82,9 @@ export class ThreadsService {
     return this.pacer.pace(query, search);
   }
 
-  /** A thread with a member that the caller may read. Throws `thread_not_found`, `queue_not_found`. */
+  /**
+   * Returns a thread, if the caller may read at least one of its tasks. Throws `thread_not_found`, `queue_not_found`.
+   */
   get(threadId: string, queueName: string | undefined, caller: Caller, reads: Reads): Promise<Thread> {
     return reads.readSnapshot(async (sql) => {
       const scope = await threadScopeNamed(sql, caller, queueName);
@@ -105,7 +107,10 @@ export class ThreadsService {
     });
   }
 
-  /** A page of a thread's members in running order; the member IN_PROGRESS is where its time places it. Throws `thread_not_found`. */
+  /**
+   * A page of a thread's live tasks, in the order in which they will run. The IN_PROGRESS task is sorted by its
+   * scheduled time too, so it need not be first. Throws `thread_not_found`.
+   */
   listMembers(query: MemberByThreadQuery, caller: Caller, reads: Reads): Promise<Page<ThreadMember>> {
     const page = this.cursors.page('thread-members', query, [timeValue, idValue]);
     return reads.readSnapshot(async (sql) => {
@@ -127,8 +132,8 @@ export class ThreadsService {
   }
 
   /**
-   * A page of the runs in queues that the caller covers, newest first, as long as their tasks are kept. The history of a
-   * thread that has ended is readable as well. Throws `queue_not_found`.
+   * A page of a thread's runs in the caller's queues, newest first. A run is listed for as long as its task is
+   * retained, even after the thread has ended. Throws `queue_not_found`.
    */
   listHistory(query: HistoryByThreadQuery, caller: Caller, reads: Reads): Promise<ThreadHistory> {
     const page = this.cursors.page('thread-history', query, [
@@ -170,7 +175,7 @@ export class ThreadsService {
 }
 
 interface Related {
-  /** By id, the queues that have their own threads. All other threads belong to the whole installation. */
+  /** The queues that own the queue-scoped threads, by queue id. All other threads span the whole installation. */
   readonly scopes: ReadonlyMap<number, QueueRecord>;
   readonly goneIds: ReadonlySet<string>;
 }
@@ -205,7 +210,7 @@ const toThreadSummaryResponse = (
   ...(thread.pinned && { pinned: true }),
 });
 
-/** The outcome for the task in progress if it fails now (R5, R6), unless the caller may not read it. */
+/** Predicts what happens if the running task fails now (R5, R6). Empty if the caller may not read that task. */
 const forecastFailure = async (
   sql: Sql,
   running: TaskRecord | null,
@@ -246,8 +251,8 @@ const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number
 const noTask = '0';
 
 /**
- * A cursor carries the earliest arrival among the previous pages, so that the overtakes found do not depend on the page
- * size.
+ * Encodes, for the cursor, the task that arrived first among all previous pages. The next page needs that task to
+ * detect overtaking, so that the result does not depend on the page size.
  */
 const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
   turn?.taskId ?? noTask,
@@ -286,7 +291,7 @@ const readEarliestWaiting = async (
 interface MarkedRun extends ThreadRunRecord {
   readonly type: string | null;
   readonly overtook: Overtake | null;
-  /** The earliest arrival of this run and all after it. */
+  /** Among this run and all later runs, the run whose task arrived first. */
   readonly earliest: Turn;
 }
 
