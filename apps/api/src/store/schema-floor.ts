@@ -3,8 +3,8 @@ import { systemAuditContext } from '../shared/caller.js';
 import { recordAudit } from './access/audit-log.js';
 
 /**
- * For each feature, the first migration whose replicas know it. Older replicas would break the feature's rules. The
- * schema floor is the migration that a replica must know in order to serve.
+ * The schema floor that each feature requires. The floor is the timestamp of a migration, and a replica that lacks this
+ * migration may not serve, because it would break the feature's rules.
  */
 const floors = {
   lookahead: 1_764_770_000_000,

@@ -7,7 +7,7 @@ import { readOldestReady } from '../monitoring/oldest-ready.js';
 import { readClock } from '../sql/clock.js';
 import { selectEach } from '../sql/statements.js';
 
-/** How many tasks of a queue are in each place. Live tasks that neither wait nor are in progress are eligible. */
+/** A queue's task counts. The number of eligible tasks is `live - waiting - inProgress`. */
 export interface CounterTotals {
   readonly live: number;
   readonly inProgress: number;
@@ -30,7 +30,7 @@ const zero: CounterTotals = { live: 0, inProgress: 0, waiting: 0, dead: 0, compl
 
 /** The changes that one transaction makes to the counters of its queues. */
 export class CounterDelta {
-  /** Whether any task has changed its place, even if the changes cancel each other out. */
+  /** Whether any counter was changed, even if the changes cancel each other out. */
   hasMoves = false;
   private readonly byQueue = new Map<number, Record<CounterName, number>>();
 
@@ -111,7 +111,7 @@ export const readCounters = async (
   return totals;
 };
 
-/** The numbers of ENQUEUED and IN_PROGRESS tasks by queue id, without a lock. A queue that never had a task is missing. */
+/** Returns a map from queue id to its number of live tasks, without locking. Omits queues that never had a task. */
 export const readLiveCounts = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> =>
   new Map((await sql.rows<CounterRow>(sumLive, [queueIds])).map((row) => [row.queue_id, Number(row.live)]));
 
@@ -124,11 +124,11 @@ const selectOrphans = `
   SELECT /* scan: one entry per queue */ c.queue_id FROM (SELECT DISTINCT queue_id FROM counters) c
   LEFT JOIN queues q ON q.id = c.queue_id WHERE q.id IS NULL`;
 
-/** The deleted queues that have counters. */
+/** Finds the ids of deleted queues that still have rows in `counters`. */
 export const deletedQueuesOfCounters = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectOrphans)).map((row) => row.queue_id);
 
-/** By how much a queue's counters differ from its tables. */
+/** The difference between a queue's counters and its actual numbers of tasks. */
 export interface CounterDrift {
   readonly queueId: number;
   /** The value of each counter minus the real number of tasks. */
@@ -137,7 +137,7 @@ export interface CounterDrift {
 
 /** Above this number the dead and completed tasks of a queue are not recounted. */
 const mostRecounted = 10_000;
-/** A shard that no transaction counts in: its row is the lock under which counters are corrected. */
+/** An extra shard that holds no counts. Its row is locked while a queue's counters are being corrected. */
 const correctionShard = counterShards;
 
 const lockCorrections = (queueCount: number): string => `
@@ -201,7 +201,7 @@ const driftOf = (row: DriftRow): CounterDrift => ({
   },
 });
 
-/** Compares queues' counters with their tables. It counts the queues' live tasks. */
+/** Compares the queues' counters with their actual task counts. This scans every live task in the queues. */
 export const readDrifts = async (sql: Sql, queueIds: readonly number[]): Promise<CounterDrift[]> => {
   if (queueIds.length === 0) return [];
   return (await sql.rows<DriftRow>(selectDrift, [queueIds, queueIds, queueIds])).map(driftOf);
@@ -211,15 +211,15 @@ export const readDrifts = async (sql: Sql, queueIds: readonly number[]): Promise
 export const hasDrifted = ({ excess }: CounterDrift): boolean =>
   Object.values(excess).some((amount) => amount !== 0);
 
-/** Locks the correction of these queues' counters until the transaction ends. */
+/** Keeps other transactions from correcting these queues' counters until this transaction ends. */
 export const lockCounterCorrections = async (sql: Sql, queueIds: readonly number[]): Promise<void> => {
   const sorted = queueIds.toSorted((left, right) => left - right);
   if (sorted.length > 0) await sql.change(lockCorrections(sorted.length), sorted);
 };
 
 /**
- * The next queues after an id that together have at most `taskCount` live tasks, but at least one queue. `next` is null
- * after the last queue.
+ * Picks the next batch of queues to recount, starting after the id `after`. A batch has at most `taskCount` live tasks,
+ * unless its only queue has more. `next` is the cursor for the next batch, or null after the last queue.
  */
 export const findQueuesToCount = async (
   sql: Sql,
@@ -237,14 +237,14 @@ export const findQueuesToCount = async (
   return { queueIds, next: isLastPage ? null : (queueIds.at(-1) ?? null) };
 };
 
-/** A queue's tasks by phase and state, at a time. */
+/** A queue's task counts by phase and state, as of `countedAtMs`. */
 export interface CountedQueue {
   readonly counts: QueueCounts;
   readonly oldestReadyAtMs: number | null;
   readonly countedAtMs: number;
 }
 
-/** Counts the tasks that are not due yet, by phase: an index-only walk along the ends of the ready index. */
+/** Counts the tasks that are not due yet, split into `scheduled` and `backoff`. Reads only the ready index. */
 const countFuture = (inLanes: string): string => `
   SELECT /* scan: every task that is not due is counted (ADR 5) */ ? AS queue_id,
     COALESCE(SUM(attempt = 0), 0) AS scheduled, COALESCE(SUM(attempt > 0), 0) AS backoff
@@ -259,8 +259,8 @@ interface FutureRow {
 const atLeastZero = (count: number): number => Math.max(0, count);
 
 /**
- * Counts queues from their counters, without counting a table. Only tasks that are not due yet are walked, in an
- * index, to separate `scheduled` from `backoff`; the other eligible tasks are ready.
+ * Returns each queue's task counts by phase, mostly from its counters. Only the tasks that are not due yet are scanned,
+ * to separate `scheduled` from `backoff`. All other eligible tasks count as ready.
  */
 export const countQueues = async (
   sql: Sql,

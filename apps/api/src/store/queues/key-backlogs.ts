@@ -8,8 +8,8 @@ import { textOrNull } from '../sql/column-values.js';
 const maxSampled = limits.backlogSample + 500;
 
 /**
- * No index has the limit key, so only the rows of a sample are read. The sample is chosen by a hash of the id. Taking
- * the first tasks would hide a recent flood, and taking every n-th id would hide producers that take turns.
+ * Counts a sample of tasks by limit key, because no index contains that key. Tasks are sampled by a hash of their id.
+ * Taking the first tasks would miss a recent flood, and taking every n-th id could miss producers that alternate.
  */
 const countSample = `
   SELECT /* scan: index entries, until the sample is full */ t.limit_key, COUNT(*) AS sampled, COUNT(l.task_id) AS running
@@ -33,7 +33,7 @@ export const readBacklog = async (sql: Sql, queueId: number): Promise<QueueBackl
   const enqueuedOf = (row: SampleRow): number => Number(row.sampled) - Number(row.running);
   const found = rows.reduce((sum, row) => sum + enqueuedOf(row), 0);
   const isCut = rows.reduce((sum, row) => sum + Number(row.sampled), 0) === maxSampled;
-  // A sample of the whole queue is scaled to the counters, so that no key has more tasks than the queue.
+  // If the sample spans the whole queue, scale it to the queue's counters, so that no key exceeds the queue's total.
   const enqueued = oneIn === 1 || isCut ? found * oneIn : live - inProgress;
   const keys = rows
     .flatMap((row) => {

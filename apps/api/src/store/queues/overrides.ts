@@ -1,4 +1,7 @@
-/** The pauses and own limits of limit keys (L10, L11). Whoever writes an override holds the lock of its queue's row. */
+/**
+ * Stores overrides, which pause a limit key or give the key its own limits (L10, L11). Lock the queue's row before
+ * writing an override.
+ */
 import type { Limit, Overridden, Override, OverridePart } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { textOrNull } from '../sql/column-values.js';
@@ -37,7 +40,7 @@ interface OverrideRow {
   now: Date;
 }
 
-/** The end time of an override that never ends. One comparison with the clock then finds all overrides that apply. */
+/** The end time stored for an override that never ends, so that one time comparison finds all active overrides. */
 const endlessMs = Date.parse('9999-12-31T23:59:59.999Z');
 
 const valueColumns = [
@@ -107,7 +110,7 @@ const limitOf = (row: OverrideRow): Limit => ({
   }),
 });
 
-/** An override as it is stored, with the time of the read. Some of its parts may have ended by then. */
+/** A stored override, with the database's time when it was read. Its pause or its limits may already have ended. */
 export interface OverrideNow extends KeyOverrideRecord {
   readonly nowMs: number;
 }
@@ -145,7 +148,7 @@ export interface OverrideSelection {
   readonly rows: number;
 }
 
-/** The overrides that have not ended, by queue and key. */
+/** Lists a page of the active overrides, sorted by queue id and limit key. */
 export const listOverrides = async (
   sql: Sql,
   { queueIds, limitKey, after: [afterId, afterKey], rows }: OverrideSelection,
@@ -179,7 +182,10 @@ export const storeOverride = (sql: Sql, { queueId, limitKey, pause, limits }: Ke
   sql.defer(upsert, [[[...key, ...termValues(pause), ...termValues(limits), ...numbers, expiresAt]]]);
 };
 
-/** Notes in the row of a locked queue that its overrides have changed, and of which kind they are. Returns their number. */
+/**
+ * Updates a locked queue's `overridden` and `overrides_version` after its overrides have changed. Returns the number of
+ * active overrides.
+ */
 export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<number> => {
   const [row] = await sql.rows<{ count: number | string; has_limits: number | string | null }>(countOfQueue, [
     queueId,
@@ -194,8 +200,8 @@ export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<num
 export const pruneOverrides = pruningByExpiry('overrides', 'limit_key');
 
 /**
- * Updates `overridden` in queues whose overrides have ended, so that their claims stop paying for them. Returns the
- * number of such queues.
+ * Updates `overridden` for queues whose overrides have ended, so that claims stop doing extra work for those overrides.
+ * Returns the number of queues updated.
  */
 export const summarizeEndedOverrides = async (sql: Sql): Promise<number> => {
   let count = 0;

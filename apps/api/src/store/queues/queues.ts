@@ -17,15 +17,15 @@ import type { ThreadScope } from '../threads/threads.js';
 
 const laterDefaults = defaultsOfStoredQueues();
 
-/** A configuration of an earlier version lacks the settings that came later. */
+/** Fills in defaults for the settings that did not exist yet when the configuration was stored. */
 const withLaterSettings = (stored: unknown): QueueConfiguration =>
   Object.assign({}, laterDefaults, stored as QueueConfiguration);
 
-/** Whether a configuration has a limit that can hold a task back. A breaker is one (ADR 37). */
+/** Whether a configuration has a limit that can hold a task back. A breaker counts as a limit (ADR 37). */
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
 
-/** Whether the claims of a queue take turns under a lock. Paused keys alone need no lock. */
+/** Whether claims on a queue must be serialized by a lock. Paused keys alone do not require that. */
 export const isLimited = ({ configuration, overridden }: QueueRecord): boolean =>
   overridden === 'limits' || hasLimits(configuration);
 
@@ -49,7 +49,7 @@ export class QueueRecord {
   @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
-  /** Null while the queue is not paused, and if an older replica paused it without storing the time. */
+  /** Null if the queue is not paused, or if an older replica paused it without storing the time. */
   @TimeColumn('paused_at') declare readonly pausedAtMs: number | null;
   @Column('int') declare readonly version: number;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
@@ -75,7 +75,7 @@ const first = async (sql: Sql, statement: string, name: string): Promise<QueueRe
 export const findQueue = (sql: Sql, name: string): Promise<QueueRecord | null> =>
   first(sql, selectByName, name);
 
-/** A queue as it is at a moment of the database's time. */
+/** A queue, with the database's time when it was read. */
 export interface QueueNow {
   readonly queue: QueueRecord;
   readonly nowMs: number;
@@ -85,7 +85,7 @@ export interface QueueNow {
 export const lockQueueShared = (sql: Sql, name: string): Promise<QueueRecord | null> =>
   first(sql, lockByNameShared, name);
 
-/** Queues by id, locked against deletion until the transaction ends; a deleted one is missing. */
+/** Reads queues by id, and locks them against deletion until the transaction ends. Deleted queues are left out. */
 export const lockQueuesShared = async (
   sql: Sql,
   ids: Iterable<number>,
@@ -100,7 +100,7 @@ export const lockQueuesShared = async (
 export const lockQueue = ({ manager }: Sql, name: string): Promise<QueueRecord | null> =>
   manager.findOne(QueueRecord, { where: { name }, lock: { mode: 'pessimistic_write' } });
 
-/** Queues by id. */
+/** Returns a map from id to queue, without locking. Deleted queues are left out. */
 export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<number, QueueRecord>> => {
   const wanted = [...new Set(ids)];
   if (wanted.length === 0) return new Map();
@@ -108,7 +108,7 @@ export const readQueues = async (sql: Sql, ids: Iterable<number>): Promise<Map<n
   return new Map(rows.map(queueRows.entityOf).map((queue) => [queue.id, queue]));
 };
 
-/** Reads queues by id and the database's time in one statement, for a transaction that has taken its locks. */
+/** Reads queues and the database's time in one statement. Call this after the transaction has taken its locks. */
 export const readQueuesNow = async (
   sql: Sql,
   ids: Iterable<number>,
@@ -131,7 +131,7 @@ export const readVisibleQueues = async (
   return new Map([...queues].filter(([, { name }]) => coversQueue(caller, name)));
 };
 
-/** Every queue, locked for a change of how they forward to each other. */
+/** Locks and reads every queue. Use this before changing where a queue forwards its dead tasks. */
 export const lockAllQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, {
     order: { id: 'ASC' },
@@ -139,11 +139,11 @@ export const lockAllQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
     comment: 'scan: every queue',
   });
 
-/** Every queue, by name. */
+/** Lists all queues, sorted by name. */
 export const listQueues = ({ manager }: Sql): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, { order: { name: 'ASC' } });
 
-/** The queues after an id, by id. */
+/** Lists a page of queues sorted by id, starting after `id`. */
 export const listQueuesAfter = ({ manager }: Sql, id: number, limit: number): Promise<QueueRecord[]> =>
   manager.find(QueueRecord, { where: { id: MoreThan(id) }, order: { id: 'ASC' }, take: limit });
 
@@ -177,7 +177,7 @@ export const storeConfiguration = async (
   );
 };
 
-/** Pauses or resumes a queue (R14). A pause of a paused queue keeps its time. */
+/** Pauses or resumes a queue (R14). Pausing a queue that is already paused keeps the original `pausedAtMs`. */
 export const storePaused = async (
   { manager }: Sql,
   { id, pausedAtMs }: QueueRecord,
@@ -191,7 +191,7 @@ export const storePaused = async (
   );
 };
 
-/** Since when a queue has been paused; null while it is not. */
+/** Returns when a queue was paused, or null if it is not paused. */
 export const pausedSinceMs = ({ isPaused, pausedAtMs, updatedAtMs }: QueueRecord): number | null =>
   isPaused ? (pausedAtMs ?? updatedAtMs) : null;
 
@@ -207,18 +207,21 @@ export const removeQueue = async ({ manager }: Sql, id: number): Promise<void> =
   await manager.delete(QueueRecord, { id });
 };
 
-/** The scope of the thread ids of a queue's tasks. */
+/** Returns a queue's thread scope: the queue's id if it has its own threads, or 0 if it shares threads. */
 export const threadScopeOf = (queue: QueueRecord): ThreadScope =>
   queue.configuration.threadScope === 'queue' ? queue.id : 0;
 
-/** A queue that the caller covers. Throws `queue_not_found`. */
+/** Finds a queue by name. Throws `queue_not_found` if the queue does not exist or the caller may not access it. */
 export const findVisibleQueue = async (sql: Sql, caller: Caller, name: string): Promise<QueueRecord> => {
   const queue = coversQueue(caller, name) ? await findQueue(sql, name) : null;
   if (queue === null) throw queueNotFound(name);
   return queue;
 };
 
-/** The queues that a list looks at: the named one, else all that the caller sees; null for every one. Throws `queue_not_found`. */
+/**
+ * Returns the ids of the queues to list from: the named queue, or else all queues that the caller may access. Null
+ * means every queue. Throws `queue_not_found` if the named queue is missing or inaccessible.
+ */
 export const visibleQueueIds = async (
   sql: Sql,
   caller: Caller,
@@ -229,7 +232,7 @@ export const visibleQueueIds = async (
   return (await listQueues(sql)).filter(({ name }) => coversQueue(caller, name)).map(({ id }) => id);
 };
 
-/** The scope of the thread ids in a request. It is the named queue's scope, or the installation's if none is named. */
+/** Returns the thread scope for a request: the named queue's scope, or the shared scope 0 if no queue is named. */
 export const threadScopeNamed = async (
   sql: Sql,
   caller: Caller,

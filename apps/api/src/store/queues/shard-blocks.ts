@@ -8,7 +8,7 @@ import { counterShards } from './counters.js';
 export const shardsPerBlock = 16;
 export const blockCount = counterShards / shardsPerBlock;
 
-/** A time in the future lapses too, so that a step of the database's clock keeps no block taken. */
+/** A renewal time far in the future also counts as lapsed, so that a clock set back cannot leave a block reserved. */
 const hasLapsed = '(renewed_at < NOW(3) - INTERVAL 60 SECOND OR renewed_at > NOW(3) + INTERVAL 60 SECOND)';
 const renewOwn = 'UPDATE shard_blocks SET renewed_at = NOW(3) WHERE id = ? AND holder = ?';
 const selectBlocks = `SELECT /* scan: at most 16 rows */ id, ${hasLapsed} AS has_lapsed FROM shard_blocks`;
@@ -19,13 +19,16 @@ const takeOver = `UPDATE shard_blocks SET holder = ?, renewed_at = NOW(3) WHERE 
 export const renewBlock = async (sql: Sql, block: number, holder: Buffer): Promise<boolean> =>
   (await sql.change(renewOwn, [block, holder])).affectedRows > 0;
 
-/** Takes the lowest free block for a minute, because each block in use adds rows to the counters. Null if none is free. */
+/**
+ * Reserves a free block for a minute, or returns null if none is free. Picks the lowest block, because every block that
+ * gets used adds rows to `counters`.
+ */
 export const takeFreeBlock = async (sql: Sql, holder: Buffer): Promise<number | null> => {
   const rows = await sql.rows<{ id: number; has_lapsed: number | string }>(selectBlocks);
   for (let block = 0; block < blockCount; block += 1) {
     const row = rows.find(({ id }) => id === block);
     if (row !== undefined && Number(row.has_lapsed) === 0) continue;
-    // Of the replicas that have read the same rows, only one changes this block. The others go on to the next.
+    // If several replicas race for this block, only one write succeeds. The other replicas try the next block.
     const { affectedRows } = await (row === undefined
       ? sql.change(insertBlock, [block, holder])
       : sql.change(takeOver, [holder, block]));

@@ -1,10 +1,10 @@
-/** The ids of tasks that were deleted lately. A replica may still hold their errors, and must not write them (R8). */
+/** Remembers recently deleted tasks. A replica may still have their errors in memory, and must not store them (R8). */
 import { limits } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 
-/** The response to a push can arrive a whole timeout after its task was deleted, so an id is kept for twice as long. */
+/** Ids are kept for twice the push timeout, because a push response can arrive a full timeout after the deletion. */
 const keptSeconds = (2 * limits.pushTimeoutMs) / 1_000;
 
 const insertRows = `
@@ -13,7 +13,7 @@ const insertRows = `
   ON DUPLICATE KEY UPDATE deleted_at = NOW(3)`;
 const selectDeleted = `
   SELECT x.task_id FROM ${idTable} j STRAIGHT_JOIN deleted_tasks x FORCE INDEX (PRIMARY) ON x.task_id = j.id`;
-/** One statement, so that a task that moves between the tables is seen in one of them. */
+/** Checks all three tables in one statement, so that a task moving between them is not mistaken for deleted. */
 const selectGone = `
   SELECT j.id AS task_id FROM ${idTable} j
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id
@@ -46,10 +46,10 @@ const finding =
     return new Set(rows.map((row) => row.task_id));
   };
 
-/** The given tasks that were deleted lately. */
+/** Returns which of the given task ids were deleted recently. */
 export const findDeleted = finding(selectDeleted);
 
-/** The given tasks that exist in no state, whatever has removed them. */
+/** Returns which of the given task ids are no longer in any task table, for whatever reason. */
 export const findGone = finding(selectGone);
 
 export const hasDeletedSince = async (sql: Sql, queueId: number, sinceMs: number): Promise<boolean> =>

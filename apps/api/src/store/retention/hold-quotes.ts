@@ -1,6 +1,6 @@
 /**
- * A hold that a death caused has the reason `task 7 died: Type`. The error type is the task's own text, so it must be
- * removed when the task is deleted (R8).
+ * When a task's death holds a thread, the hold's reason reads `task 7 died: ErrorType`. The error type is the task's
+ * data, so it must be removed from the reason when the task is deleted (R8).
  */
 import type { Sql } from '../../database/pipelined-session.js';
 
@@ -19,10 +19,10 @@ export interface QuotingHold {
   readonly taskId: string;
 }
 
-/** The holds that name the error type of a deleted task, or of a task of a deleted queue. */
+/** Finds holds whose reason still contains a task's error type, although the task or its queue was deleted. */
 export const findQuotingHolds = (sql: Sql, limit: number): Promise<QuotingHold[]> =>
   sql.rows<QuotingHold>(selectQuoting, [limit]);
 
-/** Removes the error type from a hold's reason. That changes no decision, so the thread need not be locked. */
+/** Removes the error type from a hold's reason. The reason does not affect scheduling, so no thread lock is needed. */
 export const dropQuoteOfHold = (sql: Sql, { threadKey, taskId }: QuotingHold): Promise<unknown> =>
   sql.change(updateReason, [threadKey, BigInt(taskId)]);

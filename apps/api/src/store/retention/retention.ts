@@ -1,7 +1,7 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { finishedState, type FinishedState } from '../tasks/finished-tasks.js';
 
-/** The tasks of a queue that ended in a state before a time. */
+/** Selects a queue's tasks that ended in `state` before `beforeMs`. */
 export interface EndedBefore {
   readonly queueId: number;
   readonly state: FinishedState | 'DEAD';

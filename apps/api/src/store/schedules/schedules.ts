@@ -13,7 +13,7 @@ import {
 } from '../tasks/columns.js';
 import { rowTable } from '../sql/key-lists.js';
 
-/** A configuration as stored: the queue, the payload and the pause have columns of their own. */
+/** A schedule's stored configuration. It omits the queue, payload and pause, which have their own columns. */
 export interface StoredScheduleConfiguration extends Omit<
   ScheduleConfiguration,
   'queue' | 'task' | 'paused' | 'note'
@@ -33,20 +33,18 @@ export class ScheduleRecord {
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar') declare readonly note: string | null;
   @Column('int') declare readonly version: number;
-  /**
-   * The first scheduled time that has not been acted on. Null while the schedule is paused, and after its last time.
-   */
+  /** The next scheduled time that has not been processed. Null if the schedule is paused or has no times left. */
   @TimeColumn('tick_at') declare readonly tickAtMs: number | null;
-  /** The number of the schedule's runs so far, which is also the number of its latest run. */
+  /** How many runs the schedule has had. Runs are numbered from 1, so this is also the latest run's number. */
   @SafeBigintColumn('runs') declare readonly runs: number;
-  /** The tasks of the last two runs that enqueued a task. */
+  /** The task that the schedule enqueued last. `previousTaskId` is the task before that. */
   @Column('bigint', { name: 'last_task_id' }) declare readonly lastTaskId: string | null;
   @Column('bigint', { name: 'previous_task_id' }) declare readonly previousTaskId: string | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('updated_at') declare readonly updatedAtMs: number;
 }
 
-/** The outcomes as stored. */
+/** Map from run outcome to the number stored in the database. */
 const outcomeNumbers: Readonly<Record<RunOutcome, number>> = {
   enqueued: 1,
   buffered: 2,
@@ -64,7 +62,7 @@ export class ScheduleRunRecord {
   @Column('bigint', { name: 'task_id' }) declare readonly taskId: string | null;
 }
 
-/** When a schedule acts next: at `tickAtMs`, delayed by its jitter to `runAtMs`; both null for never. */
+/** When a schedule next fires. `runAtMs` is `tickAtMs` plus jitter. Both are null if there is no next time. */
 export interface ScheduleTick {
   readonly tickAtMs: number | null;
   readonly runAtMs: number | null;
@@ -80,7 +78,7 @@ export interface ScheduleSettings extends ScheduleTick, SchedulePause {
   readonly payload: string;
 }
 
-/** A schedule after a turn, in which the scheduler has acted on its due times. */
+/** A schedule's new state after the scheduler has processed its due times. */
 export interface ScheduleTurnUpdate extends Pick<
   ScheduleRecord,
   'id' | 'runs' | 'lastTaskId' | 'previousTaskId'
@@ -89,7 +87,7 @@ export interface ScheduleTurnUpdate extends Pick<
   readonly tick: ScheduleTick | null;
 }
 
-/** A schedule whose time has come or comes soon, read without a lock. */
+/** A schedule that is due now or within a second, read without a lock. */
 export interface DueSchedule {
   readonly id: number;
   readonly queueId: number;
@@ -99,7 +97,7 @@ export interface DueSchedule {
   readonly waitMs: number;
 }
 
-/** A time of a schedule. */
+/** Identifies a run by its schedule and its due time. */
 export interface ScheduleTime {
   readonly scheduleId: number;
   readonly dueAtMs: number;
@@ -190,15 +188,15 @@ const only = async (sql: Sql, statement: string, name: string): Promise<Schedule
 
 const timeOrNull = (ms: number | null): Date | null => (ms === null ? null : new Date(ms));
 
-/** A schedule, or null. */
+/** Finds a schedule by name. Returns null if there is no such schedule. */
 export const findSchedule = (sql: Sql, name: string): Promise<ScheduleRecord | null> =>
   only(sql, selectByName, name);
 
-/** A schedule, locked for a change, or null. */
+/** Finds a schedule by name and locks its row. Returns null if there is no such schedule. */
 export const lockSchedule = (sql: Sql, name: string): Promise<ScheduleRecord | null> =>
   only(sql, lockByName, name);
 
-/** The payloads of schedules, as JSON texts by id. */
+/** Returns a map from schedule id to its payload as JSON text. */
 export const readSchedulePayloads = async (
   sql: Sql,
   ids: readonly number[],
@@ -218,7 +216,10 @@ export interface ScheduleSelection {
 
 const namesAtOnce = 1_000;
 
-/** The schedules of these queues after a name, by name. Names are walked in steps until the page is full (ADR 36). */
+/**
+ * Lists a page of the given queues' schedules, sorted by name. Scans the names in batches until the page is full (ADR
+ * 36).
+ */
 export const listSchedules = async (sql: Sql, selection: ScheduleSelection): Promise<ScheduleRecord[]> => {
   const { queueIds, rows } = selection;
   if (queueIds?.length === 0) return [];
@@ -255,7 +256,10 @@ interface SpecsRow {
   readonly configuration: string;
 }
 
-/** The specs of the schedules after an id. A damaged configuration gets no specs, so that it does not fail the read. */
+/**
+ * Reads the specs for a page of schedules after `id`. A configuration with invalid JSON yields no specs, rather than
+ * failing the whole read.
+ */
 export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
   (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({
     id: row.id,
@@ -305,16 +309,16 @@ export const removeSchedule = async (sql: Sql, id: number): Promise<void> => {
   await sql.change(deleteOne, [id]);
 };
 
-/** The name of a schedule that enqueues into a queue; null without one. */
+/** Returns the name of any one schedule that enqueues into a queue, or null if there is none. */
 export const findScheduleOfQueue = async (sql: Sql, queueId: number): Promise<string | null> => {
   const [row] = await sql.rows<{ name: string }>(selectNamesOfQueue, [queueId, '', 1]);
   return row?.name ?? null;
 };
 
-/** The start of the index of due schedules. */
+/** The cursor for the first page of {@link findDueSchedules}. */
 export const firstDue: Pick<DueSchedule, 'id' | 'runAtMs'> = { id: 0, runAtMs: 0 };
 
-/** Schedules after a position whose time has come or comes within a second, in that order; without a lock. */
+/** Lists a page of the schedules that are due now or within a second, earliest first. Takes no lock. */
 export const findDueSchedules = async (
   sql: Sql,
   after: Pick<DueSchedule, 'id' | 'runAtMs'>,
@@ -337,13 +341,13 @@ export const findDueSchedules = async (
   }));
 };
 
-/** Locks those of these schedules whose time has come, except those that another transaction has locked. */
+/** Locks the given schedules that are due, skipping any that another transaction has locked. */
 export const lockDueSchedules = async (sql: Sql, ids: readonly number[]): Promise<ScheduleRecord[]> => {
   const sorted = ids.toSorted((left, right) => left - right);
   return (await sql.rows<Row>(lockDue, [sorted])).map(scheduleRows.entityOf);
 };
 
-/** How many schedules are so many seconds late, up to a limit. */
+/** Counts the schedules that are at least `seconds` late. The count is capped at `limit`. */
 export const countLateSchedules = async (sql: Sql, seconds: number, limit: number): Promise<number> => {
   const [row] = await sql.rows<{ late: string | number }>(countLate, [seconds, limit]);
   return Number(row?.late ?? 0);
@@ -356,7 +360,7 @@ export interface LateSchedule {
   readonly runAtMs: number;
 }
 
-/** The schedules that are so many seconds late, the longest delay first, up to a limit. */
+/** Lists up to `limit` schedules that are at least `seconds` late, most overdue first. */
 export const readLateSchedules = async (
   sql: Sql,
   seconds: number,
@@ -366,7 +370,7 @@ export const readLateSchedules = async (
   return rows.map((row) => ({ name: row.name, queueId: row.queue_id, runAtMs: row.run_at.getTime() }));
 };
 
-/** Stores what a turn changed of schedules. */
+/** Stores each schedule's run count, latest tasks and next time after the scheduler has processed it. */
 export const storeTurns = (sql: Sql, updates: readonly ScheduleTurnUpdate[]): void => {
   if (updates.length === 0) return;
   const rows = updates
@@ -386,11 +390,11 @@ export const storeTurns = (sql: Sql, updates: readonly ScheduleTurnUpdate[]): vo
 const timesText = (times: readonly ScheduleTime[]): string =>
   JSON.stringify(times.map(({ scheduleId, dueAtMs }) => ({ id: scheduleId, due: sqlTime(dueAtMs) })));
 
-/** The runs of these times, where there are any. */
+/** Reads the runs recorded for the given schedules and due times. Times without a run are left out. */
 export const readRunsAt = async (sql: Sql, times: readonly ScheduleTime[]): Promise<ScheduleRunRecord[]> =>
   times.length === 0 ? [] : (await sql.rows<Row>(selectRunsByTime, [timesText(times)])).map(runRows.entityOf);
 
-/** The latest runs of schedules by id, newest first. */
+/** Returns a map from schedule id to its last `most` runs, newest first. */
 export const readLatestRuns = async (
   sql: Sql,
   schedules: readonly Pick<ScheduleRecord, 'id' | 'runs'>[],
@@ -408,7 +412,7 @@ export const readLatestRuns = async (
 /** The latest time that a DATETIME column can hold. */
 export const latestMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** The runs of a schedule before a time, newest first. */
+/** Lists a schedule's runs that were due before `dueAtMs`, newest first. */
 export const listRuns = async (
   sql: Sql,
   { scheduleId, dueAtMs }: ScheduleTime,
@@ -416,7 +420,7 @@ export const listRuns = async (
 ): Promise<ScheduleRunRecord[]> =>
   (await sql.rows<Row>(selectRuns, [scheduleId, new Date(dueAtMs), rows])).map(runRows.entityOf);
 
-/** Inserts runs. The primary key refuses a second run of a time (R16). */
+/** Inserts runs. The primary key rejects a second run for the same schedule and due time (R16). */
 export const insertRuns = (sql: Sql, runs: readonly ScheduleRunRecord[]): void => {
   if (runs.length === 0) return;
   const rows = runs.map((run) => [
@@ -429,12 +433,12 @@ export const insertRuns = (sql: Sql, runs: readonly ScheduleRunRecord[]): void =
   sql.defer(insertRows, [rows]);
 };
 
-/** Deletes the runs of these times. */
+/** Deletes runs by schedule and due time. */
 export const deleteRunsAt = (sql: Sql, times: readonly ScheduleTime[]): void => {
   if (times.length > 0) sql.defer(deleteRunsByTime, [timesText(times)]);
 };
 
-/** Deletes the runs of schedules with these numbers. */
+/** Deletes runs by schedule and run number. */
 export const deleteRunsNumbered = (
   sql: Sql,
   runs: readonly { readonly scheduleId: number; readonly number: number }[],

@@ -1,4 +1,7 @@
-/** The index of finished tasks by thread begins with the hour, so each read looks into every hour (ADR 53). */
+/**
+ * Finds a thread's finished tasks. The index for this starts with the hour in which a task finished, so a read needs
+ * one lookup per hour (ADR 53).
+ */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin } from '../../shared/collections.js';
@@ -11,8 +14,8 @@ const byThread = 'FORCE INDEX (finished_tasks_by_thread)';
 export const selectHours = `SELECT /* scan: one entry per hour */ DISTINCT finished_hour FROM finished_tasks ${byThread}`;
 
 /**
- * The FROM clause for the finished tasks `t` of some threads. It joins hours and keys, because the servers turn ranges
- * over many hours and keys into a scan.
+ * The FROM clause for the given threads' finished tasks `t`. It joins the hours and keys, because long lists of both in
+ * a WHERE clause would make the database fall back to a scan.
  */
 export const finishedOfThreads = (threadKeys: readonly string[]): Prepared => [
   `(${selectHours}) hours STRAIGHT_JOIN ${keyTable} k
@@ -90,7 +93,7 @@ const toCompletion = (row: CompletionRow): Completion => ({
   endedAtMs: row.finished_at.getTime(),
 });
 
-/** Releases up to 0.4.0 leave the hour at its default, whatever the time. */
+/** The default `finished_hour`. Releases up to 0.4.0 do not set the column, so all their tasks have this value. */
 const noHour = 0;
 const hoursPerStatement = 500;
 

@@ -1,13 +1,13 @@
 /**
- * Ids follow the times of their enqueues only roughly. A span has the earliest and the latest time among a few thousand
- * consecutive ids, so a filter by time can skip all other spans without missing a task (ADR 53).
+ * Speeds up time filters (ADR 53). Task ids are only roughly ordered by enqueue time. A span records the earliest and
+ * latest enqueue time for a few thousand consecutive ids, so a filter can safely skip the spans outside its range.
  */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import type { Condition } from '../sql/statements.js';
 import { taskTables } from '../tasks/task-views.js';
 
-/** The ids that tasks of some time can have. */
+/** The id ranges that can contain the tasks from a given time range. */
 export interface IdRanges {
   /** The ids from the first to the last span that overlaps the time range. Null if no span overlaps it. */
   readonly spanned: readonly [firstId: bigint, lastId: bigint] | null;
@@ -24,7 +24,7 @@ export const isInRanges = (column: string, ranges: IdRanges | undefined): Condit
 
 const maxNarrowIds = 200_000n;
 
-/** Whether the primary key finds the tasks of these ranges faster than the index of a large queue. */
+/** Whether the ranges are small enough that scanning them by primary key beats using a large queue's index. */
 export const isNarrow = (ranges: IdRanges | undefined): boolean =>
   ranges !== undefined && (ranges.spanned === null || ranges.spanned[1] - ranges.spanned[0] < maxNarrowIds);
 
@@ -40,8 +40,8 @@ const selectRanges = (earliest: string): string => `
   FROM id_spans WHERE latest_at >= ? AND ${earliest} < ?`;
 
 /**
- * The ids that tasks between two times can have; undefined if any id is possible. For an erasure, a join's final task
- * also matches by the creation time of its join (R32).
+ * Converts a time range to the id ranges that can contain its tasks. Returns undefined if any id is possible. An
+ * erasure passes `'enqueue or join'`, so that a final task also matches by its join's creation time (R32).
  */
 export const readIdRanges = async (
   sql: Sql,
@@ -62,15 +62,15 @@ export const readIdRanges = async (
   };
 };
 
-/** One statement reads all tables as of one instant, so it cannot miss a task that moves between them. */
+/** Runs `select` on all task tables in one statement, so that a task moving between tables is not missed. */
 const inEveryTable = (select: (table: string) => string): string =>
   taskTables.map((table) => `(${select(`${table} FORCE INDEX (PRIMARY)`)})`).join(' UNION ALL ');
 
-/** A span ends as soon as one of the task tables has this many tasks in it. */
+/** A span ends as soon as it covers this many rows in any one task table. */
 export const tasksPerSpan = 5_000;
 /**
- * A span is added only when its last task is this old, because transactions with lower ids have ended by then. The age
- * is an absolute difference, since the clock may have been set back.
+ * A span is added only once its last task is this old, so that transactions inserting lower ids have ended. The age is
+ * taken as an absolute value, in case the clock was set back.
  */
 const settledAfterSeconds = 60;
 
@@ -99,7 +99,10 @@ export const findNextSpan = async (sql: Sql): Promise<Span | null> => {
 
 const lockEmptySpan = 'SELECT last_id FROM id_spans WHERE last_id = 0 FOR UPDATE SKIP LOCKED';
 
-/** Returns false while another replica changes the spans. The lock only saves work: overlapping spans do no harm. */
+/**
+ * Tries to lock the spans, and returns false if another replica has the lock. The lock only avoids duplicate work,
+ * because overlapping spans are harmless.
+ */
 export const lockSpans = async (sql: Sql): Promise<boolean> => (await sql.rows(lockEmptySpan)).length > 0;
 
 const joinCreation = `JSON_EXTRACT(ended_join, '$.createdAtMs') + 0`;
@@ -121,8 +124,8 @@ interface TimesRow {
 }
 
 /**
- * Stores a span. Its times include the time of the task just before the span. They then also cover a task whose
- * transaction is still open, because that task was enqueued between its neighbours.
+ * Stores a span. Its time range is widened to include the task just before the span. The range then also covers any
+ * uncommitted task, because that task was enqueued between its neighbours.
  */
 export const addSpan = async (sql: Sql, { firstId, lastId }: Span): Promise<void> => {
   const [times] = await sql.rows<TimesRow>(
@@ -140,8 +143,8 @@ const selectAnyTask = inEveryTable((table) => `SELECT id FROM ${table} WHERE id 
 const deleteSpan = 'DELETE FROM id_spans WHERE last_id = ?';
 
 /**
- * Looks at the next spans, and deletes those without tasks. The last span stays, because it says where the spans end.
- * Returns where to go on.
+ * Checks the next `limit` spans after `afterId`, and deletes those with no tasks left. The newest span is always kept,
+ * because it marks where the spans end. Returns the cursor for the next call, or 0 to start over.
  */
 export const pruneSpans = async (sql: Sql, afterId: bigint, limit: number): Promise<bigint> => {
   const rows = await sql.rows<{ first_id: string; last_id: string }>(selectSpans, [afterId, limit + 1]);

@@ -1,4 +1,4 @@
-/** Finds the queues in which a limit key is in use. No index of tasks has the key, so the search of tasks is bounded. */
+/** Finds the queues that use a limit key. Tasks are not indexed by limit key, so their scan has a time budget. */
 import type { Sql } from '../../database/pipelined-session.js';
 
 const tasksInStep = 5_000;
@@ -20,7 +20,10 @@ type StepRow = Readonly<Record<'found_in' | 'tasks' | 'keyed' | 'lowest_id', num
 const sumOf = (rows: readonly StepRow[], name: 'tasks' | 'keyed'): number =>
   rows.reduce((sum, row) => sum + Number(row[name]), 0);
 
-/** Reads the oldest live tasks, and then from the newest down. It stops at once if neither end has a task with a key. */
+/**
+ * Scans one batch of the oldest live tasks, then batches from the newest backwards until the time budget runs out.
+ * Stops early if no task in the oldest or the newest batch has any limit key.
+ */
 const searchLiveTasks = async (sql: Sql, key: Buffer): Promise<StepRow[]> => {
   const deadlineMs = performance.now() + budgetMs;
   const rows = await sql.rows<StepRow>(selectStep('ASC'), [key, aboveEveryId]);

@@ -8,11 +8,11 @@ const contextBytes = 40;
 
 interface MatchRow {
   id: string;
-  /** One byte more than the context at each side, if the payload has it. */
+  /** The match and its context, with one extra byte on each side to show whether the payload continues. */
   part: Buffer;
 }
 
-/** A cut within a character decodes as replacement characters, which are left out. */
+/** Splits an excerpt around the match. Drops the replacement characters left by cutting through a UTF-8 sequence. */
 const toMatch = (part: Buffer, text: string): PayloadMatch => {
   const start = part.indexOf(text);
   const [before, after] = [part.subarray(0, start), part.subarray(start + Buffer.byteLength(text))];
@@ -29,7 +29,7 @@ const toMatch = (part: Buffer, text: string): PayloadMatch => {
   };
 };
 
-/** The surroundings of a text in the payloads of tasks that contain it, by id. They are not redacted. */
+/** Returns a map from task id to an excerpt of the payload around `text`. The excerpts are not redacted. */
 export const readPayloadMatches = async (
   sql: Sql,
   tasks: readonly TaskRecord[],

@@ -41,7 +41,7 @@ export const updateView = async (
   await manager.update(ViewRecord, { id }, { filter, shared });
 };
 
-/** Deletes views one by one, since a list of keys would lock the whole of a small table. */
+/** Deletes views one by one, because a DELETE with an IN list would lock every row of a small table. */
 export const deleteViews = async (
   { manager }: Sql,
   views: readonly Pick<ViewRecord, 'id'>[],

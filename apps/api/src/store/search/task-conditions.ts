@@ -1,4 +1,4 @@
-/** What the filters of a list mean in each table of tasks. */
+/** Translates the task list's filters into SQL conditions for each task table. */
 import type { SearchedText, TaskFilter, TaskQuery, TaskState } from '@spool/contracts';
 import { hasExpired } from '../tasks/expired-tasks.js';
 import { finishedState, type FinishedState } from '../tasks/finished-tasks.js';
@@ -8,17 +8,17 @@ import { hasTag } from '../tasks/task-tags.js';
 import type { TaskTable } from '../tasks/task-views.js';
 import { textCondition } from './text-conditions.js';
 
-/** The filters that only the text of a search can set. */
+/** The filters that are available only in a search string, and not as query parameters. */
 export type SearchOnly = Pick<TaskFilter['values'], 'minAttempts' | 'maxAttempts'>;
 
-/** A page of tasks: the filters, the id that the page ends below, the number of rows. */
+/** A request for a page of tasks: the filters, the cursor `belowId`, and the page size `rows`. */
 export interface TaskSelection
   extends Omit<TaskQuery, 'state' | 'queue' | 'threadId' | 'limit' | 'cursor'>, SearchOnly {
   readonly errorType?: string | undefined;
   readonly state?: TaskState | undefined;
   /** The queues to search; null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The keys of one thread id in each scope; null for any thread. */
+  /** The keys for the requested thread id, one per thread scope. Null matches any thread. */
   readonly threadKeys: readonly string[] | null;
   readonly texts?: readonly SearchedText[];
   /** The time budget. Once it is used up, the search takes no further step. */
@@ -27,7 +27,7 @@ export interface TaskSelection
   readonly rows: number;
 }
 
-/** A table to search, with the conditions that the selection sets there. */
+/** A table to search, with the selection's SQL conditions for that table. */
 export interface TaskSource {
   readonly table: TaskTable;
   readonly conditions: readonly Condition[];
@@ -44,7 +44,7 @@ export const phaseConditions: Readonly<Record<NonNullable<TaskQuery['phase']>, s
   ready: 'l.slot IS NULL AND q.paused = 0 AND t.ready_at <= NOW(3)',
 };
 
-/** The conditions on tasks `t` of every table. */
+/** Builds the conditions that apply to a task `t` in any task table. */
 export const sharedConditions = ({
   queueIds,
   threadKeys,
@@ -73,7 +73,7 @@ export const sharedConditions = ({
   return conditions;
 };
 
-/** The further conditions on live tasks, their leases `l` and their queues `q`. */
+/** Builds the conditions that apply only to live tasks. They refer to the task `t`, its lease `l` and its queue `q`. */
 export const liveConditions = ({
   state,
   phase,
@@ -113,7 +113,7 @@ const withExpiry = (sources: TaskSource[], { expired }: TaskSelection): TaskSour
         return { table, conditions: [...conditions, [`${expired ? '' : 'NOT '}${hasExpired[table]}`]] };
       });
 
-/** A live task has not died of any error. */
+/** Applies the `errorType` filter. It matches the error that a task died of, so live tasks are excluded. */
 const withErrorType = (sources: TaskSource[], { errorType }: TaskSelection): TaskSource[] =>
   errorType === undefined
     ? sources

@@ -1,4 +1,4 @@
-/** The indexes that narrow a search for tasks, but do not have them in the order of their ids. */
+/** Indexes that narrow a task search but are not ordered by id, so their matches must be sorted. */
 import type { TaskQuery } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
@@ -12,20 +12,19 @@ import { endConditions, hasEndTimes, isFinishedState, type TaskSelection } from 
 import type { TaskTable } from '../tasks/task-views.js';
 
 /**
- * The entries `t` of an index. `ranges` must be index ranges, since another condition could skip any number of entries.
+ * A part of an index, with the alias `t`. `ranges` may contain only index range conditions, because any other condition
+ * could make the scan unbounded.
  */
 export interface IndexPart {
   readonly from: Prepared;
   readonly ranges: readonly Condition[];
-  /**
-   * Further conditions that need only the index's columns. Only a sort uses them, since it reads all entries anyway.
-   */
+  /** Extra filters on the index's own columns. They are used only when sorting, which reads all entries anyway. */
   readonly covered?: readonly Condition[];
-  /** The most entries that are sorted. With more, a walk along the primary key is likely faster. Null always sorts. */
+  /** The maximum number of entries to sort, or null for no limit. Above it, a primary key scan is likely faster. */
   readonly maxSorted: number | null;
 }
 
-/** The ranges of the ready index that hold a phase; the other conditions of the phase are checked row by row. */
+/** Returns the ranges of the ready index that can contain tasks in a phase. The caller still has to check each row. */
 const rangesOfPhase = async (sql: Sql, phase: NonNullable<TaskQuery['phase']>): Promise<string> => {
   switch (phase) {
     case 'paused':
@@ -47,7 +46,7 @@ const queueIndexes = {
   finished_tasks: 'finished_tasks_by_end',
 };
 
-/** The narrowest index that finds the selected tasks of a table; null for none. */
+/** Chooses the most selective index for a search in one table. Returns null if no index helps. */
 export const indexOf = async (
   sql: Sql,
   table: TaskTable,
@@ -64,13 +63,14 @@ export const indexOf = async (
   ranges.push(['t.queue_id IN (?)', queueIds]);
   if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
   if (table !== 'tasks' && hasEndTimes(selection)) {
-    // The index has the state before the time, so the time is a range only within named states.
+    // The index has the state before the time, so a time range can use it only if the states are listed.
     if (table === 'finished_tasks' && state === undefined)
       ranges.push(['t.state IN (?)', Object.values(finishedState)]);
     ranges.push(...endConditions(table, selection));
   }
   const covered: Condition[] = phase === 'backoff' ? [['t.attempt > 0']] : [];
-  // With FORCE, MySQL estimates the ranges by averages, and scans the whole index where one queue has most rows.
+  // USE rather than FORCE: with FORCE, MySQL estimates ranges from averages, and scans the whole index if one queue has
+  // most of the rows.
   return { from: [`${table} t USE INDEX (${queueIndexes[table]})`, []], ranges, covered, maxSorted: 200_000 };
 };
 
@@ -90,7 +90,7 @@ const selectIds = async (
 export const hasAtMost = async (sql: Sql, part: IndexPart, entries: number | null): Promise<boolean> =>
   entries === null || (await selectIds(sql, part, ['LIMIT 1 OFFSET ?', entries])).length === 0;
 
-/** The highest ids within bounds. The `+ 0` keeps the planner from reading the primary key for its order. */
+/** Finds the highest `limit` ids within `bounds`. The `+ 0` stops the planner from ordering by the primary key. */
 export const findNewest = (
   sql: Sql,
   part: IndexPart,

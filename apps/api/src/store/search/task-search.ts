@@ -12,15 +12,15 @@ import { type Walk, walksOf } from './task-walks.js';
 /** Tasks found, newest first. */
 export interface FoundTasks {
   readonly rows: readonly TaskRecord[];
-  /** The lowest id searched, when the time budget ended before the search did; else null. */
+  /** The lowest id searched before the time budget ran out. Null if the search finished in time. */
   readonly searchedDownTo: string | null;
   /** Roughly when the task with the id `searchedDownTo` was enqueued. */
   readonly lookedBackTo: string | undefined;
 }
 
 /**
- * The queues to search. The indexes that find a phase, a rare state or an end time begin with the queue. A search for
- * one of these therefore lists the queues, even if it covers all of them.
+ * Returns the ids of the queues to search. The indexes for phases, rare states and end times start with the queue id,
+ * so those searches need an explicit list even when they cover all queues.
  */
 const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelection['queueIds']> => {
   const { queueIds, phase, state, expired } = selection;
@@ -31,7 +31,10 @@ const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelecti
     .map(({ id }) => id);
 };
 
-/** A search by thread or time needs only a few steps. This budget lets them fit into one page, even on a cold cache. */
+/**
+ * The time budget for a search by thread or time. Such a search takes only a few steps, and should finish in one
+ * request even with a cold cache.
+ */
 const lookupBudgetMs = 600;
 
 const budgetOf = (selection: TaskSelection): number => {
@@ -42,7 +45,10 @@ const budgetOf = (selection: TaskSelection): number => {
   return isScan || (threadKeys ?? from ?? to) === undefined ? searchBudgetMs : lookupBudgetMs;
 };
 
-/** Merges walks. The walk that is furthest behind takes the next step, because only the ids above it are certain. */
+/**
+ * Merges the results of several walks, highest id first. A result is certain only once every walk has passed its id, so
+ * the walk that is furthest behind always takes the next step.
+ */
 class MergedWalks {
   private found: TaskViewRow[] = [];
   private readonly unfinished: { readonly walk: Walk; readonly lowestId: string }[] = [];
@@ -82,8 +88,8 @@ class MergedWalks {
 }
 
 /**
- * Finds tasks in every table, newest first, for a bounded time. `states` selects several states in place of the
- * selection's one.
+ * Searches all task tables within a time budget, newest task first. Pass `states` to search several states instead of
+ * `selection.state`.
  */
 export const searchTasks = async (
   sql: Sql,

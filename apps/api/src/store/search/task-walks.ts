@@ -1,4 +1,4 @@
-/** The ways through a table of tasks, from the highest id down and in steps of a bounded cost (ADR 36). */
+/** Strategies for scanning a task table. Each walks from the highest id down, in steps of bounded cost (ADR 36). */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
@@ -21,9 +21,9 @@ import { textCondition } from './text-conditions.js';
 
 export interface Step {
   readonly index: string;
-  /** Each range takes one statement. The highest comes first. */
+  /** The id ranges to read, highest first. Each range is a separate query. */
   readonly ranges: readonly (readonly Condition[])[];
-  /** The lowest id that the step covers; null if the walk ends with it. */
+  /** The lowest id that the step covers, or null if this is the last step. */
   readonly lowestId: string | null;
 }
 
@@ -38,19 +38,19 @@ export interface WalkedSelection extends TaskSelection {
   readonly idRanges: IdRanges | undefined;
 }
 
-/** The rows that a step reads. A search for text reads fewer, because each row costs more. */
+/** How many rows a step reads. A text search reads fewer, because each row costs more to check. */
 const rowsPerStep = ({ texts = [] }: TaskSelection): number => {
   if (texts.some(({ field }) => field === 'payload')) return 500;
   return texts.length > 0 ? 2_000 : 5_000;
 };
-/** Most pages fill from the first step. */
+/** The first window is small, because it is usually enough to fill a page. */
 const rowsOfFirstWindow = 500;
 const idsPerStatement = 1_000;
-/** An index with up to this many entries is sorted at once. */
+/** If an index range has at most this many entries, the search sorts them without trying a table scan first. */
 const fewEntries = 5_000;
 const idsPerSort = 20_000;
 
-/** The conditions on an id column that keep a walk within its time range, and below the ids that it has covered. */
+/** Builds the conditions that restrict an id column to the search's time range, and to ids not yet visited. */
 type Bounds = (column: string) => Condition[];
 
 const boundsOf =
@@ -77,7 +77,7 @@ function* throughIds(
     };
 }
 
-/** Walks the ids that `find` returns, which are the highest within the bounds. */
+/** Walks ids by calling `find` repeatedly. `find` must return the highest `limit` ids within the given bounds. */
 async function* throughFound(
   selection: WalkedSelection,
   limit: number,
@@ -91,7 +91,7 @@ async function* throughFound(
   } while (belowId !== null);
 }
 
-/** An index that has the tasks in the order of their ids, after an optional prefix. */
+/** An index that is ordered by task id once `prefix` has fixed its leading columns. */
 interface OrderedIndex {
   readonly table: TaskTable;
   readonly index: string;
@@ -126,8 +126,8 @@ const throughSorted = (sql: Sql, part: IndexPart, selection: WalkedSelection): S
 const windowsBeforeSort = 2;
 
 /**
- * Reads the newest rows of the table first, because they often fill the page. Only then does it consider a sort, which
- * reads every entry of a large thread or queue.
+ * Scans the table's newest rows first, because they often fill the page. If they do not, switches to sorting the index
+ * range `part`, unless it is too large. That sort reads every entry of the thread or queue.
  */
 async function* throughTable(
   sql: Sql,
@@ -146,7 +146,7 @@ async function* throughTable(
   }
 }
 
-/** Tasks in progress are the oldest of a backlog, so a walk of their table would reach them last. */
+/** Finds running tasks through `leases`. They are a backlog's oldest tasks, so a table scan would reach them last. */
 const throughLeases = (sql: Sql, selection: WalkedSelection): Steps => {
   const { queueIds, state, workerId, texts = [] } = selection;
   const conditions = liveConditions({ workerId });
@@ -188,10 +188,10 @@ const narrowestWay = async (sql: Sql, table: TaskTable, selection: WalkedSelecti
   return throughTable(sql, table, part, selection);
 };
 
-/** With more queues than this, enough of the table matches for a walk along its primary key. */
+/** Above this many queues, so much of the table matches that one primary key scan replaces the walks per queue. */
 const maxWalkedQueues = 25;
 
-/** One walk per queue, if only their queues narrow down the finished tasks. Otherwise null. */
+/** Returns one walk per queue over `finished_tasks`, if the queue is the only indexed filter. Otherwise null. */
 const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): Steps[] | null => {
   const { queueIds, threadKeys, state = 'COMPLETED', expired, tag, joinId } = selection;
   if (table !== 'finished_tasks' || queueIds === null || queueIds.length > maxWalkedQueues) return null;
@@ -208,7 +208,7 @@ const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): 
   );
 };
 
-/** Walks that together pass each selected task once. */
+/** Plans a search as a list of walks, which together visit each selected task exactly once. */
 export const walksOf = async (sql: Sql, selection: WalkedSelection): Promise<Walk[]> => {
   const { queueIds, tag, joinId, belowId } = selection;
   if (queueIds?.length === 0) return [];

@@ -1,4 +1,4 @@
-/** The conditions that searched texts set. They use no index, so their statements must bound their rows. */
+/** SQL conditions for text search. They cannot use an index, so a query that uses them must limit the rows it scans. */
 import { type SearchedText, taskId, type TaskState } from '@spool/contracts';
 import { finishedState } from '../tasks/finished-tasks.js';
 import { type Condition, valuesOf } from '../sql/statements.js';
@@ -24,9 +24,7 @@ const anyOf = (conditions: readonly Condition[]): Condition => [
   ...valuesOf(conditions),
 ];
 
-/**
- * Matches the lines of stack frames: of Java, Node and .NET, of Python with their source, and of Go (two lines each).
- */
+/** Matches stack frames from Java, Node and .NET, from Python (with source lines), and from Go (two lines each). */
 const frameLines = [
   String.raw`[ \t]*+(?:at |\.\.\. )[^\n]*+`,
   String.raw`[ |]*+File "[^\n]*+(?:\n(?: *+\|)? {4,}+[^|+\n][^\n]*+)*+`,
@@ -34,8 +32,8 @@ const frameLines = [
 ].join('|');
 
 /**
- * A trace is searched for its causes, and not for its frames: `404` must not find line 404, nor `timeout` a timer's
- * function. Only a trace that has the text at all pays for the removal of its frames.
+ * Searches the messages in a stack trace, but not its frames: `404` must not match line 404, nor `timeout` a timer
+ * function. Stripping the frames is costly, so it is done only for traces that contain the text somewhere.
  */
 const inCauses = (text: string): Condition => {
   // This collation also ignores accents, which does no harm here, and is three times as fast as LOWER.
@@ -77,7 +75,10 @@ const inAnyError = (table: TaskTable, text: string): Condition =>
     inFailedAttempt(table, anyOf([...inErrorOf('a', text), inCauses(text)])),
   ]);
 
-/** A task that expired did not die of its last attempt, so the types are compared too. */
+/**
+ * Searches the error that a task died of. The last attempt's trace counts only if its error type matches, because an
+ * expired task did not die of its last attempt.
+ */
 const inFatalError = (text: string): Condition => {
   const [inTrace, ...values] = inCauses(text);
   const isFatal = 'a.attempt = t.attempt AND a.error_type <=> t.error_type';
@@ -118,7 +119,7 @@ const conditionOf = ({ table, queueName, inError }: Searched, { field, text }: S
   }
 };
 
-/** The condition for a searched text on a view of tasks. For tasks in progress, only the current worker matches. */
+/** Builds the condition for a search term. In a search for running tasks, `worker` matches only the current worker. */
 export const textCondition = (
   table: TaskTable,
   searched: SearchedText,
@@ -131,14 +132,15 @@ export const textCondition = (
 const queueOfDead = '(SELECT n.name FROM queues n FORCE INDEX (PRIMARY) WHERE n.id = t.queue_id)';
 
 /**
- * The condition for a searched text on `dead_tasks t`. A user may delete all matches, so only the error of which the
- * task died counts, and no earlier error.
+ * Builds the condition for a search term on `dead_tasks t`. Only the error that a task died of is searched, and not its
+ * earlier errors, because a user may go on to delete all matches.
  */
 export const deadTextCondition = (searched: SearchedText): Condition =>
   conditionOf({ table: 'dead_tasks', queueName: queueOfDead, inError: inFatalError }, searched);
 
 /**
- * The condition for a searched text on error groups `g` and their queues `q`. A group's newest task gives its error.
+ * Builds the condition for a search term on error groups `g` and their queues `q`. Error text is matched against each
+ * group's newest task.
  */
 export const groupTextCondition = ({ field, text }: SearchedText): Condition => {
   if (field === 'queue') return matches(text)('q.name');

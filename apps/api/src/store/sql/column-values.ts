@@ -1,23 +1,23 @@
-/** Converts between the values of columns and those of records. */
+/** Converts between database column values and record fields. */
 
-/** Milliseconds since 1970 of a DATETIME(3) that may be absent. */
+/** Converts a nullable DATETIME(3) to epoch milliseconds. */
 export const msOrNull = (time: Date | null): number | null => (time === null ? null : time.getTime());
 
-/** The text of a VARBINARY column that may be absent. */
+/** Decodes a nullable VARBINARY value as UTF-8. */
 export const textOrNull = (bytes: Buffer | null): string | null =>
   bytes === null ? null : bytes.toString('utf8');
 
-/** The hexadecimal digits of a BINARY column that may be absent. */
+/** Converts a nullable BINARY value to hexadecimal. */
 export const hexOrNull = (bytes: Buffer | null): string | null =>
   bytes === null ? null : bytes.toString('hex');
 
-/** A text's bytes for a VARBINARY column, or null. */
+/** Encodes a nullable string as UTF-8, for a VARBINARY column. */
 export const bytesOrNull = (text: string | null): Buffer | null =>
   text === null ? null : Buffer.from(text, 'utf8');
 
-/** The names that rows store as numbers, by number. */
+/** Inverts a mapping from names to stored numbers. */
 export const namesByNumber = <Name extends string>(
   numbers: Readonly<Record<Name, number>>,
 ): ReadonlyMap<number, Name> =>
-  // Object.keys has the type string[].
+  // The cast is needed because `Object.keys` returns `string[]`.
   new Map((Object.keys(numbers) as Name[]).map((name) => [numbers[name], name]));

@@ -4,7 +4,10 @@ import type { Prepared } from './statements.js';
 
 export const keysInQueues = rowTable({ queue: 'BIGINT', hex: 'VARCHAR(800) CHARACTER SET ascii' });
 
-/** Deletes rows `d` of a table with the primary key (queue, `column`), as far as they meet a condition. */
+/**
+ * Returns a builder for DELETE statements on a table with the primary key (`queue_id`, `column`). Only rows `d` that
+ * meet `condition` are deleted.
+ */
 export const deletionInQueue = (
   table: string,
   column: string,
@@ -20,7 +23,7 @@ export const deletionInQueue = (
   };
 };
 
-/** Like {@link deletionInQueue}, but spares the rows that were renewed after they were found expired. */
+/** Like {@link deletionInQueue}, but rechecks the expiry, so that a row renewed in the meantime is kept. */
 export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
   deletionInQueue(table, column, 'd.expires_at < NOW(3)');
 

@@ -1,4 +1,4 @@
-/** Inserts rows, and learns the ids that the server gave them. */
+/** Inserts rows, and returns their AUTO_INCREMENT ids. */
 import { TransactionConflict } from '../../database/database-error.js';
 import type { Sql } from '../../database/pipelined-session.js';
 
@@ -10,9 +10,11 @@ const incrementOf = async (sql: Sql): Promise<bigint> => {
 };
 
 /**
- * Inserts rows with one statement a batch. Returns their AUTO_INCREMENT values, in order: the first of a statement
- * plus multiples of the session's increment. Throws {@link TransactionConflict}, so that the transaction starts over,
- * when the increment changed meanwhile because a cluster changed its size.
+ * Inserts rows with one statement per batch, and returns their AUTO_INCREMENT values in order. The values are computed
+ * from each statement's first id and the session's increment.
+ *
+ * The increment can change when a cluster is resized. If that happens during the insert, throws
+ * {@link TransactionConflict} so that the transaction is retried.
  */
 export const insertGenerating = async (
   sql: Sql,
@@ -32,9 +34,9 @@ export const insertGenerating = async (
 };
 
 /**
- * Inserts rows with one statement, which is sent with the COMMIT at the latest. Returns a function that reads their
- * AUTO_INCREMENT values, and that needs no round trip after the commit. In a cluster the increment may change, so there
- * the statement is sent at once.
+ * Queues an INSERT, which is sent with the COMMIT at the latest. Returns a function that gives the rows' AUTO_INCREMENT
+ * values, without a round trip if it is called after the commit. In a cluster, the INSERT is sent immediately, because
+ * the increment may change.
  */
 export const insertGeneratingAtEnd = async (
   sql: Sql,
@@ -48,6 +50,6 @@ export const insertGeneratingAtEnd = async (
   return sql.marker.insertWithIds(sql, statement, rows);
 };
 
-/** The AUTO_INCREMENT value that the last INSERT gave to the row at `place`. */
+/** SQL for the AUTO_INCREMENT value of one row in the last INSERT. `place` is the row's zero-based index. */
 export const insertedAt = (place: string): string =>
   `LAST_INSERT_ID() + ${place} * @@SESSION.auto_increment_increment`;

@@ -11,7 +11,7 @@ export const insertEntity = async <Entity extends ObjectLiteral>(
   values: QueryDeepPartialEntity<Entity>,
 ): Promise<string> => {
   const insert = manager.createQueryBuilder().insert().into(entity).values(values).updateEntity(false);
-  // The driver's response to an INSERT.
+  // `raw` is the driver's untyped response to the INSERT.
   const { insertId } = (await insert.execute()).raw as { insertId: number | string };
   return String(insertId);
 };

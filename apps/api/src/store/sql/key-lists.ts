@@ -1,4 +1,4 @@
-/** The two ways in which a statement names its rows: a derived table, or a list for `IN`. */
+/** Helpers for passing many keys to a statement, either as a derived table or as an `IN` list. */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
@@ -12,10 +12,10 @@ import { batchesWithin } from '../../shared/collections.js';
 const derivedTable = (columns: string): string =>
   `(SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (${columns})) AS given)`;
 
-/** Task ids, as `j.id`; the parameter is {@link idList}. */
+/** A derived table of task ids, with the column `id`. Build its parameter with {@link idList}. */
 export const idTable = derivedTable("id BIGINT PATH '$'");
 
-/** Thread keys or lease keys, as `j.hex` (32 hexadecimal digits); the parameter is {@link keyList}. */
+/** A derived table of thread or lease keys, with the column `hex`. Build its parameter with {@link keyList}. */
 export const keyTable = derivedTable("hex CHAR(32) CHARACTER SET ascii PATH '$'");
 
 /**
@@ -24,7 +24,7 @@ export const keyTable = derivedTable("hex CHAR(32) CHARACTER SET ascii PATH '$'"
  */
 type DerivedColumn = 'BIGINT' | 'INT' | 'DATETIME(3)' | `${string} CHARACTER SET ${'ascii' | 'utf8mb4'}`;
 
-/** Rows of named columns, as `j.<name>`; the parameter is a JSON array of objects with these members. */
+/** A derived table with the given columns. Its parameter is a JSON array with one object per row. */
 export const rowTable = (columns: Readonly<Record<string, DerivedColumn>>): string =>
   derivedTable(
     Object.entries(columns)
@@ -52,8 +52,8 @@ export const rowLists = function* (rows: readonly object[]): Generator<string> {
 };
 
 /**
- * Defers a statement whose one parameter is for {@link rowTable}. If the rows need several statements, all but the last
- * are sent and awaited, so that the event loop is free between them.
+ * Defers a statement that takes `rows` as its only parameter, through {@link rowTable}. Large inputs are split into
+ * several statements. All but the last are sent and awaited, which frees the event loop in between.
  */
 export const deferRows = async (sql: Sql, statement: string, rows: readonly object[]): Promise<void> => {
   let last: string | null = null;
@@ -65,29 +65,29 @@ export const deferRows = async (sql: Sql, statement: string, rows: readonly obje
 };
 
 /**
- * The parameter of {@link idTable}: distinct ids in numeric order. They stay digits, since a float would round them.
+ * Builds the parameter for {@link idTable}: sorted, distinct ids. They are never parsed as floats, which would round.
  */
 export const idList = (ids: Iterable<string>): string => `[${sortedIds(ids).join(',')}]`;
 
-/** Ids sorted as numbers, each once. */
+/** Sorts ids numerically and removes duplicates. */
 export const sortedIds = (ids: Iterable<string>): string[] => [...new Set(ids)].sort(compareTaskIds);
 
-/** Keys sorted and without repetition, as the parameter of {@link keyTable}. */
+/** Builds the parameter for {@link keyTable}: sorted, distinct keys. */
 export const keyList = (keys: Iterable<string>): string => JSON.stringify([...new Set(keys)].sort());
 
 /*
- * SELECT and UPDATE name rows in a list: `FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)` visits exactly these
- * rows, lowest key first, at every size of the table and of the list. The hint does not force a DELETE, so its keys
- * are joined; a single key is always looked up.
+ * SELECT and UPDATE can use an IN list: `FROM tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)` visits exactly the
+ * listed rows in key order, however large the table or the list is. The index hint is not binding for a DELETE, so a
+ * DELETE joins a derived table of keys instead. A single key needs no join, because it always uses the index.
  */
 
 /** Distinct task ids for `IN (?)`. The driver writes a BigInt as exact digits, whereas a float would round an id. */
 export const idValues = (ids: Iterable<string>): bigint[] => sortedIds(ids).map(BigInt);
 
-/** Thread keys or lease keys for `IN (?)`, each once. */
+/** Sorted, distinct thread or lease keys for `IN (?)`. */
 export const keyValues = (keys: Iterable<string>): HexBytes[] =>
   [...new Set(keys)].sort().map((key) => new HexBytes(key));
 
-/** Texts as the bytes of a VARBINARY key, each once, in the order of its index. */
+/** Encodes strings as UTF-8, removes duplicates, and sorts them in the order of a VARBINARY index. */
 export const sortedBytes = (texts: Iterable<string>): Buffer[] =>
   [...new Set(texts)].map((text) => Buffer.from(text, 'utf8')).sort((left, right) => left.compare(right));

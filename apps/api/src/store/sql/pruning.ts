@@ -8,18 +8,20 @@ import type { Prepared } from './statements.js';
 /** How many batches of candidates are read, which is how many replicas can prune one table at once. */
 const batchesFound = 4;
 /**
- * Each statement tries to lock at least this share of a batch. That bounds the number of statements when a batch lacks
- * only a few rows and many candidates are locked.
+ * Each statement tries to lock at least this fraction of a batch. Otherwise, filling the last few rows of a batch could
+ * take many statements when most candidates are locked.
  */
 const smallestShareOfBatch = 0.1;
 
 /**
- * Locks up to `limit` of the first rows that `find` reads, and skips locked ones, so replicas that prune a table share the
- * work. `find` ends with `LIMIT ?`. `lock` selects some of its rows by key, and checks again what may have changed. It must
- * read a column beyond the key, or MySQL may scan and lock a whole index of a small table.
+ * Locks up to `limit` of the first rows that `find` returns. Locked rows are skipped, so replicas can share the pruning
+ * of a table.
  *
- * One statement cannot do both. OceanBase applies `LIMIT` before `SKIP LOCKED`, so locked rows would shorten the batch. And
- * MariaDB would also lock the row after the last one, which calls may still need.
+ * `find` must end with `LIMIT ?`. `lock` must select the given rows by key, and recheck any condition that may have
+ * changed. It must also read a non-key column, or MySQL may scan and lock a small table's whole index.
+ *
+ * Finding and locking need separate statements. OceanBase applies `LIMIT` before `SKIP LOCKED`, so locked rows would
+ * shorten the batch. MariaDB would also lock the row after the batch, which other calls may still need.
  */
 export const lockOldest = async <Key, Row = Key>(
   sql: Sql,
@@ -37,7 +39,7 @@ export const lockOldest = async <Key, Row = Key>(
   return locked.slice(0, limit);
 };
 
-/** The `lock` of {@link lockOldest} for a statement whose first parameter is a list of ids. */
+/** Builds the `lock` argument for {@link lockOldest} from a SELECT whose first parameter is a list of ids. */
 export const byIds =
   (select: string, ...values: readonly unknown[]) =>
   (rows: readonly { readonly id: string }[]): Prepared => [
@@ -45,7 +47,10 @@ export const byIds =
     [idValues(rows.map(({ id }) => id)), ...values],
   ];
 
-/** Returns a function that deletes up to `limit` expired rows of a table with the key (queue, `column`), and counts them. */
+/**
+ * Creates a pruning function for a table with the primary key (`queue_id`, `column`). The function deletes up to
+ * `limit` expired rows, and returns the number deleted.
+ */
 export const pruningByExpiry = (
   table: string,
   column: string,

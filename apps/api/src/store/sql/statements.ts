@@ -1,4 +1,4 @@
-/** The parts from which statements are put together. */
+/** Building blocks for SQL statements. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin } from '../../shared/collections.js';
 
@@ -8,7 +8,7 @@ export type Prepared = readonly [statement: string, parameters: readonly unknown
 /** A part of a WHERE clause, with its parameters. */
 export type Condition = readonly [text: string, ...values: unknown[]];
 
-/** A WHERE clause that demands all of these conditions; `TRUE` for none. */
+/** Joins conditions with AND. Returns `TRUE` for an empty list. */
 export const whereOf = (conditions: readonly Condition[]): string =>
   conditions.length === 0 ? 'TRUE' : conditions.map(([text]) => text).join(' AND ');
 
@@ -19,8 +19,8 @@ export const valuesOf = (conditions: readonly Condition[]): unknown[] =>
 const selectsAtOnce = 100;
 
 /**
- * Runs a SELECT once for each list of parameters, a hundred in a statement. The servers read a range of an index only
- * where the columns before it are constants, so a join cannot replace this.
+ * Runs a SELECT once per parameter list, combining up to 100 runs with UNION ALL. A join cannot replace this, because
+ * the database does a range scan only if the index's leading columns are constants.
  */
 export const selectEach = async <Row>(
   sql: Sql,
@@ -34,6 +34,6 @@ export const selectEach = async <Row>(
   return (await Promise.all(statements)).flat();
 };
 
-/** The pattern of LIKE for the bytes that begin with a text. */
+/** Builds a LIKE pattern that matches binary values starting with `prefix`. */
 export const likePrefix = (prefix: string): Buffer =>
   Buffer.from(`${prefix.replaceAll(/[\\%_]/g, String.raw`\$&`)}%`, 'utf8');

@@ -5,7 +5,9 @@
 import type { Sql } from '../../database/pipelined-session.js';
 import { idValues, keyValues } from './key-lists.js';
 
-/** `other` is a column outside the key. Without one, the servers may scan and lock all of a small table. */
+/**
+ * `other` must be a non-key column. If only the key is selected, the database may scan and lock all of a small table.
+ */
 const selectKeys = (table: string, column: string, other: string): string =>
   `SELECT ${column} AS item, ${other} FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
 const skipLocked = 'FOR UPDATE SKIP LOCKED';
@@ -15,7 +17,10 @@ const readKeys = async (sql: Sql, select: string, values: readonly unknown[]): P
   return new Set(rows.map(({ item }) => (typeof item === 'string' ? item : item.toString('hex'))));
 };
 
-/** `selectGuards` names the rows that the job locks. An item whose row is gone still needs the job. */
+/**
+ * Creates a function that returns the keys that are still due and not locked. `selectGuards` selects the rows that the
+ * job locks. A due item with no such row is returned too, because the job still has to handle it.
+ */
 const searchOfUntaken =
   (selectDue: string, selectGuards: string, valuesOf: (keys: readonly string[]) => unknown[]) =>
   async (sql: Sql, keys: readonly string[]): Promise<Set<string>> => {

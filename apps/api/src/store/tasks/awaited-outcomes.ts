@@ -23,11 +23,11 @@ const selectExpiredById = `
   SELECT id, LENGTH(record) AS bytes FROM awaited_endings FORCE INDEX (PRIMARY) WHERE id IN (?) AND expires_at < NOW(3)`;
 const deleteOutcomes = deletionById('awaited_endings');
 
-/** Whether an ended task of a queue may be gone before a waiting read finds it. */
+/** Whether the queue may delete an ended task before a caller that is waiting for the outcome has read it. */
 export const mayLoseOutcomes = ({ configuration: { retention, deadLetter } }: QueueRecord): boolean =>
   deadLetter.mode === 'discard' || Math.min(retention.completedMs, retention.deadMs) < limits.awaitedEndingMs;
 
-/** The queue of a live task, and whether the task is marked as awaited; null for any other task. */
+/** Reads a live task's queue id and `awaited` flag. Returns null if the task is not live. */
 export const readAwaitedMark = async (
   sql: Sql,
   id: string,
@@ -36,16 +36,19 @@ export const readAwaitedMark = async (
   return row === undefined ? null : { queueId: row.queue_id, isAwaited: row.awaited === 1 };
 };
 
-/** Marks live tasks as awaited, whatever their queue's retention is. The retention can change, and a task can move. */
+/**
+ * Marks live tasks as awaited. This is done regardless of the queue's retention, because the retention can change and a
+ * task can move to another queue.
+ */
 export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };
 
-/** The end of an awaited task. */
+/** The outcome of a task that a caller is waiting for. */
 export type AwaitedOutcome = Pick<TaskRecord, 'id' | 'state' | 'error' | 'endedAtMs'> &
   Pick<TaskTexts, 'result'>;
 
-/** Copies locked tasks that are about to leave the live table, with their outcomes. */
+/** Saves a copy of each ending task with its outcome, for waiting callers. The tasks must be locked and still live. */
 export const insertAwaitedOutcomes = async (sql: Sql, outcomes: readonly AwaitedOutcome[]): Promise<void> => {
   const live = new Map((await selectLiveTasks(sql, idsOf(outcomes))).map((task) => [task.id, task]));
   const rows = outcomes.map(({ result, ...outcome }) => {
@@ -58,7 +61,7 @@ export const insertAwaitedOutcomes = async (sql: Sql, outcomes: readonly Awaited
   await deferRows(sql, copyLiveToOutcomes, rows);
 };
 
-/** An awaited task as it ended; null where no copy is kept. */
+/** Reads the copy saved when an awaited task ended. Returns null if there is no copy. */
 export const readAwaitedOutcome = async (
   sql: Sql,
   id: string,
@@ -67,7 +70,7 @@ export const readAwaitedOutcome = async (
   return row === undefined ? null : { task: JSON.parse(row.record) as TaskRecord, texts: row };
 };
 
-/** Deletes the copies of tasks that are live again. */
+/** Deletes the saved outcomes of tasks, for example because the tasks are live again. */
 export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(...deleteOutcomes(ids));
 };

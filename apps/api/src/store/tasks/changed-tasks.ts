@@ -1,4 +1,4 @@
-/** Counts the expiries and the joins of the tasks that a change selects. */
+/** Counts how many of the tasks selected for a change have an expiry or belong to a join. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { type OperationSelection, subjectsOf } from '../operations/operation-subjects.js';
@@ -7,13 +7,13 @@ import type { Prepared } from '../sql/statements.js';
 
 const tables = { live: 'tasks', dead: 'dead_tasks', cancelled: 'finished_tasks' } as const;
 
-/** The subjects of an operation, or tasks by their ids. */
+/** The tasks to change, given either as an operation's selection or as a list of ids. */
 export interface ChangedTasks {
   readonly state: keyof typeof tables;
   readonly selection: OperationSelection | { readonly taskIds: readonly string[] };
 }
 
-/** The tasks as `x`, with a WHERE clause that the caller can extend. */
+/** Builds FROM and WHERE clauses for the selected tasks, with the alias `x`. The caller can append `AND` conditions. */
 const fromChanged = ({ state, selection }: ChangedTasks): Prepared => {
   const { table, parameters, isExcluded } =
     'taskIds' in selection
@@ -25,7 +25,7 @@ const fromChanged = ({ state, selection }: ChangedTasks): Prepared => {
   ];
 };
 
-/** The selected tasks of one join, or those without a join that have an expiry. */
+/** Counts of the selected tasks in one join. If `joinId` is null, they cover the tasks with an expiry but no join. */
 export interface ChangedOfJoin {
   readonly joinId: string | null;
   readonly count: number;
@@ -53,7 +53,7 @@ export const countByJoin = async (sql: Sql, tasks: ChangedTasks): Promise<Change
   }));
 };
 
-/** How many of the tasks expire at or before a time, and the first ids; null for none. */
+/** Counts the selected tasks that expire by `atMs`, and samples their ids. Returns null if there are none. */
 export const findExpiringBy = async (
   sql: Sql,
   tasks: ChangedTasks,

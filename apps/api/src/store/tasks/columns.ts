@@ -1,7 +1,7 @@
 import { Column, type ColumnOptions, getMetadataArgsStorage, type ValueTransformer } from 'typeorm';
 import { namesByNumber } from '../sql/column-values.js';
 
-/** A transformer that leaves absent values and `NOW(3)` of an update alone. */
+/** Creates a TypeORM transformer that passes missing values through unchanged. */
 const transformer = <Stored, Value>(
   from: (stored: Stored) => Value | null,
   to: (value: Value) => Stored,
@@ -50,10 +50,10 @@ export const FlagColumn = columnOf('tinyint', flag);
 export const BytesTextColumn = columnOf('varbinary', utf8);
 /** BINARY, as hexadecimal digits. */
 export const HexColumn = columnOf('binary', hexadecimal);
-/** BIGINT whose values are exact as floats. */
+/** BIGINT, as a number. Use it only for values within JavaScript's safe integer range. */
 export const SafeBigintColumn = columnOf('bigint', decimal);
 
-/** A name that is stored as a number. */
+/** An enum column whose string values are stored as the given numbers. */
 export const NumberedColumn = <Name extends string>(
   name: string,
   numbers: Readonly<Record<Name, number>>,
@@ -66,7 +66,7 @@ export const NumberedColumn = <Name extends string>(
   return Column({ name, type: 'tinyint', transformer: use });
 };
 
-/** Text that holds JSON; `parse` checks it, unless it was checked when it was stored. */
+/** A TEXT column that holds JSON. Pass `parse` to validate on read, unless the value was validated when stored. */
 export const JsonColumn = <Value>(
   name: string,
   parse: (json: unknown) => Value = (json) => json as Value,
@@ -92,7 +92,7 @@ export class EntityRows<Instance extends object> {
     this.columns = getMetadataArgsStorage().filterColumns(entity);
   }
 
-  /** The columns of the entity, each under the name of its property. */
+  /** Builds the SELECT list for the entity, with each column aliased to its property name. */
   select(alias: string): string {
     return this.columns
       .map(({ propertyName, options }) => {

@@ -28,8 +28,8 @@ interface KeyRow {
 const idBytes = 8;
 
 /**
- * Stores the task id before the digest, so that a stale digest can be recognized. A replica of an earlier version opens
- * a new window without replacing the digest.
+ * Prefixes the digest with its task's id, so that a stale digest can be detected. A digest goes stale when an older
+ * replica reuses the key for a new task, because older versions do not update the digest.
  */
 const storedDigest = (taskId: string, digest: string): Buffer => {
   const id = Buffer.alloc(idBytes);
@@ -48,7 +48,10 @@ export interface QueueKey {
   readonly key: string;
 }
 
-/** Locks dedup keys, in order. Returns the first task of each key whose window is open, by queue id and key. */
+/**
+ * Locks dedup keys in sorted order. Returns a map from queue id to key to the task that first used the key. Keys
+ * without an open deduplication window are left out.
+ */
 export const lockDedupKeys = async (
   sql: Sql,
   keys: readonly QueueKey[],
@@ -69,7 +72,7 @@ export const lockDedupKeys = async (
   return known;
 };
 
-/** A window to open. */
+/** A new deduplication window: until `expiresAtMs`, the key refers to the task `taskId`. */
 export interface DedupWindow extends QueueKey {
   readonly taskId: string;
   readonly expiresAtMs: number;
@@ -77,7 +80,7 @@ export interface DedupWindow extends QueueKey {
   readonly digest: string;
 }
 
-/** Opens the windows of keys that this transaction has locked. */
+/** Starts deduplication windows. This transaction must have locked their keys. */
 export const openDedupWindows = (sql: Sql, windows: readonly DedupWindow[]): void => {
   if (windows.length === 0) return;
   const rows = windows

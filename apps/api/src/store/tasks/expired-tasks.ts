@@ -9,7 +9,7 @@ import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 /** A worker may report the type EXPIRED too, so the message that the expiry job writes is compared as well. */
 const diedOfExpiry = `t.error_type = 'EXPIRED' AND t.error_message LIKE 'The task expired before its %'`;
 
-/** Whether a task `t` has ended by its expiry. */
+/** For each table, the condition that a task `t` ended because it expired. */
 export const hasExpired = {
   dead_tasks: `((t.expiry IS NOT NULL AND ${diedOfExpiry}) IS TRUE)`,
   finished_tasks: `((t.expiry <= t.finished_at AND (t.state = ${finishedState.CANCELLED} OR ${diedOfExpiry})) IS TRUE)`,
@@ -25,8 +25,8 @@ export const hasFewNotCompleted = async (sql: Sql, queueIds: readonly number[]):
   (await sql.rows(`${selectNotCompleted} OFFSET ${maxNotCompleted}`, [queueIds, 1])).length === 0;
 
 /**
- * The ids `j.id` of finished tasks that expired, newest first, without a look at any completed task. It needs
- * {@link hasFewNotCompleted}.
+ * Finds the ids of finished tasks that expired, newest first, without scanning completed tasks. `bounds` must refer to
+ * `j.id`. The result is complete only if {@link hasFewNotCompleted} is true, so check that first.
  */
 export const findFinishedByExpiry = async (
   sql: Sql,

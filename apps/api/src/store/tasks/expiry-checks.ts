@@ -29,7 +29,7 @@ const updateTasksById = `
   UPDATE ${rowTable({ id: 'BIGINT', expires: 'DATETIME(3)' })} j
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id SET t.expiry = j.expires`;
 
-/** Sets when locked or new tasks are looked at next. */
+/** Sets the time of each task's next expiry check. The tasks must be locked or newly inserted. */
 export const storeChecks = (
   sql: Sql,
   checks: readonly { readonly id: string; readonly atMs: number }[],
@@ -38,7 +38,7 @@ export const storeChecks = (
   if (sorted.length > 0) sql.defer(upsertChecks, [sorted.map(({ id, atMs }) => [BigInt(id), sqlTime(atMs)])]);
 };
 
-/** Schedules a check of each task for the time of its expiry. Tasks without an expiry cost no statement. */
+/** Schedules a check for each task at its expiry time. Tasks without an expiry are skipped. */
 export const checkAtExpiry = (sql: Sql, tasks: readonly TaskExpiry[]): void =>
   storeChecks(
     sql,
@@ -49,7 +49,7 @@ export const deleteChecks = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(deleteById, [idList(ids)]);
 };
 
-/** Gives locked tasks another expiry, or none. */
+/** Sets or clears the expiry of locked tasks, and updates their scheduled checks. */
 export const updateExpiries = (sql: Sql, tasks: readonly TaskExpiry[]): void => {
   if (tasks.length === 0) return;
   sql.defer(updateTasksById, [
@@ -59,7 +59,7 @@ export const updateExpiries = (sql: Sql, tasks: readonly TaskExpiry[]): void => 
   deleteChecks(sql, idsOf(tasks.filter(({ expiresAtMs }) => expiresAtMs === null)));
 };
 
-/** The earliest or the latest tasks whose check is due, without a lock. A task that is gone has the queue id 0. */
+/** Finds the earliest or latest due expiry checks, without locking. `queueId` is 0 if the task is no longer live. */
 export const findDueChecks = async (
   sql: Sql,
   end: 'earliest' | 'latest',

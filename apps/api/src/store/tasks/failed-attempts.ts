@@ -19,7 +19,7 @@ export interface FailedAttempt {
   readonly errorStack: string | null;
 }
 
-/** A failed attempt to be inserted. A thread's history is found by its key. */
+/** A failed attempt to insert. `threadKey` is stored so that the attempt appears in its thread's history. */
 export interface FailedAttemptRecord extends FailedAttempt {
   readonly queueId: number;
   readonly threadKey: string | null;
@@ -95,14 +95,14 @@ export const insertFailedAttempts = (sql: Sql, records: readonly FailedAttemptRe
 export const readFailedAttempts = async (sql: Sql, taskId: string): Promise<FailedAttempt[]> =>
   (await sql.rows<FailedAttemptRow>(selectByTask, [taskId])).map(attemptOf);
 
-/** The failed attempts of tasks, each task's first to last. */
+/** Reads the failed attempts of several tasks, sorted by task id and attempt number. */
 export const readFailedAttemptsOfTasks = async (
   sql: Sql,
   taskIds: readonly string[],
 ): Promise<FailedAttempt[]> =>
   (await sql.rows<FailedAttemptRow>(selectByTasks, [idValues(taskIds)])).map(attemptOf);
 
-/** The tokens with which workers failed attempts of these tasks, as `<task id>:<token>`. */
+/** Returns `<task id>:<lease token>` for each failure that a worker reported for these tasks. Lapses are left out. */
 export const readFailureTokens = async (sql: Sql, taskIds: readonly string[]): Promise<Set<string>> => {
   if (taskIds.length === 0) return new Set();
   const rows = await sql.rows<FailedAttemptRow>(selectTokensByTask, [idList(taskIds)]);
@@ -138,7 +138,7 @@ export const readLatestTraces = async (
 export const readQueuesOfFailures = async (sql: Sql, taskIds: readonly string[]): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectQueuesByTask, [idList(taskIds)])).map((row) => row.queue_id);
 
-/** Deletes the failed attempts of tasks, and in the same statement the logs of their attempts. */
+/** Deletes the tasks' failed attempts and logs in one statement. */
 export const deleteFailedAttempts = (sql: Sql, taskIds: readonly string[]): void => {
   if (taskIds.length > 0) sql.defer(deleteAttemptsByTask, [idList(taskIds)]);
 };

@@ -10,7 +10,7 @@ import { byIds, lockOldest } from '../sql/pruning.js';
 import type { TaggedTask } from './task-tags.js';
 import { carriedColumns, carriedFrom, carriedInto } from './tasks.js';
 
-/** How a task ended: by completion, out of the DLQ, or by cancellation. The number is stored. */
+/** Map from a finished task's state to the number stored in `finished_tasks.state`. */
 export const finishedState = { COMPLETED: 1, RESTARTED: 2, FORWARDED: 3, CANCELLED: 4 } as const;
 export type FinishedState = keyof typeof finishedState;
 
@@ -21,7 +21,7 @@ export const finishedStateOf = (stored: number): FinishedState => {
   return stored === finishedState.RESTARTED ? 'RESTARTED' : 'FORWARDED';
 };
 
-/** The end of a live task that completed, or was forwarded when it died. */
+/** The outcome to store for a task that completed, or that died and was forwarded. */
 export interface FinishedInsert {
   readonly id: string;
   readonly state: 'COMPLETED' | 'FORWARDED';
@@ -49,12 +49,13 @@ const finishedColumns = {
   error_message: 'TEXT CHARACTER SET utf8mb4',
 } as const;
 /**
- * The hours since 1970. This is the first column of the index by thread, so completions write to few pages (ADR 53).
+ * SQL for `finished_hour`, the hours since 1970. The thread index starts with this column, so that new completions are
+ * written to only a few index pages (ADR 53).
  */
 const hourOf = (time: string): string => `TIMESTAMPDIFF(HOUR, '1970-01-01', ${time})`;
 const ownColumns =
   'state, finished_at, finished_hour, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
-/** A reserved member can complete before its row has counted an attempt, so the copy counts at least one (A3). */
+/** Copies `attempt` as at least 1, because a reserved member can complete before its attempt was counted (A3). */
 const carriedWithAttempt = carriedColumns
   .map((name) => (name === 'attempt' ? 'GREATEST(t.attempt, 1)' : `t.${name}`))
   .join(', ');
@@ -63,7 +64,7 @@ const copyLiveToFinished = `
   SELECT /* any order */ t.id, ${carriedWithAttempt}, j.state, j.ended, ${hourOf('j.ended')}, j.result, j.worker,
     j.started, j.token, j.successor, j.error_type, j.error_message
   FROM ${rowTable(finishedColumns)} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
-/** Copies tasks that completed without a result. All the other values come from their leases. */
+/** Copies tasks that completed without a result. The worker, start time and token come from each task's lease. */
 const copyCompletedToFinished = `
   INSERT INTO finished_tasks (id, ${carriedInto}, state, finished_at, finished_hour, worker_id, started_at, settled_token)
   SELECT /* any order */ t.id, ${carriedWithAttempt}, ${finishedState.COMPLETED}, ?, ${hourOf('?')}, l.worker_id,
@@ -92,7 +93,7 @@ const selectExpiredFinished = `
   SELECT id FROM finished_tasks FORCE INDEX (finished_tasks_by_end) WHERE ${isExpired} ORDER BY finished_at LIMIT ?`;
 const selectExpiredById = `SELECT id, tags FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND ${isExpired}`;
 
-/** A finished task: how it ended, and the id that it continues under. */
+/** A finished task. If it was restarted or forwarded, `successorId` is the id of the new task. */
 export interface FinishedRecord extends TaggedTask {
   readonly queueId: number;
   readonly state: FinishedState;
@@ -127,14 +128,14 @@ const byId = (rows: readonly FinishedRow[]): Map<string, FinishedRecord> =>
     ]),
   );
 
-/** Inserts leased tasks that completed without a result. */
+/** Copies tasks that completed without a result into `finished_tasks`. Their leases must still exist. */
 export const insertCompletedWithoutResult = (sql: Sql, ids: readonly string[], nowMs: number): void => {
   if (ids.length === 0) return;
   const now = sqlTime(nowMs);
   sql.defer(copyCompletedToFinished, [now, now, now, idValues(ids)]);
 };
 
-/** Inserts tasks that completed or were forwarded; the payload never leaves the database. */
+/** Copies completed or forwarded tasks into `finished_tasks`. The payloads are copied inside the database. */
 export const insertFinished = async (sql: Sql, tasks: readonly FinishedInsert[]): Promise<void> => {
   const rows = tasks.map((task) => ({
     id: task.id,
@@ -151,7 +152,7 @@ export const insertFinished = async (sql: Sql, tasks: readonly FinishedInsert[])
   await deferRows(sql, copyLiveToFinished, rows);
 };
 
-/** Inserts restarted dead tasks, with their new ids (R9). */
+/** Copies dead tasks into `finished_tasks` as RESTARTED, each with the id of its restart (R9). */
 export const insertRestarted = async (
   sql: Sql,
   restarted: readonly (FirstRun & { readonly newId: string })[],
@@ -216,12 +217,12 @@ const selectDeletedQueues = `
 export const deletedQueuesOfFinished = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ queue_id: number }>(selectDeletedQueues)).map((row) => row.queue_id);
 
-/** A cancelled task as its restoration needs it. */
+/** The fields needed to restore a cancelled task. */
 export interface CancelledTask {
   readonly id: string;
   readonly queueId: number;
   readonly threadId: string | null;
-  /** Whether the task was pinned, that is, in front of its thread whatever its time (R23, R24). */
+  /** Whether the task was pinned: first in its thread regardless of its scheduled time (R23, R24). */
   readonly wasPinned: boolean;
   readonly joinId: string | null;
 }
@@ -248,7 +249,7 @@ const copyCancelledToLive = `
   FROM ${rowTable({ id: 'BIGINT', hex: 'CHAR(32) CHARACTER SET ascii', joined: 'BIGINT' })} j ${joinCancelled}
   ON DUPLICATE KEY UPDATE tasks.id = tasks.id`;
 
-/** Keeps live tasks as CANCELLED; the payload never leaves the database. */
+/** Copies live tasks into `finished_tasks` as CANCELLED. The payloads are copied inside the database. */
 export const insertCancelled = (sql: Sql, ids: readonly string[], nowMs: number): void => {
   const now = new Date(nowMs);
   if (ids.length > 0) sql.defer(copyLiveToCancelled, [now, now, idList(ids)]);
@@ -272,7 +273,7 @@ export const readCancelled = async (sql: Sql, ids: readonly string[]): Promise<C
   }));
 };
 
-/** Inserts cancelled tasks as waiting members of these threads. A task that is live already stays as it is. */
+/** Copies cancelled tasks back into `tasks`, not yet eligible to run. A task that is already live is left unchanged. */
 export const insertRestored = (
   sql: Sql,
   tasks: readonly {

@@ -1,4 +1,4 @@
-/** A completed task stores the ids of its follow-ups. An index by origin would slow down every task. */
+/** A completed task stores the ids of its follow-ups, because an index on `follows_from` would slow down every task. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { deferRows, idValues, rowTable } from '../sql/key-lists.js';

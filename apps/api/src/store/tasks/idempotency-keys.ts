@@ -26,8 +26,8 @@ const selectExpiredByDigest = `
 const deleteKeys = deletionByKey('idempotency_keys', 'digest');
 
 /**
- * Locks keys in order, or creates them. Returns the results of the first requests by digest; a new key has none. A
- * digest is 32 hexadecimal digits.
+ * Locks idempotency keys in sorted order, creating any that are new. Returns a map from digest (32 hexadecimal digits)
+ * to the stored result of the key's first request. New keys are not in the map.
  */
 export const lockIdempotencyKeys = async (
   sql: Sql,
@@ -40,7 +40,7 @@ export const lockIdempotencyKeys = async (
   return new Map(rows.map(({ digest, result }) => [digest.toString('hex'), result]));
 };
 
-/** Stores the results of keys that this transaction has created, by digest. */
+/** Stores the request result for each key that this transaction created. `results` is keyed by digest. */
 export const storeIdempotentResults = (sql: Sql, results: ReadonlyMap<string, Buffer>): void => {
   if (results.size === 0) return;
   sql.defer(

@@ -4,7 +4,7 @@ import type { ListedError } from '../../shared/attempt-summary.js';
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { readLatestTraces } from './failed-attempts.js';
 
-/** The root causes of the errors of tasks, by id. They are read from the stored traces. */
+/** Returns a map from task id to the root cause of the task's error, taken from the stored stack trace. */
 export const readRootCauses = async (
   sql: Sql,
   tasks: readonly { readonly id: string; readonly error?: ListedError | null | undefined }[],
@@ -17,7 +17,7 @@ export const readRootCauses = async (
   return new Map(
     failed.map(({ id, type }) => {
       const trace = traces.get(id);
-      // A task that expired did not die of the error of its last attempt.
+      // Use the trace only if it belongs to this error. An expired task's error is not that of its last attempt.
       return [id, trace?.type === type ? listedCauseOf(trace) : undefined];
     }),
   );

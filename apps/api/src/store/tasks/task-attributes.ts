@@ -1,30 +1,30 @@
-/** The optional fields that a task keeps from its enqueue on. Each needs an entry in `table`, or the build fails. */
+/** A task's optional fields, which are set at enqueue. Each field needs an entry in `table`, or the build fails. */
 import { defaultPriority, derivedIdempotencyKey, type NewTask } from '@spool/contracts';
 import { sqlTimeOrNull } from '../../shared/time.js';
 import { textOrNull } from '../sql/column-values.js';
 import { storedTags } from './task-tags.js';
 
 export interface TaskAttributes {
-  /** The task's own backoff as JSON, or null for its queue's. */
+  /** The task's own backoff as JSON, or null to use the queue's backoff. */
   readonly backoff: string | null;
   readonly traceparent: string | null;
   /** The id of the dead task that this task restarts (R9). */
   readonly restartedFrom: string | null;
   /** Where the task died before it was forwarded, as JSON. */
   readonly deadLetter: string | null;
-  /** The run of a schedule that enqueued it, as JSON. */
+  /** The schedule run that enqueued this task, as JSON. */
   readonly schedule: string | null;
   readonly priority: number;
   readonly limitKey: string | null;
   /** A JSON array, or null for none. */
   readonly tags: string | null;
-  /** The task whose completion enqueued it (F2). */
+  /** For a follow-up, the id of the task whose completion enqueued it (F2). */
   readonly followsFrom: string | null;
   readonly joinId: string | null;
-  /** The join whose final task this is, as JSON. */
+  /** For a join's final task, the details of that join as JSON. */
   readonly endedJoin: string | null;
   readonly expiresAtMs: number | null;
-  /** The key that a restart or a forward has passed on (R9). Read a task's key with {@link idempotencyKeyOf}. */
+  /** The idempotency key inherited through a restart or forward (R9). Use {@link idempotencyKeyOf} to read a key. */
   readonly inheritedKey: string | null;
 }
 
@@ -40,7 +40,7 @@ interface Attribute<Value> {
   readonly given: (task: GivenTask) => Value | null | undefined;
   /** Set for a binary column that holds text. */
   readonly isBytes?: true;
-  /** Set for a DATETIME whose attribute is in milliseconds. */
+  /** Set for a DATETIME column. The attribute's value is then in epoch milliseconds. */
   readonly isTime?: true;
 }
 
@@ -66,11 +66,11 @@ const attributes = (Object.keys(table) as Name[]).map((name) => ({ name, ...tabl
 
 export const attributeColumns = attributes.map(({ column }) => column);
 
-/** The columns for a SELECT from the table of that alias. */
+/** Builds the SELECT list of attribute columns for a table alias. */
 export const attributesFrom = (alias: string): string =>
   attributeColumns.map((column) => `${alias}.${column}`).join(', ');
 
-/** The attributes of a task without any. Most tasks share this object. */
+/** The default value of every attribute. Most tasks share this object. */
 export const noAttributes = Object.fromEntries(attributes.map(({ name, unset }) => [name, unset])) as Record<
   Name,
   unknown
@@ -91,7 +91,7 @@ const collect = <Source>(
 export const attributesOfRequest = (task: GivenTask): TaskAttributes =>
   collect(task, ({ given }, source) => given(source));
 
-/** Maps a row that has the columns of {@link attributesFrom}. */
+/** Reads the attributes from a row that was selected with {@link attributesFrom}. */
 export const attributesOfRow = (row: object): TaskAttributes =>
   collect(row, ({ column, isBytes, isTime }, source) => {
     const stored: unknown = (source as Readonly<Record<string, unknown>>)[column];
@@ -100,7 +100,7 @@ export const attributesOfRow = (row: object): TaskAttributes =>
     return isBytes === true ? textOrNull(stored as Buffer | null) : stored;
   });
 
-/** The values of {@link attributeColumns}. */
+/** Returns a task's attributes as SQL parameters, in the order of {@link attributeColumns}. */
 export const attributeValues = (task: TaskAttributes): unknown[] =>
   attributes.map(({ name, isTime }) =>
     isTime === true ? sqlTimeOrNull(task[name] as number | null) : task[name],
@@ -114,7 +114,7 @@ export const idempotencyKeyOf = (
 export const hasAttributes = (task: TaskAttributes): boolean =>
   task !== noAttributes && attributes.some(({ name, unset }) => task[name] !== unset);
 
-/** How much the texts among the attributes add to a statement. */
+/** The number of bytes that a task's string attributes add to a statement. */
 export const attributeBytes = (task: TaskAttributes): number =>
   task === noAttributes
     ? 0

@@ -64,7 +64,7 @@ const wholeValuesOf = (task: TaskInsert): unknown[] => [
   task.isParked ? task.attributes.limitKey : '',
 ];
 
-/** Without the optional columns an insert costs the server a fifth less. */
+/** Omits the optional columns if no task needs them, which makes the insert about 20% cheaper for the database. */
 const insertionOf = (tasks: readonly TaskInsert[]) =>
   tasks.some(({ attributes }) => hasAttributes(attributes))
     ? { statement: insertWholeRows, valuesOf: wholeValuesOf }
@@ -84,15 +84,15 @@ export interface InsertedIds {
   readonly all: () => Promise<readonly string[]>;
 }
 
-/** Ids that have been read already. */
+/** Wraps ids that are already known as {@link InsertedIds}. */
 export const knownIds = (ids: readonly string[]): InsertedIds => ({
   known: ids,
   all: () => Promise.resolve(ids),
 });
 
 /**
- * Inserts tasks. If they fit into one statement and nothing needs their ids yet, that statement is sent together with
- * the next one. Until another row is inserted, {@link insertedAt} gives their ids in SQL.
+ * Inserts tasks. If they fit in one INSERT and their ids are not needed yet, the INSERT is deferred and sent with the
+ * next statement. SQL can refer to the new ids with {@link insertedAt} until another row is inserted.
  */
 export const insertTaskRowsAtEnd = async (sql: Sql, tasks: readonly TaskInsert[]): Promise<InsertedIds> => {
   const fitsOneStatement = [...batchesOf(tasks)].length === 1;

@@ -9,11 +9,11 @@ export interface TaggedTask {
   readonly tags: string | null;
 }
 
-/** Tags as the value of the column. */
+/** Serializes tags for the `tags` column. An empty list is stored as null. */
 export const storedTags = (tags: readonly string[] = []): string | null =>
   tags.length === 0 ? null : JSON.stringify(tags);
 
-/** The tags in the column; null for none. The contract checked them when the task was enqueued. */
+/** Parses the `tags` column. No validation is needed, because the tags were validated at enqueue. */
 export const parseTags = (stored: string | null): string[] | null =>
   stored === null ? null : (JSON.parse(stored) as string[]);
 
@@ -30,15 +30,15 @@ const deferForEntries = (sql: Sql, statement: string, tasks: readonly TaggedTask
   for (const list of rowLists(entries)) sql.defer(statement, [list]);
 };
 
-/** Adds new tasks to the index of tags. Tasks without tags cost no statement. */
+/** Adds new tasks to the tag index. Tasks without tags are skipped. */
 export const insertTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
   deferForEntries(sql, insertEntries, tasks);
 
-/** Removes tasks from the index of tags when their last record is deleted. Tasks without tags cost no statement. */
+/** Removes tasks from the tag index. Call this when tasks are deleted for good, not when they move between tables. */
 export const deleteTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
   deferForEntries(sql, deleteEntries, tasks);
 
-/** Whether a task `t` of any table has a tag. The subquery is scalar, so that no optimizer starts with it. */
+/** Matches a task `t` that has `tag`. The subquery is scalar, so that the optimizer cannot start the join from it. */
 export const hasTag = (tag: string): Condition => [
   `t.tags IS NOT NULL AND (
     SELECT 1 FROM task_tags g FORCE INDEX (PRIMARY) WHERE g.tag = ? AND g.task_id = t.id) IS NOT NULL`,
@@ -60,7 +60,8 @@ export const findTagged = async (
 const maxTasksOfRareTag = 5_000;
 
 /**
- * The ids of all tasks with a tag. Null if no tag is given, or if it is so common that another index may be narrower.
+ * Returns the ids of all tasks with a tag. Returns null if `tag` is undefined, or is so common that another index may
+ * be more selective.
  */
 export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promise<string[] | null> => {
   if (tag === undefined) return null;
@@ -70,12 +71,12 @@ export const findRarelyTagged = async (sql: Sql, tag: string | undefined): Promi
 
 const maxSteps = 20;
 const selectNextTags = 'SELECT tag FROM task_tags FORCE INDEX (PRIMARY) WHERE tag > ? ORDER BY tag LIMIT 100';
-/** No text in UTF-8 has this byte. */
+/** Sorts after any text, because UTF-8 never contains this byte. */
 const highestByte = Buffer.from([0xff]);
 
 /**
- * The first names among the tags of the form `name:value`, each with its colon. Each step finds one name, or skips 100
- * tags that have no colon.
+ * Finds the first distinct `name:` prefixes among tags of the form `name:value`. Runs at most `maxSteps` queries, each
+ * of which finds one prefix or skips 100 tags without a colon.
  */
 const readTagNames = async (sql: Sql): Promise<string[]> => {
   const names: string[] = [];

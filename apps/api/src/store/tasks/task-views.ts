@@ -10,7 +10,7 @@ import { hexOrNull, msOrNull, textOrNull } from '../sql/column-values.js';
 import { idValues } from '../sql/key-lists.js';
 import { attributesFrom, attributesOfRow, type TaskAttributes } from './task-attributes.js';
 
-/** A task as it is read, whichever table holds it. */
+/** A task in any state, in the same shape for all three task tables. */
 export interface TaskRecord extends TaskAttributes {
   readonly id: string;
   readonly queueId: number;
@@ -43,7 +43,7 @@ export interface TaskRecord extends TaskAttributes {
   /** The attempt that completed the task. */
   readonly completion: { readonly workerId: string; readonly startedAtMs: number } | null;
   readonly successorId: string | null;
-  /** The priority with which the task competes while it is eligible (R21). */
+  /** The task's effective priority while it is eligible, which may be inherited from another member (R21). */
   readonly readyPriority: number;
 }
 
@@ -56,7 +56,7 @@ export interface TaskTexts {
 export const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'] as const;
 export type TaskTable = (typeof taskTables)[number];
 
-/** A row of a task view; columns that its table lacks are missing. */
+/** A row from {@link selectView}. The optional columns exist only for some of the task tables. */
 export interface TaskViewRow {
   source: TaskTable;
   id: string;
@@ -106,8 +106,8 @@ export const joinLease = `LEFT JOIN leases l
   ON l.slot = ${leaseKeyOfTask('t')} AND l.task_id = t.id`;
 
 /**
- * The tasks `t` of a table by an index, with their queues `q` and, of live tasks, their leases `l`. The queue is
- * joined last and by its key: an optimizer that started with the few queues would have to sort all their tasks.
+ * The FROM clause for tasks `t` with their queues `q`, plus leases `l` for live tasks. The join order is forced,
+ * because an optimizer that started from the small `queues` table would have to sort all their tasks.
  */
 export const fromView = (table: TaskTable, index = 'PRIMARY'): string => `
   FROM ${table} t FORCE INDEX (${index}) STRAIGHT_JOIN queues q FORCE INDEX (PRIMARY) ON q.id = t.queue_id
@@ -208,13 +208,16 @@ const readFrom = async (sql: Sql, table: TaskTable, id: string): Promise<TaskRec
   return (await toRecords(sql, rows))[0] ?? null;
 };
 
-/** Reads a task from whichever table holds it, or null. The tables are read in the order in which tasks move. */
+/**
+ * Finds a task in any state, or returns null. Reads the live, dead and finished tables in that order, which is the
+ * order in which tasks move.
+ */
 export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null> =>
   (await readFrom(sql, 'tasks', id)) ??
   (await readFrom(sql, 'dead_tasks', id)) ??
   (await readFrom(sql, 'finished_tasks', id));
 
-/** Tasks of every table by id, in no order. It needs a snapshot, because tasks move between the tables. */
+/** Reads tasks in any state by id, unsorted. Call this in a snapshot, because tasks move between the tables. */
 export const readTasksInAnyState = async (sql: Sql, ids: readonly string[]): Promise<TaskRecord[]> => {
   const rows = await Promise.all(
     taskTables.map((table) =>
@@ -240,7 +243,7 @@ export const tableOf = (state: TaskState): TaskTable => {
   return state === 'DEAD' ? 'dead_tasks' : 'finished_tasks';
 };
 
-/** A task with its texts, or null. A task that moves between the two reads is read again. */
+/** Reads a task with its payload and result, or returns null. Retries if the task changes tables between the reads. */
 export const readWholeTask = async (
   sql: Sql,
   id: string,
@@ -253,7 +256,7 @@ export const readWholeTask = async (
   }
 };
 
-/** Live tasks by id, in no order. */
+/** Reads live tasks by id. The result is unsorted. */
 export const selectLiveTasks = async (sql: Sql, ids: readonly string[]): Promise<TaskRecord[]> =>
   ids.length === 0
     ? []
@@ -262,7 +265,10 @@ export const selectLiveTasks = async (sql: Sql, ids: readonly string[]): Promise
 const selectDeadIds = 'SELECT id FROM dead_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
 const selectFinishedStates = 'SELECT id, state FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?)';
 
-/** The states of tasks by id; a task that is gone has none. Live first, then dead, then finished, as tasks move. */
+/**
+ * Returns a map from task id to state, without deleted tasks. Reads the live, dead and finished tables in that order,
+ * which is the order in which tasks move.
+ */
 export const readTaskStates = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskState>> => {
   const states = new Map<string, TaskState>();
   if (ids.length === 0) return states;

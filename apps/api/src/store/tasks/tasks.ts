@@ -32,8 +32,8 @@ export const carriedFrom = (alias: string): string =>
 export const carriedInto = carriedColumns.join(', ');
 
 /**
- * The queue and thread of a live task. They are read without a lock, and checked again once the task is locked. Only
- * the changes of R26 and R27 alter them.
+ * A live task's queue and thread. They are first read without a lock, and rechecked once the task is locked. They
+ * change only in the cases of R26 and R27.
  */
 export interface TaskLocation {
   readonly id: string;
@@ -41,7 +41,7 @@ export interface TaskLocation {
   readonly threadKey: string | null;
 }
 
-/** A live task as a decision needs it. */
+/** A live task without its payload, with the fields needed to decide what happens to it next. */
 export interface LiveTask extends TaskLocation, TaskAttributes {
   readonly threadId: string | null;
   readonly type: string | null;
@@ -52,13 +52,16 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   /** The time from which the task may be dequeued. Null while it waits in its thread or is IN_PROGRESS. */
   readonly eligibleAtMs: number | null;
   readonly payloadBytes: number;
-  /** Whether a read waits for its outcome. */
+  /** Whether a caller is waiting for the task's outcome. */
   readonly isAwaited: boolean;
-  /** Whether the task may have run unreported: a lease lapsed while the task was reserved, or reserved others (A6). */
+  /**
+   * Whether the task may have run without its worker reporting it. Set when a lease with reservations lapses, for both
+   * the leased task and the reserved tasks (A6).
+   */
   readonly isPossiblyRun: boolean;
   /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */
   readonly lapses: number;
-  /** The priority with which the task competes: its own, or one inherited from another member of its thread (R21). */
+  /** The task's effective priority: its own, or a priority inherited from another member of its thread (R21). */
   readonly readyPriority: number;
 }
 
@@ -119,7 +122,8 @@ const locationOf = (row: Pick<LiveTaskRow, 'id' | 'queue_id' | 'thread_key'>): T
 });
 
 /**
- * Maps a row of {@link liveColumns}. The attributes are listed one by one, since a spread costs more than all the rest.
+ * Converts a row to a {@link LiveTask}. The attributes are copied one by one, because an object spread would take
+ * longer than the rest of this function.
  */
 export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
   const attributes = attributesOfRow(row);
@@ -155,7 +159,7 @@ export const liveTaskOf = (row: LiveTaskRow): LiveTask => {
   };
 };
 
-/** Reads where live tasks belong, without a lock. */
+/** Reads the queue and thread of live tasks, without locking them. */
 export const locateTasks = async (sql: Sql, ids: readonly string[]): Promise<TaskLocation[]> =>
   ids.length === 0 ? [] : (await sql.rows<LiveTaskRow>(selectLocations, [idValues(ids)])).map(locationOf);
 
@@ -166,7 +170,7 @@ export const lockTasks = async (sql: Sql, ids: readonly string[]): Promise<Map<s
   return indexBy(rows.map(liveTaskOf), ({ id }) => id);
 };
 
-/** Updates the rows of live tasks. Each returns to its own priority and to the main lane. */
+/** Updates live tasks. Also drops any inherited priority, and moves parked tasks back to the main lane. */
 export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
   if (updates.length === 0) return;
   const rows = updates
@@ -180,7 +184,7 @@ export const updateTasks = (sql: Sql, updates: readonly TaskUpdate[]): void => {
   sql.defer(updateTasksById, [JSON.stringify(rows)]);
 };
 
-/** Updates the priorities of locked tasks. Each keeps its time, and returns to the main lane. */
+/** Updates the priorities of locked tasks, and moves parked tasks back to the main lane. Times do not change. */
 export const updatePriorities = (
   sql: Sql,
   tasks: readonly Pick<LiveTask, 'id' | 'priority' | 'readyPriority'>[],
@@ -189,7 +193,7 @@ export const updatePriorities = (
   if (rows.length > 0) sql.defer(updatePrioritiesById, [JSON.stringify(rows)]);
 };
 
-/** Puts locked tasks into the main lanes of other queues, with their own priorities. */
+/** Moves locked tasks to other queues. Each task enters the main lane, and loses any inherited priority. */
 export const updateQueuesOfTasks = (
   sql: Sql,
   tasks: readonly Pick<LiveTask, 'id' | 'queueId' | 'eligibleAtMs'>[],
@@ -210,7 +214,7 @@ export const deleteTasks = (sql: Sql, ids: readonly string[]): void => {
 export const parseBackoff = (text: string | null): Backoff | null =>
   text === null ? null : (JSON.parse(text) as Backoff);
 
-/** A live task's own backoff; null when its queue's applies. */
+/** Reads a live task's own backoff. Returns null if the task uses its queue's backoff. */
 export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | null> => {
   const [row] = await sql.rows<{ backoff: string | null }>(selectOwnBackoff, [id]);
   return parseBackoff(row?.backoff ?? null);
@@ -219,7 +223,7 @@ export const readOwnBackoff = async (sql: Sql, id: string): Promise<Backoff | nu
 const selectPayloads = `
   SELECT /* any order */ t.id, t.payload FROM ${idTable} j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = j.id`;
 
-/** Payloads of live tasks, as JSON texts by id. */
+/** Returns a map from live task id to its payload as JSON text. */
 export const readPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
   const rows = await sql.rows<{ id: string; payload: string }>(selectPayloads, [idList(ids)]);
   return new Map(rows.map((row) => [row.id, row.payload]));

@@ -22,7 +22,10 @@ interface WholeTask {
   readonly texts: TaskTexts;
 }
 
-/** The tasks of these ids that exist, in any state and in no order. The number of statements is bounded. */
+/**
+ * Reads tasks in any state with their payloads and results, unsorted. Unknown ids are left out. The number of queries
+ * does not grow with the number of ids.
+ */
 export const readWholeTasks = async (sql: Sql, ids: readonly string[]): Promise<WholeTask[]> => {
   const missing = new Set(ids);
   const found: WholeTask[] = [];

@@ -29,7 +29,7 @@ const holdOf = (row: DeathHoldRow): DeathHold => ({
   waiting: Number(row.waiting),
 });
 
-/** The threads that the deaths of these tasks hold, by task id. */
+/** Returns a map from dead task id to the thread hold that the task's death caused. */
 export const readDeathHolds = async (
   sql: Sql,
   tasks: readonly TaskRecord[],
@@ -41,7 +41,7 @@ export const readDeathHolds = async (
 
 const sampleSize = 10;
 
-/** The threads that the dead tasks of an operation hold; undefined for none. */
+/** Counts and samples the threads that are on hold because a selected task died. Undefined if there are none. */
 export const countHeldBySelected = async (
   sql: Sql,
   selection: OperationSelection,

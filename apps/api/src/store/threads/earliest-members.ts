@@ -1,4 +1,4 @@
-/** The search for the member that is next in a thread. */
+/** Finds the member that runs next in a thread. */
 import type { Sql } from '../../database/pipelined-session.js';
 import { HexBytes } from '../../database/statement-text.js';
 import { batchesWithin, indexBy } from '../../shared/collections.js';
@@ -7,21 +7,24 @@ import { rowTable } from '../sql/key-lists.js';
 import type { Prepared } from '../sql/statements.js';
 import { memberColumns, memberOf, type MemberRow, type ThreadMember, type ThreadRecord } from './threads.js';
 
-/** A thread, and the members that a search for its earliest member leaves out. */
+/** A thread to search for its earliest member, and the members to ignore. */
 export interface MemberExclusion {
   readonly threadKey: string;
   readonly excludedIds: readonly string[];
   /**
-   * No member is earlier than this time. Set it only if a member that is not excluded exists, since that ends the read.
+   * A lower bound for the members' scheduled times. Set it only if the search is sure to find a member, because finding
+   * a member is what ends the scan.
    */
   readonly fromMs?: number;
 }
 
 /**
- * Selects the earliest member of many threads. ORDER BY includes the key, or MySQL would read and sort the whole
- * thread. The outer LIMIT keeps the servers from merging the derived table, which would run the inner read three times
- * per thread. With a lock, the inner read takes index entries as they are, and does not look up the old version of each
- * entry that was just deleted.
+ * Selects the earliest member of each of several threads. ORDER BY includes the thread key, or MySQL would read and
+ * sort the whole thread. The outer LIMIT stops the database from merging the derived table, which would run the
+ * subquery three times per thread.
+ *
+ * `lock` goes on the subquery, because a locking read uses the current index entries. A plain read would look up the
+ * old version of every recently deleted entry.
  */
 const earliestOfMany = (selected: string, lock: string): string => `
   SELECT ${selected} FROM (
@@ -31,12 +34,12 @@ const earliestOfMany = (selected: string, lock: string): string => `
       ORDER BY m.thread_key, m.scheduled_at, m.id LIMIT 1 ${lock}) AS id
     FROM ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', excluded: 'TEXT CHARACTER SET ascii' })} j LIMIT 1000000) e
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id`;
-/** One thread needs no temporary table. */
+/** A simpler query for a single thread, which avoids the temporary table. */
 const earliestOfOne = (selected: string, lock: string): string => `
   SELECT ${selected} FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND NOT FIND_IN_SET(t.id, ?)
   ORDER BY t.thread_key, t.scheduled_at, t.id LIMIT 1 ${lock}`;
 
-/** The inner reads lock nothing, because a read that locks may go on to the first member of the next thread. */
+/** Only the outer query locks, because a locking range scan could run on to the next thread's first member. */
 const earliestFromTimes = (count: number, selected: string, lock: string): string => `
   SELECT ${selected} FROM (${Array<string>(count).fill(selectEarliestFrom).join(' UNION ALL ')}) e
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id ${lock}`;
@@ -94,7 +97,7 @@ const byThread = (
   return found;
 };
 
-/** Finds the earliest member of each thread except the excluded ones, by thread key; null for none. */
+/** Returns a map from thread key to the thread's earliest member that is not excluded, or null if there is none. */
 export type EarliestSearch = (
   sql: Sql,
   exclusions: readonly MemberExclusion[],

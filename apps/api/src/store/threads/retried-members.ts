@@ -1,4 +1,4 @@
-/** Selects what "retry now" changes, and gives each task its time (R30). */
+/** Selects the tasks that "retry now" reschedules, and computes their new times (R30). */
 import { byFirstRun, firstTokenOf } from '../dead-tasks/first-runs.js';
 import { type Condition, type Prepared, valuesOf, whereOf } from '../sql/statements.js';
 import { liveConditions } from '../search/task-conditions.js';
@@ -7,18 +7,20 @@ import { joinLease } from '../tasks/task-views.js';
 const columns = 'r.id, r.queue_id, r.thread_key, r.thread_id, r.scheduled_at';
 const startOfTimes = "CAST('1970-01-01' AS DATETIME(3))";
 
-/** Whether a live task `t` has failed, or restarts a dead one. A restart that was given a later time keeps that time. */
+/** Matches a live task `t` that has failed or is a restart. A restart scheduled for the future is left alone. */
 export const hasFailed: Condition = [
   '(t.attempt > 0 OR (t.restarted_from IS NOT NULL AND t.scheduled_at <= NOW(3)))',
 ];
 
 /**
- * Selects the subjects of a "retry now", with their new time as `since`. `failed` selects ENQUEUED tasks that have
- * failed. The failed members of each thread get consecutive milliseconds just before the thread's earliest time. Equal
- * times would not work, because ids do not give the order of first runs.
+ * Selects the tasks for a "retry now", with each task's new time as `since`. `failed` is a query for ENQUEUED tasks
+ * that have failed.
  *
- * No time may be before 1970. If too few milliseconds remain, the members begin at the start of 1970, and share a time
- * for as long as their ids give their order. They then still precede later arrivals with the same time.
+ * A thread's failed members get consecutive milliseconds just before the thread's earliest time, in the order of their
+ * first runs. Equal times would not work, because ties are broken by id.
+ *
+ * Times cannot be before 1970. If there is not enough room, the times start at 1970, and consecutive members share a
+ * time while their ids ascend. They then still run before later arrivals with the same time.
  */
 export const selectRetried = (
   [failed, failedValues]: Prepared,

@@ -1,6 +1,4 @@
-/**
- * Reads the tasks that a thread's strip shows: the last that ended and the next to run, with only the needed columns.
- */
+/** Reads the tasks for a thread's strip in the console: the tasks that ended last, and those that run next. */
 import type { TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -76,7 +74,7 @@ const sortedByThread = (
     ]),
   );
 
-/** The earliest members of each thread, by time. A running member is among them if its time places it there. */
+/** Reads each thread's first `count` members by scheduled time. They may include the running member. */
 export const readFirstMembers = async (
   sql: Sql,
   keys: readonly string[],
@@ -97,8 +95,8 @@ export interface Period {
 }
 
 /**
- * At least the last `count` tasks of each thread that ended in a period, oldest first. A cancelled task has not run, and a
- * restarted task goes on as a new task, so both are left out.
+ * Reads each thread's most recently ended tasks in a period, up to `count` per state, sorted oldest first. Leaves out
+ * cancelled tasks, which did not run, and restarted tasks, which continue as new tasks.
  */
 export const readLastEnded = async (
   sql: Sql,
@@ -120,7 +118,7 @@ export const readLastEnded = async (
   return sortedByThread(found.flat(), ({ endedAtMs }) => endedAtMs ?? 0);
 };
 
-/** How many members other than the front are earlier than a member, counted up to `most`. */
+/** Counts the members scheduled before a given member, excluding `frontId`. The count is capped at `most`. */
 export const countMembersAhead = async (
   sql: Sql,
   { threadKey, frontId }: { readonly threadKey: string; readonly frontId: string | null },

@@ -1,5 +1,6 @@
 /**
- * Reads the facts that decide whether threads are stuck or running, and samples that find such threads among idle ones.
+ * Reads the data that shows whether a thread is stuck or running. Also samples likely candidates, so that such threads
+ * can be found among many idle threads.
  */
 import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -61,7 +62,7 @@ interface FrontRow extends KeyRow {
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 const keysAtOnce = 1_000;
 
-/** The values of `finished_hour` that a period up to now touches. */
+/** Lists the `finished_hour` values from `fromMs` to `nowMs`. */
 export const hoursSince = (fromMs: number, nowMs: number): number[] => {
   const first = Math.floor(fromMs / hourMs);
   return Array.from({ length: Math.floor(nowMs / hourMs) - first + 1 }, (_, later) => first + later);
@@ -84,12 +85,15 @@ const frontOf = (row: FrontRow, longTaskIds: ReadonlySet<string>): ThreadFront['
         startedAtMs: msOrNull(row.started_at),
         readyAtMs: msOrNull(row.ready_at),
         enqueuedAtMs: row.enqueued_at.getTime(),
-        // A thread may wait as long for a paused key as for a paused queue.
+        // A paused limit key is treated like a paused queue when deciding whether the thread is stuck.
         isQueuePaused: row.paused === 1 || Number(row.key_paused) === 1,
         isRunLong: longTaskIds.has(row.id),
       };
 
-/** The threads that have a member, in no order. `longTaskIds` are the tasks whose runs are unusually long. */
+/**
+ * Reads each thread's state and current member, unsorted. Threads without members are left out. `longTaskIds` has the
+ * tasks that have been running unusually long.
+ */
 export const readThreadFronts = async (
   sql: Sql,
   keys: Iterable<string>,
@@ -117,7 +121,7 @@ export const readThreadFronts = async (
     nextDueAtMs: nextDue.get(keyOf(row)) ?? null,
     lastEndedAtMs: null,
   }));
-  // The last completion can only shorten a wait, so it matters only for the threads that seem to have waited long.
+  // A recent completion can only shorten the computed wait, so look it up only for threads that seem stuck.
   const waiting = threads.filter((thread) => ['ready', 'retry'].includes(stuckOf(thread, nowMs)?.kind ?? ''));
   const lastEnds = await readTimes(
     sql,
@@ -127,7 +131,7 @@ export const readThreadFronts = async (
   return threads.map((thread) => ({ ...thread, lastEndedAtMs: lastEnds.get(thread.key) ?? null }));
 };
 
-/** The most that a sample reads. The queues share these numbers, so more queues do not make the read longer. */
+/** The sample sizes. They are divided among the queues, so a read does not get slower with more queues. */
 export const mostSampled = { leases: 2_000, ready: 500, ofPrefix: 200 } as const;
 const fewestOfQueue = 10;
 
@@ -139,7 +143,7 @@ const selectOfPrefix = `
 
 export interface KeySample {
   readonly keys: readonly string[];
-  /** The queues that have more than was read. */
+  /** The queues that reached their sample limit, and so may have more rows. */
   readonly cutQueueIds: ReadonlySet<number>;
 }
 

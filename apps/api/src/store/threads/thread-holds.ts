@@ -6,9 +6,12 @@ import { keyValues } from '../sql/key-lists.js';
 import { type Condition, valuesOf, whereOf, likePrefix } from '../sql/statements.js';
 import type { ThreadIdentity } from './threads.js';
 
-/** The hold of a thread (R22). The lock of the thread guards it. */
+/** A hold on a thread (R22). Lock the thread before changing its hold. */
 export interface HoldRecord extends ThreadIdentity, Hold {
-  /** The queue under which the hold is listed. A caller needs access to it to read or change the hold. 0 means all. */
+  /**
+   * The queue under which the hold is listed. Reading or changing the hold requires access to this queue, or to all
+   * queues if the id is 0.
+   */
   readonly queueId: number;
   /** The name of the caller who held the thread. */
   readonly heldBy: string;
@@ -97,10 +100,7 @@ export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };
 
-/**
- * Deletes the holds of the threads that are scoped to a queue, when the queue has no live tasks and gives up that
- * scope.
- */
+/** Deletes the holds on a queue's own threads. Used when a queue without live tasks stops having its own threads. */
 export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
   const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
   deleteHolds(
@@ -109,13 +109,13 @@ export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<voi
   );
 };
 
-/** The holds of threads, by key. */
+/** Returns a map from thread key to hold. Threads that are not held are left out. */
 export const readHolds = async (sql: Sql, keys: readonly string[]): Promise<Map<string, HoldRecord>> => {
   const rows = keys.length === 0 ? [] : await sql.rows<HoldRow>(selectByKey, [keyValues(keys)]);
   return new Map(rows.map(recordOf).map((hold) => [hold.key, hold]));
 };
 
-/** The threads whose hold has reached its end, without a lock. */
+/** Finds the threads whose holds have expired, without locking them. */
 export const findExpiredHolds = async (
   sql: Sql,
   end: 'earliest' | 'latest',
@@ -125,7 +125,7 @@ export const findExpiredHolds = async (
     heldThreadOf,
   );
 
-/** A page of holds. A filter that is null matches all. */
+/** A request for a page of holds. A null filter matches every hold. */
 export interface HoldSelection {
   readonly queueIds: readonly number[] | null;
   readonly keys: readonly string[] | null;
@@ -148,7 +148,7 @@ const conditionsOf = ({ queueIds, keys, group, prefix = null }: HoldFilter): Con
 
 const fromHolds = '/* scan: holds are few */ FROM thread_holds';
 
-/** Counts the holds of a filter, and those of deaths among them. */
+/** Counts the holds that match a filter, and how many of them were caused by a task's death. */
 export const countMatchingHolds = async (
   sql: Sql,
   filter: HoldFilter,
@@ -166,8 +166,8 @@ const pageOfHolds = (where: string): string =>
   `WHERE ${where} AND held_at >= ? AND (held_at > ? OR thread_key > ?) ORDER BY held_at, thread_key LIMIT ?`;
 
 /**
- * The statement for each kind of hold. `deaths` avoids the index by age, which lacks `dead_task_id`: that index would
- * read the row of every other hold on its way to a recent death.
+ * The list query for each kind of hold. `deaths` avoids `thread_holds_by_age`, which lacks `dead_task_id`. Using that
+ * index would mean reading the row of every older hold to reach a recent death.
  */
 const selectKinds = {
   all: (where: string) => `SELECT ${columns} ${fromHolds} ${pageOfHolds(where)}`,
@@ -196,7 +196,7 @@ export const listHolds = async (
   return (await sql.rows<HoldRow>(selectKinds[kind](whereOf(conditions)), values)).map(recordOf);
 };
 
-/** Lists the holds that deaths caused, and then the others. A kind whose count is 0 needs no statement. */
+/** Lists the holds caused by deaths, followed by the other holds. Skips the query for a kind whose count is 0. */
 const listDeathsFirst = async (
   sql: Sql,
   selection: HoldSelection,
@@ -215,7 +215,7 @@ const listDeathsFirst = async (
     : [...dead, ...(await listHolds(sql, rest, 'deliberate'))];
 };
 
-/** Lists holds, oldest first or deaths first, and counts those of all pages. */
+/** Lists a page of holds, oldest first or deaths first. `total` is the number of matches across all pages. */
 export const selectHolds = async (
   sql: Sql,
   selection: HoldSelection,
@@ -228,7 +228,7 @@ export const selectHolds = async (
   return { holds, total: counts.threads };
 };
 
-/** The holds that are listed under a queue: their number, how many of them deaths caused, and the time of the first. */
+/** A queue's hold counts: all held threads, and those held by a death. `sinceMs` is when the oldest hold began. */
 export interface HoldCounts {
   readonly threads: number;
   readonly deaths: number;

@@ -10,7 +10,7 @@ import { idValues } from '../sql/key-lists.js';
 import { taskTables } from '../tasks/task-views.js';
 import type { ThreadPart } from './thread-scopes.js';
 
-/** One attempt of a task of a thread; the running one has neither end nor outcome. */
+/** One attempt in a thread's history. `endedAtMs` and `outcome` are null while the attempt is running. */
 export interface ThreadRunRecord {
   readonly taskId: string;
   readonly queueId: number;
@@ -22,20 +22,20 @@ export interface ThreadRunRecord {
   readonly error: { readonly type: string | null; readonly message: string } | null;
 }
 
-/** A position in a history: the runs after it ended earlier. */
+/** A cursor in a thread's history, which is sorted by end time, newest first. */
 export interface RunPosition {
   readonly endedAtMs: number;
   readonly taskId: string;
   readonly attempt: number;
 }
 
-/** A page of ended runs. */
+/** A request for a page of ended runs. */
 export interface RunSelection extends Pick<CompletionSelection, 'fromMs' | 'rows'> {
   readonly parts: readonly ThreadPart[];
   readonly before: RunPosition;
 }
 
-/** The position before every run. */
+/** The cursor for the first page, which is later than any real run. */
 export const latestRun: RunPosition = {
   endedAtMs: Date.parse('9999-12-31T23:59:59.999Z'),
   taskId: '9223372036854775807',
@@ -122,7 +122,7 @@ const selectRunsOfPart = async (
   return [...failed.map(toRecord), ...completed];
 };
 
-/** Ended runs of a thread, newest end first. */
+/** Lists a page of a thread's ended runs, most recently ended first. */
 export const selectThreadRuns = async (sql: Sql, selection: RunSelection): Promise<ThreadRunRecord[]> => {
   const runs = await Promise.all(
     selection.parts.map((part) => selectRunsOfPart(sql, { ...selection, ...part })),

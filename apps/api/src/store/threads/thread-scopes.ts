@@ -1,4 +1,7 @@
-/** Finds the keys of a thread id. Ended tasks and holds keep their keys when the `threadScope` of their queue changes. */
+/**
+ * Finds all keys that a thread id is stored under. When a queue's `threadScope` changes, its ended tasks and holds keep
+ * their old keys.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import { selectHours } from '../search/finished-by-thread.js';
 import { listQueues, type QueueRecord, threadScopeOf } from '../queues/queues.js';
@@ -15,7 +18,7 @@ const selectUsed = `
   WHERE ${hasKey('dead_tasks', 'dead_tasks_by_thread')} OR ${hasKey('thread_holds', 'PRIMARY')}
     OR ${hasKey('failed_attempts', 'failed_attempts_by_thread')}`;
 
-/** The queues that share thread ids with other queues, but still have records of this id under their own scope. */
+/** Finds the queues that now share threads, but still have rows for this thread id under their former per-queue key. */
 const withFormerKeys = async (
   sql: Sql,
   threadId: string,
@@ -36,13 +39,13 @@ export const threadKeysOf = async (sql: Sql, threadId: string): Promise<string[]
   return [...scopes].map((scope) => threadKeyOf(scope, threadId));
 };
 
-/** A key of a thread, with the queues whose tasks under that key belong to the thread. */
+/** One of the keys that a thread's tasks are stored under, and the queues to search with that key. */
 export interface ThreadPart {
   readonly threadKey: string;
   readonly queueIds: readonly number[];
 }
 
-/** Where the ended tasks of one thread are stored, within these queues. */
+/** Returns the keys under which a thread's ended tasks are stored in the given queues. */
 export const readThreadParts = async (
   sql: Sql,
   { scope, threadId }: { readonly scope: ThreadScope; readonly threadId: string },

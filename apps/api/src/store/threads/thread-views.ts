@@ -16,15 +16,15 @@ export interface ThreadView {
   readonly createdAtMs: number;
   readonly inProgress: TaskRecord | null;
   readonly head: TaskRecord | null;
-  /** The current member, if it stays in front whatever its time (R23, R24). */
+  /** The current member if it is pinned: first in the thread regardless of its scheduled time (R23, R24). */
   readonly pinned: TaskRecord | null;
   readonly hold: HoldRecord | null;
 }
 
-/** The place of a thread in a list: its size or the time of its creation, and its key. */
+/** A cursor in a list of threads. `sortValue` is the thread's size or creation time, depending on the sort order. */
 export type ThreadPosition = readonly [sortValue: number, key: string];
 
-/** A page of threads: the filters, the position that the page starts after, the number of rows. */
+/** A request for a page of threads: the filters, the cursor `after`, and the page size `rows`. */
 export interface ThreadSelection {
   readonly sort: 'oldest' | 'size';
   readonly threadId: string | null;
@@ -48,7 +48,7 @@ interface ThreadRow {
 const columns =
   't.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, t.size, t.created_at, t.pinned';
 
-/** A list sorts only these columns, because MySQL sorts whole rows at half the speed. */
+/** The list query selects only these columns, because MySQL takes twice as long to sort whole rows. */
 type ListedRow = Pick<ThreadRow, 'thread_key' | 'size' | 'created_at'>;
 
 const keyOf = (row: ListedRow): string => row.thread_key.toString('hex');
@@ -56,7 +56,7 @@ const keyOf = (row: ListedRow): string => row.thread_key.toString('hex');
 const byId = (tasks: readonly TaskRecord[]): Map<string, TaskRecord> =>
   new Map(tasks.map((task) => [task.id, task]));
 
-/** Reads the current members of threads, and the heads of those in progress: a few statements for all threads. */
+/** Adds each thread's running member, head and hold. A few queries serve all the threads together. */
 const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView[]> => {
   const currentIds = rows.map((row) => row.front_task_id);
   const current = byId(await selectLiveTasks(sql, currentIds));
@@ -86,7 +86,7 @@ const toViews = async (sql: Sql, rows: readonly ThreadRow[]): Promise<ThreadView
   });
 };
 
-/** Reads the threads that exist, in the order of their keys here. */
+/** Reads threads in the order of `keys`. Unknown keys are left out. */
 const readThreads = async (sql: Sql, keys: readonly string[]): Promise<ThreadView[]> => {
   if (keys.length === 0) return [];
   const rows = await sql.rows<ThreadRow>(
@@ -104,7 +104,10 @@ const readThreads = async (sql: Sql, keys: readonly string[]): Promise<ThreadVie
 export const readThread = async (sql: Sql, threadKey: string): Promise<ThreadView | null> =>
   (await readThreads(sql, [threadKey]))[0] ?? null;
 
-/** The queue of a thread's first member in one of these queues (null for any); null without such a member. */
+/**
+ * Returns the queue id of a thread's first member within `queueIds`, or null if there is no such member. A null
+ * `queueIds` means all queues.
+ */
 export const findQueueOfMember = async (
   sql: Sql,
   threadKey: string,
@@ -119,7 +122,7 @@ export const findQueueOfMember = async (
   return row?.queue_id ?? null;
 };
 
-/** Whether a thread has a member in one of these queues; null for any. */
+/** Whether a thread has a member in one of these queues. Always true if `queueIds` is null, which means all queues. */
 export const hasMemberIn = async (
   sql: Sql,
   threadKey: string,
@@ -131,7 +134,7 @@ const ofThreadIn = (threadKey: string, queueIds: readonly number[] | null): Cond
   return queueIds === null ? [ofThread] : [ofThread, ['queue_id IN (?)', queueIds]];
 };
 
-/** The number of dead tasks of a thread in these queues; null for every queue. */
+/** Counts a thread's dead tasks in the given queues. A null `queueIds` means all queues. */
 export const countDeadOfThread = async (
   sql: Sql,
   threadKey: string,
@@ -150,13 +153,13 @@ const orders = {
   oldest: {
     after: '(t.created_at > ? OR (t.created_at = ? AND t.thread_key > ?))',
     by: 't.created_at, t.thread_key',
-    /** Both servers would otherwise sort every thread. */
+    /** Without this hint, MySQL and MariaDB would sort all threads. */
     index: 'FORCE INDEX FOR ORDER BY (threads_by_age)',
   },
   size: {
     after: '(t.size < ? OR (t.size = ? AND t.thread_key > ?))',
     by: 't.size DESC, t.thread_key',
-    /** Reading all threads in table order takes a fifth of the time of looking up each one. */
+    /** A table scan is five times as fast as reading every thread through one of these indexes. */
     index:
       'IGNORE INDEX (threads_by_id, threads_by_age) /* scan: an index by size would change with every arrival */',
   },
@@ -167,7 +170,7 @@ const countPrefix = `
   SELECT COUNT(*) AS count FROM (
     SELECT 1 FROM threads ${prefixIndex} WHERE thread_id LIKE ? LIMIT ${maxThreadsOfPrefix + 1}) few`;
 
-/** The fastest index for a page: a rare prefix is looked up, a frequent one is filtered in the order of the list. */
+/** Chooses the index hint. A rare prefix uses the thread id index, and a common prefix uses the sort order's hint. */
 const indexFor = async (sql: Sql, { sort, threadId, prefix }: ThreadSelection): Promise<string> => {
   if (threadId !== null) return '';
   if (prefix === null) return orders[sort].index;
@@ -201,13 +204,11 @@ const selectRows = async (sql: Sql, selection: ThreadSelection): Promise<ListedR
 /** Threads that were found, in order. */
 export interface FoundThreads {
   readonly threads: readonly ThreadView[];
-  /** The last thread searched, when the search ended before its rows or the list did; else null. */
+  /** The cursor to continue from, if the search stopped early. Null if the page is full or the list has ended. */
   readonly searchedTo: ThreadPosition | null;
 }
 
-/**
- * The servers find the threads of a queue by reading all of its tasks. Above this many tasks, `walkThreads` is used.
- */
+/** Above this many live tasks, the search uses `walkThreads`, because a join would read every task in the queues. */
 const maxJoinedTasks = 5_000;
 const maxWalkedThreads = 2_000;
 const threadsPerChunk = 100;
@@ -220,7 +221,8 @@ const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundT
   const { sort, queueIds, rows } = selection;
   const startedAtMs = performance.now();
   const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
-  // A sort by size or a frequent prefix may have used up the budget, so the walk gets at least a third of it.
+  // The query above may have used up the budget (a sort by size, or a common prefix), so allow at least a third of the
+  // budget for the walk.
   const deadlineMs = Math.max(startedAtMs + searchBudgetMs, performance.now() + searchBudgetMs / 3);
   const reachesEnd = unread.length < maxWalkedThreads;
   const found: ListedRow[] = [];
@@ -241,7 +243,7 @@ const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundT
   return { threads, searchedTo: [sort === 'size' ? last.size : last.created_at.getTime(), keyOf(last)] };
 };
 
-/** Finds threads in the order of the selection. */
+/** Finds a page of matching threads, sorted as `selection.sort` says. */
 export const searchThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundThreads> => {
   const counters = await readCounters(sql, selection.queueIds ?? []);
   const taskCount = [...counters.values()].reduce((sum, { live }) => sum + live, 0);
@@ -253,7 +255,7 @@ const selectIdsAround = `
   (SELECT thread_id FROM threads ${prefixIndex} WHERE thread_id >= ? ORDER BY thread_id LIMIT ?) UNION ALL
   (SELECT thread_id FROM threads ${prefixIndex} WHERE thread_id < ? ORDER BY thread_id DESC LIMIT ?)`;
 
-/** The thread ids of every scope that sort next to a text, up to so many on each side. */
+/** Returns the thread ids that sort just before and after `text`, up to `eachSide` in each direction, in any scope. */
 export const readThreadIdsAround = async (sql: Sql, text: string, eachSide: number): Promise<string[]> => {
   const bytes = Buffer.from(text, 'utf8');
   const rows = await sql.rows<Pick<ThreadRow, 'thread_id'>>(selectIdsAround, [

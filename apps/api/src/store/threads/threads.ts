@@ -11,12 +11,12 @@ import { insertedAt } from '../sql/generated-ids.js';
 import { idValues, keyValues, rowTable } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 
-/** The owner of a thread id: a queue whose thread ids are its own, or 0 for the whole installation. */
+/** The namespace of a thread id: a queue's id if that queue has its own threads, or 0 for the whole installation. */
 export type ThreadScope = number;
 
 const keyBytes = 16;
 
-/** A thread's key: a hash of scope and id, cut to 16 bytes, top bit 1; as hexadecimal digits. */
+/** Computes a thread's key in hexadecimal: the first 16 bytes of a SHA-256 of scope and id, with the top bit set. */
 export const threadKeyOf = (scope: ThreadScope, threadId: string): string => {
   const digest = hash('sha256', `${scope}\0${threadId}`, 'hex');
   return (Number.parseInt(digest.charAt(0), 16) | 8).toString(16) + digest.slice(1, 2 * keyBytes);
@@ -27,9 +27,9 @@ export interface ThreadRecord extends ThreadIdentity {
   /** The IN_PROGRESS member, else the head; null for a thread that this transaction has just created. */
   readonly currentId: string | null;
   readonly size: number;
-  /** The latest time that was given to a new member without a scheduled time of its own (R4). */
+  /** The latest time assigned to a member that was enqueued without a `scheduledAt` (R4). */
   readonly lastArrivalMs: number | null;
-  /** Whether the current member stays in front, whatever its time (R23, R24). */
+  /** Whether the current member stays first in the thread regardless of its scheduled time (R23, R24). */
   readonly isPinned: boolean;
   readonly isHeld: boolean;
   /** The task whose death holds the thread (R23). */
@@ -42,7 +42,7 @@ export interface ThreadRecord extends ThreadIdentity {
   readonly decisions: string;
 }
 
-/** A thread's new `lineStartMs`, and the value of `decisions` that was read before it was computed. */
+/** A thread's new `lineStartMs`, with the `decisions` count of the row that it was computed from. */
 export type LineStart = Pick<ThreadRecord, 'lineStartMs' | 'decisions'>;
 
 /** Names a thread, whether or not it has members. */
@@ -55,7 +55,7 @@ export interface ThreadIdentity {
 /** A thread's row after a change. */
 export interface ThreadUpdate {
   readonly key: string;
-  /** The current member: a task's id, or the place of the task among those that the last INSERT inserted. */
+  /** The current member, given by its id or, for a new task, by its row index in the last INSERT. */
   readonly current: { readonly id: string } | { readonly insertedAt: number };
   readonly size: number;
   readonly lastArrivalMs: number | null;
@@ -78,8 +78,8 @@ export interface ThreadRow {
 }
 
 /**
- * Selects `line_start` and `decisions`. The start is valid only if the thread's latest decision wrote it, because a
- * replica of an older release decides without writing one.
+ * Selects `line_start` and `decisions`. `line_start` reads as NULL unless the thread's latest decision wrote it,
+ * because replicas of older releases change threads without updating it.
  */
 export const lineColumns = (alias: string): string =>
   `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;
@@ -102,8 +102,8 @@ const upsertThreads = (count: number): string => `
   VALUES ${Array<string>(count).fill('(?, ?, ?, 0, 0, NOW(3))').join(', ')}
   ON DUPLICATE KEY UPDATE size = size`;
 /**
- * A lock does not reach the other nodes of a Galera cluster, and a row that stays the same is in no write-set. Each
- * decision is therefore counted: two nodes that decide about one thread at once cannot both commit (ADR 34).
+ * Always increments `decisions`, so that the row really changes. Galera does not share locks between nodes, and detects
+ * conflicts only on changed rows. This stops two nodes from committing concurrent decisions about one thread (ADR 34).
  */
 const updateThreadsByKey = `
   UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)', line: 'DATETIME(3)', seen: 'BIGINT' })} j
@@ -140,11 +140,11 @@ const findThreads = async (
   return indexBy(rows.map(threadRecordOf), ({ key }) => key);
 };
 
-/** Locks threads in the order of their keys. A thread that is not returned does not exist for this transaction. */
+/** Locks and reads threads in key order. Treat a thread missing from the result as nonexistent in this transaction. */
 export const lockThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<string, ThreadRecord>> =>
   findThreads(sql, lockThreadsByKey, keys);
 
-/** Reads threads that this transaction has locked. */
+/** Reads threads without locking them. The result stays current only if this transaction already holds their locks. */
 export const readThreads = (sql: Sql, keys: Iterable<string>): Promise<Map<string, ThreadRecord>> =>
   findThreads(sql, selectThreadsByKey, keys);
 
@@ -154,7 +154,7 @@ type CurrentMember = Omit<ThreadMember, 'threadKey'>;
 export interface ThreadsWithCurrent {
   readonly threads: ReadonlyMap<string, ThreadRecord>;
   readonly currentMembers: ReadonlyMap<string, CurrentMember>;
-  /** The database's time after the locks. */
+  /** The database's time, read after the threads were locked. */
   readonly nowMs: number;
 }
 
@@ -224,7 +224,7 @@ export const deleteThreads = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteThreadsByKey(keys));
 };
 
-/** A member of a thread that a decision may name. */
+/** A thread member, with the fields needed to make and store a decision about the thread. */
 export interface ThreadMember extends Member {
   readonly queueId: number;
   readonly attempt: number;
@@ -249,7 +249,7 @@ export interface MemberRow {
   attempt: number;
   priority: number;
   expiry: Date | null;
-  /** Null where an inconsistent thread names a task without a thread. */
+  /** Null only if the data is inconsistent: a thread's row points to a task that has no thread. */
   thread_key: Buffer | null;
 }
 
@@ -266,7 +266,7 @@ export const memberOf = (row: MemberRow): ThreadMember => ({
   threadKey: hexOrNull(row.thread_key) ?? '',
 });
 
-/** Reads members by id; the caller holds their threads' locks, so their order stays as it is. */
+/** Reads members by id. The caller must have locked their threads, so that the members' order cannot change. */
 export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map<string, ThreadMember>> => {
   if (ids.length === 0) return new Map();
   const rows = await sql.rows<MemberRow>(selectMembers, [idValues(ids)]);
@@ -283,7 +283,7 @@ const selectPriorities = `
     WHERE thread_key = ? ORDER BY scheduled_at, id LIMIT ${inheritedMembers}) m
   GROUP BY m.thread_key, m.queue_id`;
 
-/** The most urgent priority in each queue among the first members of these threads. */
+/** For each thread and queue, returns the most urgent priority among the thread's first 1,000 members. */
 export const readMemberPriorities = async (
   sql: Sql,
   keys: Iterable<string>,
@@ -316,7 +316,7 @@ const promoteById = `
   SET t.ready_at = j.ready, h.front_task_id = t.id, h.size = j.size,
     h.line_start = j.line, h.line_decisions = j.seen`;
 
-/** Writes promotions: each member becomes eligible, and its thread's row names it and the new size. */
+/** Makes each member eligible, and stores it as its thread's current member along with the thread's new size. */
 export const promoteMembers = (sql: Sql, promotions: readonly MemberPromotion[]): void => {
   if (promotions.length === 0) return;
   const rows = promotions
