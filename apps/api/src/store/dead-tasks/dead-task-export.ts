@@ -23,10 +23,10 @@ export interface SizedTask extends DeadTaskPosition {
   readonly bytes: number;
 }
 
-/** The matching tasks in a stretch of an index, oldest death first. */
+/** The matching tasks in one window (a fixed number of index entries), oldest death first. */
 export interface ExportWindow {
   readonly tasks: readonly SizedTask[];
-  /** The position after which the next window begins; null for the last one. */
+  /** The cursor for the next window, or null if this is the last window. */
   readonly end: DeadTaskPosition | null;
 }
 
@@ -78,7 +78,7 @@ const sizedOf = (row: SizedRow): SizedTask => ({
   bytes: Number(row.bytes),
 });
 
-/** Reads the window after a position. Its work is bounded however few tasks match. */
+/** Reads the next window after the cursor `after`. The scan is bounded, even if very few tasks match. */
 export const readExportWindow = async (
   sql: Sql,
   selection: Omit<DeadTaskSelection, 'rows'>,
@@ -111,7 +111,7 @@ const inThreads = ({ selection, after }: ExportedRange, threadKeys: readonly str
   ];
 };
 
-/** Counts the tasks of a range in each of these threads. */
+/** Counts the tasks still to be exported in each of the given threads. */
 export const countInThreads = async (
   sql: Sql,
   range: ExportedRange,
@@ -126,7 +126,7 @@ export const countInThreads = async (
   return rows.map((row) => ({ key: row.thread_key.toString('hex'), count: Number(row.count) }));
 };
 
-/** The tasks of a range in these threads, in no order. */
+/** Reads the tasks still to be exported in the given threads. The result is unsorted. */
 export const readThreadTasks = async (
   sql: Sql,
   range: ExportedRange,
@@ -155,7 +155,7 @@ export interface WholeDeadTask {
 
 const selectById = `${selectView('dead_tasks')} WHERE t.id IN (?)`;
 
-/** Reads the tasks that are still dead, in the order of the ids here. */
+/** Reads dead tasks with their payloads and attempts, in the order of `ids`. Omits tasks that are no longer dead. */
 export const readWholeDeadTasks = async (sql: Sql, ids: readonly string[]): Promise<WholeDeadTask[]> => {
   const [rows, payloads, failed] = await Promise.all([
     sql.rows<TaskViewRow>(selectById, [idValues(ids)]),

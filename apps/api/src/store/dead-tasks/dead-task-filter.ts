@@ -14,7 +14,10 @@ type FlatFilter = Filter & Pick<DeadTaskSelection, 'texts'>;
 const bound = (choose: typeof Math.min, left?: number, right?: number): number | undefined =>
   left === undefined || right === undefined ? (left ?? right) : choose(left, right);
 
-/** The filter with the parts of its search as fields. Throws `validation_failed` where the two contradict each other. */
+/**
+ * Parses the search string `q`, and merges its terms into the filter's fields. Throws `validation_failed` if a term
+ * contradicts a field.
+ */
 export const flattenSearch = async (sql: Sql, { q, ...fields }: Filter): Promise<FlatFilter> => {
   if (q === undefined) return fields;
   const { values, texts } = compileDeadFilter(q);
@@ -33,7 +36,10 @@ export const flattenSearch = async (sql: Sql, { q, ...fields }: Filter): Promise
   };
 };
 
-/** The queues that match both `queue` and `queues`; null for every queue. Throws `queue_not_found`. */
+/**
+ * Returns the ids of the queues that match both `queue` and `queues`, or null for all queues. Throws `queue_not_found`
+ * if a named queue is missing or inaccessible.
+ */
 export const selectedQueueIds = async (
   sql: Sql,
   caller: Caller,
@@ -49,7 +55,10 @@ export const selectedQueueIds = async (
   });
 };
 
-/** The selection from the newest death on. Throws `queue_not_found` and `validation_failed`. */
+/**
+ * Converts a filter to a selection that starts at the newest death. Throws `queue_not_found` for a missing or
+ * inaccessible queue, and `validation_failed` if the search contradicts the filter.
+ */
 export const deadSelectionOf = async (
   sql: Sql,
   filter: Filter,

@@ -1,4 +1,4 @@
-/** Describes a selection from its newest and oldest tasks, so the cost does not grow with the selection's size. */
+/** Summarizes selected dead tasks by sampling the newest and oldest, so that large selections cost no more. */
 import { parseTrace, type PendingOperation, rootCauseOf } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';
@@ -26,7 +26,7 @@ const bothEnds = (selection: Selection, tasks: number): Prepared => {
   return [`(${end('DESC')} UNION ${end('ASC')}) t`, [...parameters, ...parameters]];
 };
 
-/** Some messages of root causes. Messages that differ in more than their numbers and ids come first. */
+/** Returns up to four sample root-cause messages. Prefers messages that differ in more than numbers and ids. */
 export const readSomeMessages = async (sql: Sql, selection: Selection): Promise<string[]> => {
   if (selection.queueIds?.length === 0) return [];
   const [table, parameters] = bothEnds(selection, tasksPerEnd.messages);

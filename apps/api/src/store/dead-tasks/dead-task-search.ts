@@ -10,30 +10,33 @@ import { findRarelyTagged } from '../tasks/task-tags.js';
 import { selectView, type TaskRecord, type TaskViewRow, toRecords } from '../tasks/task-views.js';
 import { deadTextCondition } from '../search/text-conditions.js';
 
-/** The time budget of a search that no index narrows, in milliseconds; a search that exceeds it returns a position. */
+/**
+ * The time budget for a search that no index narrows. When it runs out, the search returns a cursor to continue from.
+ */
 export const searchBudgetMs = 120;
 
 const minuteMs = 60_000;
 
 /**
- * The time that a search has reached. It is rounded to minutes, since the caller may not be allowed to see that task.
+ * Formats how far back a search has looked. The time is rounded down to the minute, because it comes from a task that
+ * the caller may not be allowed to see.
  */
 export const lookedBackTo = (
   reachedMs: number,
   { from = 0, to = Infinity }: Pick<DeadTaskQuery, 'from' | 'to'>,
 ): string => isoTime(Math.max(from, Math.min(to, Math.floor(reachedMs / minuteMs) * minuteMs)));
 
-/** A page of dead tasks: the filters, the position that the page starts after, the number of rows. */
+/** A request for a page of dead tasks: the filters, the cursor `before`, and the page size `rows`. */
 export interface DeadTaskSelection
   extends
     Omit<DeadTaskQuery, 'queue' | 'queues' | 'threadId' | 'q' | 'limit' | 'cursor'>,
     Pick<TaskSelection, 'priority' | 'limitKey' | 'expired'>,
     SearchOnly {
-  /** Undefined for none. */
+  /** The text search terms, or undefined if there are none. */
   readonly texts?: readonly SearchedText[] | undefined;
   readonly queueIds: readonly number[] | null;
   readonly threadKeys: readonly string[] | null;
-  /** Only these tasks. */
+  /** If set, only tasks with these ids can match. */
   readonly ids?: readonly string[] | undefined;
   readonly joinId?: string | undefined;
   readonly holdsThread?: true | undefined;
@@ -41,7 +44,7 @@ export interface DeadTaskSelection
   readonly rows: number;
 }
 
-/** A position in the list: the tasks after it died earlier, or at the same time with a smaller id. */
+/** A cursor in the list of dead tasks, which is sorted by time of death and then by id, both descending. */
 export interface DeadTaskPosition {
   readonly diedAtMs: number;
   readonly id: string;
@@ -50,18 +53,18 @@ export interface DeadTaskPosition {
 /** Dead tasks found, newest death first. */
 export interface FoundDeadTasks {
   readonly rows: readonly TaskRecord[];
-  /** The last position searched, when the time budget ended before the search did; else null. */
+  /** The last position searched before the time budget ran out. Null if the search finished in time. */
   readonly searchedUpTo: DeadTaskPosition | null;
 }
 
-/** The part of a statement over `dead_tasks t` that selects: the index to force, the condition, its parameters. */
+/** The parts of a query on `dead_tasks t`: the index to force, the WHERE condition, and its parameters. */
 export interface DeadTaskSearch {
   readonly index: string;
   readonly condition: string;
   readonly parameters: readonly unknown[];
 }
 
-/** The search for dead tasks: the same for a list and for an operation with the same filter. */
+/** Builds the query parts for a selection. Lists and operations both use this, so a filter matches the same tasks. */
 export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
   const conditions = conditionsOf(selection);
   return {
@@ -71,7 +74,7 @@ export const deadTaskSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dead
   };
 };
 
-/** The search for a statement that reads every match. Without an order, it can read one index range per error group. */
+/** Like {@link deadTaskSearch}, for a query that needs no order and so can read one index range per error group. */
 export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
   const { ids, threadKeys, groups } = selection;
   const search = deadTaskSearch(selection);
@@ -79,9 +82,7 @@ export const unorderedSearch = (selection: Omit<DeadTaskSelection, 'rows'>): Dea
   return isByGroups ? { ...search, index: 'dead_tasks_by_group' } : search;
 };
 
-/**
- * Adds the ids of the tasks with the selection's tag or join, if they are few. The primary key then finds the tasks.
- */
+/** If the selection's tag or join has few tasks, adds their ids, so that the query can use the primary key. */
 export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids' | 'tag' | 'joinId'>>(
   sql: Sql,
   selection: Selection,
@@ -94,7 +95,7 @@ export const narrowByTag = async <Selection extends Pick<DeadTaskSelection, 'ids
     undefined,
 });
 
-/** The tasks from the newest death down to a position, which is included. */
+/** Matches the tasks from the newest death back to the given position, inclusive. */
 export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
   const at = new Date(diedAtMs);
   return ['t.died_at >= ? AND (t.died_at > ? OR t.id >= ?)', at, at, id];
@@ -124,8 +125,8 @@ const conditionsOf = (selection: Omit<DeadTaskSelection, 'rows'>): Condition[] =
 };
 
 /**
- * The index that holds the selected tasks in the order of the list. It is forced, because MariaDB would otherwise read a
- * queue's DLQ from its newest death on for every page.
+ * Chooses the index for listing the selected tasks. The index must be forced, or MariaDB would rescan a queue's DLQ
+ * from the newest death for every page.
  */
 const indexOf = ({ ids, threadKeys, group, queueIds }: Omit<DeadTaskSelection, 'rows'>): string => {
   if (ids !== undefined) return 'PRIMARY';
@@ -135,8 +136,8 @@ const indexOf = ({ ids, threadKeys, group, queueIds }: Omit<DeadTaskSelection, '
 };
 
 /**
- * Reads dead tasks, newest death first, without payloads. A search by conditions outside the index ends after a bounded
- * time and returns the position it reached.
+ * Lists dead tasks without their payloads, newest death first. If the index does not cover all filters, the search
+ * stops when its time budget runs out, and returns the position that it reached.
  */
 export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): Promise<FoundDeadTasks> => {
   if (selection.queueIds?.length === 0) return { rows: [], searchedUpTo: null };
@@ -148,7 +149,7 @@ export const selectDeadTasks = async (sql: Sql, selection: DeadTaskSelection): P
   return { rows: await toRecords(sql, found), searchedUpTo };
 };
 
-/** Whether some conditions are outside the index, so that many rows may be read to find few. */
+/** Whether the index fails to cover some filter, so that the search may read many rows to find a few matches. */
 const needsRows = (selection: DeadTaskSelection): boolean =>
   deadTaskSearch(selection).condition !== indexSearch(selection).condition;
 
@@ -165,7 +166,7 @@ const read = (
   return sql.rows<TaskViewRow>(statement, [...valuesOf(conditions), selection.rows]);
 };
 
-/** The part of a selection's search that its index decides alone, without a look at the rows. */
+/** Like {@link deadTaskSearch}, but with only the filters that the index can evaluate without reading rows. */
 export const indexSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTaskSearch => {
   const { threadKeys, group, queueIds, from, to, before } = selection;
   return deadTaskSearch({
@@ -178,7 +179,7 @@ export const indexSearch = (selection: Omit<DeadTaskSelection, 'rows'>): DeadTas
   });
 };
 
-/** The last position of the next window, by the index alone; null when less than a window is left. */
+/** Returns the position at which the next `entries` index entries end, or null if fewer entries are left. */
 export const endOfWindow = async (
   sql: Sql,
   selection: Omit<DeadTaskSelection, 'rows'>,
@@ -193,7 +194,7 @@ export const endOfWindow = async (
   return row === undefined ? null : { diedAtMs: row.died_at.getTime(), id: row.id };
 };
 
-/** The first window is small, because most pages fill from it. */
+/** The first window is small, because it is usually enough to fill a page. */
 const firstWindowEntries = 200;
 const windowEntries = 5_000;
 
@@ -214,7 +215,10 @@ const walk = async (
   }
 };
 
-/** The ids of a selection, until more than `max` are found. It reads in windows, so that no snapshot grows old. */
+/**
+ * Collects the ids of the selected tasks, and stops once it has more than `max`. Reads in windows, so that no query
+ * holds a snapshot for long.
+ */
 export const findDeadIds = async (
   sql: Sql,
   given: Omit<DeadTaskSelection, 'rows'>,

@@ -18,17 +18,17 @@ export interface TaskDeath {
   readonly errorMessage: string;
   /** The error group, as 16 hexadecimal digits. */
   readonly group: string;
-  /** The token with which a worker failed the last attempt; null after a lapse. */
+  /** The lease token that the worker used to report the last failure. Null if the lease lapsed. */
   readonly token: string | null;
 }
 
-/** A dead task as a restart needs it, without its payload. */
+/** The fields needed to restart a dead task, except its payload. */
 export interface DeadTaskRecord extends TaskAttributes {
   readonly id: string;
   readonly queueId: number;
   readonly threadId: string | null;
   readonly type: string | null;
-  /** The value from the enqueue, without the attempts that a breaker has refunded (B5). */
+  /** The attempt limit set at enqueue. It excludes the extra attempts that a breaker has refunded (B5). */
   readonly maxAttempts: number;
   readonly scheduledAtMs: number;
   readonly enqueuedAtMs: number;
@@ -91,7 +91,7 @@ const recordOf = (row: DeadTaskRow): DeadTaskRecord => ({
 const byId = (rows: readonly DeadTaskRow[]): Map<string, DeadTaskRecord> =>
   new Map(rows.map((row) => [row.id, recordOf(row)]));
 
-/** Inserts tasks into the DLQ and counts them in their error groups; the payload never leaves the database. */
+/** Copies live tasks into the DLQ inside the database, and records their deaths in the error groups' journal. */
 export const insertDead = async (sql: Sql, deaths: readonly TaskDeath[]): Promise<void> => {
   if (deaths.length === 0) return;
   const rows = deaths.map((death) => ({
@@ -114,7 +114,7 @@ export const readDead = async (sql: Sql, ids: readonly string[]): Promise<Map<st
 export const lockDead = async (sql: Sql, ids: readonly string[]): Promise<Map<string, DeadTaskRecord>> =>
   ids.length === 0 ? new Map() : byId(await sql.rows<DeadTaskRow>(lockDeadById, [idList(ids)]));
 
-/** Payloads of dead tasks, as JSON texts by id. */
+/** Returns a map from dead task id to its payload as JSON text. */
 export const readDeadPayloads = async (sql: Sql, ids: readonly string[]): Promise<Map<string, string>> => {
   const rows = await sql.rows<{ id: string; payload: string }>(selectDeadPayloads, [idList(ids)]);
   return new Map(rows.map((row) => [row.id, row.payload]));

@@ -9,13 +9,13 @@ import {
 import { msOrNull } from '../sql/column-values.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
-/** The newest dead tasks of a selection, as far as a bounded count reaches. */
+/** The newest part of a selection of dead tasks, limited in size so that it is cheap to count. */
 export interface DeathWindow {
   readonly oldestMs: number | null;
   readonly newestMs: number | null;
-  /** The time of death at which the window ends; null if it has the whole selection. */
+  /** The time of death at which the window was cut off. Null if the window covers the whole selection. */
   readonly stoppedAtMs: number | null;
-  /** Counts the window's tasks by the number of whole steps between `fromMs` and their death. */
+  /** Counts deaths in buckets of `stepMs`, starting at `fromMs`. Returns a map from bucket index to count. */
   countBySteps(fromMs: number, stepMs: number): Promise<Map<number, number>>;
 }
 
@@ -26,7 +26,7 @@ const emptyWindow: DeathWindow = {
   countBySteps: () => Promise.resolve(new Map()),
 };
 
-/** Finds the tasks of a selection within the newest `entries` of its index. */
+/** Finds the window of selected tasks to count, which covers only the newest `entries` index entries. */
 export const readDeathWindow = async (
   sql: Sql,
   given: Omit<DeadTaskSelection, 'rows'>,

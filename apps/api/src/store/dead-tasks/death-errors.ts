@@ -5,7 +5,7 @@ import { type ErrorTraits, fingerprintOf } from '../../shared/error-fingerprint.
 import { listedCauseOf } from '../../shared/listed-cause.js';
 import { idList, idTable } from '../sql/key-lists.js';
 
-/** The error of which a task died. */
+/** The error that caused a task's death. */
 export interface DeathError extends ErrorTraits {
   readonly id: string;
 }
@@ -13,7 +13,9 @@ export interface DeathError extends ErrorTraits {
 /** This is small, because each task may have 40 KiB of text. */
 const tasksPerStatement = 100;
 
-/** The error types are compared, because a task that expired did not die of the error of its last attempt. */
+/**
+ * Uses the last attempt's trace only if its error type matches, because an expired task did not die of that attempt.
+ */
 const selectDeathErrors = `
   SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message,
     COALESCE(q.name, '') AS queue, a.error_stack AS stack
@@ -33,7 +35,7 @@ export async function* readDeathErrors(
     yield* await sql.rows<DeathError>(selectDeathErrors, [idList(ids.slice(from, from + tasksPerStatement))]);
 }
 
-/** The errors of which tasks died, with their root causes, by id. */
+/** Returns a map from task id to the error that caused the task's death, including its root cause. */
 export const readDeathCauses = async (
   sql: Sql,
   ids: readonly string[],
@@ -46,8 +48,8 @@ export const readDeathCauses = async (
 };
 
 /**
- * Adds the root cause of each group's sample task. A group of an earlier release can mix causes, so the cause of its
- * sample would mislead. Such a group gets none, and is recognized by an id that is not the sample's fingerprint.
+ * Adds a root cause to each group, taken from the group's sample task. A group created by an earlier release gets none,
+ * because it can mix several causes. Such a group's id differs from its sample's fingerprint.
  */
 export const groupsWithRootCauses = async <
   Group extends { readonly group: string; readonly sampleTaskId: string },

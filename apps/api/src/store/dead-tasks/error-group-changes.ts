@@ -13,7 +13,7 @@ import type { Prepared } from '../sql/statements.js';
  */
 const steps = { death: 1, removal: -1, return: 2, unquote: 0 } as const;
 
-/** A change of the DLQ that is not counted in the groups yet: an entry of the journal. */
+/** A journal entry: a change to the DLQ that has not been applied to the error groups' counts yet. */
 @Entity('error_group_changes')
 export class GroupChange {
   @PrimaryColumn('bigint', { name: 'task_id' }) declare readonly taskId: string;
@@ -29,11 +29,14 @@ export class GroupChange {
 /** How many deaths a change stands for. */
 export const deathsOf = ({ step, times }: GroupChange): number => (step === steps.death ? times : 0);
 
-/** How many dead tasks a change adds, or removes. */
+/** The change's effect on the number of dead tasks. Negative for a removal. */
 export const addedDeadOf = ({ step, times }: GroupChange): number =>
   step === steps.removal ? -times : times;
 
-/** Whether the change says that a restarted task was deleted. An empty group may still quote that task's error. */
+/**
+ * Whether the change records the deletion of a restarted task. An empty group may still show that task's error text,
+ * which must then be removed.
+ */
 export const isUnquote = ({ step }: GroupChange): boolean => step === steps.unquote;
 
 const changeRows = new EntityRows(GroupChange);
@@ -50,7 +53,7 @@ const noteDeathsById = insertChanges(steps.death, '');
 const noteReturnsById = insertChanges(steps.return, '');
 /** Locks the tasks, so that two transactions that remove the same task record one removal. */
 const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
-/** The change has no group, because a restarted task has none. Older replicas skip such a change. */
+/** These entries have no error group, because a restarted task has none. Older replicas skip such entries. */
 const insertUnquotes = `
   INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
   SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue, '' FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j
@@ -81,7 +84,7 @@ export const noteRemovals = (sql: Sql, ids: readonly string[]): void => {
   sql.defer(noteRemovalsById, [idList(ids)]);
 };
 
-/** Records that restarted tasks were deleted, so that no group goes on quoting them (R8). */
+/** Records that restarted tasks were deleted, so that their error texts get removed from the groups (R8). */
 export const noteUnquotes = (sql: Sql, tasks: readonly DeletedTask[]): void => {
   for (const list of rowLists(tasks.map(({ id, queueId }) => ({ id, queue: queueId }))))
     sql.defer(insertUnquotes, [list]);
@@ -90,7 +93,7 @@ export const noteUnquotes = (sql: Sql, tasks: readonly DeletedTask[]): void => {
 /** Whether the journal has changes that the groups do not count yet. */
 export const hasGroupChanges = async (sql: Sql): Promise<boolean> => (await sql.rows(selectAny)).length > 0;
 
-/** Takes the lock that lets only one transaction at a time fold the journal into the counts of the groups. */
+/** Takes the lock that lets only one transaction at a time apply the journal to the groups' counts. */
 export const holdGroupFold = async (sql: Sql): Promise<void> => {
   await sql.rows(lockFold);
 };
@@ -110,7 +113,9 @@ const byKeys = (rows: readonly KeyRow[]): Prepared => [
   ],
 ];
 
-/** Takes some committed changes out of the journal, without those of transactions that are still open. */
+/**
+ * Removes up to `limit` entries from the journal and returns them. Skips entries that open transactions have locked.
+ */
 export const takeGroupChanges = async (sql: Sql, limit: number): Promise<GroupChange[]> => {
   const rows = await lockOldest<KeyRow, Record<string, unknown>>(sql, [selectFirstKeys, []], byKeys, limit);
   const changes = rows.map(changeRows.entityOf);

@@ -4,7 +4,7 @@ import { type ErrorGroup, type ErrorGroupRecord, groupRecordOf, selectGroups } f
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 import { groupTextCondition } from '../search/text-conditions.js';
 
-/** A position in a list of groups: the value that the list is sorted by, then the last death, then the group's id. */
+/** A cursor in a list of error groups: the sort value, with the last death and the group's id as tie-breakers. */
 export type GroupPosition = readonly [value: number, lastSeenAtMs: number, group: string];
 
 export interface ErrorGroupSelection {
@@ -39,13 +39,13 @@ const isBehind = ([number, lastSeenAtMs, group]: GroupPosition, sort: DeadTaskGr
   const { column } = sorts[sort];
   const value = sort === 'count' ? number : new Date(number);
   const seenAt = new Date(lastSeenAtMs);
-  // Each alternative is a range of the index, so a page does not read the earlier groups of the same size again.
+  // Each OR branch is an index range, so a page does not rescan earlier groups with the same sort value.
   const text = `(${column} < ? OR (${column} = ? AND g.last_seen_at < ?)
     OR (${column} = ? AND g.last_seen_at = ? AND g.error_group < ?))`;
   return [text, value, value, seenAt, value, seenAt, Buffer.from(group, 'hex')];
 };
 
-/** Groups that have dead tasks, the largest or the latest first. */
+/** Lists a page of the error groups that have dead tasks, in descending order of `sort`. */
 export const selectErrorGroups = async (
   sql: Sql,
   { queueIds, errorType, texts = [], status, sort, after, rows }: ErrorGroupSelection,

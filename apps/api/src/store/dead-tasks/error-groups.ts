@@ -6,7 +6,7 @@ import { databaseTime, EntityRows, hexadecimal, SafeBigintColumn, TimeColumn } f
 import { type GroupChange, noteDeaths } from './error-group-changes.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 
-/** What a fold of the journal (see `error-group-changes.ts`) changes in a group. */
+/** The changes to one error group that result from applying the journal (see `error-group-changes.ts`). */
 export interface GroupUpdate {
   readonly group: string;
   readonly queueId: number;
@@ -19,14 +19,14 @@ export interface GroupUpdate {
   readonly sampleTaskId: string;
 }
 
-/** A thread's dead tasks in a group. */
+/** The number of dead tasks that one thread has in an error group. */
 export interface GroupThread {
   readonly group: string;
   readonly threadKey: string;
   readonly dead: number;
 }
 
-/** Deaths of a group in an hour. */
+/** The number of deaths in an error group during one hour. */
 export interface GroupHour {
   readonly group: string;
   readonly hourAtMs: number;
@@ -58,7 +58,7 @@ const upsertThreads =
 const upsertHours =
   'INSERT INTO error_group_hours (error_group, hour_at, deaths) VALUES ? ' +
   'ON DUPLICATE KEY UPDATE deaths = deaths + VALUES(deaths)';
-// A queue that is created again under the same name has the same groups and a higher id, so the higher id wins.
+// A queue recreated under the same name gets the same group ids but a higher queue id, so keep the higher queue id.
 const upsertGroups =
   'INSERT INTO error_groups (error_group, queue_id, error_type, message, dead, threads, first_seen_at, last_seen_at, ' +
   'sample_task_id) VALUES ? ON DUPLICATE KEY UPDATE ' +
@@ -67,7 +67,7 @@ const upsertGroups =
   'first_seen_at = LEAST(first_seen_at, VALUES(first_seen_at)), ' +
   'last_seen_at = GREATEST(last_seen_at, VALUES(last_seen_at)), sample_task_id = VALUES(sample_task_id)';
 
-/** The dead task of each group that died last. */
+/** Returns a map from error group to the id of the group's newest dead task. */
 export const readNewestDead = async (sql: Sql, groups: readonly string[]): Promise<Map<string, string>> => {
   const newest = new Map<string, string>();
   for (let from = 0; from < groups.length; from += groupsAStatement) {
@@ -82,7 +82,7 @@ export const readNewestDead = async (sql: Sql, groups: readonly string[]): Promi
   return newest;
 };
 
-/** The number of dead tasks of each thread in each group, by {@link groupThreadKey}. Pairs without any are left out. */
+/** Returns a map from {@link groupThreadKey} to the thread's dead task count in that group. Omits counts of 0. */
 export const readGroupThreads = async (
   sql: Sql,
   threads: readonly Omit<GroupThread, 'dead'>[],
@@ -94,7 +94,7 @@ export const readGroupThreads = async (
   return found;
 };
 
-/** The key of a thread in a group, for maps. */
+/** Builds a map key from an error group and a thread key. */
 export const groupThreadKey = ({ group, threadKey }: Omit<GroupThread, 'dead'>): string =>
   `${group}:${threadKey}`;
 
@@ -118,7 +118,7 @@ export const addGroupHours = async (sql: Sql, hours: readonly GroupHour[]): Prom
   ]);
 };
 
-/** Adds to groups, and inserts new ones. */
+/** Applies updates to error groups, creating any group that does not exist yet. */
 export const addToGroups = async (sql: Sql, updates: readonly GroupUpdate[]): Promise<void> => {
   if (updates.length === 0) return;
   await sql.change(upsertGroups, [
@@ -148,7 +148,7 @@ export class ErrorGroup {
   @TimeColumn('first_seen_at') declare readonly firstSeenAtMs: number;
   @TimeColumn('last_seen_at') declare readonly lastSeenAtMs: number;
   @Column('bigint', { name: 'sample_task_id' }) declare readonly sampleTaskId: string;
-  /** When an operator resolved it; null while it is open. */
+  /** When an operator resolved the group. Null while the group is open. */
   @TimeColumn('resolved_at') declare readonly resolvedAtMs: number | null;
   @TimeColumn('changed_at') declare readonly changedAtMs: number | null;
   @Column('varchar') declare readonly note: string | null;
@@ -165,7 +165,7 @@ const selectGroup = `${selectGroups('PRIMARY')} WHERE g.error_group = ?`;
 const selectHours = `
   SELECT error_group, hour_at, deaths FROM error_group_hours FORCE INDEX (PRIMARY)
   WHERE error_group IN (?) AND hour_at >= ?`;
-/** The newest hours come first: a group whose last death is older is left out when there are too many. */
+/** Reads the newest hours first, so the limit cuts off the groups that have been quiet longest. */
 const selectActiveGroups = `
   SELECT DISTINCT error_group FROM (
     SELECT error_group FROM error_group_hours FORCE INDEX (error_group_hours_by_age)
@@ -179,7 +179,7 @@ const selectAfter = `
   SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (PRIMARY)
   WHERE g.error_group > ? ORDER BY g.error_group LIMIT ?`;
 
-/** The groups after the given one, including empty groups and the groups of deleted queues. */
+/** Lists a page of groups by id, starting after `group`. Includes empty groups and groups of deleted queues. */
 export const listGroupsAfter = async (sql: Sql, group: string, limit: number): Promise<ErrorGroup[]> =>
   (await sql.rows<Record<string, unknown>>(selectAfter, [bytes(group), limit])).map(groupRows.entityOf);
 
@@ -187,7 +187,7 @@ const selectEmptyQuoting = `
   SELECT ${groupRows.select('g')} FROM error_groups g FORCE INDEX (error_groups_by_sample)
   WHERE g.dead = 0 AND g.sample_task_id IN (?)`;
 
-/** The groups without dead tasks that quote one of these tasks. */
+/** Finds the empty error groups that still use one of these tasks as their sample. */
 export const findEmptyGroupsQuoting = async (
   sql: Sql,
   tasks: readonly Pick<GroupChange, 'taskId'>[],
@@ -197,7 +197,7 @@ export const findEmptyGroupsQuoting = async (
   return (await sql.rows<Record<string, unknown>>(selectEmptyQuoting, values)).map(groupRows.entityOf);
 };
 
-/** One statement, so that a task that is being restarted is seen in one of the tables. */
+/** Reads both tables in one statement, so that a task being restarted is not missed. */
 const selectQuotable = `
   SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message
   FROM ${idTable} j
@@ -214,7 +214,7 @@ export const readQuotableErrors = async (
   return new Map(rows.map(({ id, ...error }) => [id, error]));
 };
 
-/** A group, or null. */
+/** Reads an error group with its queue's name. Returns null if the group or its queue does not exist. */
 export const readErrorGroup = async (sql: Sql, group: string): Promise<ErrorGroupRecord | null> => {
   const [row] = await sql.rows<{ queue: string }>(selectGroup, [bytes(group)]);
   return row === undefined ? null : groupRecordOf(row);
@@ -232,7 +232,7 @@ export const readActiveErrorGroups = async (
   return (await sql.rows<{ queue: string }>(selectGroupsById, [groups])).map(groupRecordOf);
 };
 
-/** Deaths by hour since a time, by group; the inner map's key is the hour in milliseconds. */
+/** Returns each group's deaths since `sinceMs`, as a map from the start of an hour (in milliseconds) to a count. */
 export const readGroupHours = async (
   sql: Sql,
   groups: readonly string[],
@@ -249,7 +249,7 @@ export const readGroupHours = async (
   return hours;
 };
 
-/** Stores an operator's status of a group, resolved or open, and a note, unless it is undefined. */
+/** Marks an error group as resolved or open. Also replaces the group's note, unless `note` is undefined. */
 export const storeGroupStatus = async (
   { manager }: Sql,
   group: string,
@@ -262,12 +262,12 @@ export const storeGroupStatus = async (
 /** The hourly rows feed the sparklines, which show one day. */
 const deleteOldHours = `
   DELETE FROM error_group_hours WHERE hour_at < NOW(3) - INTERVAL 25 HOUR ORDER BY hour_at LIMIT ?`;
-/** An empty group is kept for a while, so that it can regress. */
+/** An empty group is kept for 30 days after its last death, so that a recurring error can show as a regression. */
 const deleteEmptyGroups = `
   DELETE FROM error_groups WHERE dead = 0 AND last_seen_at < NOW(3) - INTERVAL 30 DAY
   ORDER BY last_seen_at LIMIT ?`;
 
-/** Deletes deaths by hour that no sparkline shows any more; returns how many rows. */
+/** Deletes up to `limit` hourly counts that are too old for the sparklines, and returns the number deleted. */
 export const pruneGroupHours = async (sql: Sql, limit: number): Promise<number> =>
   (await sql.change(deleteOldHours, [limit])).affectedRows;
 
@@ -297,7 +297,7 @@ const updateGroupById = `
 export const findUngrouped = async (sql: Sql, limit: number): Promise<string[]> =>
   (await sql.rows<{ id: string }>(selectUngrouped, [limit])).map(({ id }) => id);
 
-/** Locks those of these tasks that are still dead and without a group. */
+/** Locks and reads the given tasks that are still dead and have no error group. */
 export const lockUngrouped = (sql: Sql, ids: readonly string[]): Promise<UngroupedTask[]> =>
   sql.rows<UngroupedTask>(lockUngroupedById, [idList(ids)]);
 

@@ -1,4 +1,4 @@
-/** Finds when tasks first ran, which is the order in which they come back (R29). */
+/** Finds the order in which tasks first ran. Restarts and retries put tasks back in that order (R29). */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idValues } from '../sql/key-lists.js';
@@ -8,9 +8,9 @@ const firstAttemptOf = (taskId: string): string =>
   `(SELECT fa.token FROM failed_attempts fa FORCE INDEX (PRIMARY) WHERE fa.task_id = ${taskId} AND fa.attempt = 1)`;
 
 /**
- * The lease token with which a task first ran. NULL if the task has not failed and is not a restart. A restart gets the
- * token from the record of the task that it restarts. Releases up to 0.2.0 store no token in that record, so the
- * attempts of two generations are looked up as well.
+ * SQL for the lease token of a task's first run, or NULL if the task has not failed and is not a restart. A restart
+ * inherits the token stored with its original task. Releases up to 0.2.0 did not store that token, so the fallback is
+ * the first attempt of the original's predecessor, and then of the original.
  */
 export const firstTokenOf = (task: string): string => `COALESCE(
   (SELECT COALESCE(fr.first_token, ${firstAttemptOf('fr.restarted_from')}, ${firstAttemptOf('fr.id')})
@@ -18,9 +18,9 @@ export const firstTokenOf = (task: string): string => `COALESCE(
   ${firstAttemptOf(`${task}.id`)})`;
 
 /**
- * Like {@link firstTokenOf}, for a dead task `t`. A task that never ran borrows the earliest first token among the dead
- * tasks of its thread with larger ids, and so goes before them. The search begins at the attempts, because thousands of
- * tasks may have expired without an attempt.
+ * Like {@link firstTokenOf}, for a dead task `t`. A task that never ran borrows a token: the smallest among its
+ * thread's dead tasks with higher ids. It therefore sorts before those tasks. The join starts from `failed_attempts`,
+ * because thousands of tasks may have expired without an attempt.
  */
 const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
   SELECT MIN(${firstTokenOf('fo')}) FROM failed_attempts fx FORCE INDEX (failed_attempts_by_thread)
@@ -31,12 +31,12 @@ const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
 export const byFirstRun = (rows: string): string =>
   `${rows}.first_token IS NULL, ${rows}.first_token, ${rows}.id`;
 
-/** The columns that {@link withFirstTokens} needs of a dead task `t`. */
+/** The columns of a dead task `t` that {@link withFirstTokens} needs. */
 export const firstRunColumns = 't.id, t.thread_key, t.restarted_from, t.attempt';
 
 /**
- * Each task searches its thread's attempts itself, unless the thread has more than this many attempts and more than
- * this many tasks that never ran.
+ * The threshold for switching from one subquery per task to window functions. A thread must exceed it both in failed
+ * attempts and in tasks that never ran.
  */
 const fewInThread = 10;
 
@@ -51,16 +51,19 @@ const hasCrowdedThread = async (sql: Sql, [select, parameters]: Prepared): Promi
   return (await sql.rows(statement, parameters)).length > 0;
 };
 
-/** The lenders: dead tasks `fo` that ran, in threads where a selected task never ran and must borrow a token. */
+/**
+ * The FROM clause for lenders: the dead tasks `fo` that have run, in threads where a selected task never ran. That
+ * selected task borrows a lender's token.
+ */
 const fromLenders = (select: string): string => `
   FROM (SELECT DISTINCT t.thread_key FROM (${select}) t WHERE ${firstTokenOf('t')} IS NULL) k
   STRAIGHT_JOIN failed_attempts fx FORCE INDEX (failed_attempts_by_thread) ON fx.thread_key = k.thread_key
   STRAIGHT_JOIN dead_tasks fo FORCE INDEX (PRIMARY) ON fo.id = fx.task_id WHERE fx.attempt = 1`;
 
 /**
- * Finds the lenders that first ran after a lender with a larger id. Once these are left out, a task's next lender by id
- * has the smallest token. SQL cannot find them in one pass, because MariaDB computes MIN over a window anew for each
- * row.
+ * Finds the lenders that were overtaken: a lender with a higher id ran first. Without them, tokens ascend with ids, so
+ * each task can simply borrow from the next lender by id. This is not done in SQL, because MariaDB recomputes MIN over
+ * a window for every row.
  */
 const findOvertaken = async (sql: Sql, [select, parameters]: Prepared): Promise<string[]> => {
   const lenders = await sql.rows<{ id: string; thread: string; token: string }>(
@@ -86,8 +89,9 @@ const searchedByEach = ([select, parameters]: Prepared, others: readonly string[
 ];
 
 /**
- * Turns a select of dead tasks with {@link firstRunColumns} into a select of `id`, `thread_key`, the columns in
- * `others` and `first_token`. The work grows with the sum of tasks and attempts, and not with their product.
+ * Wraps a query for dead tasks to add each task's `first_token`. The query must select {@link firstRunColumns}. The
+ * result has `id`, `thread_key`, the columns in `others` and `first_token`. The cost grows with the sum of tasks and
+ * attempts, not with their product.
  */
 export const withFirstTokens = async (
   sql: Sql,
@@ -96,10 +100,10 @@ export const withFirstTokens = async (
 ): Promise<Prepared> => {
   if (!(await hasCrowdedThread(sql, dead))) return searchedByEach(dead, others);
   const [select, parameters] = dead;
-  // SQL has no empty list, and no task has the id 0.
+  // An empty IN list is invalid SQL, so add the id 0, which no task has.
   const overtaken = idValues(['0', ...(await findOvertaken(sql, dead))]);
-  // From the largest id down, each lender begins a stretch of its thread, and is the only lender in it.
-  // The `+ 0` keeps the planner from reading the whole table as the ranges between the overtaken ids.
+  // Going down by id, each lender starts a new `stretch`, and the other tasks in that stretch borrow its token. The `+
+  // 0` keeps the planner from scanning the whole table as the ranges between the overtaken ids.
   return [
     `SELECT ${scan} ${columnsOf('w', others)}, COALESCE(w.own, CAST(w.borrowed AS SIGNED)) AS first_token FROM (
        SELECT s.*, SUM(s.lent) OVER (PARTITION BY s.thread_key, s.stretch ORDER BY s.lent DESC ROWS UNBOUNDED PRECEDING) AS borrowed FROM (
@@ -114,7 +118,7 @@ export const withFirstTokens = async (
 
 const selectById = `SELECT ${firstRunColumns} FROM dead_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
-/** The first tokens of dead tasks by id, read without a lock: a task keeps its token for as long as it is dead. */
+/** Returns a map from dead task id to its first run's token. No lock is needed, as a dead task's token is fixed. */
 export const readFirstTokens = async (
   sql: Sql,
   ids: readonly string[],
