@@ -7,7 +7,7 @@ import type { Connection } from './pipelined-session.js';
 import type { ServerKind } from './server/kinds.js';
 import type { SessionId } from './server/running-statements.js';
 
-/** The server's id of each connection whose session has been prepared. */
+/** A map from connection to its session id on the server. The id is set when the session is prepared. */
 export const sessionIds = new WeakMap<PoolConnection, SessionId>();
 
 /** Watches a connection while it waits for a response, and may interrupt the statement that is running. */
@@ -70,8 +70,8 @@ export class BorrowedConnection implements Connection {
   }
 
   /**
-   * Whether the credential files name another user than this connection has. The server leaves the connections of a
-   * removed user open, and a busy pool would keep them for ever.
+   * Whether the credential files now name a different user. If so, this connection should be replaced: the server keeps
+   * a dropped user's connections open, and a busy pool would reuse them forever.
    */
   private hasReplacedUser(): boolean {
     const current = serverOf(this.dataSource).credentialFiles?.read();
@@ -79,8 +79,8 @@ export class BorrowedConnection implements Connection {
   }
 
   /**
-   * Closes a lost connection, and ends its session on the server too. A proxy may cut a connection that waits for long,
-   * and the server does not notice the cut while the session waits for a table.
+   * Closes a lost connection, and also kills its session on the server. A proxy may cut a connection during a long
+   * wait, and the server does not notice that while the session is waiting for a table lock.
    */
   private closeLost(error: unknown): void {
     if (!this.isUsable) return;

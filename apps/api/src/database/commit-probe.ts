@@ -34,8 +34,8 @@ const commitMarker = async (connection: BorrowedConnection, signal: AbortSignal)
 };
 
 /**
- * Whether a failure of the probe says nothing about commits. A proxy may cut a connection that waits for long, and a
- * stall may use up the server's connections.
+ * Whether a probe failure is inconclusive. For example, a proxy may have cut the waiting connection, or the stall may
+ * have used up the server's connections.
  */
 const isUnclear = (error: unknown): boolean => {
   const kind = errorKindOf(error);

@@ -11,7 +11,7 @@ import type { Sql } from './pipelined-session.js';
 export const checkMs = 500;
 /**
  * How long a write waits before the probe starts. This is shorter than the lock timeout, because the write may be
- * waiting for a row that a hanging commit of another replica holds.
+ * waiting for a row that is locked by another replica's hanging commit.
  */
 const checksUntilProbe = 4;
 /**
@@ -24,8 +24,8 @@ const checksUntilStall = 18;
 export type WriteGuard = (sql: Sql) => Promise<boolean>;
 
 /**
- * Commits a row that nothing else needs, and gives up when the signal fires. The result `unclear` means that the probe
- * failed in a way that says nothing about commits. `failed` means that writes get an error, so they do not hang.
+ * Commits a dummy row, and gives up when the signal fires. `failed` means that writes return an error rather than hang.
+ * `unclear` means that the probe failed in a way that says nothing about commits.
  */
 export type CommitProbe = (
   signal: AbortSignal,
@@ -51,7 +51,7 @@ export class CommitWatch {
   private timer: NodeJS.Timeout | undefined;
   private checks = 0;
   private committedAtCheck = 0;
-  /** The number of the check that started the probing. Null while no probe is needed. */
+  /** The value of `checks` when probing started. Null while no probe is needed. */
   private probedAtCheck: number | null = null;
   private isProbing = false;
   private isClosed = false;
@@ -91,7 +91,7 @@ export class CommitWatch {
     this.committedAtCheck = this.checks;
   }
 
-  /** Watches the packets of a connection that writes, in addition to any watch that it has. Throws during a stall. */
+  /** Adds stall detection to a writing connection, on top of any existing watch. Throws during a stall. */
   watch(connection: Pick<BorrowedConnection, 'watch' | 'discard'>): void {
     this.admit();
     const inner = connection.watch;

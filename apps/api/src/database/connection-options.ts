@@ -43,8 +43,8 @@ const sslOptionsOf = ({ mode, trustsAmazonRds = false, ca, ...rest }: DatabaseTl
 let shared: { readonly tls: DatabaseTls; readonly options: SslOptions } | undefined;
 
 /**
- * The driver builds one TLS context for each object of options. With a large bundle of authorities, that blocks the event
- * loop for tens of milliseconds, so all connections with equal settings get the same object.
+ * Reuses one options object for equal TLS settings. The driver builds a TLS context for each distinct object, which
+ * blocks the event loop for tens of milliseconds with a large CA bundle.
  */
 const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
   if (shared === undefined || !isDeepStrictEqual(shared.tls, tls))
@@ -53,8 +53,8 @@ const sharedSslOptionsOf = (tls: DatabaseTls): SslOptions => {
 };
 
 /**
- * Whether the password may be sent in clear text. The driver alone would send it over any connection, even an
- * intercepted one.
+ * Whether the password may be sent in clear text. Without this check, the driver would send the password over any
+ * connection, even an intercepted one.
  */
 export const mayUseCleartext = (server: DatabaseServer): boolean =>
   server.allowsCleartext === true && protectsPassword(parseDatabaseUrl(server.url), tlsOf(server));

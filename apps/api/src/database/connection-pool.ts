@@ -67,14 +67,14 @@ export class ConnectionPool {
   /** The open connections that have been borrowed before, so that their sessions are already prepared. */
   private readonly known = new Set<PoolConnection>();
   /**
-   * For each connection, the epoch (see {@link ServerGate}) in which it was found to lead to the replica's server. A
-   * check for writes also counts for reads.
+   * A map from connection to the epoch (see {@link ServerGate}) in which the connection was verified to reach the right
+   * server. A check for writes also counts for reads.
    */
   private readonly checkedIn = {
     read: new WeakMap<PoolConnection, number>(),
     write: new WeakMap<PoolConnection, number>(),
   };
-  /** The connections that lead to another server, each with the value of `gate.confirmations` when it was checked. */
+  /** Connections that reached the wrong server, mapped to the value of `gate.confirmations` at that time. */
   private readonly strays = new WeakMap<PoolConnection, number>();
   private gate: ServerGate | null = null;
   private inUse = 0;
@@ -138,8 +138,8 @@ export class ConnectionPool {
   private async connectTrusted(): Promise<PoolConnection> {
     for (;;) {
       const connection = await this.connect();
-      // The address may have led to a standby for a moment. Drop such a connection once the address is known to lead to
-      // the replica's server again, or it would serve old data for ever.
+      // A connection may have been opened while the address briefly pointed to a standby. Drop the connection once the
+      // address points to the right server again, or it would serve stale data forever.
       const isLeftOver = (this.strays.get(connection) ?? Infinity) < (this.gate?.confirmations ?? 0);
       if (!isLeftOver && this.liveness.circuitBreaker.isTrusted(connection)) return connection;
       resetConnection(connection);
@@ -171,8 +171,8 @@ export class ConnectionPool {
   }
 
   /**
-   * Prepares the session if it is new, and checks which server it leads to. The check may wait for a table, and only a
-   * session with a known id can be ended on the server, so the session is prepared first.
+   * Prepares the session if it is new, and then checks which server it is connected to. The order matters: the check
+   * may block on a table, and killing a blocked session requires the id that preparing returns.
    */
   private async examine(
     connection: PoolConnection,
@@ -215,8 +215,8 @@ export class ConnectionPool {
     try {
       watch?.(borrowed);
       standing = await this.examine(connection, borrowed, access);
-      // A read may use a new server before the replica has switched to it and raised its ids. So the console also works
-      // while that switch cannot commit.
+      // Reads may use a new server before the replica has switched to it and raised its AUTO_INCREMENT counters. This
+      // keeps the console working even if the switch cannot commit.
       isLent =
         access === 'read' ? standing !== 'stale' : standing === 'current' && this.gate?.isPaused !== true;
       if (isLent) return borrowed;

@@ -28,7 +28,7 @@ import driver, { type Connection as DriverConnection } from 'mysql2';
 
 export type { DatabaseServer };
 
-/** A server, and how many connections to hold. */
+/** A database server and the size of its connection pool. */
 export interface PoolSettings extends DatabaseServer {
   readonly poolSize: number;
 }
@@ -36,7 +36,7 @@ export interface PoolSettings extends DatabaseServer {
 const connectTimeoutMs = 5_000;
 const idleTimeoutMs = 10_000;
 
-/** The database that the settings name. */
+/** Extracts the database connection settings from the configuration. */
 export const databaseServerOf = (config: Config): DatabaseServer => ({
   url: config.databaseUrl,
   password: config.databasePassword,
@@ -65,7 +65,7 @@ const tlsAdviceOn = (error: Error): string | null => {
   return 'SPOOL_DATABASE_TLS_CA must hold the authority that signed the certificate of the database.';
 };
 
-/** A ConfigError that says how to fix the settings of TLS; null for any other error. */
+/** A ConfigError that says how to fix the TLS settings; null for any other error. */
 export const tlsErrorOf = (error: unknown): ConfigError | null => {
   if (!isNativeError(error)) return null;
   const advice = tlsAdviceOn(error);
@@ -105,8 +105,8 @@ const connect = async (server: DatabaseServer, connectTimeout: number): Promise<
 };
 
 /**
- * Opens a connection outside any pool and prepares its session. Each step may take `timeoutMs`. Throws a ConfigError where
- * the settings of TLS prevent it.
+ * Opens a connection outside any pool and prepares its session. Each step may take `timeoutMs`. Throws a ConfigError if
+ * the TLS settings prevent the connection.
  */
 export const openConnection = async (
   server: DatabaseServer,
@@ -147,7 +147,7 @@ export const withPlainConnection = async <Result>(
   work: (rows: Sql['rows']) => Promise<Result>,
 ): Promise<Result> => {
   const connection = await connect(server, timeoutMs);
-  // The connection may break between two statements, or while it closes. The work's next statement reports that.
+  // Ignore errors between statements or during the close. If the connection breaks, the next statement fails.
   connection.on('error', () => undefined);
   try {
     const rows = async <Row>(sql: string, values: readonly unknown[] = []): Promise<Row[]> =>
@@ -171,7 +171,7 @@ export const withPlainConnection = async <Result>(
   }
 };
 
-/** The sockets of connections, by the configuration object of each connection. */
+/** A map from each connection's config object to its socket. */
 const sockets = new WeakMap<object, Socket>();
 
 /**
@@ -194,7 +194,7 @@ export const socketOf = ({ config }: DriverConnection): Socket | undefined => so
 export const resetSocket = (connection: DriverConnection): void => {
   const socket = socketOf(connection);
   if (socket === undefined || socket.writableEnded || socket.destroyed) return;
-  // Only TCP has a reset.
+  // A Unix socket cannot be reset, only closed.
   if (connection.config.socketPath === undefined) socket.resetAndDestroy();
   else socket.destroy();
 };
@@ -225,7 +225,7 @@ export const dataSourceOptions = (
   type: traitsOf[kind].driver,
   serverType: { kind, isClustered },
   server,
-  // TypeORM would look for the package by its name, which a bundle does not have.
+  // Pass the driver explicitly. TypeORM would load it by package name, which fails in a bundle.
   driver,
   ...credentialsOf(server),
   poolSize,
@@ -259,7 +259,7 @@ export const readDataSourceOptions = async (
 ): Promise<DataSourceOptions> => {
   const connection = await openConnection(settings);
   try {
-    // If TLS is only preferred, the pool uses TLS exactly if this first connection did.
+    // If TLS is only preferred, the pool follows this first connection: it uses TLS only if this connection did.
     const isEncrypted = Boolean(connection.config.ssl);
     return dataSourceOptions(
       await readServerType(connection),

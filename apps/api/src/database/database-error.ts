@@ -4,12 +4,12 @@ import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 import { kindOfTransientError } from './transient-errors.js';
 import { transientErrorsOfOceanBase } from './server/kinds.js';
 
-/** A connection got no response, and the server is not running any statement for it. So no response will come. */
+/** A statement got no response and is not running on the server, so no response will ever come. */
 export class ConnectionSilent extends Error {
   override readonly name = 'ConnectionSilent';
 }
 
-/** A connection's user has lost a privilege, and the credential files name another user for new connections. */
+/** A connection's user has lost a privilege, and the credential files now name a different user. */
 export class UserReplaced extends Error {
   override readonly name = 'UserReplaced';
 }
@@ -71,7 +71,7 @@ export class UnsuitableServer extends Error {
 
 /** 3101: group replication chose another transaction. 1206: the buffer pool has no room for another lock. */
 const deadlocks = [1213, 1020, 3101, 1206];
-/** Somebody ended the statement, or it took longer than the server lets it. */
+/** The statement was killed, or exceeded the server's time limit. */
 const interruptions = [1028, 1317, 1969, 3024];
 const lostConnections = [1053, 1077, 1079, 1152, 1156, 1158, 1159, 1160, 1161, 1184, 1927, 3169, 4031];
 /** The server is too busy, or has no memory or thread for a connection, or is not in service. */
@@ -86,15 +86,12 @@ const refusedConnections = [
 ];
 /** The server is read-only, perhaps after a failover. 1290 has other causes too: see `isOtherOption`. */
 const readOnlyServers = [1036, 1223, 1290, 1792, 1836, 1874, 1881, 3100];
-/** A full disk in most cases. */
+/** The server could not write, usually because a disk is full. */
 const failedWrites = [1005, 1021, 1026, 1030, 1114, 1180, 1598, 1878, 3019];
 
 const all = <Key>(keys: readonly Key[], kind: DatabaseErrorKind) => keys.map((key) => [key, kind] as const);
 
-/**
- * Any other error of the server is permanent, so the same statement would fail again. The exceptions are in
- * `transient-errors.ts`.
- */
+/** A map from error number to kind. Any other server error is permanent, unless `transient-errors.ts` lists it. */
 const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...all(deadlocks, 'deadlock'),
   ...all([1205], 'lock-timeout'),
@@ -170,9 +167,7 @@ const driverMessageOf = (error: unknown): string => {
   return driverError instanceof Error ? driverError.message : '';
 };
 
-/**
- * Error 1290 says that an option of the server prevents the statement. It is transient only if the option is read-only.
- */
+/** Error 1290 means that a server option forbids the statement. It is transient only for the `read-only` option. */
 const isOtherOption = (error: unknown): boolean =>
   errorNumberOf(error) === 1290 && !/read-only/i.test(driverMessageOf(error));
 
@@ -214,9 +209,8 @@ const kindsWithoutCommit: ReadonlySet<DatabaseErrorKind> = new Set([
 ]);
 
 /**
- * Whether a transaction certainly had no effect, given the error of the packet that ends with its COMMIT. That is so if
- * a statement before the COMMIT failed, or if the COMMIT rolled everything back. A cluster reports a conflict between
- * its nodes as a deadlock.
+ * Whether an error from the packet that contains the COMMIT proves that nothing was committed. That is the case if an
+ * earlier statement failed, or if the COMMIT rolled back. A cluster reports a conflict between nodes as a deadlock.
  */
 export const hasNoEffect = (error: unknown): boolean =>
   kindsWithoutCommit.has(errorKindOf(error)) || errorsOfStatements.has(errorNumberOf(error));
@@ -230,8 +224,8 @@ export const adviceOn = (error: unknown): string => {
 };
 
 /**
- * The advice to an operator whose account has used up its connections of this hour, as a sentence without its full stop.
- * Null for any other error. Looks into the causes of an error, too.
+ * Returns advice, without a final full stop, if the database user has reached `max_connections_per_hour`. Returns null
+ * for any other error. The error's causes are checked too.
  */
 export const adviceOnAccountLimit = (error: unknown): string | null => {
   if (errorNumberOf(error) === 1226 && driverMessageOf(error).includes('max_connections_per_hour'))
@@ -269,7 +263,7 @@ export const hasTimedOut = (error: unknown): boolean => {
   return code === 'ETIMEDOUT' || code === 'PROTOCOL_SEQUENCE_TIMEOUT';
 };
 
-/** Whether a transaction was given up because another one holds a lock; looks into the cause of the error, too. */
+/** Whether a transaction gave up waiting for another transaction's lock. */
 export const isBlocked = (error: unknown): boolean =>
   error instanceof TransactionStalled ||
   (error instanceof Error && errorKindOf(error.cause) === 'lock-timeout');
@@ -284,7 +278,7 @@ export const isConnectionLost = (error: unknown): boolean => {
 export const keepsWritesFromWorking = (kind: DatabaseErrorKind): boolean =>
   kind === 'refused' || kind === 'read-only' || kind === 'cannot-write';
 
-/** Whether the database is out of reach or cannot write; looks into the causes of an error, too. */
+/** Whether an error, or any of its causes, shows that the database is unreachable or cannot write. */
 export const isDatabaseDown = (error: unknown): boolean => {
   if (error instanceof DatabaseUnavailable || isConnectionLost(error)) return true;
   if (error instanceof CommitsStalled || errorKindOf(error) === 'cannot-write') return true;

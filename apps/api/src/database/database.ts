@@ -84,7 +84,7 @@ class UnknownOutcome extends SpoolError {
   override readonly name = 'UnknownOutcome';
 
   constructor(cause: unknown, reason = 'The connection to the database was lost during the commit') {
-    // The libraries for Java and Python look for the words after the colon.
+    // Keep the wording after the colon, because the Java and Python libraries match on it.
     super('unavailable', `${reason}: this may have taken effect. Check before you send it again.`, {
       retryAfterSeconds: 1,
       cause,
@@ -94,7 +94,7 @@ class UnknownOutcome extends SpoolError {
 
 /** A write was given up while its commit hung. Such a commit usually takes effect when the stall ends. */
 export class CommitOpen extends UnknownOutcome {
-  /** `wasCommitted` waits for the end of the stall. It throws if the database cannot say even then. */
+  /** `wasCommitted` waits until the stall ends, and throws if the outcome is still unknown then. */
   constructor(
     cause: CommitsStalled,
     readonly wasCommitted: () => Promise<boolean>,
@@ -154,7 +154,7 @@ const attemptTransaction = async <Result>(
   work: (session: PipelinedSession) => Promise<Result>,
 ): Promise<Attempt<Result>> => {
   const session = new PipelinedSession(connection, { marker });
-  // TypeORM drops the result when the COMMIT fails, but the transaction may have taken effect.
+  // Capture the result here. TypeORM drops it if the COMMIT fails, although the transaction may have committed.
   let result: Result;
   const run = async (): Promise<Result> => (result = await work(session));
   const readResult = (): Result => result;
@@ -213,7 +213,7 @@ export class Database {
     return this;
   }
 
-  /** Sets the database through which stalled transactions are inspected, because this pool may be stalled entirely. */
+  /** Sets another pool for inspecting stalled transactions, because every connection in this pool may be stalled. */
   watchFrom(other: Database): this {
     this.sideRead = (work) => other.read(work);
     return this;
@@ -271,15 +271,15 @@ export class Database {
   }
 
   /**
-   * Runs statements outside a transaction, and retries after a lost connection. Throws `unavailable`, or what `work`
-   * threw.
+   * Runs statements outside a transaction, and retries after a lost connection. Throws `unavailable` if it has to give
+   * up. Errors thrown by `work` itself are passed on.
    */
   read<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
     return this.retried((connection) => work(new PipelinedSession(connection)), watch);
   }
 
   /**
-   * Like {@link read}, but all statements see the database as of one instant, without locks. Use it if a task could
+   * Like {@link read}, but all statements see one consistent snapshot, without taking locks. Use it if a task could
    * otherwise move from one table to another between two statements.
    */
   readSnapshot<Result>(work: (sql: Sql) => Promise<Result>, watch?: PacketWatch): Promise<Result> {
@@ -316,7 +316,10 @@ export class Database {
     }
   }
 
-  /** Runs a transaction, whole or not at all. `work` may run several times. Throws `unavailable`, or what `work` threw. */
+  /**
+   * Runs `work` in a transaction. It retries after transient errors, so `work` may run several times. Throws
+   * `unavailable` if it has to give up. Errors thrown by `work` itself are passed on.
+   */
   async write<Result>(
     work: (sql: Sql) => Promise<Result>,
     purpose: TransactionPurpose = { kind: 'other' },
@@ -331,8 +334,8 @@ export class Database {
   }
 
   /**
-   * Throws the error that prevents writes, but not if writes are merely waiting. If the last write was refused, this
-   * writes a commit marker to test whether writes work again.
+   * If the last write was refused, tries a test write, and throws if that fails too. It does not throw for writes that
+   * are merely delayed.
    */
   async requireWrites(): Promise<void> {
     if (this.isWriteRefused)
@@ -398,7 +401,7 @@ export class Database {
     return this.pool.use(watched, 'write', watchCommits);
   }
 
-  /** Whether the transaction of a marker was committed. Throws {@link UnknownOutcome} while the database cannot say. */
+  /** Whether the transaction with this marker committed. Throws {@link UnknownOutcome} if that cannot be determined. */
   private async wasCommitted(marker: CommitMarker): Promise<boolean> {
     const policy = new RetryPolicy();
     const check = new CommitMarkerCheck(marker);

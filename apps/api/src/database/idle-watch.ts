@@ -5,7 +5,7 @@ import type { PipelinedSession } from './pipelined-session.js';
 export const maxIdleMs = 2_000;
 const checksPerLimit = 2;
 
-/** The work of a transaction waited for something other than the database. That is a fault of Spool. */
+/** A transaction sat idle, waiting for something other than the database. This indicates a bug in Spool. */
 export class TransactionIdle extends SpoolError {
   override readonly name = 'TransactionIdle';
 

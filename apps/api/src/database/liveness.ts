@@ -45,7 +45,7 @@ export class CircuitBreaker {
     this.distrustedAtMs = this.readClockMs();
   }
 
-  /** Whether a connection is new or has responded since a connection was lost. */
+  /** Whether a connection is new, or has responded since the last call to {@link distrustConnections}. */
   isTrusted(connection: object): boolean {
     return (this.respondedAtMs.get(connection) ?? Number.POSITIVE_INFINITY) > this.distrustedAtMs;
   }

@@ -8,7 +8,7 @@ import { ReadEnded, ReadWatch } from './read-watch.js';
 
 type Work<Result> = (sql: Sql) => Promise<Result>;
 
-/** The database for a call whose work grows with the stored data. The work may run twice. */
+/** Database access for calls that get slower as the stored data grows. `work` may be interrupted and run again. */
 export interface Reads {
   read<Result>(work: Work<Result>): Promise<Result>;
   readSnapshot<Result>(work: Work<Result>): Promise<Result>;
@@ -87,7 +87,10 @@ export class LongReads {
     });
   }
 
-  /** A short read is always finished, because a caller that has closed its sending side may still want the response. */
+  /**
+   * Runs an admitted read. A short read finishes even if the caller seems to have left, because a caller that has only
+   * closed its sending side may still want the response.
+   */
   private async runInTurn<Result>(
     request: ReadRequest,
     left: AbortSignal | null,

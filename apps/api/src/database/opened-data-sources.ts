@@ -1,7 +1,7 @@
 import type { DataSource, DataSourceOptions } from 'typeorm';
 import { openDataSource } from './data-source.js';
 
-/** The data sources of one attempt to start. Nest closes none of them when it fails to build the application. */
+/** Tracks the data sources opened during one startup attempt, because Nest does not close them if startup fails. */
 export class OpenedDataSources {
   private readonly opening: Promise<DataSource>[] = [];
   private isClosed = false;

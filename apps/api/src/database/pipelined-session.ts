@@ -68,7 +68,7 @@ export interface Warning {
 export interface Connection extends PacketSender {
   readonly dataSource: DataSource;
   readonly serverKind: ServerKind;
-  /** False once it is lost or discarded. */
+  /** False once the connection is lost or discarded. */
   readonly isUsable: boolean;
   /** Closes the connection, which also ends any open transaction. */
   discard(): void;
@@ -166,7 +166,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
 
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void {
     const changing = this.change(statement, parameters);
-    // A failure here also fails every later statement, so the transaction may end without awaiting this promise.
+    // Avoid an unhandled rejection. A failure also fails all later statements, so this promise may never be awaited.
     changing.catch(() => undefined);
     this.lastSteps.push(async () => then(await changing));
   }
@@ -206,15 +206,15 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return super.startTransaction(...options);
   }
 
-  /** START TRANSACTION travels with the first statements. */
+  /** Queues START TRANSACTION, so that it shares a packet with the first statements. */
   private async begin(): Promise<void> {
     if (this.options.begin === undefined) this.statements.defer('START TRANSACTION', []);
     else await this.options.begin(this);
   }
 
   /**
-   * Sends the COMMIT together with the last statements and the marker. A transaction that has only read gets no marker.
-   * Its commit therefore does not wait for the disk, and the transaction can be repeated whatever that commit did.
+   * Sends the COMMIT together with the last statements and the marker. A read-only transaction needs no marker, because
+   * it is always safe to retry. Without a marker, its commit does not have to wait for the disk.
    */
   private async commit(): Promise<void> {
     for (const step of this.lastSteps) await step();
@@ -238,7 +238,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
    */
   private async rollBack(): Promise<void> {
     this.statements.abort(new Error('The transaction was rolled back.'));
-    // The error keeps TypeORM from telling its subscribers of a rollback.
+    // Throw, so that TypeORM does not tell its subscribers that the transaction was rolled back.
     if (this.commitOutcome === 'unknown') throw new Error('The transaction may have been committed.');
     if (this.link.isUsable) await this.link.query('ROLLBACK').catch(() => this.link.discard());
   }

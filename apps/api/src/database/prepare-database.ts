@@ -94,7 +94,7 @@ const waitDelayMs = 250;
 
 /** How long to wait for a database, and how to report that. */
 export interface DatabaseWait {
-  /** How long failures are retried. A single attempt that fails after a longer time restarts this period. */
+  /** How long to keep retrying. The period starts again if a single attempt runs for longer than this and fails. */
   readonly waitMs: number;
   /** Called with the reason when the wait begins, and whenever the reason changes. */
   readonly onWait: (reason: string) => void;
@@ -128,7 +128,7 @@ const describe = (error: unknown): string => {
 const unusable = (error: unknown): unknown => {
   if (error instanceof ConfigError) return error;
   const kind = errorKindOf(error);
-  // A fault of the service itself.
+  // The error did not come from the database, so return it unchanged.
   if (kind === 'other' && !isDriverError(error)) return error;
   if (adviceOnAccountLimit(error) !== null)
     return new ConfigError(`The database of DATABASE_URL cannot be used: ${describe(error)}.`, {
@@ -143,8 +143,8 @@ const unusable = (error: unknown): unknown => {
 };
 
 /**
- * Runs a part of the start that needs the database, and retries it after transient errors: the database is not there
- * yet, ends connections, or is read-only. Throws a ConfigError for a permanent error, and after `waitMs`.
+ * Runs a startup step that needs the database. Retries after transient errors, such as when the database is not up yet,
+ * drops connections or is read-only. Throws a ConfigError for a permanent error, or after `waitMs`.
  */
 export const whenDatabaseWorks = async <Result>(
   work: () => Promise<Result>,

@@ -12,8 +12,8 @@ export interface ReadRequest {
 const reservedForShortReads = 2;
 
 /**
- * Limits reads to half of a pool's connections. Each queue may have one long read at a time. All reads without a queue
- * together may also have one.
+ * Limits reads to half of a pool's connections. Each queue may have one long read at a time. Reads that name no queue
+ * count as one more queue.
  */
 export class ReadLimiter {
   private readonly maxRunning: number;

@@ -3,7 +3,7 @@ import type { Sql } from './pipelined-session.js';
 import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 import type { SideRead } from './stall-watch.js';
 
-/** The work was ended from outside, and had no effect. */
+/** The work was interrupted through {@link ReadWatch.end}, and had no effect. */
 export class ReadEnded extends Error {
   override readonly name = 'ReadEnded';
 }

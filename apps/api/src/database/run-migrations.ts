@@ -14,7 +14,8 @@ import { prepareSession } from './server/settings.js';
 const unobserved: MigrationContext = { log: silentLog };
 
 /**
- * These timeouts are longer than those of API calls, because an index build slows the server down and no caller waits.
+ * These timeouts are longer than those of API calls, because an index build slows the server down and no API caller is
+ * waiting.
  */
 const probeTimeouts = { silenceMs: 10_000, probeMs: 15_000 };
 const lookIntervalMs = 500;
@@ -28,7 +29,7 @@ interface Session {
   readonly log: MigrationLog;
 }
 
-/** Sends every statement of the runner through {@link OnlineStatements}, so that no migration has to ask for that. */
+/** Sends every statement of the runner through {@link OnlineStatements}, so that migrations need not opt in. */
 const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Promise<Session> => {
   const { dataSource } = runner;
   const type = serverTypeOf(dataSource);
@@ -36,7 +37,7 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   const session = await prepareSession((statement) => query(statement), type);
   const executor = new MigrationExecutor(dataSource, runner);
   executor.transaction = 'none';
-  // An empty database is migrated silently. Nobody is blocked, and the lines would bury the first credentials.
+  // Do not log the migrations of an empty database. They block nobody, and would bury the printed first credentials.
   const log = (await executor.getExecutedMigrations()).length === 0 ? silentLog : given.log;
   const statements = await OnlineStatements.open(query, type, { ...given, log });
   // A firewall may drop a connection that is silent during a long index build.
@@ -58,7 +59,7 @@ const withSession = async (
   const connection = (await runner.connect()) as DriverConnection;
   try {
     await work(await prepareRunner(runner, context));
-    // Restore the usual lock timeouts, because the start continues to use this connection.
+    // Restore the usual lock timeouts, because the rest of startup continues to use this connection.
     await prepareSession((statement) => runner.query(statement), serverTypeOf(dataSource));
   } catch (error) {
     if (error instanceof ConnectionSilent) resetConnection(connection);
@@ -91,8 +92,8 @@ const runStep = async (title: string, log: MigrationLog, step: () => Promise<unk
   try {
     await step();
   } catch (error) {
-    // An interrupted run under another database user is invisible to us, and its statement may have just done this
-    // work. The second try sees the changed schema.
+    // An interrupted migration may have left a statement running that has just made this change. Such a statement is
+    // invisible if it runs as another database user. Retry once, so that the step sees the new schema.
     if (!alreadyDone.has(errorNumberOf(error))) throw error;
     await step();
   }

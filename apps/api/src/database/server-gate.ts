@@ -3,7 +3,7 @@ import type { Sql } from './pipelined-session.js';
 
 export type Access = 'read' | 'write';
 
-/** Why a replica takes no writes. The reason is a sentence that names no server, because readiness is public. */
+/** Why a replica refuses writes. `reason` must not name a server, because the readiness endpoint is public. */
 export interface WriteRefusal {
   readonly sinceMs: number;
   readonly reason: string;

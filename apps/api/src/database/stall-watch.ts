@@ -1,10 +1,10 @@
 import type { Sql } from './pipelined-session.js';
 import { interruptStatement, readRunningStatement, type SessionId } from './server/running-statements.js';
 
-/** How long a packet waits before the watch first asks the server about it, and the interval of further questions. */
+/** How long a packet may go unanswered before the watch checks on it, and the interval between further checks. */
 export const stallMs = 150;
 
-/** Runs statements over another connection than the watched one. */
+/** Runs statements over a different connection from the one being watched. */
 export type SideRead = <Result>(work: (sql: Sql) => Promise<Result>) => Promise<Result>;
 
 /**

@@ -64,7 +64,7 @@ export class StatementQueue {
       queued = { statement, parameters, isAwaited: false, caller: { resolve, reject } };
       this.queue.push(queued);
     });
-    // After a rollback, nobody asks for the response.
+    // Avoid an unhandled rejection, because nothing awaits the response after a rollback.
     response.catch(() => undefined);
     return () => {
       queued.isAwaited = true;

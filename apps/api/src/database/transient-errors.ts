@@ -2,7 +2,8 @@
 import type { DatabaseErrorKind } from '../telemetry/transaction-kinds.js';
 
 /**
- * The numbers of MySQL's client library come only from a proxy, which relays them. MySQL Router also sends 2003 itself.
+ * Errors 2000 to 2999 belong to MySQL's client library, so they reach Spool only when a proxy relays them. MySQL Router
+ * also sends 2003 itself.
  */
 const isOfClientLibrary = (number: number): boolean => number >= 2000 && number <= 2999;
 
@@ -29,14 +30,14 @@ const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
   [3989, 'read-only'],
 ]);
 
-/** Vitess and TiDB also use 1105 for a statement that they will never run. */
+/** Matches the messages of permanent errors, which Vitess and TiDB also report as 1105. */
 const lastingText = /unsupported|not (yet )?support|not implemented|syntax error|InvalidArgument|VT03\d{3}/i;
 
 /** The kind of a transient error of a proxy or a managed database. Undefined for any other error. */
 export const kindOfTransientError = (number: number, message: string): DatabaseErrorKind | undefined => {
   // Aurora, RDS Proxy and Vitess report a failover or a restart as the "unknown error" 1105, with many messages.
   if (number === 1105) return lastingText.test(message) ? undefined : 'connection-lost';
-  // MaxScale has no server for a new connection. From a server, 1815 is an internal error.
+  // MaxScale reports 1815 when it has no server for a new connection. Any other 1815 is an internal server error.
   if (number === 1815) return /session creation failed/i.test(message) ? 'unreachable' : undefined;
   return kindByNumber.get(number) ?? (isOfClientLibrary(number) ? 'unreachable' : undefined);
 };

@@ -77,7 +77,7 @@ export const metricsOfInstallation = {
   },
 } as const;
 
-/** The metrics of what one replica has done. */
+/** The metrics that each replica reports about its own work. */
 export const metricsOfReplica = {
   spool_tasks_enqueued_total: {
     type: 'counter',

@@ -5,9 +5,7 @@ import { currentTraces } from './tracing.js';
 
 const messageCharacters = 1_000;
 
-/**
- * The fields of an error that are logged. Others are left out, because a database error has its statement's parameters.
- */
+/** Picks the error fields to log. Other fields are left out, because database errors include query parameters. */
 const errorFields = (error: unknown): unknown => {
   if (!(error instanceof Error)) return String(error).slice(0, messageCharacters);
   const code: unknown = Reflect.get(error, 'code');

@@ -17,7 +17,6 @@ const optionsOf = <Name extends MetricName>(name: Name, registry: Registry) => {
   return { name, help: declaredMetrics[name].help, labelNames: [...labelNames], registers: [registry] };
 };
 
-/** A value with its labels. */
 export interface Sample<Label extends string> {
   readonly labels: Readonly<Partial<Record<Label, string>>>;
   readonly value: number;

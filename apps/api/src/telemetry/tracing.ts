@@ -33,7 +33,7 @@ export const currentTraces = (): readonly TraceContext[] => scope.getStore() ?? 
 export const inTraces = <Result>(traces: readonly TraceContext[], work: () => Result): Result =>
   traces.length === 0 && currentTraces().length === 0 ? work() : scope.run(traces, work);
 
-/** Parses a W3C `traceparent`; null for a malformed one or one without a span. */
+/** Parses a W3C `traceparent`. Returns null if it is malformed, or if its trace id or span id is all zeros. */
 export const readTraceparent = (text: string): TraceContext | null => {
   if (!traceparent.safeParse(text).success) return null;
   const [version, traceId = '', spanId = '', flags = ''] = text.split('-');
@@ -63,7 +63,7 @@ export interface TracedCall {
   readonly startedAtMs: number;
 }
 
-/** The tasks of a call, known at its end. */
+/** The tasks that a call has handled. They are known only when the call ends. */
 interface TracedTasks {
   readonly ids: readonly string[];
   readonly threadId: string | null;
@@ -104,7 +104,7 @@ export interface Tracing {
   close(): Promise<void>;
 }
 
-/** Tracing that is off. */
+/** The no-op implementation, used when tracing is off. */
 export const noTracing: Tracing = {
   isOn: false,
   beginCall: () => {
@@ -194,7 +194,7 @@ const callOf = (request: FastifyRequest, reply: FastifyReply): TracedCall | null
   };
 };
 
-/** Gives each call of a producer or a worker a span, to which its transactions belong. */
+/** Starts a span for each producer or worker call. The call's transactions become children of that span. */
 export const traceRequests = (server: FastifyInstance, tracing: Tracing): void => {
   server.decorateRequest('span', null);
   if (!tracing.isOn) return;

@@ -35,7 +35,8 @@ async function* linesOf(tables: WholeTables, signal: AbortSignal): AsyncGenerato
 }
 
 /**
- * Writes every table as of one instant, while replicas keep serving. The file gets its name only when it is complete.
+ * Writes a consistent snapshot of all tables while replicas keep serving. The backup is written to a temporary file,
+ * and renamed when it is complete.
  */
 export const backUp = async (server: DatabaseServer, file: string, signal: AbortSignal): Promise<void> => {
   if (existsSync(file)) throw new Error(`${file} exists already: name a new file.`);

@@ -82,7 +82,7 @@ export const verifyBackupFile = async (file: string): Promise<BackupHead> => {
     if (first !== undefined && 'format' in first) return first;
     throw new Error('Its header is missing.');
   } catch (cause) {
-    // The message of a syntax error quotes the text, which may be a secret.
+    // Hide a SyntaxError's message, because it quotes the input, which may contain a secret.
     const reason =
       cause instanceof Error && !(cause instanceof SyntaxError) ? cause.message : 'It is not JSON.';
     throw new Error(`${file} is not a complete backup from spool backup. ${reason}`, { cause });

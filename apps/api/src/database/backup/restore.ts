@@ -29,7 +29,10 @@ const insertCharacters = 500_000;
 const onTables = async <Result>(server: DatabaseServer, work: (tables: WholeTables) => Promise<Result>) =>
   await withWholeTables(await openConnection(server), work);
 
-/** Marks the database as being restored. It must be empty, or hold an unfinished restore, whose tables are dropped. */
+/**
+ * Marks the database as being restored. The database must be empty, except for tables left by an unfinished restore,
+ * which are dropped.
+ */
 const begin = async (tables: WholeTables): Promise<void> => {
   const names = (await tables.list()).map(({ table }) => table).filter((name) => name !== 'migration_lock');
   if (names.length > 0 && !names.includes(restoreMark))

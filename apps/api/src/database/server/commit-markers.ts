@@ -38,8 +38,8 @@ const generatedIdsOf = ({ first_id: first, id_step: step }: GeneratedRow): Gener
 });
 
 /**
- * A row that a transaction inserts, so the row exists exactly if the transaction committed. The marker also stores the
- * ids that the transaction generated, because the response with those ids may be lost.
+ * A row that a transaction inserts, so that the row exists if and only if the transaction committed. The marker also
+ * stores the ids that the transaction generated, because the response with those ids may be lost.
  */
 export class CommitMarker {
   readonly value = randomBytes(16);

@@ -1,6 +1,6 @@
 /**
- * The tables whose ids or tokens callers hold. After a restore or a failover, their AUTO_INCREMENT is raised, because
- * callers may still hold ids that the database has lost.
+ * The tables whose ids or tokens are handed out to callers. After a restore or a failover, their AUTO_INCREMENT is
+ * raised, because callers may still hold ids that the database has lost.
  */
 export const tablesWithHeldIds: readonly string[] = [
   'operations',

@@ -21,9 +21,9 @@ interface Traits {
    * Whether an outer join with SKIP LOCKED returns nulls for a locked row. If false, the whole result row is left out.
    */
   readonly skipsToNulls: boolean;
-  /** An expression whose value tells this server from its standbys. */
+  /** An SQL expression whose value distinguishes this server from its standbys. */
   readonly identity: string;
-  /** The session settings that this kind needs in addition to the common ones. A server that ignores any is refused. */
+  /** Extra session settings for this kind of server. Spool refuses a server that ignores any of them. */
   readonly values: Values;
   /** Session settings that are not verified, because results stay the same if a proxy drops them. */
   readonly preferences: Values;
@@ -33,7 +33,7 @@ interface Traits {
   readonly translate: (statement: string) => string;
 }
 
-/** How long one statement waits for a row. */
+/** How long a statement waits for a row lock. */
 const lockWaitSeconds = 3;
 const microseconds = (seconds: number): string => String(seconds * 1_000_000);
 const unlimited = '18446744073709551615';
@@ -94,7 +94,8 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
       sql_select_limit: '9223372036854775807',
       max_execution_time: '0',
       ob_trx_lock_timeout: microseconds(lockWaitSeconds),
-      // If the cluster has lost its majority, a waiting statement still counts as running. Only this timeout ends it.
+      // If the cluster loses its majority, a stuck statement still looks as if it is running. Only this timeout ends
+      // it.
       ob_query_timeout: microseconds(120),
       // The migration lock is held by a transaction, which must not time out.
       ob_trx_timeout: microseconds(86_400),

@@ -19,7 +19,10 @@ const connectionColumns = 'p.id AS id, p.user AS user, p.host AS host';
  */
 const isStranger = `p.id NOT IN (CONNECTION_ID(), ?) AND COALESCE(p.info, '') NOT LIKE '%FROM migration_lock%'`;
 
-/** Needs PROCESS and the Performance Schema, which MariaDB has off by default. */
+/**
+ * Finds the connections that hold a lock on a table. The query needs the PROCESS privilege and the Performance Schema,
+ * which is off by default in MariaDB.
+ */
 const selectHolders = `
   SELECT /* scan: the locks of tables */ DISTINCT ${connectionColumns},
     COALESCE(${transactionAgeSeconds}, p.time) AS age_s
@@ -30,15 +33,18 @@ const selectHolders = `
   WHERE ${isStranger} AND l.object_schema = DATABASE() AND l.object_name = ? AND l.lock_status = 'GRANTED'
   HAVING age_s > 1 ORDER BY age_s DESC LIMIT 3`;
 
-/** Needs the PROCESS privilege. Connections to other databases can use the table too, so they are listed, but last. */
+/**
+ * Finds the oldest open transactions, and needs the PROCESS privilege. Connections to other databases can use the table
+ * too, so they are included, but listed last.
+ */
 const selectTransactions = `
   SELECT /* scan: the open transactions */ ${connectionColumns}, ${transactionAgeSeconds} AS age_s
   FROM information_schema.innodb_trx JOIN information_schema.processlist p ON p.id = trx_mysql_thread_id
   WHERE ${isStranger} AND ${transactionAgeSeconds} > 1 ORDER BY p.db <=> DATABASE() DESC, trx_started LIMIT 3`;
 
 /**
- * Needs no privilege, because every user sees its own connections. A connection that has idled beyond Spool's
- * wait_timeout cannot be a replica's.
+ * Finds long-running or long-idle connections. It needs no privilege, because every user can see its own connections. A
+ * connection that has been idle for longer than Spool's wait_timeout cannot belong to a replica.
  */
 const selectConnections = `
   SELECT /* scan: the connections */ ${connectionColumns}, p.time AS age_s FROM information_schema.processlist p
@@ -61,7 +67,7 @@ const listOf = async (response: Promise<unknown>): Promise<string | null> => {
   }
 };
 
-/** Says who keeps a table in use, as exactly as the user's privileges allow. */
+/** Describes which connections are blocking a table, in as much detail as the database user's privileges allow. */
 export const describeBlockers = async (
   query: Query,
   table: string,

@@ -17,7 +17,7 @@ const waitBriefly = 'SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout
 /** Calls that queued behind the statement get this long to finish, so that they are not reported as its blockers. */
 const settleMs = 1_000;
 /**
- * During a long blockage, this pause leaves the table to normal traffic for nine tenths of the time. It must stay below
+ * The longest pause between attempts. It leaves the table free for normal traffic 90% of the time, and must stay below
  * the session's wait_timeout.
  */
 const longestPauseMs = 10_000;
@@ -35,7 +35,7 @@ const tableOf = (statement: string): string =>
 const summaryOf = (statement: string): string => statement.replaceAll(/\s+/g, ' ').replace(/(?: \(|,).*/, '');
 
 /**
- * Turns a lack of space into a ConfigError, which ends the start. A retry would repeat the whole build, only to run out
+ * Turns a lack of space into a ConfigError, which aborts startup. A retry would repeat the whole build, only to run out
  * of space again.
  */
 const withAdvice = (error: unknown, statement: string): unknown => {
@@ -57,7 +57,7 @@ export interface MigrationContext {
   readonly lockConnectionId?: string;
 }
 
-/** Runs the statements of migrations on one session, so that replicas keep serving beside them. */
+/** Runs migration statements in a way that lets replicas keep serving meanwhile. */
 export class OnlineStatements {
   private constructor(
     private readonly query: Query,
@@ -100,8 +100,8 @@ export class OnlineStatements {
     try {
       return await runWith(', ALGORITHM=INSTANT');
     } catch (error) {
-      // The errors for "this cannot be instant" differ between causes and versions, so any refusal leads to the next
-      // algorithm. A refusal for another reason is thrown again there.
+      // The error for "cannot be instant" varies by cause and version, so try the next algorithm after any refusal. An
+      // unrelated error will recur there and be thrown.
       if (errorKindOf(error) !== 'refused') throw error;
     }
     try {

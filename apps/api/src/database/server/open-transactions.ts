@@ -23,8 +23,8 @@ interface OldestRow {
 }
 
 /**
- * Returns no rows if the session lacks the privilege. Only trying tells, because a session keeps the global privileges
- * that it had when it connected.
+ * Returns no rows if the session lacks the PROCESS privilege. Running the query is the only reliable check, because a
+ * session keeps the global privileges that it had when it connected.
  */
 const readOldest = async (sql: Sql): Promise<OldestRow[]> => {
   try {

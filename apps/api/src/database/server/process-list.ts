@@ -22,8 +22,9 @@ export const isUnreadableList = (error: unknown): boolean =>
   errorNumberOf(error) === 3854 || (error instanceof Error && isUnreadableList(error.cause));
 
 /**
- * Returns the rows of a SELECT from the process list. If MySQL cannot fill that table, `fromShown` makes the rows from the
- * connections to this database. SHOW is only the fallback, because it cannot filter and a proxy may answer it itself.
+ * Returns the rows of a SELECT from the process list. If MySQL cannot read that table, this runs SHOW PROCESSLIST
+ * instead, and converts this database's connections with `fromShown`. SHOW is only the fallback, because it cannot
+ * filter, and because a proxy may answer in place of the server.
  */
 export const readProcessList = async <Row>(
   selected: Promise<unknown>,

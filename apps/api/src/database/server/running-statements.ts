@@ -56,7 +56,7 @@ const idleCommand = 'Sleep';
 export const isRunningStatement = async (query: Query, session: SessionId): Promise<boolean> =>
   ((await readProcess(query, session))?.command ?? idleCommand) !== idleCommand;
 
-/** The process list shows such a state during a wait for a table, a backup or the disk, but not for a row. */
+/** Matches the process state during a wait for a table, a backup or the disk. A row lock wait has no such state. */
 const namedWait = /^waiting for/i;
 
 /** A digest of the statement that a connection is running, if that statement may be waiting for a row. */
@@ -88,9 +88,9 @@ const isCommitting = ({ is_commit, state }: ProcessRow): boolean =>
   Number(is_commit) === 1 || /semi-sync/i.test(state ?? '');
 
 /**
- * Kills a session whose client has given up, because MySQL would keep its thread for as long as it waits for a table.
- * If the client is already disconnected, the server may have restarted and given the id to another session. In that
- * case the session is killed only if it waits for such a lock.
+ * Kills a session whose client has given up, because MySQL would keep its thread for as long as it waits for a table
+ * lock. If the client is already disconnected, the server may have restarted and reused the id. In that case, the
+ * session is killed only if it is waiting for a table or backup lock.
  */
 export const endAbandonedSession = async (
   query: Query,

@@ -85,8 +85,8 @@ const noSuchTable = 1146;
 const maxLooksForTable = 100;
 
 /**
- * Retries while the table is missing. OceanBase may report that a table which another replica has just created exists,
- * and still fail to read it.
+ * Inserts the lock row if needed. Retries on "no such table", because OceanBase may briefly fail to read a table that
+ * another replica has just created.
  */
 const insertMissingRow = async (connection: Connection): Promise<void> => {
   for (let look = 1; ; look += 1) {
@@ -173,8 +173,8 @@ export class MigrationLock {
       throw refusalOf(this.identity, 'waits for a locked row despite SKIP LOCKED');
     });
     if (rows.length === 0) return;
-    // The lock may just have been lost, with its connection or with a transaction that a cluster aborted. Then this
-    // statement fails, and the start is retried instead of blaming the server.
+    // Check that the lock is still held, because its connection may have broken or a cluster may have aborted its
+    // transaction. If so, this statement throws, and startup is retried instead of rejecting the server.
     await this.connection.query(anyStatement);
     throw refusalOf(this.identity, 'hands out a row that another connection has locked');
   }

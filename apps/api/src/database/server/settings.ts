@@ -53,7 +53,7 @@ export const readServerType = async (connection: Connection): Promise<ServerType
 
 /** The server ends a stalled replica's connection, and with it its locks, after this time. */
 export const waitTimeoutSeconds = 20;
-/** How long one statement waits for a table. Migrations have their own limit (`online-statements.ts`). */
+/** How long one statement waits for a table lock. Migrations have their own limit (`online-statements.ts`). */
 const tableWaitTimeoutSeconds = 86_400;
 
 /** The connection uses the same collation as the tables. */
@@ -102,8 +102,8 @@ const noTimeLimit = '/*!50708 , max_execution_time = 0 */ /*M! , max_statement_t
 
 /**
  * Begins a transaction for a few reads on an unprepared session, on any kind of server. The short lock_wait_timeout
- * makes the server end a wait for a table before the client gives up. Otherwise the server might keep the thread of a
- * client that has left.
+ * makes a wait for a table lock fail before the client gives up. Otherwise the server might keep the thread after the
+ * client has left.
  */
 export const beginningOfBriefRead: readonly string[] = [
   `SET SESSION ${assignments({
@@ -119,7 +119,7 @@ export const beginningOfBriefRead: readonly string[] = [
   'START TRANSACTION',
 ];
 
-/** The largest statement that the limits of the API allow has 12 MiB; this is also MariaDB's default. */
+/** The API's limits allow statements of up to 12 MiB. The minimum is 16 MiB, which is also MariaDB's default. */
 const minPacketBytes = 16 * 1024 * 1024;
 const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
 

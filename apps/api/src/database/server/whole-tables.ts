@@ -38,8 +38,8 @@ export class WholeTables {
   }
 
   /**
-   * The table's AUTO_INCREMENT, or null if it has generated no id. MySQL's information_schema could be a day out of
-   * date.
+   * The table's AUTO_INCREMENT, or null if it has generated no id. The value comes from SHOW CREATE TABLE, because
+   * MySQL's information_schema can be a day out of date.
    */
   async nextId(table: string): Promise<string | null> {
     const [row] = await this.rows(`SHOW CREATE TABLE ${quoted(table)}`);
@@ -97,12 +97,12 @@ export class WholeTables {
   }
 }
 
-/** Runs work on the tables of a connection, and closes it. */
+/** Runs `work` on a connection's tables, and then closes the connection. */
 export const withWholeTables = async <Result>(
   connection: Connection,
   work: (tables: WholeTables) => Promise<Result>,
 ): Promise<Result> => {
-  // The next statement reports a loss of the connection.
+  // Ignore the event. If the connection is lost, the next statement fails.
   connection.on('error', () => undefined);
   try {
     return await work(new WholeTables(connection));
