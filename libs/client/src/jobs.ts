@@ -123,7 +123,7 @@ export class JobValidationError extends NonRetryableError {
   }
 
   override readonly name: string = 'JobValidationError';
-  /** Set when the error ends a wait for that task. */
+  /** The id of the awaited task, if `waitFor` or `enqueueAndWait` threw this error. */
   declare readonly taskId?: string;
 
   constructor(
@@ -142,7 +142,7 @@ export class JobFailedError extends Error {
   }
 
   override readonly name = 'JobFailedError';
-  /** Set when the error ends a wait for that task. */
+  /** The id of the awaited task, if `waitFor` or `enqueueAndWait` threw this error. */
   declare readonly taskId?: string;
 
   constructor(readonly task: Task) {

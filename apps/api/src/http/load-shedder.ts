@@ -29,7 +29,7 @@ const tooMuchOfOne = (own: number, unit: string): SpoolError =>
   );
 
 /**
- * Shares a capacity fairly. No holder may take more than the amount that would remain free. A single holder therefore
+ * Shares a capacity fairly. A holder cannot grow beyond the amount that would remain free. A single holder therefore
  * gets at most half, which leaves room for others.
  */
 class SharedCapacity {

@@ -121,7 +121,7 @@ export class MemorySpool {
    * Moves the clock forward by up to 400 days. Tasks become due or expire, schedules enqueue their tasks, and holds and
    * overrides end. Leases lapse, even if their handlers are still running.
    *
-   * No handler runs during the call, so a schedule with the default `overlap` runs at most once per call. Advance one
+   * No handler runs during the call, so a schedule with the default `overlap` skips runs after the first. Advance one
    * period at a time, and call {@link drain} after each period.
    *
    * @throws {RangeError} If more than 100,000 schedule runs become due in one call.
