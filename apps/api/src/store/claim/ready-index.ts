@@ -11,8 +11,8 @@ import { withReadyStoppers } from '../leases/stoppers.js';
 import type { LiveTask } from '../tasks/tasks.js';
 
 /*
- * The ready index has the eligible tasks of a queue by lane, priority, time and id (ADR 37). The main lane, whose name is
- * empty, has all tasks except the parked ones: see `lanes.ts`.
+ * The ready index sorts a queue's eligible tasks by lane, priority, time and id (ADR 37). The main lane, whose name is
+ * the empty string, holds every task that is not parked (see `lanes.ts`).
  */
 
 export const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);

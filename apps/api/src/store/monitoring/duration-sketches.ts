@@ -3,7 +3,7 @@ import { DurationSketch } from '../../shared/duration-sketch.js';
 import { sqlTime } from '../../shared/time.js';
 import { deferRows, rowTable } from '../sql/key-lists.js';
 
-/** The measured durations: `wait` from the scheduled time to the dequeue, `run` from there to the end of the attempt. */
+/** The measured durations. `wait` is from the scheduled time to the dequeue, and `run` is the attempt's length. */
 export type Measured = 'wait' | 'run';
 
 export type Sketches = Readonly<Record<Measured, DurationSketch>>;

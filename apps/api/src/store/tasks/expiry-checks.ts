@@ -20,7 +20,10 @@ const upsertChecks =
   'INSERT INTO expiry_checks (task_id, check_at) VALUES ? ON DUPLICATE KEY UPDATE check_at = VALUES(check_at)';
 const deleteById = `
   DELETE /* any order */ c FROM ${idTable} j STRAIGHT_JOIN expiry_checks c FORCE INDEX (PRIMARY) ON c.task_id = j.id`;
-/** The id breaks ties, so that all replicas cut a backlog into the same batches. OceanBase returns ties in any order. */
+/**
+ * The id breaks ties, so that all replicas split a backlog into the same batches. Otherwise OceanBase returns ties in
+ * any order.
+ */
 const selectDue = (order: 'ASC' | 'DESC'): string => `
   SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)
   LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = c.task_id

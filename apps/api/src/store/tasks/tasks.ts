@@ -33,7 +33,7 @@ export const carriedInto = carriedColumns.join(', ');
 
 /**
  * A live task's queue and thread. They are first read without a lock, and rechecked once the task is locked. They
- * change only in the cases of R26 and R27.
+ * change only when a cancelled task is restored (R26) or a task is moved (R27).
  */
 export interface TaskLocation {
   readonly id: string;

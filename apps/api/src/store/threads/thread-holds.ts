@@ -100,7 +100,10 @@ export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
   if (keys.length > 0) sql.defer(...deleteByKey(keys));
 };
 
-/** Deletes the holds on a queue's own threads. Used when a queue without live tasks stops having its own threads. */
+/**
+ * Deletes the holds on a queue's own threads, when the queue is deleted or changes its `threadScope`. The queue must
+ * have no live tasks.
+ */
 export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
   const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
   deleteHolds(
