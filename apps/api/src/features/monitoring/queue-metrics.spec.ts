@@ -11,7 +11,7 @@ const aQueue = (id: number, changes: Partial<QueueNumbers> = {}): QueueNumbers =
   limits: {},
   tasks: { ready: id, scheduled: 0, backoff: 0, waiting: 0, in_progress: 0, dead: 0, completed: 0 },
   oldestReadyAgeMs: id * 1_000,
-  heldThreadMs: 0,
+  blockingRunMs: 0,
   workers: 1,
   unhandledTasks: 0,
   holds: { threads: 0, deaths: 0, sinceMs: 0 },

@@ -73,7 +73,7 @@ export const installationMetrics = (
     ),
     gauge(
       'spool_queue_held_thread_age_seconds',
-      (queues) => Math.max(...queues.map(({ heldThreadMs }) => heldThreadMs)) / 1_000,
+      (queues) => Math.max(...queues.map(({ blockingRunMs }) => blockingRunMs)) / 1_000,
     ),
     gauge('spool_queue_thread_holds', (queues) => sum(queues.map(({ holds }) => holds.threads))),
     gauge('spool_queue_workers', (queues) => sum(queues.map(({ workers }) => workers))),

@@ -42,7 +42,7 @@ export interface QueueNumbers {
   /** How long the oldest ready task has waited, or 0 if no task is ready. Ignores tasks that overrides hold back. */
   readonly oldestReadyAgeMs: number;
   /** The longest run time so far among running tasks that block other tasks in their threads. 0 if there are none. */
-  readonly heldThreadMs: number;
+  readonly blockingRunMs: number;
   readonly holds: HoldCounts;
   /** The number of workers that dequeued in the last five minutes. */
   readonly workers: number;
@@ -194,8 +194,8 @@ const emptyWalk: EligibleWalk = {
   workersOfAllTypes: 0,
 };
 
-/** Returns a map from queue id to {@link QueueNumbers.heldThreadMs}. Only the oldest leases are checked. */
-const readHeldThreads = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
+/** Returns a map from queue id to {@link QueueNumbers.blockingRunMs}. Only the oldest leases are checked. */
+const readBlockingRuns = async (sql: Sql, leases = maxLeases): Promise<Map<number, number>> => {
   const rows = await sql.rows<{ queue_id: number; held_ms: Amount }>(selectHeldThreads, [leases]);
   const longest = new Map<number, number>();
   for (const { queue_id: id, held_ms: heldMs } of rows)
@@ -257,7 +257,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
   const ids = queues.map(({ id }) => id);
   const counters = await readCounters(sql, ids);
   const eligible = await walkTwice(sql, ids);
-  const held = await readHeldThreads(sql);
+  const blockingRuns = await readBlockingRuns(sql);
   const holds = await countHolds(sql);
   const unhandled = await countUnhandled(sql, eligible);
   const lateSchedules = await countLateSchedules(sql, lateSeconds, mostLate);
@@ -273,7 +273,7 @@ export const readInstallationNumbers = async (sql: Sql): Promise<InstallationNum
       openBreaker: breaker?.state === 'open' ? breaker : null,
       tasks: phasesOf(counters.get(id) ?? noCounters, walk),
       oldestReadyAgeMs: walk.oldestReadyAgeMs,
-      heldThreadMs: held.get(id) ?? 0,
+      blockingRunMs: blockingRuns.get(id) ?? 0,
       holds: holds.get(id) ?? noHolds,
       workers: walk.workers,
       unhandledTasks: unhandled.get(id) ?? 0,

@@ -56,8 +56,8 @@ interface Known {
   readonly nowMs: number;
 }
 
-/** Read limits: waiting tasks per queue, threads per source in {@link readSuspects}, and members per thread. */
-const most = { waiting: 1_000, suspects: 50, members: 50 } as const;
+/** Read limits: waiting tasks per queue, threads per source in {@link readKnownStuck}, and members per thread. */
+const most = { waiting: 1_000, threads: 50, members: 50 } as const;
 /**
  * The total sample size for all queues with more than `most.waiting` waiting tasks. `WaitingWalk` finds the stalls
  * outside the sample.
@@ -75,9 +75,9 @@ const selectMembers = `(
   WHERE ready_at IS NULL AND since < ?)`;
 const selectReadyThreads = `(
   SELECT t.thread_key FROM (SELECT thread_key ${fromFirstReady}) h
-  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.suspects})`;
+  STRAIGHT_JOIN threads t FORCE INDEX (PRIMARY) ON t.thread_key = h.thread_key WHERE t.size > 1 LIMIT ${most.threads})`;
 const selectOldestHolds = `
-  SELECT thread_key FROM thread_holds FORCE INDEX (thread_holds_by_age) WHERE held_at < ? ORDER BY held_at LIMIT ${most.suspects}`;
+  SELECT thread_key FROM thread_holds FORCE INDEX (thread_holds_by_age) WHERE held_at < ? ORDER BY held_at LIMIT ${most.threads}`;
 const selectFronts = `
   SELECT t.thread_key, t.thread_id, t.scope_queue_id, t.front_task_id, f.queue_id, f.ready_at,
     l.task_id AS running_id, l.started_at, h.queue_id AS hold_queue_id, h.held_at
@@ -106,10 +106,10 @@ interface FrontRow extends KeyRow {
 const keyOf = (row: KeyRow): string => row.thread_key.toString('hex');
 
 /**
- * Returns the keys of threads that are already known to be stuck (unrelated to the suspects of R33). Reading their
+ * Returns the keys of threads that are already known to be stuck. Reading their
  * members directly finds stalled tasks long before a scan of a large queue would.
  */
-const readSuspects = async (
+const readKnownStuck = async (
   sql: Sql,
   { queues, leases, retries }: Known,
   before: Date,
@@ -127,7 +127,7 @@ const readSuspects = async (
       .flatMap(({ thread }) =>
         thread === null || thread.waiting === 0 ? [] : threadKeyOf(thread.scopeQueueId, thread.id),
       )
-      .slice(0, most.suspects),
+      .slice(0, most.threads),
   );
   return new Set([...[...ready, ...held].map(keyOf), ...blocked]);
 };
@@ -150,11 +150,11 @@ const readOverdue = async (sql: Sql, known: Known, walk: WaitingWalk): Promise<M
     crowded.map(({ id }) => id),
     before,
   );
-  const suspects = crowded.length > 0 ? await readSuspects(sql, known, before) : [];
+  const knownStuck = crowded.length > 0 ? await readKnownStuck(sql, known, before) : [];
   const further = await selectEach<MemberRow>(
     sql,
     selectMembers,
-    keyValues(suspects).map((key) => [key, before, before]),
+    keyValues(knownStuck).map((key) => [key, before, before]),
   );
   return [...indexBy([...first, ...walked, ...further], ({ id }) => id).values()].sort(
     (left, right) => left.since.getTime() - right.since.getTime(),
@@ -203,7 +203,7 @@ const blockerOf = (row: FrontRow, { queues, longTaskIds, restrictions, nowMs }: 
 const longestOfEachCause = (stalls: readonly StalledThread[]): string[] => {
   const sorted = stalls.toSorted((left, right) => left.dueAtMs - right.dueAtMs);
   const alike = groupBy(sorted, ({ queueId, blocker }) => `${queueId} ${blocker.queueId} ${blocker.state}`);
-  return [...alike.values()].flatMap((some) => some.slice(0, most.suspects).map(({ taskId }) => taskId));
+  return [...alike.values()].flatMap((some) => some.slice(0, most.threads).map(({ taskId }) => taskId));
 };
 
 /** Finds the stalled threads. Queues without waiting tasks are not queried. */

@@ -231,14 +231,14 @@ describe('The numbers of the database for metrics', () => {
       tasks: { ready: 1, scheduled: 2, backoff: 1, waiting: 2, in_progress: 1, dead: 1, completed: 1 },
     });
     expect(numbers?.oldestReadyAgeMs).toBeGreaterThan(20 * 365 * 24 * hourMs);
-    expect(numbers?.heldThreadMs).toBeGreaterThan(0);
+    expect(numbers?.blockingRunMs).toBeGreaterThan(0);
   });
 
   it('ignore a thread without waiting members', async () => {
     const queue = await here.makeQueue();
     await here.enqueueBatch(queue, [{ threadId: freshName('thread') }, {}]);
     await here.dequeue(queue, { max: 2 });
-    expect(await numbersOf(queue)).toMatchObject({ heldThreadMs: 0, oldestReadyAgeMs: 0 });
+    expect(await numbersOf(queue)).toMatchObject({ blockingRunMs: 0, oldestReadyAgeMs: 0 });
   });
 
   it('are paused queues, and the last migration', async () => {
