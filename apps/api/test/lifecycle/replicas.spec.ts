@@ -1,4 +1,4 @@
-// @nightly It kills and restarts replicas under traffic.
+// @slow It kills and restarts replicas under traffic.
 import type { Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';

@@ -1,4 +1,4 @@
-// @nightly It runs many seeds.
+// @slow It runs many seeds.
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from '@jest/globals';
 import { RetryAfterError, SpoolClient, Worker, type Handler } from '@spool/client';

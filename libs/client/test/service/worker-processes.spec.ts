@@ -1,4 +1,4 @@
-// @nightly It waits for real timeouts.
+// @slow It waits for real timeouts.
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Worker } from '@spool/client';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';

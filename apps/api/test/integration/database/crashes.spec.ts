@@ -1,4 +1,4 @@
-// @nightly It kills and restarts replicas under traffic.
+// @slow It kills and restarts replicas under traffic.
 import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type LeasedTask, limits, type Problem } from '@spool/contracts';

@@ -1,4 +1,4 @@
-// @nightly It cuts a connection at each statement of each call.
+// @slow It cuts a connection at each statement of each call.
 import { eventually } from '@spool/test-bed/support/eventually.js';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Call } from '@spool/test-bed/caller.js';
