@@ -1,5 +1,5 @@
 // @slow It has many cases on a real database.
-import { beforeAll, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   limits,
   pageOf,
@@ -33,6 +33,12 @@ const schedules = new ScheduleCalls(spool.call);
 
 // The tests run the job themselves, so that each sees every turn.
 beforeAll(() => stopJobs(spool.application));
+
+// On a slow server, the schedules of earlier tests would fall due and be counted by a later test.
+afterEach(async () => {
+  for (const { name } of await readRows(spool, 'SELECT name FROM schedules'))
+    await spool.call('DELETE', `/v1/schedules/${name}`);
+});
 
 /** Runs the job until no time is due; returns how many times were passed. */
 const run = async (): Promise<number> => {
