@@ -56,7 +56,13 @@ const otherProjects = {
   message: 'Another project is imported by its package name.',
 };
 const apiPackages = {
-  group: ['@spool/*', '!@spool/thread-engine', '!@spool/contracts', '!@spool/contracts/cron'],
+  group: [
+    '@spool/*',
+    '!@spool/thread-engine',
+    '!@spool/contracts',
+    '!@spool/contracts/cron',
+    '!@spool/contracts/database-url',
+  ],
   message: 'api imports thread-engine and contracts alone.',
 };
 const drivers = {

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { isNativeError } from 'node:util/types';
+import { strictest, type TlsMode, verifiesCertificate } from '@spool/contracts/database-url';
 import { type DatabaseUrl, DatabaseUrlError } from './database-url.js';
-import { readTlsParameters, strictest, type TlsMode, type TlsRequest } from './tls-parameters.js';
+import { readTlsParameters, type TlsRequest } from './tls-parameters.js';
 
 /** `SPOOL_DATABASE_TLS` and the content of its files. */
 export interface TlsSettings {
@@ -64,7 +65,7 @@ const checkCiphers = ({ ciphers }: TlsRequest): void => {
 
 /** Whether only the database server can read what Spool sends over the connection. */
 export const protectsPassword = ({ socketPath }: DatabaseUrl, { mode }: DatabaseTls): boolean =>
-  socketPath !== null || mode === 'verify-ca' || mode === 'verify-identity';
+  socketPath !== null || verifiesCertificate(mode);
 
 /**
  * Combines the TLS options of the URL and of the settings. The stricter mode wins, and a file in the settings overrides

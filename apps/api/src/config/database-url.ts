@@ -1,4 +1,11 @@
 import { isIP } from 'node:net';
+import {
+  decodeEscapes,
+  isPort,
+  splitAddress,
+  splitAt,
+  splitDatabaseUrl,
+} from '@spool/contracts/database-url';
 
 /** A `DATABASE_URL` that cannot be used. The message is shown after the setting's name, and never quotes a value. */
 export class DatabaseUrlError extends Error {
@@ -30,26 +37,14 @@ export interface DatabaseUrl {
 const form = 'mysql://user:password@host:port/name';
 const defaultPort = 3_306;
 
-/**
- * The scheme may end with a driver's name, as in `mysql+pymysql`. A suffix that asks for TLS or SRV records is refused.
- */
-const scheme = /^(jdbc:)?(mysql2?|mariadb|oceanbase)(\+(?!\w*(ssl|tls|srv))\w+)?:\/\//i;
+const schemes = new Set(['mysql', 'mysql2', 'mariadb', 'oceanbase']);
+/** A driver's name, as in `mysql+pymysql`, has no effect. So a name that asks for TLS or SRV records is refused. */
+const refusedDriver = /ssl|tls|srv/i;
 const socketKeys = new Set(['socket', 'socketpath', 'unixsocket', 'localsocket']);
 const aboutTls = /ssl|tls|cert|encrypt|(?<!in)secure|truststore|keystore|checkhostname|rejectunauthorized/i;
 
 /** Returns the text unchanged if it has an invalid `%` escape, because such a text was never encoded. */
-const decode = (text: string): string => {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-};
-
-const splitAt = (text: string, separator: string): [before: string, after: string | null] => {
-  const place = text.indexOf(separator);
-  return place < 0 ? [text, null] : [text.slice(0, place), text.slice(place + 1)];
-};
+const decode = (text: string): string => decodeEscapes(text) ?? text;
 
 /** `docker run --env-file` and many web forms keep the quotes around a value. */
 const unquote = (text: string): string => text.trim().replace(/^(["'])\s*(.*?)\s*\1$/s, '$2');
@@ -75,39 +70,31 @@ const addressOf = (written: string): { host: string; port: number } => {
     throw new DatabaseUrlError(
       'must name one host. To use several database servers, put a proxy in front of them',
     );
-  const match = /^(?:\[(.+)\]|([^\s:#()<>[\]]*))(?::([^:]*))?$/.exec(address);
-  const [, bracketed, name = '', digits = ''] = match ?? [];
-  const host = decode(bracketed ?? name);
-  if (match === null || (bracketed !== undefined && isIP(host) !== 6))
+  const parts = splitAddress(address);
+  if (parts === null || (parts.isBracketed ? isIP(decode(parts.host)) !== 6 : /[\s()]/.test(parts.host)))
     throw new DatabaseUrlError('must have a host name, an IPv4 address, or an IPv6 address in brackets');
-  const port = digits === '' ? defaultPort : Number(digits);
-  if (!/^[0-9]*$/.test(digits) || port < 1 || port > 65_535)
-    throw new DatabaseUrlError(`must have a port from 1 to 65535, as in ${form}`);
-  return { host, port };
+  const port = parts.port ?? defaultPort;
+  if (!isPort(port)) throw new DatabaseUrlError(`must have a port from 1 to 65535, as in ${form}`);
+  return { host: decode(parts.host), port };
 };
 
-/**
- * Splits the URL by hand, because `URL` refuses an empty host, and cuts OceanBase's user `name@tenant#cluster` at `#`.
- */
 const partsOf = (text: string) => {
-  const url = unquote(text);
-  if (!scheme.test(url)) throw new DatabaseUrlError(`must begin with mysql:// or mariadb://, as in ${form}`);
-  const [location, query] = splitAt(url.replace(scheme, ''), '?');
-  const [authority, path] = splitAt(location, '/');
-  const parameters = (query ?? '')
+  const url = splitDatabaseUrl(unquote(text).replace(/^jdbc:/i, ''));
+  if (url === null || !schemes.has(url.scheme) || refusedDriver.test(url.driver))
+    throw new DatabaseUrlError(`must begin with mysql:// or mariadb://, as in ${form}`);
+  const { path, query } = url;
+  const parameters = query
     .split(/&(?:amp;)?/)
     .filter((pair) => pair !== '')
     .map(parameterOf);
-  const isCut = path === null ? query?.includes('@') : /@.*\//.test(path);
-  if (isCut === true || parameters.some(({ name }) => name.includes('@')))
+  const isCut = path === null ? query.includes('@') : /@.*\//.test(path);
+  if (isCut || parameters.some(({ name }) => name.includes('@')))
     throw new DatabaseUrlError(
       'has an @ after a / or a ?, so its password probably contains one of these characters. In the password, write / as %2F and ? as %3F, or put the password in SPOOL_DATABASE_PASSWORD',
     );
   if (path === null || !/^[^/]+$/.test(path))
     throw new DatabaseUrlError(`must name one database after the host, as in ${form}`);
-  const at = authority.lastIndexOf('@');
-  const [user, password] = splitAt(authority.slice(0, Math.max(at, 0)), ':');
-  return { user, password: password ?? '', address: authority.slice(at + 1), path, parameters };
+  return { ...url, path, parameters };
 };
 
 /**

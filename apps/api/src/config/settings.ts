@@ -1,4 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { strictest, type TlsMode } from '@spool/contracts/database-url';
 import { z } from 'zod';
 import { parseApiKey } from '../shared/credentials.js';
 import { databaseTlsOf, protectsPassword } from './database-tls.js';
@@ -21,7 +22,7 @@ import {
   text,
   wholeNumber,
 } from './setting-types.js';
-import { readTlsParameters, strictest, type TlsMode } from './tls-parameters.js';
+import { readTlsParameters } from './tls-parameters.js';
 
 /** Every setting of the service: one environment variable each. `npm run docs:reference` writes them to docs/reference/settings.md. */
 export const environmentSchema = z

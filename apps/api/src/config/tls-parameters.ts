@@ -1,13 +1,6 @@
+import { strictest, type TlsMode, tlsModeNamed } from '@spool/contracts/database-url';
 import { z } from 'zod';
 import { DatabaseUrlError, describeParameter, type UrlParameter } from './database-url.js';
-
-/** From the weakest to the strictest. `preferred` encrypts when the server offers TLS. */
-const tlsModes = ['off', 'preferred', 'required', 'verify-ca', 'verify-identity'] as const;
-
-export type TlsMode = (typeof tlsModes)[number];
-
-export const strictest = (...modes: readonly TlsMode[]): TlsMode =>
-  tlsModes.findLast((mode) => modes.includes(mode)) ?? 'off';
 
 /** The TLS options that a URL asks for. `ca`, `cert` and `key` are either paths or PEM text. */
 export interface TlsRequest {
@@ -37,27 +30,12 @@ const choice = (modes: Readonly<Record<string, TlsMode>>): Reader => {
 const flag = (yes: TlsMode, no: TlsMode = 'off'): Reader =>
   choice({ true: yes, 1: yes, yes, on: yes, false: no, 0: no, no, off: no });
 
-const namedMode = choice({
-  disabled: 'off',
-  disable: 'off',
-  none: 'off',
-  allow: 'preferred',
-  prefer: 'preferred',
-  preferred: 'preferred',
-  require: 'required',
-  required: 'required',
-  trust: 'required',
-  skipverify: 'required',
-  noverify: 'required',
-  verifyca: 'verify-ca',
-  verifyfull: 'verify-identity',
-  verifyidentity: 'verify-identity',
-});
-
 const modeOrFlag =
   (yes: TlsMode): Reader =>
-  (value) =>
-    namedMode(value) ?? flag(yes)(value);
+  (value) => {
+    const mode = tlsModeNamed(value);
+    return mode === undefined ? flag(yes)(value) : { mode };
+  };
 
 const pem = z.union([z.string(), z.array(z.string()).transform((parts) => parts.join('\n'))]);
 

@@ -29,6 +29,10 @@ it.each([
   [{ URL: 'mysql://a:secret#@db/shop' }, 'must look like'],
   [{ URL: 'mysql://a:x@secret/y@db/shop' }, 'must look like'],
   [{ URL: 'mysql://a:secret%@db/shop' }, 'must look like'],
+  [{ URL: 'mysql://a:secret@db:0/shop' }, 'must look like'],
+  [{ URL: 'mysql://a:secret@db:65536/shop?port=3306' }, 'must look like'],
+  [{ URL: 'mysql://a:secret@[db]/shop' }, 'must look like'],
+  [{ URL: 'mysql://a:secret@db/shop?ssl=true' }, 'The parameter ssl of SPOOL_OUTBOX_DATABASE_URL must be'],
   [{ URL: 'mysql://a:secret@db' }, 'must look like'],
   [{ URL: 'mysql://a:secret@db/shop?useSSL=true' }, 'only the parameter'],
   [{ URL: 'postgres://a:secret@db/shop?sslmode=perhaps' }, 'must be one of'],
@@ -75,6 +79,14 @@ it.each([
   ['postgres:///shop', { user: userInfo().username, socketPath: expect.stringMatching(/PGSQL.5432$/) }],
   ['mysql+pymysql://a@localhost/shop?unix_socket=/run/my.sock', { socketPath: '/run/my.sock' }],
   ['mysql://a@%2Frun%2Fmy.sock/shop?ssl-mode=PREFERRED', { socketPath: '/run/my.sock', tls: null }],
+  ['mysql://a@%2Frun%2Fmy(1).sock/shop', { socketPath: '/run/my(1).sock' }],
+  ['mysql://a@/shop?socket=/a+b%zz%20c', { socketPath: '/a b%zz c' }],
+  ['mysql://a:b:c@[0:0::A]:03307/shop', { host: '::a', port: 3307, password: 'b:c' }],
+  ['mysql://a:b\n@db:/other/../shop#', { host: 'db', port: 3306, password: 'b' }],
+  ['mysql://a@db:0/shop?port=3307', { port: 3307 }],
+  ['mysql://a@db/shop?ssl=off', { tls: null }],
+  ['mysql://a@db/shop?ssl=no_verify', { tls: { rejectUnauthorized: false } }],
+  ['mysql://a@db/shop?sslmode=VerifyFull', { tls: { rejectUnauthorized: true, verifyIdentity: true } }],
 ])('reads %j', async (URL, settings) => {
   expect(await read({ URL })).toMatchObject({ user: 'a', database: 'shop', ...settings });
 });

@@ -1,24 +1,16 @@
 import { existsSync } from 'node:fs';
 import type { Dialect } from '@spool/client/outbox';
+import {
+  strictest,
+  type TlsMode,
+  tlsModeNamed,
+  tlsModes,
+  verifiesCertificate,
+} from '@spool/contracts/database-url';
 import { usageError } from '../errors.js';
 import { readTextFile } from '../input/text.js';
 
 export const prefix = 'SPOOL_OUTBOX_DATABASE';
-
-/** From the weakest to the strictest. */
-const tlsModes = ['off', 'preferred', 'required', 'verify-ca', 'verify-identity'] as const;
-type TlsMode = (typeof tlsModes)[number];
-
-/** The names of PostgreSQL and MySQL. `no-verify` is from the driver pg. */
-const otherModeNames = new Map<string, TlsMode>([
-  ['disable', 'off'],
-  ['disabled', 'off'],
-  ['allow', 'preferred'],
-  ['prefer', 'preferred'],
-  ['require', 'required'],
-  ['no-verify', 'required'],
-  ['verify-full', 'verify-identity'],
-]);
 
 /** `ssl` is from asyncpg. */
 const modeParameter = /^ssl([-_]?mode)?$/i;
@@ -73,8 +65,7 @@ export interface Tls extends Readonly<Files> {
 export type Warn = (message: string) => void;
 
 const tlsModeOf = (text: string, origin: string, names = tlsModes.join(', ')): TlsMode => {
-  const name = text.toLowerCase().replace('_', '-');
-  const mode = otherModeNames.get(name) ?? tlsModes.find((known) => known === name);
+  const mode = tlsModeNamed(text);
   if (mode === undefined) throw usageError(`${origin} must be one of ${names}.`);
   return mode;
 };
@@ -159,12 +150,11 @@ export const readTls = async (
   for (const [parameter, name] of variablesOfParameters[dialect])
     environment[name] = parameters.get(parameter) || variables[name];
   const postgres = dialect === 'postgres' ? environment : {};
-  const modes = [
+  const mode = strictest(
     tlsModeOf(environment[`${prefix}_TLS`] || 'off', `${prefix}_TLS`),
     ...urlModesOf(parameters),
     ...postgresModesOf(postgres),
-  ];
-  const mode = tlsModes.findLast((known) => modes.includes(known)) ?? 'off';
+  );
   for (const [name, value] of Object.entries(environment))
     if (
       value &&
@@ -174,7 +164,7 @@ export const readTls = async (
       warn(`The relay does not support ${name}. Its mode of TLS is ${mode}, which ${prefix}_TLS can raise.`);
   const own = await readOwnFiles(environment, mode);
   if (mode === 'off') return null;
-  const verifies = mode === 'verify-ca' || mode === 'verify-identity';
+  const verifies = verifiesCertificate(mode);
   return {
     rejectUnauthorized: verifies,
     verifyIdentity: mode === 'verify-identity',

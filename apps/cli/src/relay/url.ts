@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
 import type { Dialect } from '@spool/client/outbox';
+import { decodeEscapes, isPort, splitAddress, splitDatabaseUrl } from '@spool/contracts/database-url';
 import { usageError } from '../errors.js';
 import { isTlsParameter, prefix } from './tls.js';
 
@@ -44,42 +45,52 @@ const invalidUrl = (): Error =>
   );
 
 const decoded = (text: string): string => {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    throw invalidUrl();
-  }
+  const plain = decodeEscapes(text);
+  if (plain === null) throw invalidUrl();
+  return plain;
 };
 
-/** `URL` refuses a user without a host, which is how a URL for a socket begins. */
-const noHost = 'no-host.invalid';
+/** The URL standard ignores tabs and line breaks, and at the end an empty fragment and control characters. */
+const withoutIgnored = (text: string): string =>
+  text
+    .trim()
+    .replaceAll(/[\t\n\r]/g, '')
+    .replace(/#?[^!-\uFFFF]*$/, '');
 
-const parse = (text: string): { readonly dialect: Dialect; readonly url: URL } => {
-  const [, scheme = '', authority = '', rest = ''] =
-    /^([a-z]+)(?:\+\w+)?:\/\/([^/]*)(.*)$/is.exec(text.trim()) ?? [];
-  const dialect = dialects.get(scheme.toLowerCase());
-  const whole = `database://${authority.replace(/(?<=^|@)(?=(?::\d*)?$)/, noHost)}${rest}`;
-  if (dialect === undefined || !URL.canParse(whole)) throw invalidUrl();
-  const url = new URL(whole);
-  if (url.hash !== '' || !/^\/[^/@]+$/.test(url.pathname)) throw invalidUrl();
-  return { dialect, url };
+/** The relay follows the URL standard more closely than the service, because the application reads the same URL. */
+const parse = (given: string) => {
+  const text = withoutIgnored(given);
+  const url = splitDatabaseUrl(text);
+  if (url === null || text.includes('#')) throw invalidUrl();
+  const dialect = dialects.get(url.scheme);
+  const address = splitAddress(url.address);
+  if (dialect === undefined || address === null) throw invalidUrl();
+  // `URL` normalises an IPv6 address and the path, and decodes the parameters. It needs a host, and without the `#` it
+  // would trim the last parameter.
+  const location = `database://${address.host === '' ? 'socket' : ''}${url.address}/${url.path ?? ''}?${url.query}#`;
+  if (!URL.canParse(location)) throw invalidUrl();
+  const { hostname, pathname, searchParams } = new URL(location);
+  if (!/^\/[^/@]+$/.test(pathname)) throw invalidUrl();
+  const host = address.isBracketed ? hostname.slice(1, -1) : address.host;
+  return { ...url, dialect, host, port: address.port, database: pathname.slice(1), searchParams };
 };
 
 /** Linux distributions build PostgreSQL with the first folder, and all others with the second. */
 const defaultSocketFolder = (): string =>
   existsSync('/var/run/postgresql') ? '/var/run/postgresql' : '/tmp';
 
-const addressOf = (url: URL, dialect: Dialect, environment: NodeJS.ProcessEnv): Address => {
+const addressOf = (url: ReturnType<typeof parse>, environment: NodeJS.ProcessEnv): Address => {
+  const { dialect } = url;
   const [inQuery, ...more] = [...socketParameters, 'host'].flatMap((name) => url.searchParams.getAll(name));
-  const named = inQuery || (url.hostname === noHost ? '' : decoded(url.hostname.replaceAll(/[[\]]/g, '')));
+  const named = inQuery || decoded(url.host);
   if (more.length > 0 || /^[^/]*,/.test(named))
     throw usageError(`${prefix}_URL must name one host or socket: that of the primary server.`);
   if (named === '' && dialect === 'mysql')
     throw usageError(`${prefix}_URL needs a host, or a socket as in ?unix_socket=/run/mysqld/mysqld.sock.`);
   const host = named || environment['PGHOST'] || defaultSocketFolder();
   const defaultPort = (named === '' && environment['PGPORT']) || defaultPorts[dialect];
-  const port = Number(url.searchParams.get('port') || url.port || defaultPort);
-  if (!Number.isInteger(port) || port < 1 || port > 65_535) throw invalidUrl();
+  const port = Number(url.searchParams.get('port') || (url.port ?? defaultPort));
+  if (!isPort(port)) throw invalidUrl();
   if (!host.startsWith('/')) {
     if (socketParameters.some((name) => url.searchParams.has(name)))
       throw usageError(`The socket in ${prefix}_URL must be a path that begins with a slash.`);
@@ -103,9 +114,10 @@ export const readUrl = (
   text: string,
   environment: NodeJS.ProcessEnv,
 ): DatabaseUrl & { readonly parameters: URLSearchParams } => {
-  const { dialect, url } = parse(text);
-  const address = addressOf(url, dialect, environment);
-  const user = decoded(url.username) || (dialect === 'postgres' && environment['PGUSER']);
+  const url = parse(text);
+  const { dialect } = url;
+  const address = addressOf(url, environment);
+  const user = decoded(url.user) || (dialect === 'postgres' && environment['PGUSER']);
   if (!user && address.socketPath === undefined) throw invalidUrl();
   // A parameter that is ignored may be the one that asks for encryption, or for another schema.
   const unknown = [...url.searchParams.keys()].findIndex(
@@ -120,7 +132,7 @@ export const readUrl = (
     dialect,
     user: user || accountName(),
     password: decoded(url.password),
-    database: decoded(url.pathname.slice(1)),
+    database: decoded(url.database),
     parameters: url.searchParams,
   };
 };
