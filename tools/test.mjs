@@ -66,7 +66,7 @@ const partsOnOneServer = [...Object.keys(subjects), 'package', 'languages', 'sdk
 const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 /** Leaves out the integration tests of the other server. The query plans and the prover still use both. */
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
-/** Each thread of the linter resolves the same types again, and the build needs the other cores. */
+/** Each thread of the linter resolves the same types again, and the type checker needs the other cores. */
 const lintThreads = Math.ceil(availableParallelism() / 2);
 
 /** @param {string} message */
@@ -107,12 +107,16 @@ const isQuick = ({ paces }) => paces.join() === 'quick';
  * @returns {Promise<PartResult[]>}
  */
 async function runChecks(context) {
-  return await Promise.all([
-    runCheck('build and types', ['nx', 'run-many', '-t', 'build', 'typecheck'], context),
+  const format = runCheck('format', ['oxfmt', '--check'], context);
+  // The linter follows imports of other projects into their `dist` folders, so it waits until the build has written them.
+  const build = await runCheck('build', ['nx', 'run-many', '-t', 'build'], context);
+  const others = await Promise.all([
+    runCheck('types', ['nx', 'run-many', '-t', 'typecheck'], context),
     // One run for all projects reads the types of shared packages once.
     runCheck('lint', ['oxlint'], { ...context, variables: { GOMAXPROCS: String(lintThreads) } }),
-    runCheck('format', ['oxfmt', '--check'], context),
+    format,
   ]);
+  return [build, ...others];
 }
 
 /**
