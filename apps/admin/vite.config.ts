@@ -4,7 +4,7 @@ import { compression } from 'vite-plugin-compression2';
 // oxlint-disable-next-line no-restricted-imports -- a plugin of the build, which the console does not contain
 import { recordPackages } from '../../tools/package/bundled-packages.mjs';
 
-export default defineConfig({
+const config = defineConfig({
   // The service sends these instead, where a browser takes them.
   plugins: [
     react(),
@@ -35,4 +35,10 @@ export default defineConfig({
     },
     chunkSizeWarningLimit: 1_200,
   },
+});
+
+export default defineConfig(({ command }) => {
+  // With any other NODE_ENV, such as Jest's `test`, Vite bundles React's development build, and Nx caches that bundle.
+  if (command === 'build') process.env['NODE_ENV'] = 'production';
+  return config;
 });
