@@ -2,7 +2,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { createdApiKey, heldThreadPage, operation, type Problem } from '@spool/contracts';
 import { callerForQueues } from '@spool/test-bed/support/callers.js';
-import { byHand } from '@spool/test-bed/support/database-faults.js';
+import { byHand, holdOpen } from '@spool/test-bed/support/database-faults.js';
 import { sweepOnce, until } from '@spool/test-bed/support/eventually.js';
 import {
   makeDead,
@@ -181,19 +181,32 @@ describe('A cancelled task (R26)', () => {
     expect(await here.thread(threadId)).toMatchObject({ head: { id: first, phase: 'backoff' } });
   });
 
-  it('returns once when an undo and a restore race, also into a thread that has ended', async () => {
+  it.each([
+    { where: 'without a thread', hasThread: false, loserWaitsAt: 'INSERT INTO tasks' },
+    { where: 'into a thread that has ended', hasThread: true, loserWaitsAt: 'INSERT INTO threads' },
+  ])('returns once when an undo and a restore race, $where', async ({ hasThread, loserWaitsAt }) => {
     const queue = await here.makeQueue();
     const threadId = freshName('thread');
-    const ids = idsOf(await here.enqueueBatch(queue, [...repeat(150), ...repeat(150, { threadId })]));
+    const ids = idsOf(await here.enqueueBatch(queue, repeat(150, hasThread ? { threadId } : {})));
     const { id } = await operations.run({ action: 'cancel', filter: { queue } });
     expect(await here.thread(threadId)).toBeNull();
-    const [begun, { undone }] = await Promise.all([
-      elsewhere.create({ action: 'restore', filter: { queue } }),
-      operations.undo(id),
-    ]);
-    const { done } = await operations.until(begun.id, 'ended', ({ finishedAt }) => finishedAt !== null);
-    expect(done + undone).toBe(300);
-    expect(await here.thread(threadId)).toMatchObject({ size: 150, head: { id: ids[150] } });
+
+    // A step locks the cancelled rows last. While the restore waits there, the undo also reads the tasks as cancelled.
+    const outside = await holdOpen(spool, 'SELECT id FROM finished_tasks WHERE id = ? FOR UPDATE', [ids[75]]);
+    const restore = await elsewhere.create({ action: 'restore', filter: { queue } });
+    try {
+      await outside.untilBlocked('SELECT %f.id, f.queue_id, f.state, f.settled_token');
+      await operations.command(id, 'undo');
+      await outside.untilBlocked(loserWaitsAt);
+    } finally {
+      await outside.end();
+    }
+
+    const { done } = await operations.until(restore.id, 'ended', ({ finishedAt }) => finishedAt !== null);
+    const { undone } = await operations.until(id, 'undone', ({ undo }) => undo === 'completed');
+    expect(done + undone).toBe(150);
+    const thread = expect.objectContaining({ size: 150, head: expect.objectContaining({ id: ids[0] }) });
+    expect(await here.thread(threadId)).toEqual(hasThread ? thread : null);
   });
 
   it('ends the verification of its restart, and has its own retention', async () => {
