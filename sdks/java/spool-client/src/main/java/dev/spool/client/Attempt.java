@@ -125,7 +125,12 @@ final class Attempt {
     Object result = handler.handle(task);
     // An interrupt during the wait below does not reach the work behind a future.
     boolean unfinished = cancellation.isStillInterrupted();
-    result = Sequences.readAhead(DeferredWork.awaited(result));
+    result = DeferredWork.awaited(result);
+    if (!hooks.middleware().isEmpty()) {
+      // A transaction or a lock of the middleware must outlast the work, and see its failure.
+      result = Sequences.readAhead(result);
+      DeferredWork.inspect(result);
+    }
     if (unfinished) {
       throw new CancellationException("The handler has returned with its interrupt flag set.");
     }

@@ -123,6 +123,10 @@ final class DeferredWork {
     if (value instanceof Object[] items) {
       return Arrays.asList(items);
     }
+    List<?> listed = ListedSequence.itemsOf(value);
+    if (listed != null) {
+      return listed;
+    }
     // Reading another collection, such as a lazy one of JPA, can run a query.
     if (!value.getClass().getName().startsWith("java.util.")) {
       return null;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.Function;
 import java.util.stream.BaseStream;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -20,32 +21,53 @@ final class Sequences {
   /** A limit, because middleware may want only the first items of an endless stream. */
   private static final int MAX_READ_AHEAD = 100_000;
 
+  /** The items that were read ahead. The rest is null if the sequence has ended with them. */
+  private record Buffered(List<@Nullable Object> head, @Nullable Stream<?> rest) {
+    Stream<?> stream() {
+      return rest == null ? head.stream() : Stream.concat(head.stream(), rest);
+    }
+
+    <S> Object as(Class<S> kind, Function<Stream<?>, S> convert) {
+      S sequence = convert.apply(stream());
+      return rest == null ? ListedSequence.of(head, kind, sequence) : sequence;
+    }
+  }
+
   private Sequences() {}
 
   /**
-   * Computes the items now, while the tenant or the transaction of the middleware is in place. The
-   * middleware gets a sequence of the same kind, with the same items and the same exception.
+   * Computes the items now, while the tenant or the transaction of the middleware is in place, and
+   * throws if that work fails. The middleware gets a sequence of the same kind with the same items.
    */
-  static @Nullable Object readAhead(@Nullable Object result) {
+  static @Nullable Object readAhead(@Nullable Object result) throws Exception {
     if (result instanceof Stream<?> stream) {
-      return buffered(stream);
+      return buffered(stream).as(Stream.class, items -> items);
     }
     if (result instanceof IntStream stream) {
-      return buffered(stream).mapToInt(Integer.class::cast);
+      return buffered(stream).stream().mapToInt(Integer.class::cast);
     }
     if (result instanceof LongStream stream) {
-      return buffered(stream).mapToLong(Long.class::cast);
+      return buffered(stream).stream().mapToLong(Long.class::cast);
     }
     if (result instanceof DoubleStream stream) {
-      return buffered(stream).mapToDouble(Double.class::cast);
+      return buffered(stream).stream().mapToDouble(Double.class::cast);
     }
-    return result instanceof Iterator<?> items && isPlain(items)
-        ? buffered(streamOf(items)).iterator()
-        : result;
+    if (result instanceof Iterator<?> items && isPlain(items)) {
+      return buffered(streamOf(items)).as(Iterator.class, Stream::iterator);
+    }
+    if (result instanceof Iterable<?> items && result.getClass().isSynthetic()) {
+      var source = StreamSupport.stream(items::spliterator, 0, false);
+      return buffered(source).as(Iterator.class, Stream::iterator);
+    }
+    return result;
   }
 
   /** Returns a list in the place of a sequence, and any other result as it is. */
   static @Nullable Object read(@Nullable Object result) {
+    List<?> listed = ListedSequence.itemsOf(result);
+    if (listed != null) {
+      return listed;
+    }
     if (result instanceof BaseStream<?, ?> stream) {
       try (stream) {
         return streamOf(stream.iterator()).toList();
@@ -88,26 +110,29 @@ final class Sequences {
     return items.getClass().isAnonymousClass() || items.getClass().getName().startsWith("java.");
   }
 
-  private static Stream<?> buffered(BaseStream<?, ?> source) {
+  private static Buffered buffered(BaseStream<?, ?> source) throws Exception {
     var head = new ArrayList<@Nullable Object>();
-    Stream<?> rest = Stream.empty();
+    Exception failure = null;
     try {
       Iterator<?> items = source.iterator();
       while (items.hasNext()) {
         if (head.size() == MAX_READ_AHEAD) {
-          return Stream.concat(head.stream(), streamOf(items)).onClose(source::close);
+          return new Buffered(head, streamOf(items).onClose(source::close));
         }
         head.add(items.next());
       }
     } catch (Exception e) {
-      rest = failing(e);
+      failure = e;
     }
     try {
       source.close();
     } catch (Exception e) {
-      rest = Stream.concat(rest, failing(e));
+      failure = failure == null ? e : failure;
     }
-    return Stream.concat(head.stream(), rest);
+    if (failure != null && !hasClosedSource(failure)) {
+      throw failure;
+    }
+    return new Buffered(head, failure == null ? null : failing(failure));
   }
 
   /** Kotlin and Lombok let a checked exception out of a stream. */

@@ -169,6 +169,7 @@ class DeferredWorkTest {
     Middleware limiting = (task, next) -> ((Stream<?>) next.call()).limit(2).toList();
     assertThat(run(task -> Stream.iterate(1, n -> n + 1), limiting).result(int[].class))
         .containsExactly(1, 2);
+    assertThat(run(task -> Stream.of(1, 2, 3), limiting).result(int[].class)).containsExactly(1, 2);
     assertThat(run(task -> Stream.of("x").map(Integer::valueOf), limiting).error())
         .containsInstanceOf(NumberFormatException.class);
   }
@@ -185,6 +186,47 @@ class DeferredWorkTest {
         };
     run(task -> Stream.of("send").map(calls::add).onClose(() -> calls.add("close")), transaction);
     assertThat(calls).containsExactly("send", "close", "commit");
+  }
+
+  @Test
+  void letsMiddlewareRollBackWhenAStreamOrAFutureFails() {
+    Middleware transaction =
+        (task, next) -> {
+          try {
+            return next.call();
+          } catch (Exception e) {
+            calls.add("rollback");
+            throw e;
+          }
+        };
+    Object failed = failedFuture(new IllegalStateException("Declined"));
+    Iterable<Integer> iterable = () -> Stream.of("x").map(Integer::valueOf).iterator();
+    for (Object result :
+        List.of(
+            Stream.of("1", "x").map(Integer::valueOf),
+            Stream.of("x").mapToInt(Integer::parseInt),
+            iterable,
+            List.of(completedFuture(1), failed),
+            Stream.of(failed))) {
+      calls.clear();
+      assertThat(run(task -> result, transaction).error()).isPresent();
+      assertThat(calls).containsExactly("rollback");
+    }
+  }
+
+  @Test
+  void letsMiddlewareReadASequenceAsAList() {
+    Middleware audit =
+        (task, next) -> {
+          var items = (List<?>) next.call();
+          calls.add(items.size() + " " + new Jackson2Codec().encode(items));
+          return items;
+        };
+    Iterable<Integer> iterable = () -> List.of(1, 2).iterator();
+    for (Object result : List.of(Stream.of(1, 2), iterable.iterator(), iterable)) {
+      assertThat(run(task -> result, audit).result(int[].class)).containsExactly(1, 2);
+    }
+    assertThat(calls).containsExactly("2 [1,2]", "2 [1,2]", "2 [1,2]");
   }
 
   @Test
