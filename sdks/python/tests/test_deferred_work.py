@@ -63,7 +63,7 @@ forms = pytest.mark.parametrize("form", [plain, asynchronous, decorated])
         lambda: steps,
         lambda: [Future()],
         lambda: {"sent": [steps()]},
-        lambda: [failed_future()],
+        lambda: {"sent": True, "audit": failed_future()},
         lambda: (line for line in ["sent"]),
     ],
 )
@@ -183,6 +183,17 @@ def test_waits_for_nested_futures_and_coroutines(form):
         assert run(form(lambda: pool.submit(pool.submit, asyncio.sleep, 0, "done"))) == "done"
         with pytest.raises(ZeroDivisionError):
             run(form(lambda: pool.submit(divmod, 1, 0)))
+
+
+@forms
+def test_fails_an_attempt_whose_pool_has_failed(form):
+    def divide(*divisors):
+        with ThreadPoolExecutor() as pool:
+            return [pool.submit(divmod, 1, divisor) for divisor in divisors]
+
+    assert run(form(lambda: divide(1, 2))) is None
+    with pytest.raises(ZeroDivisionError):
+        run(form(lambda: divide(1, 0)))
 
 
 def test_completes_a_task_that_returns_a_cursor():

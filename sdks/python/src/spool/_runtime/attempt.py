@@ -12,7 +12,13 @@ from .._json import Fields, present
 from .._task import Task
 from .attempt_state import AttemptState
 from .background import logger
-from .deferred_work import can_wait_for, lazy_class_in, outcome_of, refuse_unstarted
+from .deferred_work import (
+    can_wait_for,
+    lazy_class_in,
+    outcome_of,
+    raise_failure_in,
+    refuse_unstarted,
+)
 from .ending import Ending
 from .failure_log import log_failure
 from .middleware import with_built_in
@@ -94,6 +100,7 @@ class Attempt(AttemptState):
                     raise rest.raised
                 return rest.returned
             refuse_unstarted(self.route.handler, result)
+            raise_failure_in(result)
             return result
         except BaseException:
             self._keep_context()
@@ -116,6 +123,7 @@ class Attempt(AttemptState):
         try:
             result = await outcome_of(result)
             refuse_unstarted(self.route.handler, result)
+            raise_failure_in(result)
         except BaseException:
             self._keep_context()
             raise

@@ -58,6 +58,30 @@ async def _outlast(future: Future[object]) -> object:
     return waiting.result()
 
 
+def raise_failure_in(result: object) -> None:
+    """A collection of nothing but futures stands for the handler's work, so a failed one counts.
+
+    A future beside other values may be only a side effect.
+    """
+    failure = None
+    with suppress(Exception):
+        for part in _parts_of(result):
+            if not isinstance(part, Future | asyncio.Future):
+                return
+            if failure is None and part.done() and not part.cancelled():
+                failure = part.exception()
+    if failure is not None:
+        raise failure
+
+
+def _parts_of(result: object, depth: int = 0) -> Iterator[object]:
+    if depth < _MAX_DEPTH and isinstance(result, dict | list | tuple | set):
+        for item in result.values() if isinstance(result, dict) else result:
+            yield from _parts_of(item, depth + 1)
+    else:
+        yield result
+
+
 def refuse_unstarted(handler: object, result: object) -> None:
     """Raises TypeError if the result is the handler's own generator, and nothing has advanced it.
 
