@@ -46,9 +46,6 @@ export const markFormulas = (text: string): string => {
   return formulaStart.test(marked) ? `'${marked}` : marked;
 };
 
-/** An id for such a cell. Of the ids that are numbers, only those that a spreadsheet would round get an apostrophe. */
-export const markId = (id: string): string => (/^\d{12,}$/.test(id) ? `'${id}` : markFormulas(id));
-
 const needsQuotes = /[",;\t\r\n]/;
 
 /** A line of CSV (RFC 4180). Mark its cells first, with {@link markAsText} or {@link markFormulas}. */

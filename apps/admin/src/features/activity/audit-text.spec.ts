@@ -82,17 +82,15 @@ describe('an exported audit log', () => {
     );
   });
 
-  it.each([
-    ['99999999999', '99999999999'],
-    ['100000000000', "'100000000000"],
-    ['179870356000123', "'179870356000123"],
-    ['order-179870356000123', 'order-179870356000123'],
-  ])('has the id %s in CSV so that a spreadsheet keeps its digits', (id, cell) => {
-    const [, row = ''] = formatCsv([entryWith({ id, target: { type: 'task', id }, requestId: id })]).split(
-      '\r\n',
-    );
-    expect(row.split(',').filter((text) => text.includes(id))).toEqual([cell, cell, cell]);
-  });
+  it.each(['99999999999', '100000000000', '179870356000123', 'order-179870356000123'])(
+    'has the id %s unchanged in CSV, for programs that read it',
+    (id) => {
+      const [, row = ''] = formatCsv([entryWith({ id, target: { type: 'task', id }, requestId: id })]).split(
+        '\r\n',
+      );
+      expect(row.split(',').filter((text) => text.includes(id))).toEqual([id, id, id]);
+    },
+  );
 
   it('has one JSON object in each line', () => {
     const entries = [entryWith({ reason: 'two\nlines' }), entryWith({ id: '16' })];

@@ -3,7 +3,6 @@ import {
   escapeFormulasInJson,
   limits,
   markFormulas,
-  markId,
   type AuditEntry,
   type Page,
 } from '@spool/contracts';
@@ -107,14 +106,10 @@ const cells: Readonly<Record<string, (entry: AuditEntry) => string | null>> = {
   address: ({ address }) => address,
 };
 
-const idColumns = new Set(['id', 'actorId', 'targetId', 'requestId']);
-
 const rowOf = (entry: AuditEntry): string[] =>
-  Object.entries(cells).map(([name, textOf]) =>
-    (idColumns.has(name) ? markId : markFormulas)(textOf(entry) ?? ''),
-  );
+  Object.values(cells).map((textOf) => markFormulas(textOf(entry) ?? ''));
 
-/** Formats entries as CSV (RFC 4180). A spreadsheet runs no cell as a formula, and rounds no id. */
+/** Formats entries as CSV (RFC 4180). A spreadsheet runs no cell as a formula. */
 export const formatCsv = (entries: readonly AuditEntry[]): string =>
   [Object.keys(cells), ...entries.map(rowOf)].map((row) => csvLine(row, 'as-needed')).join('');
 
