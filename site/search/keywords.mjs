@@ -33,8 +33,9 @@ export const keywords = {
     'annotation listener transactional bean autoconfiguration actuator micrometer yaml application yml ' +
     'properties starter',
   'docs/guides/python.md':
-    'sdk library pip celery rq asyncio async await flask fastapi pydantic gil multiprocessing ' +
+    'sdk library pip celery rq asyncio async await flask pydantic gil multiprocessing ' +
     'cpu bound pytest sqlalchemy',
+  'docs/guides/fastapi.md': 'starlette uvicorn asgi lifespan',
   'docs/guides/outbox.md': 'transactional atomic commit rollback dual write same transaction relay prisma',
   'docs/guides/testing.md':
     'mock fake stub in memory jest vitest integration test junit pytest without server',
