@@ -12,6 +12,7 @@ import {
 import type { SettleItem, SettleResult } from '../change/settle.js';
 import { CallsRefused } from '../transaction/batch-errors.js';
 import { divideByCall } from '../transaction/call-batcher.js';
+import { Marks } from '../transaction/marks.js';
 import {
   bytesPerWeight,
   type LockWatch,
@@ -47,13 +48,27 @@ interface CallGroup extends ClaimGroup {
 }
 
 /** Calls with the same key claim as one group. A space is a safe separator, because queue names have no spaces. */
-const keyOf = ({ queueName, requests: [first] }: WorkerCall): string =>
+const keyOf = ({ queueName, requests: [first] }: ClaimGroup): string =>
   first?.types === undefined ? queueName : `${queueName} ${first.types.key}`;
+
+const askedOf = ({ requests }: ClaimGroup): number => requests.reduce((sum, { max }) => sum + max, 0);
+
+const reportedOf = ({ items, running }: Reports): number => sizeOfItems(items) + running.length;
+
+/**
+ * A worker with many free slots asks for many tasks, even if its queue has only a few. If such claims counted as large,
+ * no queue of such workers would share a transaction. So after a claim has found at most `fewTasks`, the next claims
+ * are expected to find no more.
+ */
+const fewTasks = maxSharedWeight / 4;
+const fewTasksForMs = 1_000;
 
 /** Batches workers' calls into transactions. Each transaction settles all reported tasks, then claims new tasks. */
 @Injectable()
 export class WorkerCalls {
   private readonly batcher: QueueBatcher<WorkerCall, WorkerCallResult>;
+  /** The keys of the groups whose last claim found few tasks. */
+  private readonly nearlyEmpty = new Marks();
 
   constructor(
     private readonly transactions: TaskTransactions,
@@ -65,8 +80,9 @@ export class WorkerCalls {
       keyOf: (call) => `${call.kind} ${keyOf(call)}`,
       skipsLocks: ({ kind }) => kind === 'dequeue',
       sharingOf: (call) => this.sharingOf(call),
-      sizeOf: ({ items, running, requests }) =>
-        requests.reduce((size, { max }) => size + max, sizeOfItems(items) + running.length),
+      sizeOf: (call) => reportedOf(call) + askedOf(call),
+      expectedSizeOf: (call) =>
+        reportedOf(call) + Math.min(askedOf(call), this.nearlyEmpty.has(keyOf(call)) ? fewTasks : Infinity),
       bytesOf: ({ items }) => bytesOfItems(items),
     });
   }
@@ -99,14 +115,18 @@ export class WorkerCalls {
   }
 
   /** Reads a group's claimed tasks after the commit, and records its workers as seen. */
-  async resultOf({ requests }: ClaimGroup, claim: Claim | undefined): Promise<ClaimResult> {
+  async resultOf(group: ClaimGroup, claim: Claim | undefined): Promise<ClaimResult> {
     const { shares: readShares, ...found } = required(claim);
     const shares = await readShares();
     if (found.queue !== null) {
-      this.workers.note(found.queue.id, requests);
+      this.workers.note(found.queue.id, group.requests);
+      const tasks = shares.flat();
+      if (tasks.length <= fewTasks && tasks.length < askedOf(group))
+        this.nearlyEmpty.add(keyOf(group), fewTasksForMs);
+      else this.nearlyEmpty.delete(keyOf(group));
       // The batcher cannot know how large the payloads of a claim will be. So a queue that has just returned large
       // payloads gets its own transactions.
-      if (areLarge(shares.flat().map(({ payload }) => payload.length)))
+      if (areLarge(tasks.map(({ payload }) => payload.length)))
         this.transactions.separated.add(found.queue.name);
     }
     return { shares, ...found };

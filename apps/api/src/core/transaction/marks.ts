@@ -13,6 +13,10 @@ export class Marks {
     this.untilMs.set(name, Math.max(performance.now() + forMs, this.untilMs.get(name) ?? 0));
   }
 
+  delete(name: string): void {
+    this.untilMs.delete(name);
+  }
+
   has(name: string): boolean {
     const untilMs = this.untilMs.get(name);
     if (untilMs === undefined) return false;

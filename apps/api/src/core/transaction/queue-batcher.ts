@@ -19,7 +19,10 @@ export interface QueueBatcherOptions<Call> {
   readonly queueOf: (call: Call) => string;
   /** In a queue's separate transactions, only calls with the same key are merged. Defaults to the queue name. */
   readonly keyOf?: (call: Call) => string;
+  /** The most tasks that a call can handle. This bounds the size of a transaction. */
   readonly sizeOf: (call: Call) => number;
+  /** How many tasks a call will probably handle. This decides whether the call is shared, and defaults to `sizeOf`. */
+  readonly expectedSizeOf?: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly sharingOf: (call: Call) => Sharing;
   /**
@@ -96,8 +99,8 @@ export class QueueBatcher<Call extends object, Result> {
 
   /** Adds a call; resolves with its result. */
   async submit(call: Call): Promise<Result> {
-    const { queueOf, keyOf, sizeOf, bytesOf, sharingOf } = this.options;
-    const weight = Math.max(1, sizeOf(call)) + Math.floor(bytesOf(call) / bytesPerWeight);
+    const { queueOf, keyOf, sizeOf, expectedSizeOf = sizeOf, bytesOf, sharingOf } = this.options;
+    const weight = Math.max(1, expectedSizeOf(call)) + Math.floor(bytesOf(call) / bytesPerWeight);
     const queueName = queueOf(call);
     const entry = { call, queueName, weight };
     const open = this.openByQueue.get(queueName) ?? { weight: 0, shared: new Set() };

@@ -296,6 +296,29 @@ describe('Claims of several queues', () => {
     expect([results, callers]).toEqual([ids, [3, 2, 1]]);
   });
 
+  it.each([{}, { limits: { maxInProgress: 1_000 } }])(
+    'share a transaction despite a large max, as long as they find few tasks: %j',
+    async (settings) => {
+      const queues = await makeQueues(settings, settings, settings);
+      // Keeps what the replica has learned from expiring on a slow machine.
+      jest.spyOn(performance, 'now').mockReturnValue(performance.now());
+      const callersWith = async (tasksInFirst) => {
+        const [first, ...others] = queues;
+        const ids = [...(await fill([first], repeat(tasksInFirst))), ...(await fill(others, [{}]))];
+        const { results, callers } = await together(() =>
+          queues.map((queue) => exchange(queue, { dequeue: { max: 128 } })),
+        );
+        expect(results).toEqual(ids);
+        return callers.toSorted((left, right) => left - right);
+      };
+      expect(await callersWith(25)).toEqual([1, 1, 1]);
+      expect(await callersWith(128)).toEqual([3]);
+      expect(await callersWith(26)).toEqual([1, 2]);
+      expect(await callersWith(1)).toEqual([1, 2]);
+      expect(await callersWith(1)).toEqual([3]);
+    },
+  );
+
   it('leave large payloads to a transaction of their own', async () => {
     const [large, ...others] = await makeQueues({}, {}, {});
     const payload = 'x'.repeat(maxSharedPayloadBytes);
