@@ -45,6 +45,10 @@ install_postgres() {
   export SPOOL_TEST_POSTGRES
 }
 
+install_redis() {
+  command -v redis-server >/dev/null || apt_install redis-server || fail 'Redis could not be installed.'
+}
+
 # Without the package, the tests look for another browser, and fail if there is none.
 install_browser() {
   command -v chromium-headless-shell >/dev/null || command -v google-chrome >/dev/null ||

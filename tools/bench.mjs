@@ -65,8 +65,8 @@ try {
   const program = ['--enable-source-maps', path.join(project, 'dist', 'main.js'), ...process.argv.slice(2)];
   const environment = { ...process.env, SPOOL_BENCH_SERVERS: JSON.stringify(servers) };
   const code = await runVisibly(node, program, { cwd: root, environment, signal });
-  await formatDocument(root, path.join('docs', 'performance.md'), signal);
-  await formatDocument(root, path.join('bench', 'results.md'), signal);
+  for (const page of ['README.md', 'docs/performance.md', 'bench/results.md'])
+    await formatDocument(root, page, signal);
   process.exitCode = signal.aborted ? stop.exitCode() : code;
 } finally {
   await Promise.all([...databases.values()].map((database) => database.stop()));

@@ -37,10 +37,10 @@ describe('figuresOf', () => {
 
   it('summarises the rounds of each side', () => {
     const results = [
-      run('groupmq', 10),
+      run('groupmq-fsync', 10),
       run('pg-boss', 1),
-      run('groupmq', 30),
-      run('groupmq', 20),
+      run('groupmq-fsync', 30),
+      run('groupmq-fsync', 20),
       run('pg-boss', 9, 'batches-without-threads'),
     ];
     expect(figuresOf('batches-in-threads', results)).toEqual([
@@ -48,7 +48,7 @@ describe('figuresOf', () => {
         metric: 'drained',
         unit: 'tasks/s',
         sides: [
-          { side: 'groupmq', size: '9 tasks', rounds: 3, median: 20, lowest: 10, highest: 30 },
+          { side: 'groupmq-fsync', size: '9 tasks', rounds: 3, median: 20, lowest: 10, highest: 30 },
           { side: 'pg-boss', size: '9 tasks', rounds: 1, median: 1, lowest: 1, highest: 1 },
         ],
       },

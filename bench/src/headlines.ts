@@ -1,153 +1,146 @@
-/** The few figures that docs/performance.md shows. bench/results.md does not repeat them. */
-import { figuresOf, formatValue, type RunResult } from './figures.js';
+/** The figures that README.md and docs/performance.md show. bench/results.md does not repeat them. */
+import { figuresOf, formatValue, type RunResult, type SideFigure } from './figures.js';
 import type { Unit } from './readings.js';
-import type { SideName } from './sides/catalogue.js';
-import { markdownTable } from './tables.js';
+import { isSpool, type SideName } from './sides/catalogue.js';
+import { markdownTable, spreadText } from './tables.js';
 import type { WorkloadName } from './workloads/catalogue.js';
+import { comparedProducts, comparedRates } from './workloads/compared-rates.js';
 
-type Source = readonly [workload: WorkloadName, metric: string, side?: SideName];
-
-interface Row {
-  readonly title: string;
-  readonly sources: readonly Source[];
-}
-
-interface Median {
-  readonly value: number;
-  readonly unit: Unit;
+interface Source {
+  readonly metric: string;
   readonly side: SideName;
 }
 
-interface Headline {
-  readonly heads: readonly string[];
-  readonly rows: readonly Row[];
-  cells(medians: readonly Median[]): string[];
+interface Row<Cell> {
+  readonly title: string;
+  readonly cells: readonly Cell[];
 }
 
-const production: SideName = 'spool-mysql-binlog';
-const peerNames: Partial<Record<SideName, string>> = { 'groupmq-fsync': 'groupmq', restate: 'Restate' };
+type Measured = SideFigure & { readonly unit: Unit };
 
-const textOf = ({ value, unit }: Median): string =>
-  unit === '% of a core' ? (value / 100).toFixed(1) : formatValue(value, unit);
+interface Texts {
+  readonly performance: string;
+  readonly readme: string;
+}
 
-const loadRow = (title: string, load: string): Row => ({
+interface Headline {
+  /** The name of the markers between which both pages have the text. */
+  readonly name: string;
+  readonly workload: WorkloadName;
+  readonly rows: readonly Row<Source>[];
+  write(rows: readonly Row<Measured>[]): Texts;
+}
+
+const medianText = ({ median, unit }: Measured): string =>
+  unit === '% of a core' ? (median / 100).toFixed(1) : formatValue(median, unit);
+
+const tableText = (
+  heads: readonly string[],
+  rows: readonly Row<Measured>[],
+  textOf: (cell: Measured, row: readonly Measured[]) => string,
+): string => {
+  const texts = rows.map(({ title, cells }) => [title, ...cells.map((cell) => textOf(cell, cells))]);
+  return markdownTable(
+    heads,
+    texts.map((row) => heads.map((_, column) => row[column] ?? '')),
+    1,
+  );
+};
+
+/** The head of each column, by its metric. */
+const loadColumns = {
+  completed: 'tasks/s',
+  'load of the database': 'busy cores of MySQL',
+  'load of the service': 'busy cores of all replicas',
+  'memory of the service': 'MB per replica',
+  'time to the start, median': 'median wait, ms',
+  'time to the start, p99': 'p99 wait, ms',
+};
+
+const loadRow = (title: string, load: string): Row<Source> => ({
   title,
-  sources: [
-    'completed',
-    'load of the database',
-    'load of the service',
-    'memory of the service',
-    'time to the start, median',
-    'time to the start, p99',
-  ].map((metric) => ['steady-load', `at ${load}: ${metric}`]),
+  cells: Object.keys(loadColumns).map((metric) => ({
+    metric: `at ${load}: ${metric}`,
+    side: 'spool-mysql-binlog',
+  })),
 });
 
-const rateRow = (title: string, source: Source, peer?: SideName): Row => ({
-  title,
-  sources: peer === undefined ? [source] : [source, [source[0], source[1], peer]],
-});
+const example = loadRow('the example', '100 per second');
 
-const headlines: Readonly<Record<string, Headline>> = {
-  loads: {
-    heads: [
-      'load',
-      'tasks/s',
-      'busy cores of MySQL',
-      'busy cores of all replicas',
-      'MB per replica',
-      'median wait, ms',
-      'p99 wait, ms',
-    ],
-    rows: [
-      loadRow('light', '30 per second'),
-      loadRow('the example', '100 per second'),
-      loadRow('heavy', '300 per second'),
-      loadRow('the peak', 'the peak'),
-    ],
-    cells: (medians) => medians.map(textOf),
-  },
-  rates: {
-    heads: ['tasks per second', 'Spool', 'other product', 'Spool ÷ other'],
-    rows: [
-      rateRow(
-        'Enqueue from Node, 64 queues',
-        ['library-in-many-queues', 'enqueued in 64 queues'],
-        'groupmq-fsync',
-      ),
-      rateRow(
-        'Process in Node, 64 queues',
-        ['library-in-many-queues', 'drained in 64 queues'],
-        'groupmq-fsync',
-      ),
-      rateRow(
-        'From a POST to a pushed handler, 50 queues',
-        ['push-in-many-queues', 'delivered in 50 queues'],
-        'restate',
-      ),
-      rateRow('Enqueue over REST, 64 queues', ['requests-in-many-queues', 'enqueued in 64 queues']),
-      rateRow('Process over REST, 64 queues', ['requests-in-many-queues', 'exchanged in 64 queues']),
-      rateRow(
-        'Enqueue from Node, a single caller',
-        ['calls-in-threads', 'enqueued by one caller'],
-        'groupmq-fsync',
-      ),
-      rateRow('Process a single thread', ['single-thread', 'drained'], 'groupmq-fsync'),
-      rateRow('Process a single thread with lookahead', [
-        'single-thread',
-        'drained',
-        'spool-lookahead-mysql-binlog',
-      ]),
-    ],
-    cells: ([own, peer]) => {
-      if (own === undefined) return [];
-      if (peer === undefined) return [textOf(own), '', ''];
-      return [
-        textOf(own),
-        `${peerNames[peer.side]}: ${textOf(peer)}`,
-        formatValue(own.value / peer.value, 'ratio'),
-      ];
-    },
+const exampleText = (rows: readonly Row<Measured>[]): string => {
+  const [, database, service, , wait] = rows.find(({ title }) => title === example.title)?.cells ?? [];
+  if (!database || !service || !wait) throw new Error('The table of loads lacks the example.');
+  const cores = medianText({ ...service, median: database.median + service.median });
+  return `With three replicas on MySQL and a simulated standby, 100 tasks per second in 20 queues keep ${cores} cores busy, the database included. The median task starts ${medianText(wait)} ms after its enqueue.`;
+};
+
+const loads: Headline = {
+  name: 'loads',
+  workload: 'steady-load',
+  rows: [
+    loadRow('light', '30 per second'),
+    example,
+    loadRow('heavy', '300 per second'),
+    loadRow('the peak', 'the peak'),
+  ],
+  write: (rows) => ({
+    performance: tableText(['load', ...Object.values(loadColumns)], rows, medianText),
+    readme: exampleText(rows),
+  }),
+};
+
+const boldIfFastest = (cell: Measured, row: readonly Measured[]): string =>
+  row.length > 1 && row.every(({ median }) => median <= cell.median)
+    ? `**${medianText(cell)}**`
+    : medianText(cell);
+
+const rates: Headline = {
+  name: 'rates',
+  workload: 'comparison',
+  rows: Object.values(comparedRates).map((metric) => ({
+    title: metric,
+    cells: [...comparedProducts.keys()]
+      .filter((side) => metric !== comparedRates.lookahead || isSpool(side))
+      .map((side) => ({ metric, side })),
+  })),
+  write(rows) {
+    const heads = ['tasks per second', ...comparedProducts.values()];
+    return {
+      performance: tableText(heads, rows, (cell) => spreadText(cell, cell.unit)),
+      readme: tableText(heads, rows, boldIfFastest),
+    };
   },
 };
 
-const medianOf = ([workload, metric, side = production]: Source, results: readonly RunResult[]): Median[] =>
-  figuresOf(workload, results)
-    .filter((figure) => figure.metric === metric)
-    .flatMap(({ unit, sides }) =>
-      sides.filter((one) => one.side === side).map(({ median }) => ({ value: median, unit, side })),
-    );
+type WrittenHeadline = Texts & Pick<Headline, 'name' | 'workload'> & { readonly sources: readonly Source[] };
 
-interface HeadlineTable {
-  readonly name: string;
-  readonly text: string;
-  readonly sides: readonly SideName[];
-}
+/** Returns nothing if a figure is missing, because a table must not mix the figures of several runs. */
+const writeHeadline = (headline: Headline, results: readonly RunResult[]): WrittenHeadline[] => {
+  const { name, workload, rows } = headline;
+  const figures = figuresOf(workload, results).flatMap(({ metric, unit, sides }) =>
+    sides.map((one) => ({ metric, unit, ...one })),
+  );
+  const find = ({ metric, side }: Source): Measured[] =>
+    figures.filter((one) => one.metric === metric && one.side === side);
+  const sources = rows.flatMap(({ cells }) => cells);
+  if (sources.some((source) => find(source).length === 0)) return [];
+  const measured = rows.map(({ title, cells }) => ({ title, cells: cells.flatMap(find) }));
+  return [{ name, workload, sources, ...headline.write(measured) }];
+};
 
-/** The tables whose figures were all measured, and the results without those figures. */
+/** The headlines whose figures were all measured, and the results without those figures. */
 export const takeHeadlines = (
   results: readonly RunResult[],
-): { readonly tables: readonly HeadlineTable[]; readonly rest: readonly RunResult[] } => {
-  const tables: HeadlineTable[] = [];
-  const taken: Source[] = [];
-  for (const [name, headline] of Object.entries(headlines)) {
-    const needed = headline.rows.flatMap(({ sources }) => sources);
-    if (needed.some((source) => medianOf(source, results).length === 0)) continue;
-    const rows = headline.rows.map(({ title, sources }) => [
-      title,
-      ...headline.cells(sources.flatMap((source) => medianOf(source, results))),
-    ]);
-    const sides = needed.map(([, , side = production]) => side);
-    tables.push({ name, text: markdownTable(headline.heads, rows, 1), sides });
-    taken.push(...needed);
-  }
+): { readonly headlines: readonly WrittenHeadline[]; readonly rest: readonly RunResult[] } => {
+  const headlines = [loads, rates].flatMap((headline) => writeHeadline(headline, results));
   const rest = results.map((result) => {
-    const own = taken.filter(
-      ([workload, , side = production]) => workload === result.workload && side === result.side,
-    );
+    const taken = headlines
+      .flatMap(({ workload, sources }) => (workload === result.workload ? sources : []))
+      .filter(({ side }) => side === result.side);
     return {
       ...result,
-      readings: result.readings.filter(({ metric }) => !own.some((source) => source[1] === metric)),
+      readings: result.readings.filter(({ metric }) => !taken.some((source) => source.metric === metric)),
     };
   });
-  return { tables, rest };
+  return { headlines, rest };
 };

@@ -16,7 +16,7 @@ import { isSideName, sides, unavailableReason, type SideName } from './sides/cat
 import { isWorkloadName, type WorkloadName, workloads } from './workloads/catalogue.js';
 import { workloadsByNumber } from './workloads/numbers.js';
 
-const usage = `Use: npm run bench -- [--workload backlog,lapses] [--side spool-mariadb,groupmq] [--rounds 5] [--size 0.02] [--against folder]
+const usage = `Use: npm run bench -- [--workload backlog,lapses] [--side spool-mariadb,groupmq-fsync] [--rounds 5] [--size 0.02] [--against folder]
                       [--variant exchange,64] [--seconds 5] [--profile] [--keep folder] [--save]
 Without options, the default workloads are measured and saved. bench/README.md lists the workloads.`;
 
@@ -113,6 +113,7 @@ const sidesOf = (planned: readonly PlannedWorkload[]): SideName[] => [
   ...new Set(planned.flatMap((one) => one.sides)),
 ];
 
+const readme = fileURLToPath(new URL('../../README.md', import.meta.url));
 const page = fileURLToPath(new URL('../../docs/performance.md', import.meta.url));
 const resultsPage = fileURLToPath(new URL('../results.md', import.meta.url));
 const detailsFile = fileURLToPath(new URL('../.data/performance.md', import.meta.url));
@@ -131,16 +132,16 @@ const commandText = (options: Options): string => {
   return given.length === 0 ? script : `${script} -- ${given.join(' ')}`;
 };
 
+const absentTexts = (chosen: readonly SideName[], servers: BenchServers): string[] =>
+  chosen.flatMap((side) => {
+    const reason = unavailableReason(side, servers.versions);
+    return reason === null ? [] : [`${sides[side].title} is not measured: ${reason}.`];
+  });
+
 /** Returns the files that it wrote. */
 const writeReport = (options: Options, servers: BenchServers, results: readonly RunResult[]): string[] => {
-  const chosen = sidesOf(choose(options)).map((side) => ({
-    side,
-    reason: unavailableReason(side, servers.versions),
-  }));
-  const measured = chosen.flatMap(({ side, reason }) => (reason === null ? [side] : []));
-  const absent = chosen.flatMap(({ side, reason }) =>
-    reason === null ? [] : [`${sides[side].title} was not measured: ${reason}.`],
-  );
+  const chosen = sidesOf(choose(options));
+  const measured = chosen.filter((side) => unavailableReason(side, servers.versions) === null);
   const reported = plan.map(({ workload }) => ({ workload, ...workloads[workload] }));
   const versionsOf = (some: readonly SideName[]) => versionsText(servers.versions, some, options.against);
   const header = {
@@ -148,16 +149,21 @@ const writeReport = (options: Options, servers: BenchServers, results: readonly 
     command: commandText(options),
     machine: machineText(),
     versions: versionsOf(measured),
-    absent,
+    absent: absentTexts(chosen, servers),
   };
   mkdirSync(path.dirname(detailsFile), { recursive: true });
   writeFileSync(detailsFile, reportResults(reported, results, header));
   if (!options.isSaved) return [detailsFile];
-  const before = { performance: readFileSync(page, 'utf8'), results: readFileSync(resultsPage, 'utf8') };
+  const before = {
+    readme: readFileSync(readme, 'utf8'),
+    performance: readFileSync(page, 'utf8'),
+    results: readFileSync(resultsPage, 'utf8'),
+  };
   const after = withResults(before, reported, results, { ...header, command: scriptOf(options), versionsOf });
+  writeFileSync(readme, after.readme);
   writeFileSync(page, after.performance);
   writeFileSync(resultsPage, after.results);
-  return [page, resultsPage, detailsFile];
+  return [readme, page, resultsPage, detailsFile];
 };
 
 /** Prints the counts of correct and wrong rounds, which `.ci/run` reads, and returns the exit code. */
@@ -184,6 +190,7 @@ const measure = async (options: Options, signal: AbortSignal): Promise<number> =
       ...one,
       sides: one.sides.filter((side) => unavailableReason(side, servers.versions) === null),
     }));
+    for (const text of absentTexts(sidesOf(planned), servers)) console.log(text);
     const runs = runsOf(
       available,
       ({ rounds }) =>

@@ -7,6 +7,7 @@ import type { BenchServers } from './servers/servers.js';
 import { isSpool, sides, type SideName } from './sides/catalogue.js';
 import type { Endpoint } from './sides/side.js';
 import type { WorkloadName } from './workloads/catalogue.js';
+import { comparedProducts } from './workloads/compared-rates.js';
 
 /** `short` is the default; `full` has every peer and takes hours. */
 export type Form = 'short' | 'full';
@@ -29,8 +30,7 @@ export interface PlannedWorkload {
 
 const spool: readonly SideName[] = ['spool-mariadb', 'spool-mysql'];
 const binlog: readonly SideName[] = ['spool-mysql-binlog'];
-const lookahead: readonly SideName[] = ['spool-lookahead-mariadb', 'spool-lookahead-mysql'];
-const floor: readonly SideName[] = ['plain-sql-mariadb', 'plain-sql-mysql'];
+const lookahead: readonly SideName[] = ['spool-lookahead-mariadb', 'spool-lookahead-mysql-binlog'];
 const onRequest = {
   sides: ['spool-mysql'],
   rounds: { short: 0, full: 0 },
@@ -41,16 +41,18 @@ const ofLimits = { ...onRequest, rounds: { short: 0, full: 3 } } as const;
 /** Every workload of the benchmark. */
 export const plan: readonly PlannedWorkload[] = [
   {
-    workload: 'push-in-many-queues',
-    sides: ['spool-mariadb', ...binlog, 'restate'],
+    workload: 'comparison',
+    sides: [...comparedProducts.keys()],
+    moreSides: ['spool-mariadb', ...binlog],
     rounds: { short: 3, full: 5 },
-    size: { short: 0.3, full: 1 },
+    size: { short: 1, full: 3 },
   },
   {
-    workload: 'library-in-many-queues',
-    sides: ['spool-mariadb', ...binlog, 'groupmq-fsync'],
+    workload: 'push-in-many-queues',
+    sides: [...spool, 'restate'],
+    moreSides: binlog,
     rounds: { short: 3, full: 5 },
-    size: { short: 0.2, full: 1 },
+    size: { short: 0.3, full: 1 },
   },
   {
     workload: 'requests-in-many-queues',
@@ -68,7 +70,7 @@ export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'settings-on-three-replicas',
     sides: binlog,
-    rounds: { short: 0, full: 3 },
+    rounds: { short: 3, full: 3 },
     size: { short: 0.2, full: 1 },
   },
   {
@@ -87,9 +89,9 @@ export const plan: readonly PlannedWorkload[] = [
   },
   {
     workload: 'calls-in-threads',
-    sides: ['spool-mariadb', ...binlog, 'groupmq-fsync'],
-    moreSides: ['spool-mysql'],
-    rounds: { short: 3, full: 5 },
+    sides: [...spool, 'groupmq-fsync'],
+    moreSides: binlog,
+    rounds: { short: 0, full: 5 },
     size: { short: 0.2, full: 1 },
   },
   {
@@ -101,7 +103,7 @@ export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'plain-requests',
     sides: [...spool, 'fastify'],
-    moreSides: [...binlog, ...floor, 'spool-oceanbase'],
+    moreSides: [...binlog, 'spool-oceanbase'],
     rounds: { short: 3, full: 5 },
     size: { short: 0.2, full: 1 },
   },
@@ -110,29 +112,21 @@ export const plan: readonly PlannedWorkload[] = [
   {
     workload: 'batches-in-threads',
     sides: [...spool, 'groupmq-fsync'],
-    moreSides: [...lookahead, ...floor, 'spool-oceanbase', 'groupmq', 'pg-boss', 'graphile-worker'],
+    moreSides: [...lookahead, 'spool-oceanbase'],
     rounds: { short: 3, full: 5 },
     size: { short: 0.4, full: 1 },
   },
   {
     workload: 'batches-without-threads',
     sides: [...spool, 'bullmq-fsync', 'pg-boss'],
-    moreSides: [...floor, 'bullmq', 'graphile-worker'],
     rounds: { short: 3, full: 5 },
     size: { short: 0.4, full: 1 },
   },
   {
     workload: 'single-thread',
-    sides: [
-      'spool-mariadb',
-      ...binlog,
-      'spool-lookahead-mariadb',
-      'spool-lookahead-mysql-binlog',
-      'groupmq-fsync',
-      'pg-boss',
-    ],
-    fastSides: [...lookahead, 'spool-lookahead-mysql-binlog', 'groupmq-fsync', 'groupmq'],
-    moreSides: ['spool-mysql', 'spool-lookahead-mysql', ...floor, 'groupmq', 'graphile-worker'],
+    sides: ['spool-mariadb', ...binlog, ...lookahead],
+    fastSides: lookahead,
+    moreSides: ['spool-mysql'],
     rounds: { short: 3, full: 5 },
     size: { short: 0.1, full: 1 },
   },

@@ -46,7 +46,7 @@ describe('reportResults', () => {
   });
 
   it('states the size of a side that ran another size than its row', () => {
-    const text = report(...thrice(run([rate(100)]), run([rate(400, '5,000 tasks')], 'groupmq')));
+    const text = report(...thrice(run([rate(100)]), run([rate(400, '5,000 tasks')], 'fastify')));
     expect(text).toContain('| 500 tasks | 100 | 400 with 5,000 tasks | 0.25 |');
   });
 
@@ -62,9 +62,9 @@ describe('reportResults', () => {
       run([rate(12_345), delay(1.234)]),
       run([rate(13_000), delay(1)]),
     ];
-    expect(report(...rounds, ...thrice(run([rate(24_000)], 'groupmq')))).toContain(
+    expect(report(...rounds, ...thrice(run([rate(24_000)], 'fastify')))).toContain(
       [
-        '| figure | size | Spool on MariaDB | groupmq as shipped (not durable) | Spool on MariaDB ÷ groupmq as shipped |',
+        '| figure | size | Spool on MariaDB | bare Fastify (not durable) | Spool on MariaDB ÷ bare Fastify |',
         '| --- | --- | --: | --: | --: |',
         '| drained, tasks/s | 500 tasks | 12,300 (11,000–13,000) | 24,000 | 0.51 |',
         '| p50, ms | 6 s | 1.23 (1.00–12) |  |  |',
@@ -73,7 +73,7 @@ describe('reportResults', () => {
   });
 
   it('has no ratio of two sides while either has fewer than three rounds', () => {
-    const rounds = thrice(run([rate(1)]), run([rate(2)], 'groupmq'));
+    const rounds = thrice(run([rate(1)]), run([rate(2)], 'fastify'));
     for (const fewer of [rounds.slice(1), rounds.slice(0, -1)]) expect(report(...fewer)).not.toContain('÷');
   });
 

@@ -54,7 +54,6 @@ const serverTitles: Readonly<Record<ServerName, string>> = {
   mysql: 'MySQL',
   'mysql-binlog': 'MySQL',
   oceanbase: 'OceanBase',
-  redis: 'Redis',
   'redis-fsync': 'Redis',
   postgresql: 'PostgreSQL',
   fastify: 'Fastify',

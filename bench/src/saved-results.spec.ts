@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { withResults } from './saved-results.js';
+import { comparedProducts, comparedRates } from './workloads/compared-rates.js';
 
 const header = {
   date: '2031-02-03',
@@ -13,6 +14,7 @@ const reported = ['steady-load', 'backlog', 'long-thread'].map((workload) => ({
   answer: /memory|commits|drained/,
 }));
 const pages = {
+  readme: 'Top\n<!-- rates -->\nold\n<!-- end of rates -->\n<!-- loads -->\n<!-- end of loads -->\nEnd\n',
   performance: 'Before\n\n<!-- loads -->\nold\n<!-- end of loads -->\n\nAfter\n',
   results: '# Results\n',
 };
@@ -32,6 +34,40 @@ const loads = ['30 per second', '100 per second', '300 per second', 'the peak'].
   [`at ${load}: commits`, 'per task', 2.75],
   [`at ${load}: statements`, 'per task', 30.7],
 ]);
+
+const compared = [90, 100, 130].flatMap((rate) =>
+  [...comparedProducts.keys()].map((side, column) => {
+    const readings = Object.values(comparedRates).map((metric, row) => [
+      metric,
+      'tasks/s',
+      row === column ? 20 * rate : rate,
+    ]);
+    return run('comparison', side === 'spool-mysql' ? readings : readings.slice(0, -1), side);
+  }),
+);
+
+describe('The figures of the README', () => {
+  it('mark the fastest product of each row, whichever product that is', () => {
+    const { readme, performance } = withResults(pages, reported, compared, header);
+    expect(readme).toContain('| Spool | pg-boss | graphile-worker | Restate | groupmq |');
+    expect(readme).toContain('64 callers | **2,000** | 100 | 100 | 100 | 100 |');
+    expect(readme).toContain('backlog | 100 | **2,000** | 100 | 100 | 100 |');
+    expect(readme).toContain('lookahead | 100 |  |  |  |  |');
+    expect(readme).toMatch(/^Top\n(?!.*old).*End\n$/s);
+    expect(performance).toContain('64 callers | 2,000 (1,800–2,600) | 100 (90–130) |');
+    expect(performance).toContain('`npm run bench -- --workload comparison`');
+  });
+
+  it('stay as they are if a product was not measured', () => {
+    const rounds = compared.filter(({ side }) => side !== 'pg-boss');
+    expect(withResults(pages, reported, rounds, header)).toEqual(pages);
+  });
+
+  it('add up the cores of the database and the replicas', () => {
+    const { readme } = withResults(pages, reported, [run('steady-load', loads)], header);
+    expect(readme).toMatch(/keep 1\.8 cores busy.*starts 21 ms after/);
+  });
+});
 
 describe('Saved results', () => {
   it('have each figure on one page, with its release', () => {

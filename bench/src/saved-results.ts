@@ -4,8 +4,9 @@ import { type Reported, type ReportHeader, runText } from './report.js';
 import type { SideName } from './sides/catalogue.js';
 import { tableOf } from './tables.js';
 
-/** The texts of docs/performance.md and bench/results.md. */
+/** The texts of README.md, docs/performance.md and bench/results.md. */
 export interface Pages {
+  readonly readme: string;
   readonly performance: string;
   readonly results: string;
 }
@@ -40,10 +41,18 @@ export const withResults = (
   method: Method,
 ): Pages => {
   const wrong = new Set(measured.filter(({ errors }) => errors.length > 0).map(({ workload }) => workload));
-  const { tables, rest } = takeHeadlines(measured.filter(({ workload }) => !wrong.has(workload)));
-  let { performance, results } = pages;
-  for (const { name, text, sides } of tables)
-    performance = place(performance, name, `${text}\n\n${methodText(method, sides)}`);
+  const { headlines, rest } = takeHeadlines(measured.filter(({ workload }) => !wrong.has(workload)));
+  let { readme, performance, results } = pages;
+  for (const { name, workload, sources, ...texts } of headlines) {
+    const command = `${method.command} -- --workload ${workload}`;
+    const sides = sources.map(({ side }) => side);
+    performance = place(
+      performance,
+      name,
+      `${texts.performance}\n\n${methodText({ ...method, command }, sides)}`,
+    );
+    readme = place(readme, name, texts.readme);
+  }
   for (const { workload, question, answer } of reported) {
     const figures = figuresOf(workload, rest).filter(({ metric }) => answer?.test(metric));
     if (figures.length === 0) continue;
@@ -60,5 +69,5 @@ export const withResults = (
     ];
     results = place(results, workload, section.join('\n\n'));
   }
-  return { performance, results };
+  return { readme, performance, results };
 };

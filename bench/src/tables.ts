@@ -34,7 +34,7 @@ const find = (figure: Figure, contender: Contender): SideFigure | undefined =>
 /** A row states the size of its first side. A side that ran another size states that in its cell. */
 const sizeOf = (figure: Figure): string => figure.sides[0]?.size ?? '';
 
-const spreadText = ({ median, lowest, highest }: SideFigure, unit: Unit): string => {
+export const spreadText = ({ median, lowest, highest }: SideFigure, unit: Unit): string => {
   const range = lowest === highest ? '' : ` (${formatValue(lowest, unit)}–${formatValue(highest, unit)})`;
   return `${formatValue(median, unit)}${range}`;
 };

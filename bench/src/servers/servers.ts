@@ -53,10 +53,10 @@ const findRedis = (): string | null => {
   return status === 0 ? (/v=(\S+)/.exec(stdout)?.[1] ?? null) : null;
 };
 
-/** Starts an empty Redis, as shipped or with an fsync before each response. */
-const startRedis = async (directory: string, isDurable: boolean) => {
+/** Starts an empty Redis with an fsync before each response. */
+const startRedis = async (directory: string) => {
   const port = await findFreePort();
-  const durability = isDurable ? ['--appendonly', 'yes', '--appendfsync', 'always'] : [];
+  const durability = ['--appendonly', 'yes', '--appendfsync', 'always'];
   const options = ['--bind', '127.0.0.1', '--port', String(port), '--dir', directory, ...durability];
   return startServer([redisProgram, ...options], port);
 };
@@ -86,7 +86,7 @@ export class BenchServers {
     const versions = new Map<ServerName, string>(sqlServers.map(({ name, version }) => [name, version]));
     for (const server of sqlServers) await tune(server);
     const redis = findRedis();
-    if (redis !== null) versions.set('redis', redis).set('redis-fsync', redis);
+    if (redis !== null) versions.set('redis-fsync', redis);
     if (needed.has('fastify')) versions.set('fastify', fastifyVersion());
     const restate = needed.has('restate') ? findRestate() : null;
     if (restate !== null) versions.set('restate', restate);
@@ -124,9 +124,8 @@ export class BenchServers {
         const drop = () => runStatements(rootUrl, [`DROP DATABASE ${name}`]);
         return { url: `${rootUrl}${name}`, serverId: pid, drop };
       }
-      case 'redis':
       case 'redis-fsync': {
-        const redis = await startRedis(directory, server === 'redis-fsync');
+        const redis = await startRedis(directory);
         const url = `redis://127.0.0.1:${redis.port}`;
         return { url, serverId: redis.processId, drop: () => redis.stop() };
       }

@@ -8,7 +8,6 @@ export type ServerName =
   | 'mysql'
   | 'mysql-binlog'
   | 'oceanbase'
-  | 'redis'
   | 'redis-fsync'
   | 'postgresql'
   | 'fastify'
@@ -20,7 +19,7 @@ interface SideDescription {
   readonly server: ServerName;
   /** Whether acknowledged work survives a power cut. */
   readonly isDurable: boolean;
-  /** The share of the tasks that the side gets, so that a slow one ends in time; only rates are compared. */
+  /** A factor on the number of tasks that the side gets. Only rates are compared. */
   readonly taskShare: number;
   /** The package of a peer. */
   readonly packageName?: string;
@@ -28,11 +27,10 @@ interface SideDescription {
   readonly lookahead?: number;
 }
 
-const redis = { server: 'redis', isDurable: false, taskShare: 1 } as const;
 const redisFsync = { server: 'redis-fsync', isDurable: true, taskShare: 1 } as const;
 const mariadb = { server: 'mariadb', isDurable: true, taskShare: 1 } as const;
 const mysql = { server: 'mysql', isDurable: true, taskShare: 1 } as const;
-const postgresql = { server: 'postgresql', isDurable: true } as const;
+const postgresql = { server: 'postgresql', isDurable: true, taskShare: 1 } as const;
 
 const descriptions = {
   'spool-mariadb': { title: 'Spool on MariaDB', ...mariadb },
@@ -44,28 +42,18 @@ const descriptions = {
     ...mariadb,
     lookahead: 100,
   },
-  'spool-lookahead-mysql': {
-    title: 'Spool on MySQL, lookahead 100 (shares commits)',
-    ...mysql,
-    lookahead: 100,
-  },
   'spool-lookahead-mysql-binlog': {
     title: 'Spool on MySQL with a binary log, lookahead 100 (shares commits)',
     ...mysql,
     server: 'mysql-binlog',
     lookahead: 100,
   },
-  'plain-sql-mariadb': { title: 'plain SQL on MariaDB', ...mariadb },
-  'plain-sql-mysql': { title: 'plain SQL on MySQL', ...mysql },
   'groupmq-fsync': { title: 'groupmq, fsync always', ...redisFsync, packageName: 'groupmq' },
-  groupmq: { title: 'groupmq as shipped', ...redis, packageName: 'groupmq' },
   'bullmq-fsync': { title: 'BullMQ, fsync always', ...redisFsync, packageName: 'bullmq' },
-  bullmq: { title: 'BullMQ as shipped', ...redis, packageName: 'bullmq' },
-  'pg-boss': { title: 'pg-boss', ...postgresql, taskShare: 0.5, packageName: 'pg-boss' },
+  'pg-boss': { title: 'pg-boss', ...postgresql, packageName: 'pg-boss' },
   'graphile-worker': {
     title: 'graphile-worker',
     ...postgresql,
-    taskShare: 0.1,
     packageName: 'graphile-worker',
   },
   // More tasks, so that it warms up and runs for about as long as Spool.
@@ -102,25 +90,18 @@ export const openSide = async (name: SideName, endpoint: Endpoint): Promise<Side
     case 'spool-mysql-binlog':
     case 'spool-oceanbase':
     case 'spool-lookahead-mariadb':
-    case 'spool-lookahead-mysql':
     case 'spool-lookahead-mysql-binlog':
       return openSpool(name, endpoint);
-    case 'plain-sql-mariadb':
-    case 'plain-sql-mysql':
-      return (await import('./plain-sql-side.js')).PlainSqlSide.open(endpoint.url);
-    case 'groupmq':
     case 'groupmq-fsync':
       return new (await import('./peers/groupmq-side.js')).GroupmqSide(endpoint.url, { isBatching: true });
-    case 'bullmq':
     case 'bullmq-fsync':
       return new (await import('./peers/bullmq-side.js')).BullmqSide(endpoint.url);
     case 'pg-boss':
       return (await import('./peers/pg-boss-side.js')).PgBossSide.open(endpoint.url);
     case 'graphile-worker':
-      return (await import('./peers/graphile-worker-side.js')).GraphileWorkerSide.open(endpoint.url);
     case 'fastify':
     case 'restate':
-      throw new Error(`The side ${name} has no workers.`);
+      throw new Error(`The side ${name} does not run with batches.`);
   }
 };
 
@@ -137,6 +118,13 @@ export const openOrdinarySide = async (name: SideName, endpoint: Endpoint): Prom
 export const openQueuesSide = async (name: SideName, endpoint: Endpoint): Promise<QueuesSide> => {
   if (sides[name].packageName === 'groupmq')
     return new (await import('./peers/groupmq-queues.js')).GroupmqQueues(endpoint.url);
+  if (name === 'pg-boss') return (await import('./peers/pg-boss-queues.js')).PgBossQueues.open(endpoint.url);
+  if (name === 'graphile-worker')
+    return (await import('./peers/graphile-worker-queues.js')).GraphileWorkerQueues.open(endpoint.url);
+  if (name === 'restate') {
+    const { RestateSide } = await import('./peers/restate-side.js');
+    return new (await import('./peers/restate-queues.js')).RestateQueues(new RestateSide(endpoint));
+  }
   if (isSpool(name))
     return new (await import('./spool-queues.js')).SpoolQueues(await openSpool(name, endpoint));
   throw new Error(`The side ${name} does not run with many queues.`);

@@ -42,13 +42,26 @@ export interface PushingSide extends OpenSide {
   add(task: BenchTask, queue: string): Promise<void>;
 }
 
-/** A product with many queues, called through its own library with the default settings. */
+/** In the comparison, each product that can fetch tasks ahead of its handlers may fetch this many. */
+export const tasksFetchedAhead = 500;
+
+/** How a workload will use its queues. A side ignores the members that its product has no setting for. */
+export interface Usage {
+  readonly replicas?: number;
+  readonly lookahead?: number;
+  /** The number of busy threads, for which a side chooses its fastest settings. */
+  readonly threads?: number;
+}
+
+/** A product with many queues, which takes one task per call. */
 export interface QueuesSide extends OpenSide {
-  /** A peer has no replicas. */
-  prepare(queues: readonly string[], replicas: number): Promise<void>;
+  readonly hasLookahead?: boolean;
+  prepare(queues: readonly string[], usage: Usage): Promise<void>;
   add(task: BenchTask, queue: string): Promise<void>;
-  /** Returns the function that stops the worker. That function rejects if the worker has had an error. */
-  startWorker(queue: string, slots: number, handle: PushHandler): () => Promise<void>;
+  /** Updates the query planner's statistics, which PostgreSQL's autovacuum would do only after the measurement. */
+  analyze?(): Promise<void>;
+  /** Starts a worker for each queue. The returned function stops the workers, and rejects if any had an error. */
+  startWorkers(queues: readonly string[], slots: number, handle: PushHandler): () => Promise<void>;
 }
 
 /** A task queue under test, driven through its own best interface. */

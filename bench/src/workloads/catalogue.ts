@@ -7,6 +7,7 @@ import { soak } from '../soak/soak.js';
 import type { Choice } from '../variants.js';
 import { emptyQueues } from './at-rest.js';
 import { backlog, longThread } from './backlogs.js';
+import { comparison } from './comparison.js';
 import { dayCompletions } from './day-completions.js';
 import { dayQuestions } from './day-questions.js';
 import { dayScans } from './day-scans.js';
@@ -19,7 +20,7 @@ import { changedLimits, lockedLimits } from './limits/limit-rows.js';
 import { pausedCustomer } from './limits/paused-customer.js';
 import { slowRate, waitingKeys } from './limits/rates.js';
 import { otherTypes, urgentTasks } from './limits/task-types.js';
-import { libraryInManyQueues, pushInManyQueues, requestsInManyQueues } from './many-queues.js';
+import { pushInManyQueues, requestsInManyQueues } from './many-queues.js';
 import { callsInThreads, callsWithoutThreads } from './ordinary-calls.js';
 import { plainRequests } from './plain-requests.js';
 import { queueSettings } from './queue-settings.js';
@@ -51,6 +52,7 @@ const onSpool = (workload: Workload<SpoolSide>) => runnable(workload, openSpool)
 
 /** Every workload by its name. */
 export const workloads = {
+  comparison: runnable(comparison, openQueuesSide),
   'batches-in-threads': onAnySide(threads),
   'batches-without-threads': onAnySide(freeTasks),
   'single-thread': onAnySide(hotThread),
@@ -60,9 +62,7 @@ export const workloads = {
   'calls-in-threads': runnable(callsInThreads, openOrdinarySide),
   'calls-without-threads': runnable(callsWithoutThreads, openOrdinarySide),
   'snapshot-in-threads': onSpool(snapshotInThreads),
-  'plain-requests': runnable(plainRequests, async (name, endpoint) =>
-    name.startsWith('plain-sql') ? await openSide(name, endpoint) : await openRestSide(name, endpoint),
-  ),
+  'plain-requests': runnable(plainRequests, openRestSide),
   'empty-queues': onSpool(emptyQueues),
   libraries: onSpool(libraries),
   'requests-in-many-queues': onSpool(requestsInManyQueues),
@@ -78,7 +78,6 @@ export const workloads = {
   'waiting-keys': onSpool(waitingKeys),
   'slow-rate': onSpool(slowRate),
   'paused-customer': onSpool(pausedCustomer),
-  'library-in-many-queues': runnable(libraryInManyQueues, openQueuesSide),
   'large-key-tables': onSpool(largeKeyTables),
   'disk-space': onSpool(diskSpace),
   day: onDay(dayQuestions),

@@ -77,7 +77,7 @@ export const dayScans: DayWorkload = {
       withSpool(copy, async (spool) => {
         await awaitIdSpans(copy.url, day.shape);
         const side = new SpoolQueues(spool);
-        await side.prepare(queues, 1);
+        await side.prepare(queues, {});
         const traffic = new Traffic(side);
         const stopWorkers = traffic.startWorkers();
         const turnMs = durationMsOf(fullTurnMs, size, choice);

@@ -1,6 +1,6 @@
 /**
- * The workloads `requests-in-many-queues`, `push-in-many-queues` and `library-in-many-queues`, on one
- * replica. Each of 64 callers spreads its tasks over 16 threads, whatever the number of queues. Each side
+ * The workloads `requests-in-many-queues` and `push-in-many-queues`, on one replica.
+ * Each of 64 callers spreads its tasks over 16 threads, whatever the number of queues. Each side
  * warms up with the whole workload at half the size.
  *
  * `requests-in-many-queues` fills the queues in batches before it measures exchanges, and drains them in
@@ -11,15 +11,12 @@
  * handler is a `node:http` server. Restate has a virtual object for each queue, which its SDK serves over
  * HTTP/2 and which is called through `/send`. Restate runs as one node with four partitions and syncs its log
  * to disk. It listens on loopback only, with telemetry and the web UI off.
- *
- * `library-in-many-queues` first enqueues and then drains. Each queue has one worker with an even share of
- * the 64 slots.
  */
 import { Ledger } from '../ledger.js';
 import { ratioReading, type Reading, sized, type SizedReading } from '../readings.js';
 import { inTurn } from '../sides/in-turn.js';
 import { RestCaller } from '../sides/rest-caller.js';
-import { callOneByOne, type PushingSide, type QueuesSide } from '../sides/side.js';
+import { callOneByOne, type PushingSide } from '../sides/side.js';
 import type { SpoolSide } from '../sides/spool-side.js';
 import { chosenOf } from '../variants.js';
 import { Arrivals } from './arrivals.js';
@@ -145,42 +142,6 @@ export const pushInManyQueues: Workload<PushingSide> = {
         return parts.measure(metric, count, async () => rateOf(count, await arrivals.time(count, send)));
       });
       return { readings, violations: arrivals.violations() };
-    });
-  },
-};
-
-const libraryQueueCounts = [1, 8, 64];
-
-export const libraryInManyQueues: Workload<QueuesSide> = {
-  question: `How fast is each product's Node library with ${callers} callers and ${callers} slots, in one queue and in many queues?`,
-  answer: /^(enqueued|drained)( in (1 queue|64 queues)|: 64 queues ÷ 1 queue)$/,
-  variants: libraryQueueCounts,
-  async run(side, fullSize, endpoint, choice) {
-    const queueCounts = chosenOf(libraryQueueCounts, choice);
-    const parts = new Parts(side, endpoint);
-    const arrivals = new Arrivals();
-    await side.prepare(queueCounts.flatMap(queueNames), 1);
-    return measureWarm(side, fullSize, async (size) => {
-      const count = scaled(30_000, size);
-      const enqueued = await compare('enqueued', queueCounts, (metric, queueCount) => {
-        const spread = new Spread(count, queueCount);
-        return parts.enqueue(metric, spread.tasks, callers, (task) => side.add(task, spread.queueOf(task)));
-      });
-      const drained = await compare('drained', queueCounts, async (metric, queueCount) => {
-        let stops: (() => Promise<void>)[] = [];
-        const start = (): Promise<void> => {
-          stops = queueNames(queueCount).map((queue) =>
-            side.startWorker(queue, callers / queueCount, arrivals.handle),
-          );
-          return Promise.resolve();
-        };
-        const measured = await parts.measure(metric, count, async () =>
-          rateOf(count, await arrivals.time(count, start)),
-        );
-        await Promise.all(stops.map((stop) => stop()));
-        return measured;
-      });
-      return { readings: [...enqueued, ...drained], violations: arrivals.violations() };
     });
   },
 };

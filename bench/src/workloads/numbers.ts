@@ -20,7 +20,7 @@ export const workloadsByNumber: ReadonlyMap<string, WorkloadName> = new Map([
   ['W31', 'push-in-many-queues'],
   ['W32', 'steady-load'],
   ['W34', 'isolation'],
-  ['W36', 'library-in-many-queues'],
+  ['W36', 'comparison'],
   ['W37', 'large-key-tables'],
   ['W39', 'disk-space'],
 ]);

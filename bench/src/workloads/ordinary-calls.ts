@@ -46,7 +46,6 @@ const measureCalls = async (
 
 const ordinaryCalls = (where: string, threads: number): Workload<OrdinarySide> => ({
   question: `How fast is each product ${where}, with one task per call and its own worker?`,
-  answer: /^(enqueued|drained) by [^:]*$/,
   async run(side, size, endpoint) {
     const generator = new TaskGenerator();
     const measure = (count: number) =>
@@ -60,4 +59,7 @@ const ordinaryCalls = (where: string, threads: number): Workload<OrdinarySide> =
 
 export const callsInThreads = ordinaryCalls('in 1,000 threads', threadCount);
 
-export const callsWithoutThreads = ordinaryCalls('without threads', 0);
+export const callsWithoutThreads: Workload<OrdinarySide> = {
+  ...ordinaryCalls('without threads', 0),
+  answer: /^(enqueued|drained) by [^:]*$/,
+};

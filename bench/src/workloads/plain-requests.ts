@@ -8,13 +8,12 @@
 import { Ledger } from '../ledger.js';
 import { ratioReading, sized, tasksText } from '../readings.js';
 import type { RestSide } from '../sides/http-sides.js';
-import type { Side } from '../sides/side.js';
 import { queue } from '../sides/spool-side.js';
 import { type BenchTask, TaskGenerator } from '../task.js';
 import { chosenOf } from '../variants.js';
 import { Parts } from './parts.js';
 import { callers, elapsedMsOf, exchangeAll, measureAlone, measureWarm } from './plain-http.js';
-import { Drain, rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
+import { rateOf, scaled, sideBySide, type Workload, type WorkloadRun } from './workload.js';
 
 const threadCounts = { threads: 1_000, 'no-threads': 0 };
 const variants = ['threads', 'no-threads'] as const;
@@ -49,26 +48,7 @@ const overRest = async (
   };
 };
 
-const withoutHttp = async (
-  side: Side,
-  parts: Parts,
-  next: NextTasks,
-  count: number,
-): Promise<WorkloadRun> => {
-  const load = { batchSize: 1, inFlight: callers };
-  const tasks = next(count);
-  const enqueued = await parts.measure(enqueuedMetric, count, async () =>
-    rateOf(count, await elapsedMsOf(() => side.enqueue(tasks, load))),
-  );
-  const ledger = new Ledger({ isOrdered: side.keepsOrder });
-  const drained = await parts.measure(drainedMetric, count, async () => {
-    const { ended, elapsedMs } = await new Drain({ side, ledger, load, target: count }).run();
-    return rateOf(ended, elapsedMs);
-  });
-  return { readings: [...enqueued.readings, ...drained.readings], violations: ledger.violations(count) };
-};
-
-export const plainRequests: Workload<RestSide | Side> = {
+export const plainRequests: Workload<RestSide> = {
   question:
     'What does a task in a thread cost with one request per call? Fastify stores nothing, so it shows the cost of HTTP alone.',
   answer: /^(enqueued by 64 callers|drained by 64 workers)(: CPU of the (database|service))?, threads$/,
@@ -81,9 +61,7 @@ export const plainRequests: Workload<RestSide | Side> = {
       const runs: Record<string, WorkloadRun> = {};
       for (const variant of chosenOf(variants, choice)) {
         const next: NextTasks = (some) => generator.spread(some, threadCounts[variant]);
-        runs[variant] = await ('rest' in side
-          ? overRest(side, parts, next, count)
-          : withoutHttp(side, parts, next, count));
+        runs[variant] = await overRest(side, parts, next, count);
       }
       return sideBySide(runs);
     });

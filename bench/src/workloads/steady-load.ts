@@ -51,7 +51,7 @@ export const steadyLoad: Workload<QueuesSide> = {
   answer: /: (time to the start, median|CPU of the service and database|commits)$/,
   variants: loads,
   async run(side, size, endpoint, choice) {
-    await side.prepare(queues, replicas);
+    await side.prepare(queues, { replicas });
     const durationMs = durationMsOf(fullDurationMs, size, choice);
     const traffic = new Traffic(side);
     const stopWorkers = traffic.startWorkers();

@@ -60,7 +60,7 @@ export class Traffic {
   /** Returns the function that stops the workers, and resolves with their errors. */
   startWorkers(): () => Promise<string[]> {
     const stops = queues.flatMap((queue) =>
-      Array.from({ length: workersPerQueue }, () => this.side.startWorker(queue, slots, this.handle)),
+      Array.from({ length: workersPerQueue }, () => this.side.startWorkers([queue], slots, this.handle)),
     );
     return async () => {
       const errors = new Set<string>();

@@ -2,9 +2,8 @@
  * The workloads `batches-in-threads`, `batches-without-threads`, `single-thread` and `lapses`.
  *
  * The first three fill a queue and then drain it with handlers that do nothing. A batch has 500 tasks, and
- * four workers run at concurrency 250. groupmq has `autoBatch` turned on. In `single-thread`, groupmq and the
- * sides with lookahead always get the full size. The sides `plain-sql-*` run Spool's statements without HTTP,
- * on ten connections, with a transaction for each call.
+ * four workers run at concurrency 250. groupmq has `autoBatch` turned on. In `single-thread`, the
+ * sides with lookahead always get the full size.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Reading, sized, tasksText } from '../readings.js';

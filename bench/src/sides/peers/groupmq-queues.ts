@@ -1,7 +1,7 @@
 import { Queue, Worker } from 'groupmq';
 import { Redis } from 'ioredis';
 import type { BenchTask } from '../../task.js';
-import type { PushHandler, QueuesSide } from '../side.js';
+import type { PushHandler, QueuesSide, Usage } from '../side.js';
 import { groupOf } from './groupmq-side.js';
 
 /** Many queues of groupmq. They share one connection, and each worker opens another to wait on. */
@@ -15,8 +15,11 @@ export class GroupmqQueues implements QueuesSide {
     this.redis.setMaxListeners(0);
   }
 
-  prepare(queues: readonly string[]): Promise<void> {
-    for (const namespace of queues) this.queues.set(namespace, new Queue({ redis: this.redis, namespace }));
+  prepare(queues: readonly string[], { threads = 1 }: Usage): Promise<void> {
+    // A batch waits for further calls to its queue, so batching pays only if many callers share one queue.
+    const autoBatch = threads > 1 && queues.length === 1 && { size: 64, maxWaitMs: 2 };
+    for (const namespace of queues)
+      this.queues.set(namespace, new Queue({ redis: this.redis, namespace, autoBatch }));
     return Promise.resolve();
   }
 
@@ -24,15 +27,18 @@ export class GroupmqQueues implements QueuesSide {
     await this.named(queue).add({ groupId: groupOf(task), data: task });
   }
 
-  startWorker(queue: string, slots: number, handle: PushHandler): () => Promise<void> {
-    const worker = new Worker<BenchTask>({
-      queue: this.named(queue),
-      concurrency: slots,
-      handler: ({ data }) => handle(data),
-    });
-    const running = worker.run();
+  startWorkers(queues: readonly string[], slots: number, handle: PushHandler): () => Promise<void> {
+    const workers = queues.map(
+      (queue) =>
+        new Worker<BenchTask>({
+          queue: this.named(queue),
+          concurrency: slots,
+          handler: ({ data }) => handle(data),
+        }),
+    );
+    const running = Promise.all(workers.map((worker) => worker.run()));
     return async () => {
-      await worker.close();
+      await Promise.all(workers.map((worker) => worker.close()));
       await running;
     };
   }

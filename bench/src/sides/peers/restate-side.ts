@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type Http2Session } from 'node:http2';
+import { createServer, type Http2Server, type Http2Session } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { createEndpointHandler, object, type ObjectContext } from '@restatedev/restate-sdk';
@@ -28,7 +28,7 @@ export class RestateSide implements PushingSide {
   private readonly ingress: JsonPoster;
   private readonly admin: JsonPoster;
   private readonly sessions: Http2Session[] = [];
-  private readonly receiver = createServer().on('session', (session) => this.sessions.push(session));
+  private readonly receivers: Http2Server[] = [];
 
   constructor({ url, adminUrl, serverId }: Endpoint) {
     if (adminUrl === undefined) throw new Error('Restate needs the URL of its admin API.');
@@ -44,9 +44,10 @@ export class RestateSide implements PushingSide {
     };
     const services = queues.map((name) => object({ name, handlers }));
     // By default the SDK prints lines for every task, which Spool's receiver does not pay for.
-    this.receiver.on('request', createEndpointHandler({ services, logger: () => {} }));
-    await once(this.receiver.listen(0, '127.0.0.1'), 'listening');
-    const uri = `http://127.0.0.1:${(this.receiver.address() as AddressInfo).port}`;
+    const receiver = createServer(createEndpointHandler({ services, logger: () => {} }));
+    this.receivers.push(receiver.on('session', (session) => this.sessions.push(session)));
+    await once(receiver.listen(0, '127.0.0.1'), 'listening');
+    const uri = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
     await untilAccepted(() => this.admin.post('/deployments', { uri }, 201));
     for (const queue of queues) await untilAccepted(() => this.ingress.post(`/${queue}/start/ping`, {}, 200));
   }
@@ -58,8 +59,8 @@ export class RestateSide implements PushingSide {
   async close(): Promise<void> {
     this.ingress.close();
     this.admin.close();
-    this.receiver.close();
+    const closed = this.receivers.map((receiver) => new Promise((resolve) => receiver.close(resolve)));
     for (const session of this.sessions) session.destroy();
-    await once(this.receiver, 'close');
+    await Promise.all(closed);
   }
 }
