@@ -487,10 +487,11 @@ describe('A dequeue by type behind many tasks of another type', () => {
   const types = ['mail'];
   let queue: string;
 
-  const addFaxes = (thousands: number) =>
-    Promise.all(
-      Array.from({ length: thousands }, () => here.enqueueBatch(queue, repeat(1_000, { type: 'fax' }))),
-    );
+  // On OceanBase the enqueues of a queue take turns, so the last of many concurrent batches would time out.
+  const addFaxes = async (thousands: number) => {
+    for (let added = 0; added < thousands; added += 1)
+      await here.enqueueBatch(queue, repeat(1_000, { type: 'fax' }));
+  };
   const takeMail = async () => idsOf(await here.dequeue(queue, { types }));
 
   beforeAll(async () => {
