@@ -15,7 +15,6 @@ import {
   sendBatches,
   untilAborted,
 } from './side.js';
-import { WorkerRecords } from './worker-records.js';
 import path from 'node:path';
 
 export type QueueSettings = NonNullable<Parameters<SpoolClient['queues']['put']>[1]>;
@@ -99,13 +98,11 @@ export class SpoolSide implements OrdinarySide {
    */
   async drain(consumer: Consumer): Promise<void> {
     const errors: unknown[] = [];
-    const records = new WorkerRecords(consumer);
     const workers = Array.from({ length: consumer.load.inFlight }, () =>
-      startWorker(this.library, this.client, consumer, { records, errors }),
+      startWorker(this.library, this.client, consumer, errors),
     );
     await untilAborted(consumer.finished);
     await Promise.all(workers.map((worker) => worker.stop()));
-    if (records.hasDoubleLease) errors.push(new Error('Two workers held a task at once.'));
     if (errors.length > 0) throw new AggregateError(errors, `Workers had errors: ${String(errors[0])}`);
   }
 
@@ -131,10 +128,9 @@ const startWorker = (
   library: ClientLibrary,
   client: SpoolClient,
   consumer: Consumer,
-  { records, errors }: { readonly records: WorkerRecords; readonly errors: unknown[] },
+  errors: unknown[],
 ): Worker => {
-  const handle = async ({ payload, leaseToken }: WorkerTask): Promise<void> => {
-    records.started(readTask(payload), leaseToken);
+  const handle = async ({ payload }: WorkerTask): Promise<void> => {
     await nextTurn();
     consumer.end(readTask(payload), 'completed');
   };
@@ -145,10 +141,10 @@ const startWorker = (
     concurrency: consumer.load.batchSize,
   });
   worker.on('taken', ({ tasks }) => {
-    for (const { payload, leaseToken } of tasks) records.taken(readTask(payload), leaseToken);
+    for (const { payload } of tasks) consumer.begin(readTask(payload));
   });
   worker.on('settled', ({ task, outcome }) => {
-    if (outcome === 'released') records.released(readTask(task.payload), task.leaseToken);
+    if (outcome === 'released') consumer.end(readTask(task.payload), 'released');
   });
   worker.on('leaseLost', ({ loss }) => errors.push(new Error(`A lease was lost: ${loss}.`)));
   worker.on('error', ({ error }) => errors.push(error));
