@@ -15,6 +15,7 @@ import {
   sendBatches,
   untilAborted,
 } from './side.js';
+import { WorkerRecords } from './worker-records.js';
 import path from 'node:path';
 
 export type QueueSettings = NonNullable<Parameters<SpoolClient['queues']['put']>[1]>;
@@ -98,11 +99,13 @@ export class SpoolSide implements OrdinarySide {
    */
   async drain(consumer: Consumer): Promise<void> {
     const errors: unknown[] = [];
+    const records = new WorkerRecords(consumer);
     const workers = Array.from({ length: consumer.load.inFlight }, () =>
-      startWorker(this.library, this.client, consumer, errors),
+      startWorker(this.library, this.client, consumer, { records, errors }),
     );
     await untilAborted(consumer.finished);
     await Promise.all(workers.map((worker) => worker.stop()));
+    if (records.hasDoubleLease) errors.push(new Error('Two workers held a task at once.'));
     if (errors.length > 0) throw new AggregateError(errors, `Workers had errors: ${String(errors[0])}`);
   }
 
@@ -128,9 +131,10 @@ const startWorker = (
   library: ClientLibrary,
   client: SpoolClient,
   consumer: Consumer,
-  errors: unknown[],
+  { records, errors }: { readonly records: WorkerRecords; readonly errors: unknown[] },
 ): Worker => {
-  const handle = async ({ payload }: WorkerTask): Promise<void> => {
+  const handle = async ({ payload, leaseToken }: WorkerTask): Promise<void> => {
+    records.started(readTask(payload), leaseToken);
     await nextTurn();
     consumer.end(readTask(payload), 'completed');
   };
@@ -141,10 +145,10 @@ const startWorker = (
     concurrency: consumer.load.batchSize,
   });
   worker.on('taken', ({ tasks }) => {
-    for (const { payload } of tasks) consumer.begin(readTask(payload));
+    for (const { payload, leaseToken } of tasks) records.taken(readTask(payload), leaseToken);
   });
   worker.on('settled', ({ task, outcome }) => {
-    if (outcome === 'released') consumer.end(readTask(task.payload), 'released');
+    if (outcome === 'released') records.released(readTask(task.payload), task.leaseToken);
   });
   worker.on('leaseLost', ({ loss }) => errors.push(new Error(`A lease was lost: ${loss}.`)));
   worker.on('error', ({ error }) => errors.push(error));
