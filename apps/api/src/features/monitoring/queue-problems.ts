@@ -20,13 +20,16 @@ const isWaited = ({ pausedSinceMs, tasks, oldestReadyAgeMs }: QueueFacts): boole
   pausedSinceMs === null && tasks.ready > 0 && oldestReadyAgeMs > noWorkersAfterMs;
 
 /**
- * Tasks that wait in their threads may be scheduled for much later. They count as backlog only if recently dequeued
- * tasks had long waits.
+ * The number of tasks in a queue's backlog. Ready tasks always count. Tasks that wait in their threads may be scheduled
+ * for much later, so they count only if the recently dequeued tasks had to wait long.
  */
 const backlogOf = ({ tasks, flow }: QueueFacts): number =>
   tasks.ready + ((flow.waitP95Ms ?? 0) >= leastBacklogWaitMs ? tasks.waiting : 0);
 
-/** Tasks in progress count as a sign of workers, because workers that are busy with long tasks do not dequeue. */
+/**
+ * Whether ready tasks are waiting and the queue shows no sign of a worker. A task in progress counts as such a sign,
+ * because a worker that is busy with a long task does not dequeue.
+ */
 const hasNoWorkers = (queue: QueueFacts): boolean =>
   isWaited(queue) && queue.workers === 0 && queue.tasks.in_progress === 0;
 
@@ -184,7 +187,10 @@ export const findWaitingSuspects: Check = ({ queues, waitingSuspects, nowMs }) =
     return { ...problem, taskId: waiting[0].id };
   });
 
-/** Tasks that wait in their threads are counted separately, because they may be scheduled for much later. */
+/**
+ * Describes how many tasks cannot start. Tasks that wait in their threads are mentioned separately, because they may be
+ * scheduled for much later.
+ */
 const stoppedText = (count: number, { tasks }: QueueFacts): string =>
   count === 0
     ? 'no task is ready'

@@ -18,7 +18,7 @@ export class RecentAttemptsService {
     private readonly recorder: QueueStatsRecorder,
   ) {}
 
-  /** The errors of the last day in the queues that the caller covers. Throws `queue_not_found`. */
+  /** Returns the last day's errors in the queues that the caller may access. Throws `queue_not_found`. */
   async errors({ queue: only }: RecentErrorQuery, caller: Caller): Promise<RecentErrors> {
     await this.recorder.flushIfStale();
     return await this.database.read(async (sql) => {
@@ -56,8 +56,8 @@ export class RecentAttemptsService {
       if (queue === null) throw queueNotFound(name);
       const [summaries, nowMs] = await Promise.all([readRecentAttempts(sql, [queue.id]), readClock(sql)]);
       const responses = summaries.get(queue.id)?.responses ?? [];
-      // Deliveries pause while the endpoint throttles them. Updating the queue ends that pause, so responses from
-      // before the update are ignored.
+      // An endpoint that throttles deliveries makes them pause until `restUntilMs`. Updating the queue ends that pause,
+      // so responses from before the last update are ignored.
       const rests = responses.flatMap(({ atMs, restUntilMs = 0 }) =>
         atMs > queue.updatedAtMs && restUntilMs > nowMs ? restUntilMs : [],
       );

@@ -3,7 +3,7 @@ import { isoTime, minuteMs } from '../../shared/time.js';
 import type { Check } from './check-parts.js';
 import { inWords } from './problem-words.js';
 
-/** A schedule that is this late does not catch up by itself. */
+/** A schedule that is this late is reported as critical, because it is not catching up by itself. */
 const criticalLatenessMs = 5 * minuteMs;
 
 /** Finds late schedules. Skips those outside `queues`, which lists only the queues that the caller may access. */

@@ -5,11 +5,14 @@ import { type Check, ofQueue } from './check-parts.js';
 import { inWords } from './problem-words.js';
 
 /**
- * Slow reads are reported only after this time, because the database needs a moment to purge deleted rows after a burst
- * of tasks.
+ * A queue's reads must have been slow for this long before they are reported. Brief slowness is normal after a burst of
+ * tasks, while the database purges the deleted rows.
  */
 const shortestMs = 15 * secondMs;
-/** The problem becomes a warning after this time. A usual backup ends sooner, so it alerts nobody. */
+/**
+ * After reads have been slow for this long, the severity rises from `info` to `warning`. A typical backup also slows
+ * reads, but ends sooner and so triggers no alert.
+ */
 const warningMs = 15 * minuteMs;
 
 const causeOf = ({ oldestTransaction: oldest, nowMs }: ProblemFacts): string =>

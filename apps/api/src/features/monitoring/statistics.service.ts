@@ -86,7 +86,7 @@ export class StatisticsService {
     });
   }
 
-  /** A page of the queues that the caller covers, by name, with their rates and depths. */
+  /** Returns a page of the queues that the caller may access, sorted by name, with their rates and depths. */
   async listActivity(
     query: { limit: number; cursor?: string | undefined },
     caller: Caller,
@@ -162,8 +162,9 @@ const defaultSteps = 60;
 const roundUp = (ms: number, unitMs: number): number => Math.ceil(ms / unitMs) * unitMs;
 
 /**
- * Aligns a query with the stored buckets, which are ten seconds wide for the last two hours and five minutes wide
- * otherwise. Throws `validation_failed` for an empty span or too many steps.
+ * Rounds a query's time span and step to whole buckets of the stored statistics. Ten-second buckets exist only for the
+ * last two hours, so older spans use five-minute buckets. Throws `validation_failed` for an empty span or too many
+ * steps.
  */
 export const stepsOf = (query: Omit<StatisticsQuery, 'queue'>, nowMs: number): Steps => {
   const requestedToMs = query.to ?? nowMs + 1;
@@ -183,7 +184,7 @@ export const stepsOf = (query: Omit<StatisticsQuery, 'queue'>, nowMs: number): S
   return { width, fromMs, toMs, stepMs };
 };
 
-/** One point for each step, including steps without buckets. */
+/** Returns one data point for each interval of `stepMs`, even for an interval that has no stored statistics. */
 export const toPointResponses = (
   { fromMs, toMs, stepMs }: Steps,
   buckets: readonly StatisticsBucket[],

@@ -102,15 +102,18 @@ const blockerText = ({ blocker }: StalledThread, nowMs: number): string => {
   return `${state === 'held' ? 'a hold' : task} in ${named?.queue ?? 'another queue'}, ${stateText(blocker, nowMs)}`;
 };
 
-/** The id of the blocking task if the message names it, and otherwise the id of the waiting task. */
+/**
+ * The task id for a stalled thread's problem: the blocking task if the problem's message names that task, and otherwise
+ * the waiting task.
+ */
 const namedTaskIdOf = ({ blocker: { state, named }, taskId }: StalledThread): string =>
   state === 'held' || named === null ? taskId : named.taskId;
 
 const isDeliberate = ({ blocker }: StalledThread): boolean => blocker.state === 'overridden';
 
 /**
- * Finds stalled threads. Reports one problem for each pair of waiting queue and blocking queue, and names the thread
- * that has waited longest.
+ * Finds stalled threads, and groups them by the queue of the waiting task and the queue of whatever blocks it. Each
+ * group becomes one problem, which names the thread that has waited longest.
  */
 export const findStalledThreads: Check = (facts) => {
   const { nowMs } = facts;

@@ -1,4 +1,4 @@
-/** The action `erase` (R32). */
+/** The bulk action `erase`, which deletes tasks in any state, along with their restarted or forwarded copies (R32). */
 import { limits } from '@spool/contracts';
 import { deleteLocked, lockDeletable } from '../../core/change/delete.js';
 import { changeHolds } from '../../core/change/thread-holds.js';
@@ -27,7 +27,10 @@ import {
 } from '../../store/threads/threads.js';
 import { type Action, failureOf, outcomeOf } from './operation-actions.js';
 
-/** A set of tasks, together with all tasks linked to them by a restart or a dead letter forward. */
+/**
+ * A set of tasks with their chains. Restarting a task, or forwarding it to a dead letter queue, creates a new task that
+ * is linked to the old one. A chain is all the tasks that are linked in this way.
+ */
 interface Chains {
   readonly tasks: readonly LinkedTask[];
   /** The ids of `tasks`, plus the ids of chain members that no longer exist. */
@@ -64,8 +67,9 @@ const readChains = async (
 };
 
 /**
- * Finds the tasks linked to a selection, so that a preview can count them and an operation can list them. To limit
- * memory use, only the first `limits.batchItems` chains are read here. The erasure itself follows all chains.
+ * Finds the tasks that are linked to the selected tasks by restarts or forwards, so that a preview can count them and
+ * an operation can list them. To limit memory use, this follows the links of at most `limits.batchItems` selected
+ * tasks. The erasure itself follows all links.
  */
 export const findLinkedIds = async (
   sql: Sql,
@@ -80,8 +84,8 @@ const threadKeysOf = (tasks: readonly Pick<LinkedTask, 'threadKey'>[]): string[]
   tasks.flatMap(({ threadKey }) => threadKey ?? []);
 
 /**
- * Ends the holds that these tasks caused. To keep the lock order, it first locks the held threads together with all the
- * rows that the later deletion needs.
+ * Ends the thread holds that were caused by the deaths of these tasks. The caller deletes the tasks afterwards, so the
+ * rows for that deletion are locked here too. Locking them later would break the lock order.
  */
 const endHolds = async (
   transaction: TaskTransaction,
@@ -124,7 +128,8 @@ export const erase: Action = {
     const firstIds = pending.map(({ taskId }) => taskId);
     const chains = await readChains(sql, firstIds, operation.parameters?.queuePatterns ?? [], operation.id);
     const { tasks, ids } = chains;
-    // A dead task that was discarded can still hold its thread. Its thread key then survives only in `pending`.
+    // A thread can still be on hold for a dead task that has been discarded. Such a task is missing from `tasks`, so
+    // its thread key must come from `pending`.
     const threadKeys = threadKeysOf([...tasks, ...pending]);
     const readCausedHolds = async () =>
       [...(await readHolds(sql, threadKeys)).values()].filter(({ deadTaskId }) => ids.has(deadTaskId ?? ''));

@@ -44,7 +44,8 @@ export const createGroups = async (sql: Sql, operationId: string): Promise<void>
 const firstPageSize = 500;
 
 /**
- * Picks the next tasks to restart. While all tasks read so far must wait, it reads more, doubling the total each time.
+ * Picks the next tasks to restart. If none of the pending tasks read so far can be restarted yet, it reads more of
+ * them, doubling the total each time.
  */
 export const findNextRestarts = async (
   sql: Sql,
@@ -97,12 +98,15 @@ export const resumeGroupIn = async (
   return [];
 };
 
-/** Counting blocked tasks reads at most this many pending tasks, so that polling the operation stays cheap. */
+/** The maximum number of pending tasks to read when counting the blocked ones. It keeps polling an operation cheap. */
 const maxCheckedTasks = 50_000;
 
 type GroupError = Pick<OperationGroup, 'errorType' | 'message' | 'rootCause'>;
 
-/** Reads each group's error from its sample task. Groups store no copy, so deleting the task also removes the text. */
+/**
+ * Reads each error group's error from the group's sample task. A group keeps no copy of the error text, so that
+ * deleting the task also removes the text.
+ */
 const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map<string, GroupError>> => {
   const errors = new Map<string, GroupError>();
   const sampleIds = groups.map(({ sampleTaskId }) => sampleTaskId);
@@ -114,8 +118,9 @@ const readErrors = async (sql: Sql, groups: readonly StoredGroup[]): Promise<Map
 };
 
 /**
- * Returns a function that counts the pending tasks that would overtake a group's dead canary tasks. A dead task that
- * holds its thread cannot be overtaken.
+ * Returns a function that counts, for an error group, the pending tasks that share a thread with one of its dead canary
+ * tasks. Restarting those tasks would let them overtake the canary. A thread that is on hold for the dead canary is not
+ * counted, because the hold prevents overtaking.
  */
 const readPassing = async (sql: Sql, groups: readonly StoredGroup[], pending: readonly PendingPlace[]) => {
   const byThread = groupBy(

@@ -40,8 +40,8 @@ export interface Step {
 }
 
 /**
- * The result of a step. A subject is a task or thread that the operation covers, and it stays pending if it has no
- * outcome.
+ * The result of one step of an operation. `outcomes` has an entry for each task or thread that the step processed. The
+ * others stay pending.
  */
 export interface WorkDone {
   readonly outcomes: readonly SubjectOutcome[];
@@ -270,7 +270,8 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
     changes.map(({ task: { id, attempt }, value }) => ({
       kind: 'returned',
       id,
-      // An operation from release 0.3.0 may have stored a time before 1970. No claim would find such a task.
+      // Clamp negative times. An operation created by release 0.3.0 may specify a time before 1970, and no claim would
+      // find a task scheduled for such a time.
       scheduledAtMs: Math.max(0, value),
       attempt,
     })),
@@ -278,7 +279,10 @@ const writeTimes: FieldWrite = (transaction, locked, changes) =>
 
 const reschedule = fieldAction('scheduledAtMs', parameterOf('scheduledAt'), writeTimes);
 
-/** Each task's new time was fixed when the operation selected it, so a thread keeps its order across steps (R30). */
+/**
+ * Reschedules each task to `sinceMs`, a time that was computed when the operation selected the task. A thread therefore
+ * keeps its order even if its tasks are processed in different transactions (R30).
+ */
 const retryNow = fieldAction('scheduledAtMs', (_operation, { sinceMs }) => sinceMs, writeTimes);
 
 const prioritize = fieldAction('priority', parameterOf('priority'), (transaction, _locked, changes) =>
@@ -292,8 +296,8 @@ const keepsThread = ({ task, queue }: Enqueued, target: QueueRecord): boolean =>
   task.threadKey === null || threadScopeOf(queue) === threadScopeOf(target);
 
 /**
- * Moves tasks into queues that are locked against deletion. The tasks stay in their threads, so no thread needs to
- * elect a new head (R27).
+ * Moves tasks to their target queues, which the caller must have locked against deletion. The tasks stay in their
+ * threads, so no thread needs a new head (R27).
  */
 const moveTasks = async (
   { transaction, nowMs }: Step,
@@ -387,8 +391,8 @@ const decideHolds = async (
   all: readonly CoveredTask[],
   decide: HoldDecision<CoveredTask>,
 ): Promise<Decided[]> => {
-  // Erasing a dead task clears `threadId` in the operation's row. Skip such rows, because the erasure has already ended
-  // the hold (R32).
+  // A row has no `threadId` if the dead task that held its thread has been erased. Skip such rows, because the erasure
+  // has already ended the hold (R32).
   const remaining = all.filter(({ threadId }) => threadId !== null);
   const threads = remaining.map((covered) => ({ ...threadOf(covered), covered }));
   const changes = await changeHolds(transaction, threads, (present, { covered }, nowMs) =>
@@ -447,8 +451,8 @@ const release: Action = {
   }),
   async undo(step, seen) {
     const { sql } = step.transaction;
-    // A concurrent erasure may clear the saved hold that this undo would restore. Lock the dead tasks first, and then
-    // read the operation's rows again.
+    // The undo restores holds from copies saved in the operation's rows. A concurrent erasure of a dead task may clear
+    // such a copy, so lock the dead tasks first and then read the rows again.
     await lockDead(
       sql,
       taskIdsOf(seen).filter((id) => id !== noTaskId),
@@ -481,7 +485,8 @@ const retry: Action = {
     const failures = decided
       .filter((one) => !held.includes(one))
       .map(({ covered }) => failureOf(covered, 'hold_changed'));
-    // Do not return `lastRestartAtMs`, so that the tasks of later steps also get their own scheduled times back.
+    // Drop `lastRestartAtMs` from the result. The next batch would use it as its requested time, but each retried task
+    // must keep its original scheduled time.
     const { outcomes } = await deadTaskActions.restart.apply(
       step,
       held.map(({ covered }) => covered),

@@ -110,7 +110,10 @@ export class OperationPreviewService {
   }
 }
 
-/** Adds the final tasks that an erasure removes to the counts, each under the queue that it would be enqueued in. */
+/**
+ * Adds the final tasks of open joins to an erasure's per-queue counts. These tasks are not enqueued yet, so each counts
+ * under the queue that it would go to.
+ */
 const withFinalTasks = async (
   sql: Sql,
   counted: readonly SelectedOfQueue[],
@@ -135,8 +138,9 @@ const withFinalTasks = async (
 };
 
 /**
- * Merges two per-queue counts: the tasks selected now, and the matching tasks including those that may return to the
- * queue. The first count can be the larger, because a retry also selects other failed tasks in the same threads (R30).
+ * Merges two sets of per-queue counts by taking the larger numbers. `counted` has the tasks that are selected now.
+ * `possible` has the tasks that match the filter now or soon may, such as running tasks. `counted` can still be larger,
+ * because `retry-now` also selects the other failed tasks of the same threads (R30).
  */
 const withReturning = (
   counted: readonly SelectedOfQueue[],

@@ -98,8 +98,8 @@ export const selectionOf = async (
   const linkedIds =
     action === 'erase' && count <= max ? await findLinkedIds(sql, matching, caller.queuePatterns) : [];
   const selection = { ...matching, linkedIds };
-  // Linked tasks may also match the filter, so the sum can count a task twice. If the sum is too high, an exact count
-  // decides.
+  // A linked task may also match the filter, so `count + linkedIds.length` can count it twice. If that sum exceeds the
+  // limit, count exactly before refusing the request.
   if (
     count > max ||
     (count + linkedIds.length > max && (await countSelected(sql, selection, max + 1)) > max)

@@ -74,8 +74,9 @@ export const snapshotOf = (operation: OperationRecord, counts: SummedCounts): Op
 });
 
 /**
- * Like `snapshotOf`, but while the operation waits for its canaries, also counts the dead canary tasks that were
- * restarted again. The operation's own counts do not include those restarts.
+ * Returns the engine's input, like `snapshotOf`. If the operation is waiting for its canary tasks, this adds
+ * `runningAgain`: the number of canaries that died and have been restarted once more. The operation's own counts do not
+ * include those second restarts.
  */
 const readSnapshot = async (
   sql: Sql,
@@ -91,7 +92,10 @@ const readSnapshot = async (
 const rateLimitOf = ({ ratePerSecond, pacedUntilUs }: OperationRecord): RateLimit | null =>
   ratePerSecond === null ? null : { perSecond: ratePerSecond, usedUntilUs: pacedUntilUs };
 
-/** Returns the initial `usedUntilUs` for a rate limit that starts now, or 0 if there is no rate limit. */
+/**
+ * Returns the initial state of an operation's rate limit, which is the time up to which its allowance is used up.
+ * Returns 0 if there is no rate limit.
+ */
 export const usedUntilUsFrom = (ratePerSecond: number | null, nowMs: number): number =>
   ratePerSecond === null ? 0 : newRateLimit(ratePerSecond, nowMs * 1_000).usedUntilUs;
 
@@ -140,8 +144,8 @@ export const stepOperation = async (
   if (counts === undefined) return 'idle';
   const nowMs = await readClock(sql);
   const result = await takeStep({ transaction, operation, nowMs }, counts, limit);
-  // Notify event streams about tasks explicitly. A new time, priority or hold may not change any counter that they
-  // watch.
+  // Tell the event streams explicitly that tasks have changed. The streams detect changes by watching counters, and a
+  // step that sets a scheduled time, a priority or a hold may change no counter.
   if (result !== 'idle') await markOperationChanged(sql, operationId, ['operations', 'tasks']);
   return result;
 };
@@ -215,8 +219,9 @@ const work = async (step: Step, limit: number): Promise<StepResult> => {
 };
 
 /**
- * Takes one step of a restart with `canaryPerGroup`. `ends` is the number of restarted tasks that have ended. It is
- * counted before the canary tasks are read, so a task that ends in between triggers another step.
+ * Takes one step of a restart with `canaryPerGroup`. `ends` is the number of restarted tasks that have ended. If
+ * nothing can be restarted, the operation waits for that number to change. The caller counts `ends` before the canary
+ * tasks are read here, so a task that ends in between still triggers another step.
  */
 const workByGroup = async (
   step: Step,

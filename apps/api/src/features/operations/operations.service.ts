@@ -295,8 +295,8 @@ const toParametersResponse = ({
 });
 
 /**
- * Checks `maxCount` against the stored selection, because only that selection is final. A refusal rolls the transaction
- * back (R25).
+ * Throws `conflict` if the operation covers more than `maxCount` tasks or threads, which rolls back its creation (R25).
+ * `total` must be the size of the stored selection, because any earlier count can be out of date.
  */
 const checkCount = ({ action, maxCount }: OperationRequest, total: number): void => {
   if (maxCount === undefined || total <= maxCount) return;
@@ -309,11 +309,12 @@ const createIn = async (sql: Sql, request: SearchedRequest, audit: AuditContext)
   const rivals =
     actionTraits[request.action].subject === 'dead task' ? await RivalOperations.read(sql) : null;
   const waiting = await findFinalTasks(sql, request, caller);
-  // An installation's first erasure records that older releases must not run, which locks a row that all queues need.
-  // That lock is normally taken after the selection, but it must come first if there are joins to lock.
+  // The first erasure ever marks the database as unusable by older releases. That locks a row that all queues need, so
+  // it is normally put off until the tasks have been selected. But the row must be locked before any join, so it is
+  // done now if there are joins with final tasks to erase.
   if (waiting.length > 0) requireReplicasWith(sql, 'erasure');
-  // Final tasks are erased before the selection. If a join has closed meanwhile, the selection then finds its final
-  // task.
+  // Erase the final tasks of open joins before selecting the other tasks. If a join closes just before this, its final
+  // task is enqueued in time for the selection to find it.
   const finalTasks = await eraseFinalTasks(sql, waiting);
   const selection = await selectionOf(sql, request, caller);
   const createdAtMs = await readClock(sql);
@@ -438,7 +439,8 @@ const commandIn = async (
       'conflict',
       `This replica is too old for the action "${before.action}". Try again when it has been upgraded.`,
     );
-  // Access to the operation's threads was checked only for its creator, so any other caller is checked here.
+  // The operation may affect threads that span queues. The creator's permission for that was checked when the operation
+  // was created, so only other callers are checked here.
   const restores = command === 'undo' && before.action === 'cancel';
   if ((restores || canHoldUpOthers(before.action)) && before.createdBy !== audit.caller.name)
     requireSharedThreads(audit.caller);

@@ -31,8 +31,8 @@ type FollowedTask = BriefTask & { readonly latest: LatestRestart };
 /** The average number of lookups allowed per task when following its chain of restarts. */
 const lookupsPerTask = 10;
 /**
- * To keep the list of operations cheap, a restart gets current counts there only if that means looking up at most this
- * many tasks.
+ * The maximum number of tasks to look up for one restart in the list of operations. A restart that needs more is listed
+ * without its current counts, to keep the list cheap.
  */
 const maxFollowedInList = 100;
 /** At most this many restarted tasks are checked for failed attempts. */
@@ -40,7 +40,10 @@ const maxWatchedTasks = 100;
 
 const pendingOf = ({ total, done, failed, undone }: Operation): number => total - done - failed - undone;
 
-/** Returns a task count for each outcome after which the operation stops tracking a task. */
+/**
+ * Counts, by outcome, the tasks that did not complete and that the operation no longer tracks. Their current state has
+ * to be looked up.
+ */
 const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])[] => [
   ['failed_again', operation.verified.failedAgain],
   ['undone', operation.undone],
@@ -49,7 +52,10 @@ const leftBehind = (operation: Operation): (readonly [OperationOutcome, number])
   ['removed', operation.verified.deleted],
 ];
 
-/** The task's latest id known to the operation. An undo deletes the restarted task, so the old id applies again. */
+/**
+ * The latest id that the operation knows for a task. A restart creates a task with a new id. An undo deletes that task,
+ * so the old id applies again.
+ */
 const lastIdOf = ({ id, newId, outcome }: BriefTask): string => (outcome === 'undone' ? id : (newId ?? id));
 
 const followTasks = async (sql: Sql, operation: Operation): Promise<FollowedTask[]> => {
@@ -94,7 +100,7 @@ export const withCurrentCounts = async (sql: Sql, operation: Operation): Promise
   return { ...operation, current: currentOf(operation, await followTasks(sql, operation)) };
 };
 
-/** The paused keys that keep some of these tasks from starting. */
+/** Returns the paused limit keys that keep some of these tasks from starting. */
 const findPausedKeys = async (
   sql: Sql,
   tasks: readonly TaskRecord[],
@@ -114,8 +120,9 @@ const findPausedKeys = async (
 };
 
 /**
- * Finds the retries and paused keys that delay a restart, in a sample of its live tasks. Canary tasks are sampled
- * first, because the other tasks wait for them.
+ * Finds what is delaying a bulk restart: tasks that are being retried, and paused limit keys. It checks only a sample
+ * of the restarted tasks that have not ended. Canary tasks come first in the sample, because the other tasks wait for
+ * them.
  */
 const findDelays = async (
   sql: Sql,
@@ -135,7 +142,7 @@ const findDelays = async (
   ];
   const groupOf = new Map(live.map(({ newId, group }) => [newId, group]));
   const watched = await selectLiveTasks(sql, [...groupOf.keys()].slice(0, maxWatchedTasks));
-  // A task may have been moved to a queue that the caller does not cover.
+  // A task may have been moved to a queue that the caller may not access.
   const tasks = watched.filter(({ queue }) => coversQueue(caller, queue));
   const causes = await readRootCauses(sql, tasks);
   const retrying = tasks

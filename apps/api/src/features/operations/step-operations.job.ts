@@ -24,7 +24,10 @@ import {
 const tasksPerStep = 100;
 const pageSize = 100;
 const longestPauseMs = 200;
-/** A run ends after this time, so that a long operation does not delay shutdown. The next run continues the work. */
+/**
+ * The time limit for one run of the job, so that a long operation does not delay shutdown. The next run continues the
+ * work.
+ */
 const longestRunMs = 1_000;
 const verifyIntervalMs = 1_000;
 
@@ -57,8 +60,8 @@ export class OperationStepper {
   /** Takes a step and pauses for as long as it took, so that bulk work leaves half of the time to other calls. */
   async stepGently(id: string, action: OperationAction): Promise<StepResult> {
     const startedAt = performance.now();
-    // Update the error groups first. This step may complete the erasure, and by then no group should quote an erased
-    // task.
+    // Error groups keep error text from their tasks until the groups are next updated. This step may mark the erasure
+    // as complete, so update the groups first to remove the text of erased tasks.
     if (action === 'erase') await this.errorGroups.catchUp();
     const progress = await this.step(id, tasksPerStep);
     if (progress !== 'idle') this.count(action, progress);
@@ -82,7 +85,7 @@ export class OperationStepper {
       );
     } catch (error) {
       if (isDatabaseDown(error)) throw error;
-      // Other transactions have held the locks of this step for too long. A later run repeats the step.
+      // The step waited too long for locks held by other transactions. A later run of the job repeats the step.
       if (error instanceof SpoolError) return 'idle';
       if (most > 1) return await this.step(id, Math.ceil(most / 2));
       this.logger.error({ err: error, operationId: id }, 'a task of an operation could not be done');
@@ -139,7 +142,7 @@ export class StepOperations implements Job {
     for (const { id } of due) await this.stepper.verify(id);
   }
 
-  /** Takes one step of each operation that is left in this round; returns how many advanced. */
+  /** Takes one step of each due operation after `steppedToId`. Returns how many operations made progress. */
   private async stepEach(deadline: number): Promise<number> {
     let taken = 0;
     for (;;) {

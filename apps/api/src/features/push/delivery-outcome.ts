@@ -33,12 +33,16 @@ const shownBodyBytes = 1_024;
  */
 const gatewayStatuses: ReadonlySet<number> = new Set([502, 504, 520, 522, 524, 598, 599]);
 /**
- * These statuses can come from the handler or from a gateway. A handler sends them at once, while gateways such as
- * Heroku, Fastly and Envoy send them after a timeout. A late response is therefore treated as a gateway timeout.
+ * Statuses that can come from either the endpoint's handler or a gateway in front of it. A handler sends them at once,
+ * while gateways such as Heroku, Fastly and Envoy send them after a timeout. They therefore count as a gateway timeout
+ * if the response took at least `lateMs`.
  */
 const lateGatewayStatuses: ReadonlySet<number> = new Set([408, 503]);
 const lateMs = 1_000;
-/** A shorter `Retry-After` is ignored. Gateways send `Retry-After: 0`, which would use up all attempts at once. */
+/**
+ * The shortest `Retry-After` that is honoured. Gateways send `Retry-After: 0`, which would use up all of a task's
+ * attempts at once.
+ */
 const minRetryAfterMs = 1_000;
 const errorTypes = {
   unreachable: 'CONNECTION_FAILED',
@@ -50,8 +54,8 @@ const textOf = ({ body }: Answer, bytes: number): string =>
   new TextDecoder().decode(body.subarray(0, bytes), { stream: true });
 
 /**
- * Truncates a response body for storage. Lists show an HTML page by its title, so more of the body is kept if the title
- * would be cut off.
+ * Truncates a response body for storage as an error message. If the body is an HTML page whose title would be cut off,
+ * more of it is kept, because error lists display that title.
  */
 export const startOfBody = (answer: Answer): string => {
   const start = textOf(answer, shownBodyBytes);
@@ -59,8 +63,8 @@ export const startOfBody = (answer: Answer): string => {
 };
 
 /**
- * `Retry-After` is a number of seconds, or a date by the receiver's clock. For any other value, the task's usual
- * backoff applies.
+ * Converts a `Retry-After` header to a delay. The header holds a number of seconds, or a date on the receiver's clock.
+ * Returns undefined if the value is invalid or too short, and the task's usual backoff then applies.
  */
 export const retryAfterMsOf = (header: string | undefined, nowMs: number): number | undefined => {
   const delayMs = Math.round(parseRetryAfter(header?.trim() ?? null, nowMs) ?? 0);
@@ -81,8 +85,9 @@ const parseResult = (body: Buffer, numbers: KeptNumbers): CompleteItem['result']
 };
 
 /**
- * Parses the response body as the task's result, or returns undefined if `complete` would reject that result. Numbers
- * are parsed by the default rules first, and then by the rules of the `Spool-Numbers` header (N3).
+ * Parses the response body as the task's result. Returns undefined if the API would reject the same result from a
+ * worker. If ordinary parsing fails, the body is parsed again with exact numbers, as for a request with the
+ * `Spool-Numbers` header (N3).
  */
 const resultOf = ({ body, isWhole }: Answer): CompleteItem['result'] => {
   if (!isWhole || body.length === 0) return undefined;

@@ -27,14 +27,14 @@ export const emptyReport: SlotReport = { complete: [], fail: [] };
 /** What a delivery slot needs from its `QueuePusher`. */
 export interface SlotHost {
   /**
-   * Returns the receiver for a task, with queue settings at least as new as the task's claim. Returns null if the task
-   * must not be delivered.
+   * Returns the endpoint to deliver a task to. Its settings are no older than the queue's settings when the task was
+   * claimed. Returns null if the task must not be delivered.
    */
   receiverFor(task: ClaimedTask): Promise<Receiver | null>;
   deliver(receiver: Receiver, task: ClaimedTask): Promise<DeliveryOutcome>;
   /**
-   * Completes earlier tasks, reports this task as running, and hands back the tasks reserved behind it. Returns whether
-   * Spool accepted that.
+   * Reports the tasks in `complete` as completed and `task` as running, and hands back the tasks reserved behind
+   * `task`. Returns whether the report was accepted.
    */
   nameRunning(complete: readonly CompleteItem[], task: ClaimedTask): Promise<boolean>;
   handBack(task: ClaimedTask): Promise<void>;
@@ -43,7 +43,10 @@ export interface SlotHost {
   readonly abandoned: AbortSignal;
 }
 
-/** How long a handler is given to finish. If it finishes in this time, the thread's next delivery cannot overlap it. */
+/**
+ * How long the endpoint's handler is given to finish. A handler that finishes within this time never overlaps with the
+ * thread's next delivery.
+ */
 const handlerMsOf = ({ timeoutMs, graceMs }: QueuePush): number => timeoutMs + graceMs;
 
 /**
@@ -54,8 +57,9 @@ export const leaseMsIn = ({ push, keepaliveTimeoutMs }: QueueConfiguration): num
   push === null ? keepaliveTimeoutMs : leaseMsOf(push);
 
 /**
- * How many more tasks of a thread to reserve, such that all can start within `freshMs`. Returns 0 if the average
- * delivery time is still unknown, or if `maxRunMs` would shorten the lease for the next task.
+ * How many of a thread's following tasks to reserve with each claimed task: as many as can start before the reservation
+ * goes stale (`freshMs`). Returns 0 if the average delivery time is still unknown, or if `maxRunMs` is shorter than the
+ * lease that a delivery needs.
  */
 export const lookaheadFor = (averageMs: number | null, configuration: QueueConfiguration): number => {
   const { maxRunMs } = configuration;
@@ -65,7 +69,10 @@ export const lookaheadFor = (averageMs: number | null, configuration: QueueConfi
 
 const mayStillRun = (outcome: DeliveryOutcome): boolean => outcome.kind !== 'refused' && outcome.mayStillRun;
 
-/** Builds the failure report for a task. Time spent waiting for the handler is subtracted from `Retry-After`. */
+/**
+ * Builds the failure report for a task. The report is held back until `notBeforeMs`, so that wait is subtracted from
+ * the endpoint's `Retry-After`.
+ */
 const failItemOf = (
   { id, leaseToken }: ClaimedTask,
   { error, retryable, retryAfterMs }: DeliveryFailure,

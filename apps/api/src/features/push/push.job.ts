@@ -52,7 +52,7 @@ export interface PushDependencies {
 
 const audit: AuditContext = { ...systemAuditContext('task.exchange'), isAudited: false };
 const isStillKnown = (): Promise<boolean> => Promise.resolve(true);
-/** The part of the shutdown timeout that deliveries may take. The rest is left for closing. */
+/** The fraction of the shutdown timeout that running deliveries may use. The rest is left for closing the service. */
 const partOfStop = 0.8;
 const betweenReadsMs = 5_000;
 
@@ -102,7 +102,7 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
 
   async run(): Promise<void> {
     if (!this.mustRead) return;
-    // The flag is cleared before the read, so that a notice during the read is not lost.
+    // Clear the flag before reading the queues, so that a notification that arrives during the read is not lost.
     this.mustRead = false;
     const queues = await this.service.database.read(listPushQueues).catch((error: unknown) => {
       this.mustRead = true;
@@ -125,8 +125,8 @@ export class PushTasks implements Job, BeforeApplicationShutdown {
   }
 
   /**
-   * Starts a pusher for a queue. If the secrets cannot be decrypted, it retries later, because another replica may
-   * re-encrypt them.
+   * Starts a pusher for a queue. If the queue's secrets cannot be decrypted, a later run of the job tries again,
+   * because another replica may have re-encrypted them by then.
    */
   private async begin({ id, name, version }: PushQueue): Promise<void> {
     const last = this.unreadable.get(id);

@@ -26,7 +26,7 @@ import { Receiver } from './receiver.js';
 
 /** The id of the test task. No real task gets this id, and it is valid for a receiver that checks ids. */
 const largestId = '9223372036854775807';
-/** A test request must end before the API call that asked for it times out. */
+/** The timeout of a test delivery. It must expire before the API call that requested the test times out. */
 const testTimeoutMs = 10_000;
 
 const doesNotPush = (name: string): SpoolError =>
