@@ -28,7 +28,7 @@ interface IdMarker {
  */
 export interface Sql {
   readonly serverKind: ServerKind;
-  /** False on OceanBase and in a Galera cluster, where each statement travels alone. */
+  /** Whether several statements can share a packet. False on OceanBase and in a Galera cluster. */
   readonly isPipelined: boolean;
   /** Runs a statement that returns rows. */
   rows<Row>(statement: string, parameters?: readonly unknown[]): Promise<Row[]>;
@@ -40,7 +40,8 @@ export interface Sql {
   defer(statement: string, parameters?: readonly unknown[]): void;
   /**
    * Queues a statement whose rows are usually needed only after the commit. It is sent with the next statement, at the
-   * latest with the COMMIT. The returned function reads the rows, and costs a packet if the statement is still queued.
+   * latest with the COMMIT. The returned function reads the rows. Calling it while the statement is still queued costs
+   * an extra round trip.
    */
   rowsAtEnd<Row>(statement: string, parameters?: readonly unknown[]): () => Promise<Row[]>;
   /** Like `rowsAtEnd`, for a statement that changes rows. */
@@ -49,13 +50,14 @@ export interface Sql {
   changeThen(statement: string, parameters: readonly unknown[], then: (change: Change) => void): void;
   /** Notes that the transaction changes something that a user would miss if a failover lost the commit. */
   noteUserChange(): void;
-  /** Logs a warning once the transaction is committed, so never for an attempt that was rolled back. */
+  /** Logs a warning after the transaction commits. Nothing is logged if it is rolled back. */
   warnOnCommit(warning: Warning): void;
   /**
-   * The transaction's commit marker. Null outside a transaction, once the marker is written, and without pipelining.
+   * The transaction's commit marker. Null if there is no transaction, if the marker has already been written, or if
+   * `isPipelined` is false.
    */
   readonly marker: IdMarker | null;
-  /** TypeORM's manager for this session. Its statements join the same queue and transaction as all others. */
+  /** TypeORM's manager for this session. It uses the same statement queue and transaction as the methods above. */
   readonly manager: EntityManager;
 }
 
@@ -105,7 +107,7 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
    */
   commitOutcome: 'none' | 'committed' | 'unknown' = 'none';
   readonly warnings: Warning[] = [];
-  /** Whether the work has sent anything but reads. */
+  /** Whether this session has issued any statement other than a read. */
   hasWritten = false;
   hasUserChange = false;
   private readonly statements: StatementQueue;
@@ -200,7 +202,10 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
     return isStructured ? response.then(structured) : response;
   }
 
-  /** Refuses nested transactions. The queue sends nothing after a failure, so it could not roll back to a savepoint. */
+  /**
+   * Starts a transaction, but refuses a nested one. Nesting needs a rollback to a savepoint, which is impossible
+   * because the statement queue sends nothing after a failure.
+   */
   override startTransaction(...options: Parameters<MysqlQueryRunner['startTransaction']>): Promise<void> {
     if (this.isTransactionActive) return Promise.reject(new Error('Transactions cannot be nested.'));
     return super.startTransaction(...options);
@@ -213,8 +218,8 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   /**
-   * Sends the COMMIT together with the last statements and the marker. A read-only transaction needs no marker, because
-   * it is always safe to retry. Without a marker, its commit does not have to wait for the disk.
+   * Sends the COMMIT together with the last statements and the commit marker. A read-only transaction gets no marker:
+   * it is always safe to retry, and writing a marker would make its commit wait for the disk.
    */
   private async commit(): Promise<void> {
     for (const step of this.lastSteps) await step();
@@ -233,8 +238,9 @@ export class PipelinedSession extends MysqlQueryRunner implements Sql {
   }
 
   /**
-   * ROLLBACK bypasses the queue, which sends nothing after a failure. TypeORM ignores a failed ROLLBACK, so the
-   * connection is closed in that case. Otherwise its next transaction would commit half of this transaction.
+   * Sends ROLLBACK directly, because the statement queue sends nothing after a failure. If the ROLLBACK fails, this
+   * closes the connection. TypeORM would ignore the failure, and the connection's next transaction would then commit
+   * half of this one.
    */
   private async rollBack(): Promise<void> {
     this.statements.abort(new Error('The transaction was rolled back.'));

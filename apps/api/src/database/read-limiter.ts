@@ -1,6 +1,6 @@
 /** A read that asks for its turn to use a connection. */
 export interface ReadRequest {
-  /** Short reads with the same `line` wait in order, and the different lines take turns. */
+  /** The name of the waiting line for a short read. Each line is served in order, and the lines take turns. */
   readonly line: string;
   /** The queue that is read. Null if the read covers several queues, or if its queue is unknown. */
   readonly queue: string | null;
@@ -12,8 +12,8 @@ export interface ReadRequest {
 const reservedForShortReads = 2;
 
 /**
- * Limits reads to half of a pool's connections. Each queue may have one long read at a time. Reads that name no queue
- * count as one more queue.
+ * Limits reads to half of a pool's connections. Each queue may have one long read at a time. All reads whose `queue` is
+ * null are treated as if they belonged to one extra queue.
  */
 export class ReadLimiter {
   private readonly maxRunning: number;

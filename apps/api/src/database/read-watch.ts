@@ -34,7 +34,7 @@ export class ReadWatch implements PacketWatch {
     this.interruptPacket?.();
   }
 
-  /** Runs the work. What follows it, such as a COMMIT, is never interrupted. */
+  /** Runs `work`, which `end` may interrupt. Statements sent afterwards, such as a COMMIT, are never interrupted. */
   async during<Result>(work: () => Promise<Result>): Promise<Result> {
     this.isDone = false;
     const result = await work();

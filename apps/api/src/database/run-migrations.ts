@@ -14,8 +14,8 @@ import { prepareSession } from './server/settings.js';
 const unobserved: MigrationContext = { log: silentLog };
 
 /**
- * These timeouts are longer than those of API calls, because an index build slows the server down and no API caller is
- * waiting.
+ * The timeouts for detecting a dead connection during a migration. They are longer than those of API calls, because an
+ * index build slows the server down and no API caller is waiting.
  */
 const probeTimeouts = { silenceMs: 10_000, probeMs: 15_000 };
 const lookIntervalMs = 500;
@@ -37,10 +37,11 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   const session = await prepareSession((statement) => query(statement), type);
   const executor = new MigrationExecutor(dataSource, runner);
   executor.transaction = 'none';
-  // Do not log the migrations of an empty database. They block nobody, and would bury the printed first credentials.
+  // Do not log migrations on an empty database. They block nobody, and their log lines would bury the initial
+  // credentials that Spool prints on its first start.
   const log = (await executor.getExecutedMigrations()).length === 0 ? silentLog : given.log;
   const statements = await OnlineStatements.open(query, type, { ...given, log });
-  // A firewall may drop a connection that is silent during a long index build.
+  // Watch for a dead connection, because a firewall may drop one that is silent during a long index build.
   const probe = new LivenessProbe(serverOf(dataSource), probeTimeouts);
   runner.query = (statement: string, parameters?: unknown[], isStructured?: true) =>
     statements.run(statement, (text) =>
@@ -49,7 +50,9 @@ const prepareRunner = async (runner: QueryRunner, given: MigrationContext): Prom
   return { executor, runner, log };
 };
 
-/** Runs work with TypeORM's migrations over one connection with our session settings, without a transaction. */
+/**
+ * Gives `work` a TypeORM migration executor. It uses one connection with Spool's session settings, and no transaction.
+ */
 const withSession = async (
   dataSource: DataSource,
   context: MigrationContext,

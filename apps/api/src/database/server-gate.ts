@@ -20,25 +20,28 @@ export type GateEvent = 'leave' | 'change' | 'look';
  * database's address leads to another server. `features/failover/primary-server.ts` implements the gate.
  */
 export interface ServerGate {
-  /** Changes whenever the replica leaves a server. A connection is checked once in each epoch. */
+  /**
+   * A number that changes whenever the replica stops using a database server. After each change, every connection must
+   * be checked once more.
+   */
   readonly epoch: number;
-  /** How many checks have found that the address leads to the replica's own server. */
+  /** How many checks have found that the database's address still leads to the server that this replica writes to. */
   readonly confirmations: number;
   /** Whether writes must wait, because the address leads to another server. */
   readonly isPaused: boolean;
   readonly refusal: WriteRefusal | null;
   /**
-   * Finds out which server a session leads to. For a read on the replica's own server, the check uses no table, so that
-   * one locked table does not block all reads.
+   * Finds out which server a session is connected to. If `access` is `read` and the server is the one that this replica
+   * writes to, the check queries no table. Otherwise a lock on that table would block all reads.
    */
   check(sql: Sql, access: Access): Promise<ServerStanding>;
   /** Checks where the address leads, and switches to that server if the switch is allowed. */
   follow(): Promise<void>;
   /** Waits until writes are no longer paused. Throws `unavailable` if the pause lasts longer than a moment. */
   untilResumed(): Promise<void>;
-  /** Notes that a write got no connection to the replica's server, and returns the error for its caller. */
+  /** Records that a write could not get a connection to the current server. Returns the error to throw. */
   refuse(standing: Exclude<ServerStanding, 'current'>): Error;
-  /** Notes that the replica's own server has refused a write. */
+  /** Records that the current server has refused a write because it is read-only. */
   noteReadOnly(): void;
   noteCommit(marker: Buffer, hasUserChange: boolean): void;
   on(event: GateEvent, listener: () => void): void;

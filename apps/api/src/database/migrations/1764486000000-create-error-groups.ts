@@ -4,8 +4,8 @@ import { z } from 'zod';
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
 /**
- * An error group is the tasks of a queue that died of the same error. `dead` and `threads` count what is still in the
- * DLQ, but the times cover all deaths.
+ * An error group is the set of tasks in a queue that died of the same error. `dead` and `threads` count only the tasks
+ * that are still in the DLQ. `first_seen_at` and `last_seen_at` cover all deaths.
  */
 const createErrorGroups = `
 CREATE TABLE IF NOT EXISTS error_groups (
@@ -77,7 +77,10 @@ const tablesInOrder = [
   createErrorGroupFolds,
 ];
 
-/** Lets the existing groups of dead tasks be cleared. A job then assigns a group to each dead task that has none. */
+/**
+ * Makes `error_group` nullable, so that this migration can clear the old values. A background job then assigns a new
+ * group to each dead task that has none.
+ */
 const allowNoGroup = 'ALTER TABLE dead_tasks MODIFY COLUMN error_group BINARY(8) NULL';
 const forgetSomeGroups = 'UPDATE dead_tasks SET error_group = NULL WHERE error_group IS NOT NULL LIMIT 5000';
 const rowsOfAnUpdate = z.object({ affectedRows: z.number() });

@@ -2,7 +2,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
-/** Version numbers for rare changes that no counter reflects, by kind of change and queue (0 for no queue). */
+/**
+ * Version numbers from which `/v1/events` detects the rare changes that do not affect the task counters. There is one
+ * row for each kind of change and queue. `queue_id` is 0 for a change that belongs to no queue.
+ */
 const createChangeMarks = `
 CREATE TABLE IF NOT EXISTS change_marks (
   kind     VARCHAR(20) CHARACTER SET ascii COLLATE ascii_bin NOT NULL,
@@ -11,7 +14,7 @@ CREATE TABLE IF NOT EXISTS change_marks (
   PRIMARY KEY (kind, queue_id)
 ) ${tableOptions}`;
 
-/** The server updates this column with each change of a row, so the hot path needs no statement for it. */
+/** Records when a counter row last changed. The database sets the column itself, so it costs no extra statement. */
 const addTouchedAt = `
 ALTER TABLE counters ADD COLUMN touched_at DATETIME(6) NOT NULL
   DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6)`;

@@ -4,9 +4,10 @@ const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin'
 const word = 'CHARACTER SET ascii COLLATE ascii_bin';
 
 /**
- * `attention`: 2 while the operation has steps to take, 1 while it only waits for restarted tasks to end, else 0.
- * `paced_until_us`: the time in microseconds until which the allowance of `rate_per_second` is used up. `undo_place`:
- * an undo continues below this place.
+ * One row for each bulk operation.
+ * - `attention` is 2 while the operation has work to do, 1 while it only waits for restarted tasks to end, else 0.
+ * - `paced_until_us` is the time, in microseconds, until which the allowance of `rate_per_second` is used up.
+ * - `undo_place` is the progress of an undo, which continues with the tasks before this position in the operation.
  */
 const createOperations = `
 CREATE TABLE IF NOT EXISTS operations (
@@ -35,7 +36,7 @@ CREATE TABLE IF NOT EXISTS operations (
   KEY operations_by_attention (attention, id)
 ) ${tableOptions}`;
 
-/** The queues of the tasks that an operation covers. Names are copied, because a queue may be deleted first. */
+/** The queues of an operation's tasks. The name is copied, because the operation may outlive the queue. */
 const createOperationQueues = `
 CREATE TABLE IF NOT EXISTS operation_queues (
   operation_id BIGINT NOT NULL,
@@ -45,8 +46,8 @@ CREATE TABLE IF NOT EXISTS operation_queues (
 ) ${tableOptions}`;
 
 /**
- * One row for each task that an operation covers. `place` is the task's position in the operation. An undo restores
- * `error_group` and `died_at`.
+ * One row for each task that an operation covers. `place` is the task's position in the operation. `error_group` and
+ * `died_at` are saved so that an undo can restore them.
  */
 const createOperationTasks = `
 CREATE TABLE IF NOT EXISTS operation_tasks (
@@ -66,7 +67,10 @@ CREATE TABLE IF NOT EXISTS operation_tasks (
   KEY operation_tasks_by_task (task_id)
 ) ${tableOptions}`;
 
-/** The outcomes of an operation's tasks by kind and error. `slot` is the shard, as in `counters`. */
+/**
+ * Counts the outcomes of an operation's tasks, by kind of outcome and error group. Each count is spread over several
+ * rows (shards), which `slot` numbers.
+ */
 const createOperationCounts = `
 CREATE TABLE IF NOT EXISTS operation_counts (
   operation_id BIGINT NOT NULL,

@@ -9,7 +9,8 @@ const histogram = (kind: string): string =>
   );
 
 /**
- * One row for each queue and time bucket. Queue 0 sums all queues. `wait_n` and `run_n` are histograms of durations.
+ * One row for each queue and time bucket. The rows with `queue_id` 0 hold the totals of all queues. The columns
+ * `wait_0` to `wait_15` are a histogram of wait times, and `run_0` to `run_15` a histogram of run times.
  */
 const createStatistics = `
 CREATE TABLE IF NOT EXISTS statistics (

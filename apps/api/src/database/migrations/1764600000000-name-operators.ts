@@ -1,8 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * Operators get an id, queue patterns and an enabled flag. They also get an identity provider's issuer and subject,
- * which can replace the password. An operator that an older replica inserts is enabled and has every queue.
+ * Gives operators an id, queue patterns and an enabled flag. `issuer` and `subject` identify an operator who signs in
+ * through an identity provider instead of with a password. Thanks to the defaults, an operator created by an older
+ * replica is enabled and has access to every queue.
  */
 const widenOperators = `
 ALTER TABLE operators
@@ -53,14 +54,17 @@ ALTER TABLE api_keys
   DROP COLUMN previous_ends_at,
   DROP COLUMN previous_secret_hash`;
 
-/** Each statement changes one table atomically, so its last column shows whether it has run. */
+/** Each `widen` statement is atomic, so if `column` exists, the whole statement has already run. */
 const changes = [
   { table: 'operators', column: 'password_changed_at', widen: widenOperators, narrow: narrowOperators },
   { table: 'sessions', column: 'user_agent', widen: widenSessions, narrow: narrowSessions },
   { table: 'api_keys', column: 'previous_ends_at', widen: widenApiKeys, narrow: narrowApiKeys },
 ];
 
-/** Adds the identities and queues of operators, the clients of sessions, and the second secret of a key. */
+/**
+ * Adds columns for an operator's identity and permitted queues, for a session's IP address and user agent, and for an
+ * API key's previous secret.
+ */
 export class NameOperators1764600000000 implements MigrationInterface {
   readonly name = 'NameOperators1764600000000';
 

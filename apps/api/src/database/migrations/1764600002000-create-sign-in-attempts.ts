@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `subject` is a SHA-256 of the counted user or address: names and addresses are not kept. */
+/** Attempts are counted per user and per IP address. `subject` is a SHA-256 hash, so neither is stored as text. */
 const createSignInAttempts = `
 CREATE TABLE IF NOT EXISTS sign_in_attempts (
   subject  BINARY(32) NOT NULL,

@@ -12,7 +12,10 @@ CREATE TABLE IF NOT EXISTS schema_floor (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** The floor starts at this migration. No release is older, and older builds do not read the floor. */
+/**
+ * Sets the initial floor to this migration's timestamp. That locks nobody out: every release includes this migration,
+ * and earlier development builds do not read the floor.
+ */
 const setFloor = 'INSERT IGNORE INTO schema_floor (id, floor) VALUES (1, 1764630000000)';
 
 /** Lets a replica check whether it may serve with a newer schema. */

@@ -6,7 +6,10 @@ ALTER TABLE transaction_marks
   ADD COLUMN id_step INT UNSIGNED NULL`;
 const dropIds = 'ALTER TABLE transaction_marks DROP COLUMN first_id, DROP COLUMN id_step';
 
-/** Stores a transaction's generated ids in its commit marker, in case the response to the COMMIT is lost. */
+/**
+ * Adds the ids that a transaction generated to its commit marker, the row that proves that it committed. If the
+ * response to the COMMIT is lost, Spool reads the ids from that row.
+ */
 export class KeepGeneratedIds1764650000000 implements MigrationInterface {
   readonly name = 'KeepGeneratedIds1764650000000';
 

@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `subject` is a SHA-256 of an operator and an address: names and addresses are not kept. */
+/** `subject` is a SHA-256 hash of the operator and the IP address together, so neither is stored as text. */
 const createKnownAddresses = `
 CREATE TABLE IF NOT EXISTS known_addresses (
   subject BINARY(32) NOT NULL,

@@ -4,7 +4,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const addTypes = 'ALTER TABLE workers ADD COLUMN types MEDIUMTEXT NULL';
 const dropTypes = 'ALTER TABLE workers DROP COLUMN types';
 
-/** Keeps which types workers ask for, so that types without a worker are known. */
+/** Records which task types each worker asks for, so that Spool can detect types that have no worker. */
 export class KeepTypesOfWorkers1764710000000 implements MigrationInterface {
   readonly name = 'KeepTypesOfWorkers1764710000000';
 

@@ -5,7 +5,7 @@ const columns = [
   { table: 'leases', column: 'heard_at' },
 ] as const;
 
-/** Keeps since when a queue has been paused, and when a worker last extended a lease. */
+/** Records when a queue was paused, and when a worker last extended a lease. */
 export class KeepTimesOfPausesAndKeepalives1764710001000 implements MigrationInterface {
   readonly name = 'KeepTimesOfPausesAndKeepalives1764710001000';
 

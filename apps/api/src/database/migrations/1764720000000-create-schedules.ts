@@ -3,9 +3,9 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const tableOptions = 'ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin';
 
 /**
- * `tick_at` is the next scheduled time that has not been handled, and `run_at` is when Spool will handle it. Both are
- * null while the schedule is paused, and after its last time. `runs` counts the runs. `last_task_id` and
- * `previous_task_id` are the last two tasks that the schedule enqueued.
+ * `tick_at` is the next scheduled time that has not been handled. `run_at` is that time plus the jitter, which is when
+ * Spool acts on it. Both are null if the schedule is paused or has no times left. `runs` counts the runs so far.
+ * `last_task_id` and `previous_task_id` are the last two tasks that the schedule enqueued.
  */
 const createSchedules = `
 CREATE TABLE IF NOT EXISTS schedules (

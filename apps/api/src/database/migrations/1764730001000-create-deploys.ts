@@ -11,7 +11,7 @@ CREATE TABLE IF NOT EXISTS deploys (
   KEY deploys_by_time (at, id, queue_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Keeps the deploys that charts mark. */
+/** Creates the table of deploys, which the console shows as markers in its charts. */
 export class CreateDeploys1764730001000 implements MigrationInterface {
   readonly name = 'CreateDeploys1764730001000';
 

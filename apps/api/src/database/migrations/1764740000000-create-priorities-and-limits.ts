@@ -1,8 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * A lane holds the parked tasks of one limit key: tasks that were set aside because their key was at its limit. The row
- * has a position in the ready order, and no task of the lane comes before that position.
+ * A lane holds the parked tasks of one limit key: tasks that were set aside because their key was at its limit. Claims
+ * take tasks in the order of (`ready_priority`, `ready_at`, `id`). Here, these columns are a lower bound for all tasks
+ * of the lane.
  */
 const createLanes = `
 CREATE TABLE IF NOT EXISTS lanes (
@@ -15,7 +16,10 @@ CREATE TABLE IF NOT EXISTS lanes (
   KEY lanes_by_position (queue_id, ready_priority, ready_at, id)
 ) ENGINE=InnoDB`;
 
-/** The row with the empty key stands for the whole queue. Claims lock that row, and it never expires. */
+/**
+ * The token buckets of rate limits. The row with an empty `limit_key` is the bucket of the whole queue. Claims lock
+ * that row, and it never expires.
+ */
 const createRateBuckets = `
 CREATE TABLE IF NOT EXISTS rate_buckets (
   queue_id       INT UNSIGNED NOT NULL,
@@ -59,7 +63,7 @@ const alterations = [
   },
 ];
 
-/** Orders the ready index by lane and priority, and keeps what the limits of queues need (ADR 37). */
+/** Adds the tables and columns for priorities and limits, and sorts `tasks_ready` by lane and priority (ADR 37). */
 export class CreatePrioritiesAndLimits1764740000000 implements MigrationInterface {
   readonly name = 'CreatePrioritiesAndLimits1764740000000';
 

@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** A hold outlives the row of its thread. `queue_id` is the queue under which the hold is listed, or 0 for none. */
+/**
+ * One row for each thread that is on hold. The hold remains even if the thread's row in `threads` is deleted.
+ * `queue_id` is the queue under which the hold is listed, or 0 for none.
+ */
 const createThreadHolds = `
 CREATE TABLE IF NOT EXISTS thread_holds (
   thread_key     BINARY(16) NOT NULL,
@@ -19,7 +22,10 @@ CREATE TABLE IF NOT EXISTS thread_holds (
   KEY thread_holds_by_expiry (expires_at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Keeps the holds of threads, and whether a thread's current member is pinned (ADR 38). */
+/**
+ * Creates the table of thread holds. Also adds `threads.pinned`, which says that the thread's first task stays first,
+ * whatever its scheduled time (ADR 38).
+ */
 export class CreateThreadHolds1764750000000 implements MigrationInterface {
   readonly name = 'CreateThreadHolds1764750000000';
 

@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Each lock increments `turns`: a Galera cluster detects conflicts only between rows that were written. */
+/**
+ * The state of each queue's breaker. A transaction increments `turns` whenever it locks the row, because a Galera
+ * cluster detects conflicts only on rows that were written.
+ */
 const createBreakers = `
 CREATE TABLE IF NOT EXISTS breakers (
   queue_id INT UNSIGNED NOT NULL,
@@ -11,7 +14,7 @@ CREATE TABLE IF NOT EXISTS breakers (
 
 const taskTables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
-/** Keeps the state of breakers, and the attempts that they refunded to each task (ADR 37). */
+/** Adds the state of circuit breakers, and a count of the attempts that a breaker gave back to each task (ADR 37). */
 export class CreateBreakers1764751001000 implements MigrationInterface {
   readonly name = 'CreateBreakers1764751001000';
 

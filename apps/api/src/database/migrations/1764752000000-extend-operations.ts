@@ -7,7 +7,7 @@ const columns = [
   { table: 'finished_tasks', column: 'pinned', type: 'TINYINT' },
 ];
 
-/** The previous version cannot run the new actions, so their operations are ended. */
+/** Used by `down`: ends all operations other than `restart` and `delete`, as the previous version cannot run them. */
 const endNewOperations = `
 UPDATE operations SET state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   finished_at = COALESCE(finished_at, NOW(3)) WHERE action NOT IN ('restart', 'delete')`;

@@ -2,7 +2,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const addAwaited = 'ALTER TABLE tasks ADD COLUMN awaited TINYINT NOT NULL DEFAULT 0';
 
-/** `record` is the ended task without its texts, as JSON. */
+/** `record` is the ended task as JSON, without its payload and result. */
 const createAwaitedEndings = `
 CREATE TABLE IF NOT EXISTS awaited_endings (
   id         BIGINT NOT NULL,
@@ -14,7 +14,10 @@ CREATE TABLE IF NOT EXISTS awaited_endings (
   KEY awaited_endings_by_expiry (expires_at)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Keeps the outcomes of awaited tasks that their queues do not retain. */
+/**
+ * Stores a short-lived copy of an ended task if a caller is waiting for its outcome. The caller then gets the outcome
+ * even if the queue does not retain the task.
+ */
 export class CreateAwaitedEndings1764753000000 implements MigrationInterface {
   readonly name = 'CreateAwaitedEndings1764753000000';
 

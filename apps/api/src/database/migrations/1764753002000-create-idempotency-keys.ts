@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** `digest` is a hash of the caller and its key. `result` is encrypted, and null only before the first commit. */
+/**
+ * `digest` is a hash of the caller and its idempotency key. `result` is the encrypted result of the first request. It
+ * is null only until that request commits.
+ */
 const createIdempotencyKeys = `
 CREATE TABLE IF NOT EXISTS idempotency_keys (
   digest     BINARY(16) NOT NULL,

@@ -1,7 +1,8 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
- * Keeps a digest of the id of the dequeue that granted a lease. An index on this column would slow down every claim.
+ * Stores in each lease a hash of the dequeue request's id, so that a repeated dequeue can find its leases. The column
+ * has no index, because that would slow down every claim.
  */
 export class KeepDequeuesOfLeases1764760002000 implements MigrationInterface {
   readonly name = 'KeepDequeuesOfLeases1764760002000';

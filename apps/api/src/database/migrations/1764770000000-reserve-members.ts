@@ -11,7 +11,10 @@ const removeSetting = `
   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.lookahead')`;
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764630000000 WHERE floor = 1764770000000';
 
-/** Adds the columns for lookahead. The schema floor is raised only when a queue first uses lookahead. */
+/**
+ * Adds the columns for lookahead, with which a worker reserves the next tasks of a thread. The schema floor, which
+ * locks out older replicas, is raised only when a queue first uses lookahead.
+ */
 export class ReserveMembers1764770000000 implements MigrationInterface {
   readonly name = 'ReserveMembers1764770000000';
 

@@ -20,7 +20,10 @@ const removeSetting = `
   WHERE JSON_CONTAINS_PATH(configuration, 'one', '$.push')`;
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764770000000 WHERE floor = 1764771000000';
 
-/** Creates the table for push delivery. The schema floor is raised only when a queue first uses push. */
+/**
+ * Creates the table for push delivery. The schema floor, which locks out older replicas, is raised only when a queue
+ * first uses push.
+ */
 export class CreatePushTargets1764771000000 implements MigrationInterface {
   readonly name = 'CreatePushTargets1764771000000';
 

@@ -31,7 +31,7 @@ CREATE TABLE IF NOT EXISTS alert_silences (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/** Creates the tables of alerts. Older replicas just send no alerts, so the schema floor is not raised. */
+/** Creates the tables of alerts. Older replicas can keep running; they just send no alerts. */
 export class CreateAlerts1764772000000 implements MigrationInterface {
   readonly name = 'CreateAlerts1764772000000';
 

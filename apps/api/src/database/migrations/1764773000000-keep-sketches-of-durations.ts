@@ -2,7 +2,10 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 const columns = ['wait_sketch', 'run_sketch'];
 
-/** Adds sketches, which count durations in narrow bins. The histograms stay, because older replicas use them. */
+/**
+ * Adds sketches, which are finer histograms of wait and run times. The existing histogram columns stay, because older
+ * replicas use them.
+ */
 export class KeepSketchesOfDurations1764773000000 implements MigrationInterface {
   readonly name = 'KeepSketchesOfDurations1764773000000';
 

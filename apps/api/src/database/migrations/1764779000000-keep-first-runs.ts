@@ -1,11 +1,17 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The previous version can neither show nor run the action `retry-now`, so it becomes a finished `reschedule`. */
+/**
+ * Used by `down`: turns each `retry-now` operation into a finished `reschedule`, because the previous version can
+ * neither show nor run `retry-now`.
+ */
 const endRetries = `
 UPDATE operations SET action = 'reschedule', state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   finished_at = COALESCE(finished_at, NOW(3)) WHERE action = 'retry-now'`;
 
-/** Lets a restarted task's record keep the token of its first run, for the new task that continues it (R29). */
+/**
+ * Adds `first_token` to the record of a restarted task: the lease token of its first run. If the task dies again, that
+ * token still gives its place in the order in which dead tasks are restarted (R29).
+ */
 export class KeepFirstRuns1764779000000 implements MigrationInterface {
   readonly name = 'KeepFirstRuns1764779000000';
 

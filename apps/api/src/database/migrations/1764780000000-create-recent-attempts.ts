@@ -9,10 +9,7 @@ CREATE TABLE IF NOT EXISTS recent_attempts (
   PRIMARY KEY (queue_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
-/**
- * Keeps how the latest attempts of each queue ended. Older replicas just record nothing, so the schema floor is not
- * raised.
- */
+/** Records how the latest attempts of each queue ended. Older replicas can keep running; they just record nothing. */
 export class CreateRecentAttempts1764780000000 implements MigrationInterface {
   readonly name = 'CreateRecentAttempts1764780000000';
 

@@ -19,8 +19,8 @@ const selectEncrypted = `
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764771000000 WHERE floor = 1764782000000';
 
 /**
- * Widens the columns for encrypted secrets, and keeps a channel's secret from before a rotation. The schema floor is
- * raised only when the first value is encrypted.
+ * Widens the columns of secrets to fit encrypted values, and adds an alert channel's previous secret for rotations. The
+ * schema floor, which locks out older replicas, is raised only when the first value is encrypted.
  */
 export class WidenSecrets1764782000000 implements MigrationInterface {
   readonly name = 'WidenSecrets1764782000000';

@@ -12,9 +12,12 @@ CREATE TABLE IF NOT EXISTS slow_queues (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /**
- * Adds `line_start`, the position from which a thread's tasks are read, so that reads stay quick while an old snapshot
- * is open. `slow_queues` reports the queues whose reads are slow. An older replica changes `decisions` but not
- * `line_decisions`, which invalidates `line_start`. So the schema floor is not raised.
+ * Adds `line_start`, a lower bound for the scheduled times of a thread's tasks. Reads start there to skip the index
+ * entries of ended tasks, which pile up while an old database snapshot is open. Also creates `slow_queues`, which lists
+ * the queues that such a snapshot slows down.
+ *
+ * Older replicas can keep running. `line_start` is used only while `line_decisions` equals the thread's change counter
+ * (`decisions`), and an older replica increments only that counter.
  */
 export class KeepStartsOfLines1764783000000 implements MigrationInterface {
   readonly name = 'KeepStartsOfLines1764783000000';

@@ -10,8 +10,8 @@ const columns = [
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764782000000 WHERE floor = 1764784000000';
 
 /**
- * Links each follow-up to the task that it follows, and a completed task to its follow-ups (F2). The schema floor is
- * raised when the first follow-up is enqueued.
+ * Links each follow-up to the task that it follows, and a completed task to its follow-ups (F2). The schema floor,
+ * which locks out older replicas, is raised when the first follow-up is enqueued.
  */
 export class LinkFollowUps1764784000000 implements MigrationInterface {
   readonly name = 'LinkFollowUps1764784000000';

@@ -48,7 +48,10 @@ const columns = ['tasks', 'dead_tasks', 'finished_tasks'].flatMap((table) => [
 
 const lowerFloor = 'UPDATE schema_floor SET floor = 1764784000000 WHERE floor = 1764785000000';
 
-/** Creates the tables of joins (J1 to J4). The schema floor is raised when the first join is created. */
+/**
+ * Creates the tables of joins (J1 to J4). The schema floor, which locks out older replicas, is raised when the first
+ * join is created.
+ */
 export class CreateJoins1764785000000 implements MigrationInterface {
   readonly name = 'CreateJoins1764785000000';
 

@@ -4,7 +4,7 @@ const lowerFloor = 'UPDATE schema_floor SET floor = 1764786000000 WHERE floor = 
 
 /**
  * Changes no table. This migration exists so that the schema floor can be raised to its timestamp, which locks out
- * older replicas. That happens when the first exact number is stored (N6).
+ * older replicas. That happens when Spool first stores a JSON number that they would change or refuse (N6).
  */
 export class KeepExactNumbers1764787000000 implements MigrationInterface {
   readonly name = 'KeepExactNumbers1764787000000';

@@ -4,7 +4,10 @@ const addPatterns =
   'ALTER TABLE operators ADD COLUMN own_queue_patterns VARCHAR(6000) CHARACTER SET ascii COLLATE ascii_bin NULL';
 const dropPatterns = 'ALTER TABLE operators DROP COLUMN own_queue_patterns';
 
-/** Remembers the queues that an administrator gave an operator, for as long as the operator's groups override them. */
+/**
+ * Adds a column that saves the queue patterns that an administrator gave an operator. It is needed while the operator's
+ * groups at the identity provider override those patterns.
+ */
 export class KeepOwnQueues1764787500000 implements MigrationInterface {
   readonly name = 'KeepOwnQueues1764787500000';
 

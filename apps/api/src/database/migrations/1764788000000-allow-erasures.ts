@@ -1,6 +1,9 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** The previous version can neither show nor run the action `erase`. Its closest action is `purge`. */
+/**
+ * Used by `down`: turns each `erase` operation into a finished `purge`. The previous version can neither show nor run
+ * `erase`, and `purge` is its closest action.
+ */
 const endErasures = `
 UPDATE operations SET action = 'purge', state = IF(finished_at IS NULL, 'cancelled', state), attention = 0,
   parameters = NULL, finished_at = COALESCE(finished_at, NOW(3)), verified_at = COALESCE(verified_at, NOW(3))

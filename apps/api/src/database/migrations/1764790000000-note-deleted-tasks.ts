@@ -18,7 +18,8 @@ const hasSampleIndex = async (runner: QueryRunner): Promise<boolean> => {
 };
 
 /**
- * Records deletions, so that the text of a deleted task is not written again (R8). Older replicas ignore the records.
+ * Records the ids of recently deleted tasks, so that no replica writes their error messages back to the database (R8).
+ * Older replicas ignore these records.
  */
 export class NoteDeletedTasks1764790000000 implements MigrationInterface {
   readonly name = 'NoteDeletedTasks1764790000000';

@@ -19,8 +19,8 @@ const columns = [
 ] as const;
 
 /**
- * Adds the counts from which Spool detects failing workers, expired tasks and full queues. Older replicas just do not
- * count, so the schema floor is not raised.
+ * Adds the counts from which Spool detects failing workers, expired tasks and full queues. Older replicas can keep
+ * running; they just do not add to these counts.
  */
 export class CountAttemptsOfWorkers1764791000000 implements MigrationInterface {
   readonly name = 'CountAttemptsOfWorkers1764791000000';

@@ -9,8 +9,8 @@ CREATE TABLE IF NOT EXISTS suspect_holders (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /**
- * Lets claims keep suspects apart, which are tasks that are suspected of crashing workers (R33). Older replicas hand
- * them out like any other task, so the schema floor is not raised.
+ * Adds what claims need to give suspects to separate workers. A suspect is a task that may be crashing its workers
+ * (R33). Older replicas can keep running; they just hand out suspects like any other task.
  */
 export class SeparateSuspects1764792000000 implements MigrationInterface {
   readonly name = 'SeparateSuspects1764792000000';

@@ -9,8 +9,8 @@ CREATE TABLE IF NOT EXISTS shard_blocks (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /**
- * Records which replica uses which block of counter shards. Older replicas pick a block at random, so the schema floor
- * is not raised.
+ * Records which replica writes to which range (block) of counter shards. Older replicas can keep running; they just
+ * pick a block at random.
  */
 export class CreateShardBlocks1764793000000 implements MigrationInterface {
   readonly name = 'CreateShardBlocks1764793000000';

@@ -9,13 +9,13 @@ CREATE TABLE IF NOT EXISTS id_spans (
   earliest_join_at DATETIME(3) NULL,
   PRIMARY KEY (last_id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
-/** This first span has no tasks. A replica locks its row while it adds further spans. */
+/** Inserts an empty range of ids as the first row. A replica locks this row while it adds further ranges. */
 const insertFirstSpan = 'INSERT IGNORE INTO id_spans (last_id, first_id) VALUES (0, 0)';
 
 /**
- * Each index is built by its own statement, so a discarded build loses less work, and the sort needs less disk. On
- * OceanBase the indexes are local. A global index would make every completion write to more partitions, only to speed
- * up rare reads.
+ * Each index is built by its own statement, so an aborted build loses less work, and sorting needs less disk space. On
+ * OceanBase, the indexes are local to each partition. A global index would make every completion write to more
+ * partitions, only to speed up rare reads.
  */
 const indexes = {
   finished_tasks_by_thread: 'finished_hour, thread_key, state, finished_at, id, queue_id',
@@ -30,8 +30,8 @@ const hasIndex = async (runner: QueryRunner, name: string): Promise<boolean> => 
 };
 
 /**
- * Adds the indexes that find finished tasks by thread, by queue and by time (ADR 53). Existing rows and the rows of
- * older replicas have `finished_hour` 0. Every read also searches that hour, so the schema floor is not raised.
+ * Adds the indexes that find finished tasks by thread, by queue and by time (ADR 53). `finished_hour` is 0 in existing
+ * rows and in rows written by older replicas. Reads always search hour 0 too, so older replicas can keep running.
  */
 export class IndexFinishedTasks1764794000000 implements MigrationInterface {
   readonly name = 'IndexFinishedTasks1764794000000';

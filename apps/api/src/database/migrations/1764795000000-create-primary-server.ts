@@ -14,8 +14,8 @@ CREATE TABLE IF NOT EXISTS primary_server (
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin`;
 
 /**
- * Records the database server that Spool last wrote to. Older replicas ignore the record and write to any server, so
- * the schema floor is not raised.
+ * Records the database server that Spool last wrote to. Older replicas can keep running, although they ignore the
+ * record and write to any server.
  */
 export class CreatePrimaryServer1764795000000 implements MigrationInterface {
   readonly name = 'CreatePrimaryServer1764795000000';

@@ -3,8 +3,8 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 const tables = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 /**
- * Adds the idempotency key that a task keeps through restarts and forwards (R9). An older replica merely drops the key,
- * so the schema floor is not raised.
+ * Adds the idempotency key that a task keeps when it is restarted or forwarded to another queue (R9). Older replicas
+ * can keep running; they just do not pass the key on.
  */
 export class KeepIdempotencyKeys1764796000000 implements MigrationInterface {
   readonly name = 'KeepIdempotencyKeys1764796000000';

@@ -37,8 +37,9 @@ const hasWaitIndex = async (runner: QueryRunner): Promise<boolean> =>
   (await runner.manager.query<unknown[]>(selectWaitIndex)).length > 0;
 
 /**
- * Adds the overrides of limit keys, the waits of lanes and the yields of a queue. An older replica can ignore waits and
- * yields. It would also ignore an override, so the first override raises the schema floor.
+ * Adds the overrides of limit keys, the time until which a lane must wait, and a record of each queue's yields. Older
+ * replicas can safely ignore waits and yields, but not overrides. Creating the first override therefore raises the
+ * schema floor, which locks those replicas out.
  */
 export class CreateOverrides1764797000000 implements MigrationInterface {
   readonly name = 'CreateOverrides1764797000000';

@@ -17,8 +17,8 @@ export const baselineMigrations = migrations
   .filter(([time]) => time <= lastOfBaseline);
 
 /**
- * A restart of the server skips the cached AUTO_INCREMENT values. With the default cache of a million, an INT would run
- * out.
+ * A table option for tables with INT ids. Each restart of OceanBase skips the cached AUTO_INCREMENT values, so the
+ * default cache of a million would use up the range of an INT.
  */
 const smallCache = 'AUTO_INCREMENT_CACHE_SIZE = 100';
 
@@ -43,7 +43,10 @@ const hasMigrations = async (runner: QueryRunner): Promise<boolean> => {
   return (await isAny("SHOW TABLES LIKE 'migrations'")) && (await isAny('SELECT id FROM migrations LIMIT 1'));
 };
 
-/** Ids and lease tokens must grow across the whole cluster. In the mode NOORDER, each node counts on its own. */
+/**
+ * Throws if a table uses the AUTO_INCREMENT mode NOORDER, in which each node counts on its own. Ids and lease tokens
+ * must increase across the whole cluster.
+ */
 const requireOrderedIds = async (runner: QueryRunner): Promise<void> => {
   for (const table of ['tasks', 'leases', 'operations', 'audit_log']) {
     const definition: unknown = await runner.query(`SHOW CREATE TABLE ${table}`);
@@ -55,8 +58,8 @@ const requireOrderedIds = async (runner: QueryRunner): Promise<void> => {
 };
 
 /**
- * Creates the baseline, unless the database already has it. The migrations are recorded last, so an interrupted run is
- * continued. Throws {@link UnsuitableServer} if a table's ids would not be ordered.
+ * Creates the baseline schema, unless the database already has it. The table `migrations` is filled last, so after an
+ * interruption the next call finishes the work. Throws {@link UnsuitableServer} if a table's ids would not be ordered.
  */
 export const createBaseline = async (runner: QueryRunner): Promise<void> => {
   if (await hasMigrations(runner)) return await requireOrderedIds(runner);

@@ -1,6 +1,6 @@
 /** The tables of OceanBase's baseline (`oceanbase-baseline.ts`). Like a released migration, they must never change. */
 
-/** A cluster spreads the partitions of a table over its nodes. */
+/** The number of partitions in a partitioned table. A cluster spreads them over its nodes. */
 const partitions = 16;
 
 export const partitionedBy = (columns: string): string =>
