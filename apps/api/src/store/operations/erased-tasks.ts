@@ -18,9 +18,15 @@ import type { TaskTable } from '../tasks/task-views.js';
 export interface ErasureSelection extends Omit<TaskSelection, 'belowId' | 'rows'> {
   readonly ids?: readonly string[] | undefined;
   readonly idRanges?: IdRanges | undefined;
-  /** A row limit per table, for sampling. An outer LIMIT is not enough: the database materializes the whole union. */
+  /**
+   * The maximum number of rows to read from each task table, when only a sample is needed. A LIMIT on the union of the
+   * tables is not enough, because the database builds the whole union first.
+   */
   readonly rowsPerTable?: number;
-  /** The ids of restarts, forwarded copies and their originals. They are selected even if they fail the filter. */
+  /**
+   * The ids of tasks that are linked to a matching task, as its restart, its forwarded copy or its original. These
+   * tasks are selected even if they do not match the filter.
+   */
   readonly linkedIds?: readonly string[] | undefined;
 }
 
@@ -68,8 +74,8 @@ const hasId = (ids: readonly string[]): Condition =>
   ids.length === 0 ? ['FALSE'] : ['t.id IN (?)', idValues(ids)];
 
 /**
- * The time filter. A join's final task also matches by the join's creation time, so it is erased even if it was
- * enqueued after the range.
+ * Builds the condition that a task was enqueued between `from` and `to`. A join's final task also matches if the join
+ * was created in that range, even if the task itself was enqueued later.
  */
 const isInTime = ({ from, to }: ErasureSelection): Condition[] => {
   const bounds = [
@@ -134,7 +140,10 @@ const selectFrom = (
   [...values, ...valuesOf(conditions)],
 ];
 
-/** Selects the matching and the linked tasks of a table, each once. */
+/**
+ * Builds the SELECTs for one task table: one for the tasks that match the filter, and one for `linkedIds` if there are
+ * any. No task appears in both.
+ */
 const selectsOf = (
   source: Source,
   { linkedIds = [], ...selection }: ErasureSelection,
@@ -143,14 +152,18 @@ const selectsOf = (
 ): Prepared[] => {
   const search = searchOf(source, selection);
   if (linkedIds.length === 0) return [selectFrom(columns, ...search, ...further)];
-  // The `+ 0` keeps the planner from reading the whole table as the ranges between the linked ids.
+  // The `+ 0` stops the planner from using the primary key for NOT IN. It would scan every range between the linked
+  // ids, which amounts to the whole table.
   return [
     selectFrom(columns, ...search, ['t.id + 0 NOT IN (?)', idValues(linkedIds)], ...further),
     selectFrom(columns, fromIndex(source), hasId(linkedIds), ...further),
   ];
 };
 
-/** Selects the subjects of an erasure, each with its `stage` and `join_id`. */
+/**
+ * Builds the query for all tasks to erase. Each row includes the task's `join_id`, and its `stage`, which determines
+ * the order of deletion.
+ */
 export const selectErased = ({ rowsPerTable, ...selection }: ErasureSelection): Prepared =>
   unionOf(
     sources.flatMap((source) => {
@@ -190,7 +203,10 @@ export interface LinkedTask {
   readonly queue: string;
   readonly queueId: number;
   readonly threadKey: string | null;
-  /** The ids of this task's originals, and of its restart or forwarded copy. Those tasks may no longer exist. */
+  /**
+   * The ids of the tasks that this task was restarted or forwarded from, and the id of its own restart or forwarded
+   * copy. Those tasks may no longer exist.
+   */
   readonly linkedIds: readonly string[];
 }
 

@@ -15,7 +15,10 @@ export interface WaitingFinalTask {
 export interface FinalTaskSearch {
   /** The queues of the final tasks; null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The queues that the caller may access, or null for all. A join is visible if its batch is in one of them. */
+  /**
+   * The queues that the caller may access, or null for all. The search finds only joins whose batch of tasks was
+   * enqueued in one of these queues.
+   */
   readonly coveredQueueIds: readonly number[] | null;
   /** `from` and `to` bound the time at which the join was created. */
   readonly from: number | undefined;
@@ -32,7 +35,7 @@ const updateErased = `
 const insertErased =
   'INSERT INTO operation_tasks (operation_id, place, task_id, queue_id, died_at, outcome) VALUES ?';
 
-/** Returns the final tasks in the order of their joins' ids, without a lock. */
+/** Finds the matching final tasks of open joins, sorted by join id. Takes no locks. */
 export const findWaitingFinalTasks = async (
   sql: Sql,
   { queueIds, coveredQueueIds, from, to, matches }: FinalTaskSearch,
@@ -53,7 +56,7 @@ export const findWaitingFinalTasks = async (
       BigInt(afterId),
     ]);
     for (const row of rows) {
-      // The contract checked the task when the join was created.
+      // The cast is safe, because the task was validated when the join was created.
       const task = JSON.parse(row.final_task) as FinalFields;
       const hasThread = typeof task.threadId === 'string';
       if (matches(task)) found.push({ joinId: row.id, queueId: row.final_queue_id, hasThread });
@@ -63,7 +66,10 @@ export const findWaitingFinalTasks = async (
   return found;
 };
 
-/** Deletes the joins that are still open, with their names and final tasks. Returns the final tasks that it erased. */
+/**
+ * Erases the given final tasks: marks each task's join as deleted, and clears the join's name and final task. Skips
+ * joins that are no longer open, and returns the tasks that were erased.
+ */
 export const eraseFinalTasks = async (
   sql: Sql,
   tasks: readonly WaitingFinalTask[],
@@ -79,7 +85,8 @@ export const eraseFinalTasks = async (
 };
 
 /**
- * Adds erased final tasks to their operation's list, after `afterPlace`. They were never enqueued, so they have no id.
+ * Appends erased final tasks to the operation's list of tasks, after the position `afterPlace`. These tasks were never
+ * enqueued, so they get a placeholder id.
  */
 export const listAsErased = (
   sql: Sql,

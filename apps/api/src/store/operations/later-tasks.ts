@@ -12,7 +12,9 @@ import { membersCounted, type SelectedTask, tasksAThread } from './restart-previ
 /** Map from thread key to the thread's selected dead tasks. */
 type DeadByThread = ReadonlyMap<string, readonly SelectedTask[]>;
 
-/** The row limit per thread: an equal share of the page's total limit, but at most `max`. */
+/**
+ * Returns how many rows to read per thread. The threads share one total limit equally, and none gets more than `max`.
+ */
 const rowsForEach = ({ size }: DeadByThread, max: number): number =>
   Math.min(max, Math.ceil(limits.historyCompletions / size));
 
@@ -25,8 +27,8 @@ const selectRestarted = `
 const restartsFollowed = 20;
 
 /**
- * Returns a map from each previously restarted task's id to the time of its first death. Any task that overtook it
- * since that first death still counts.
+ * Returns the time of the first death, by task id, for the dead tasks that have died and been restarted before. The
+ * count of tasks that overtook a dead task starts at its first death, not at its latest.
  */
 const readFirstDeaths = async (sql: Sql, dead: readonly SelectedTask[]): Promise<Map<string, number>> => {
   const deaths = new Map<string, number>();
@@ -73,7 +75,10 @@ export interface RanPast {
   readonly lookedBackToMs: number | null;
 }
 
-/** Counts, per thread, the later tasks in these queues that completed after a selected task died. */
+/**
+ * Counts, per thread, the tasks that have overtaken one of the given dead tasks: they came after it in the thread, and
+ * have completed since it died. Looks only at `queueIds`.
+ */
 export const countRanPast = async (
   sql: Sql,
   threads: DeadByThread,
@@ -118,8 +123,8 @@ interface MemberRow {
 }
 
 /**
- * Counts, per thread, the later tasks that are due and would run before a restart. Ignores a dead task that holds its
- * thread, because its restart runs first.
+ * Counts, per thread, the due tasks that originally came after a dead task, but would run before its restart. Ignores a
+ * dead task that has put its thread on hold, because the restart of such a task runs first.
  */
 export const countLaterAhead = async (
   sql: Sql,

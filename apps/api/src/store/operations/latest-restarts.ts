@@ -1,4 +1,7 @@
-/** Follows tasks through their later restarts, whether an operation or a single call made them. */
+/**
+ * Finds out what became of a task that may have been restarted several times. Each restart creates a task with a new
+ * id, so this follows the chain of ids. It covers both bulk restarts and restarts of single tasks.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idList, idTable } from '../sql/key-lists.js';
 import { finishedState } from '../tasks/finished-tasks.js';
@@ -8,8 +11,8 @@ import { outcomeNumber } from './operation-tasks.js';
 export interface LatestRestart {
   readonly id: string;
   /**
-   * `restarting` means that the task is dead, and that a running operation is about to restart it. `removed` includes a
-   * task whose retention has ended.
+   * `restarting` means that the task is dead, and that a running operation is about to restart it. A task that was
+   * pruned at the end of its retention period can also count as `removed`.
    */
   readonly state: 'live' | 'dead' | 'restarting' | 'completed' | 'removed';
 }
@@ -43,7 +46,10 @@ const selectStates = `
   LEFT JOIN operation_tasks o FORCE INDEX (operation_tasks_by_task) ON o.task_id = j.id
     AND o.outcome BETWEEN ${outcomeNumber.restarted} AND ${outcomeNumber.removed}`;
 
-/** Returns a task's state, or the id of its restart if that has to be looked up next. */
+/**
+ * Takes one step along a chain of restarts. Returns the id of the next task to look up, or the last task and its state
+ * if the chain ends here.
+ */
 const stepOf = (row: Row): LatestRestart | string => {
   const { id } = row;
   if (row.live_id !== null) return { id, state: 'live' };

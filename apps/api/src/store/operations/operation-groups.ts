@@ -1,7 +1,7 @@
 /**
- * Stores the error groups and canary tasks for a restart with `canaryPerGroup`. They are rows in `operation_counts`
- * with their own `kind` values, which earlier releases ignore but still prune. Lock the operation before changing these
- * rows.
+ * Stores the error groups of a bulk restart with `canaryPerGroup`, and each group's canary tasks: the few tasks that
+ * are restarted first, as a trial. Both are stored in `operation_counts` under their own `kind` values, so earlier
+ * Spool releases ignore the rows but still prune them. Lock the operation before changing these rows.
  */
 import type { OperationOutcome } from '@spool/contracts';
 import type { CanaryGroup, CanaryTask, PendingRestart } from '@spool/thread-engine';
@@ -12,13 +12,13 @@ import { namesByNumber } from '../sql/column-values.js';
 
 const rowKind = {
   /**
-   * One row per error group. `count` is the number of superseded canary tasks, and `sample_id` is the position of the
-   * group's last task in the operation.
+   * One row per error group. `count` is the number of its canary tasks that belong to earlier trials. `sample_id` is
+   * the position of the group's last task in the operation.
    */
   group: 30,
   /**
    * One row per canary task. `slot` is its index in the group, and `sample_id` is its position in the operation.
-   * `count` is 1 if the task is retried.
+   * `count` is 1 if the task is from an earlier trial and is being retried in the current trial.
    */
   canary: 31,
   /** Marks a group that is restarted regardless of its canary results. */
@@ -27,7 +27,10 @@ const rowKind = {
 
 export interface StoredCanary extends CanaryTask {
   readonly id: string;
-  /** The id of the task's restart. For a retried task, this is the id of its latest restart. */
+  /**
+   * The new id that the task got when it was restarted. If the task was retried in a later canary trial, this is the id
+   * from its latest restart.
+   */
   readonly newId: string | null;
   /** The task's current id in the DLQ, or null if the task is not dead. */
   readonly deadId: string | null;
@@ -65,8 +68,9 @@ const selectPending = `
   LEFT JOIN thread_holds h FORCE INDEX (PRIMARY) ON h.thread_key = o.thread_key
   WHERE o.operation_id = ? AND o.outcome = ${outcomeNumber.pending} AND o.place > ? ORDER BY o.outcome, o.place LIMIT ?`;
 /**
- * Counts tasks by group and outcome. A task grouped by an earlier release can move to another group when it dies again.
- * A canary task must count for the group that it tested, so the second SELECT moves its count back.
+ * Counts an operation's tasks by error group and outcome. If an older Spool version assigned a task's group, the group
+ * may be recomputed when the task dies again. A canary task must still count for the group that it tested, so the part
+ * after UNION ALL adds 1 to that group and subtracts 1 from the task's current group.
  */
 const countOutcomes = `
   SELECT /* scan: every task of the operation */ LOWER(HEX(g.error_group)) AS \`group\`, g.outcome, SUM(g.count) AS count FROM (
@@ -81,7 +85,7 @@ const countOutcomes = `
 
 const outcomeByNumber = namesByNumber(outcomeNumber);
 
-/** Stores the groups of a new operation's tasks; returns how many there are. */
+/** Stores one row for each error group among a new operation's tasks. Returns the number of groups. */
 export const insertOperationGroups = async (sql: Sql, operationId: string): Promise<number> =>
   (await sql.change(insertGroups, [operationId, operationId])).affectedRows;
 
@@ -178,7 +182,10 @@ export const storeCanaries = (
   if (rows.length > 0) sql.defer(upsertRows, [rows]);
 };
 
-/** Stores what an operator has decided about a group. */
+/**
+ * Stores an operator's decision about an error group: either to restart its tasks regardless of the canary results, or
+ * to run a new canary trial.
+ */
 export const storeOperationGroup = (sql: Sql, operationId: string, group: StoredGroup): void => {
   const kind = group.isForced ? rowKind.forced : rowKind.group;
   const key = Buffer.from(group.group, 'hex');
@@ -194,7 +201,10 @@ export const storeOperationGroup = (sql: Sql, operationId: string, group: Stored
   sql.defer(upsertRows, [[[operationId, kind, key, 0, group.superseded, 0], ...canaries]]);
 };
 
-/** Stores how many restarted tasks had ended when a step found nothing to restart. */
+/**
+ * Stores how many of the operation's restarted tasks have ended so far. It is called when no more tasks can be
+ * restarted for now. The operation then waits for this number to change before it looks again.
+ */
 export const storeEndsSeen = (sql: Sql, operationId: string, ends: number): void => {
   sql.defer(upsertRows, [[[operationId, countKind.endsSeen, Buffer.from(noGroup, 'hex'), 0, ends, 0]]]);
 };

@@ -62,7 +62,10 @@ const timeConditions = (column: string, { from, to }: OperationSelection): Condi
   return conditions;
 };
 
-/** Selects the tasks `t` that match the selection and `further`. The time filter applies to the column `since`. */
+/**
+ * Builds a query for the tasks that match both the selection and the `further` conditions. `from` is the FROM clause,
+ * with the alias `t` for the tasks. `since` is the column that the time filter applies to.
+ */
 const tasksIn = (
   { from, since, isPinned }: Readonly<Record<'from' | 'since' | 'isPinned', string>>,
   selection: OperationSelection,
@@ -110,7 +113,10 @@ const enqueuedTasks = (selection: OperationSelection): Prepared =>
     ? selectRetried(failedTasks(selection), selection.coveredQueueIds)
     : liveTasks(selection, isEnqueued(selection));
 
-/** Joins from `queues`, because the index groups cancelled tasks by queue. */
+/**
+ * Builds the query for the selected cancelled tasks. Unless ids are given, the SQL join starts at `queues`, because the
+ * index `finished_tasks_by_end` can only be searched one queue at a time.
+ */
 const cancelledTasks = (selection: OperationSelection): Prepared => {
   const from =
     selection.ids === undefined
@@ -121,7 +127,7 @@ const cancelledTasks = (selection: OperationSelection): Prepared => {
   ]);
 };
 
-/** The threads without a hold that have a matching member, running or not. */
+/** Builds the query for the threads that are not on hold and have a matching task, whether enqueued or running. */
 const unheldThreads = (selection: OperationSelection): Prepared => {
   const [members, parameters] = liveTasks(selection, liveConditions({ phase: selection.phase }));
   return [
@@ -148,7 +154,10 @@ const heldThreads = (selection: OperationSelection, further: readonly Condition[
   ];
 };
 
-/** Selects one row per subject, with {@link taskColumns}, `since`, `error_group` and what {@link orderOf} sorts by. */
+/**
+ * Builds a query with one row for each task or thread that the operation acts on. A row has the {@link taskColumns},
+ * `since` (the time that the filter tests), `error_group`, and the columns that {@link orderOf} sorts by.
+ */
 const selectSubjects = (selection: OperationSelection): Prepared => {
   switch (actionTraits[selection.action].subject) {
     case 'task':
@@ -184,7 +193,10 @@ const exclusions: Readonly<Partial<Record<OperationAction, string>>> = {
   release: `(t.id <> ${noTaskId})`,
 };
 
-/** Returns SQL for the selected subjects as a derived table `t`. `isExcluded` matches those that the action skips. */
+/**
+ * Returns SQL for a derived table `t` of the selected tasks or threads. The returned `isExcluded` is an SQL condition
+ * that is true for the rows that the action skips.
+ */
 export const subjectsOf = (selection: OperationSelection) => {
   const [select, parameters] = selectSubjects(withQueues(selection));
   return {
@@ -199,7 +211,7 @@ const readCount = async (sql: Sql, ...[statement, parameters]: Prepared): Promis
   return Number(row?.count ?? 0);
 };
 
-/** How many subjects a selection has, counted up to `max`. */
+/** Counts the selected tasks or threads, and stops counting at `max`. */
 export const countSelected = async (
   sql: Sql,
   selection: OperationSelection,
@@ -239,12 +251,13 @@ export const narrowSelection = async (sql: Sql, given: OperationSelection): Prom
 };
 
 /**
- * The ORDER BY clause for an operation's subjects `c`. The order ensures that no task overtakes another member of its
- * thread while the operation is partly done (R25).
+ * Returns the ORDER BY clause that sets the order in which an operation processes its tasks or threads (alias `c`). It
+ * ensures that no task overtakes another task of its thread while the operation is partly done (R25).
  *
- * Tasks that are removed or postponed are processed in reverse running order. Tasks that are added or brought forward
- * are processed in running order. Dead tasks are restarted in the order of their first runs (R29). `retry-now` goes
- * thread by thread, so that workers rarely see a partly processed thread.
+ * - Tasks that are added or brought forward are processed in the order in which they would run.
+ * - Tasks that are removed or postponed are processed in the reverse order.
+ * - Dead tasks are restarted in the order in which they first ran (R29).
+ * - `retry-now` goes thread by thread, so that workers rarely see a partly processed thread.
  */
 const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters): Prepared => {
   if (action === 'restart') return [byFirstRun('c'), []];
@@ -259,7 +272,10 @@ const orderOf = (action: OperationAction, { scheduledAt }: OperationParameters):
   ];
 };
 
-/** The tasks that a restart would take first. Within each thread, no selected task ran before them (R29). */
+/**
+ * Returns the ids of the first `count` tasks that a bulk restart of the selection would process. Within a thread, tasks
+ * are restarted in the order in which they first ran (R29).
+ */
 export const findFirstIds = async (
   sql: Sql,
   selection: OperationSelection,
@@ -287,7 +303,10 @@ export const findOtherOperations = async (
   return isExcluded === isDeadTaskTaken ? await findPendingOperations(sql, [table, parameters]) : undefined;
 };
 
-/** Stores up to `max` subjects of a selection as an operation's tasks, without the excluded ones. Returns how many. */
+/**
+ * Inserts up to `max` of the selected tasks or threads into `operation_tasks`, numbered in processing order. Leaves out
+ * those that the action skips. Returns the number of rows inserted.
+ */
 export const coverSelected = async (
   sql: Sql,
   operation: { readonly id: string; readonly parameters: OperationParameters },
@@ -330,7 +349,10 @@ export const addCoveredQueues = async (
   await sql.change(insertQueuesById, [operationId, queueIds]);
 };
 
-/** Stores the queues of an operation's tasks. An operation without tasks gets the `searched` queues (null for all). */
+/**
+ * Associates an operation with the queues that its tasks are in. If it has no tasks, it is associated with the queues
+ * that its filter `searched` (null for all).
+ */
 export const storeCoveredQueues = async (
   sql: Sql,
   operationId: string,
@@ -344,13 +366,13 @@ export const storeCoveredQueues = async (
 
 /** The counts of selected tasks or threads in one queue. */
 export interface SelectedOfQueue {
-  /** Null for holds that are listed under no queue. */
+  /** The queue's name. Null for held threads whose hold is not associated with any queue. */
   readonly queue: string | null;
   readonly isPaused: boolean;
   readonly count: number;
-  /** How many of the subjects the operation would skip. */
+  /** How many of the selected tasks or threads the operation would skip. */
   readonly excluded: number;
-  /** How many of the subjects have no thread, not counting the skipped subjects. */
+  /** How many of the selected tasks have no thread, not counting the skipped tasks. */
   readonly withoutThread: number;
 }
 
@@ -366,7 +388,10 @@ interface QueueRow {
 export const countByQueue = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> =>
   countSubjects(sql, subjectsOf(selection));
 
-/** For each phase, the condition under which a task that has run can enter that phase without an operator's action. */
+/**
+ * For each phase, an SQL condition that tests whether a running or retrying task can end up in that phase on its own,
+ * without an operator's action.
+ */
 const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
   paused: 'q.paused = 1',
   waiting: 'q.paused = 0 AND t.thread_key IS NOT NULL',
@@ -378,8 +403,9 @@ const canReachPhase: Readonly<Record<keyof typeof phaseConditions, string>> = {
 const isRetriedSoon = `t.attempt > 0 AND t.scheduled_at <= NOW(3) + INTERVAL ${limits.previewReturnMs * 1_000} MICROSECOND`;
 
 /**
- * Counts the selected ENQUEUED tasks, plus the tasks that will soon match the selection again as they cycle through
- * running, backoff and ready. One statement counts both, so a task that changes phase meanwhile is counted once.
+ * Counts, by queue, the ENQUEUED tasks that match the selection now, plus the tasks that may match it soon. A task that
+ * keeps failing cycles through running, backoff and ready, so it matches only part of the time. One statement counts
+ * both kinds, so a task that changes phase meanwhile is counted once.
  */
 export const countWithReturning = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
   const { action, phase } = selection;

@@ -52,7 +52,7 @@ export interface CountedTask {
   readonly kind: CountKind;
   /** The error group of a task that failed again, as 16 hexadecimal digits. */
   readonly group: string | null;
-  /** The task whose error represents the group. */
+  /** The id of a task whose error is shown as an example of the error group. */
   readonly sampleId: string;
 }
 
@@ -63,7 +63,10 @@ interface Count {
 
 /** The placeholder task id for a row that has no task, such as a row for a thread. */
 export const noTaskId = '0';
-/** The queue name for a hold that is listed under no queue. Only a caller with access to every queue may see it. */
+/**
+ * The placeholder queue name for a thread hold that is not associated with any queue. Only a caller with access to
+ * every queue may see such a hold.
+ */
 export const noQueueName = '*';
 export const noGroup = '0'.repeat(16);
 
@@ -100,7 +103,10 @@ const largestGroups = `
   LEFT JOIN finished_tasks f ON f.id = g.sample_id
   ORDER BY g.count DESC, g.kind, g.error_group`;
 
-/** Adds counts to the transaction's shard. Call it near the end of the transaction. */
+/**
+ * Adds a transaction's `counts` to the stored counters of operations. Each counter is spread over several rows, and
+ * `shard` selects the row. Call this near the end of the transaction, because the rows stay locked until the commit.
+ */
 export const addToOperationCounts = (sql: Sql, shard: number, counts: OperationCounts): void => {
   const rows = counts
     .entries()
@@ -176,7 +182,7 @@ export interface PreviousValue {
   readonly hold?: HoldRecord;
 }
 
-/** A task or a thread that an operation covers, as stored. */
+/** A stored entry in the list of tasks or threads that an operation acts on. */
 @Entity('operation_tasks')
 export class CoveredTask {
   @PrimaryColumn('bigint', { name: 'operation_id' }) declare readonly operationId: string;
@@ -187,7 +193,9 @@ export class CoveredTask {
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
   @HexColumn('thread_key') declare readonly threadKey: string | null;
   @BytesTextColumn('thread_id') declare readonly threadId: string | null;
-  /** The time that the filter's `from` and `to` apply to. For a dead task, this is when the task died. */
+  /**
+   * The task's timestamp that was tested against the operation's time filter. For a dead task, this is when it died.
+   */
   @TimeColumn('died_at') declare readonly sinceMs: number;
   /** The dead task's error group. Null if the task had not been grouped yet. */
   @HexColumn('error_group') declare readonly group: string | null;
@@ -198,13 +206,16 @@ export class CoveredTask {
   @JsonColumn('previous') declare readonly previous: PreviousValue | null;
 }
 
-/** The outcome of a covered task, to be stored. */
+/** The result of an operation for one of its tasks or threads, ready to be stored. */
 export type SubjectOutcome = Pick<
   CoveredTask,
   'operationId' | 'place' | 'outcome' | 'code' | 'newId' | 'newGroup'
 > & {
   readonly previous?: PreviousValue;
-  /** A corrected error group for the task's first death, if an earlier release grouped it by different rules. */
+  /**
+   * A replacement for the task's stored error group. Set if an older Spool version grouped the task's original error by
+   * different rules.
+   */
   readonly regroupedAs?: string;
 };
 
@@ -314,8 +325,8 @@ export const readProcessedBelow = (
   readCovered(sql, selectBelow, [operationId, outcomeNumber[outcome], below, limit]);
 
 /**
- * Finds which of these dead tasks an operation has restarted and is still tracking. The result is keyed by each
- * restart's new task id.
+ * Finds the entries of `operation_tasks` for those of `taskIds` that an operation has restarted, where the outcome of
+ * the restart is not recorded yet. The result is keyed by the new id that each task got in the restart.
  */
 export const readRestartedFrom = async (
   sql: Sql,
@@ -325,7 +336,7 @@ export const readRestartedFrom = async (
   return new Map(tasks.map((task) => [task.newId, task]));
 };
 
-/** The newest operations that covered a task. */
+/** Returns the ids of up to `limit` operations that included the task, newest first. */
 export const selectOperationsOfTask = async (sql: Sql, taskId: string, limit: number): Promise<string[]> => {
   const rows = await sql.rows<{ operation_id: string | number }>(selectOfTask, [taskId, limit]);
   return rows.map(({ operation_id: id }) => String(id));
@@ -340,7 +351,7 @@ const clearTexts = `
   STRAIGHT_JOIN operation_tasks o FORCE INDEX (PRIMARY) ON o.operation_id = j.operation AND o.place = j.place
   SET o.thread_id = NULL, o.thread_key = NULL, o.previous = NULL`;
 
-/** The given tasks that are pending in an operation. */
+/** Returns those of `taskIds` that the operation has yet to process. */
 export const findPendingTasks = async (
   sql: Sql,
   operationId: string,
@@ -391,7 +402,7 @@ export const selectOperationTasks = async (
   });
 };
 
-/** Stores the outcomes of covered tasks. */
+/** Writes the outcome of each task to its row in `operation_tasks`. */
 export const storeOutcomes = (sql: Sql, outcomes: readonly SubjectOutcome[]): void => {
   if (outcomes.length === 0) return;
   const rows = outcomes
@@ -411,7 +422,7 @@ export const storeOutcomes = (sql: Sql, outcomes: readonly SubjectOutcome[]): vo
   sql.defer(updateOutcomes, [JSON.stringify(rows)]);
 };
 
-/** Marks covered tasks as undone; returns how many. */
+/** Marks these tasks of an operation as undone, and returns their number. */
 export const storeUndone = (sql: Sql, tasks: readonly CoveredTask[]): number => {
   storeOutcomes(
     sql,

@@ -21,14 +21,18 @@ import {
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
 export interface StoredParameters extends OperationParameters {
-  /** The queues that the creator of an erasure may access. The erasure follows linked tasks only into these queues. */
+  /**
+   * For an erasure, the queues that its creator may access. Restarts, forwarded copies and originals of a matching task
+   * are erased with it only if they are in these queues.
+   */
   readonly queuePatterns?: readonly string[];
   readonly canaryPerGroup?: number | undefined;
 }
 
 /**
- * The stored action of a restart with `canaryPerGroup`. Release 0.5.0 would ignore the parameter and restart every
- * task, but it skips an action that it does not know.
+ * The action name that is stored instead of `restart` if the operation has `canaryPerGroup`. A replica on release 0.5.0
+ * does not know this name, so it leaves the operation alone. With the name `restart`, that replica would ignore
+ * `canaryPerGroup` and restart every task.
  */
 export const restartByGroup = 'recover';
 
@@ -43,7 +47,7 @@ export class OperationRecord {
   @Column('varchar', { transformer: { from: actionOf, to: (action: string) => action } })
   declare readonly action: OperationAction;
   @Column('varchar') declare readonly state: OperationState;
-  /** The contract checked the filter when it was stored. */
+  /** Selects the tasks or threads to act on. It was validated before it was stored, so reads do not check it again. */
   @JsonColumn('filter') declare readonly filter: OperationFilter;
   /** Null if an earlier version of Spool created the operation. */
   @JsonColumn('parameters') declare readonly parameters: StoredParameters | null;
@@ -53,7 +57,10 @@ export class OperationRecord {
   @Column('int') declare readonly canary: number | null;
   @FlagColumn('is_past_canary') declare readonly isPastCanary: boolean;
   @Column('varchar', { name: 'undo_state' }) declare readonly undo: 'running' | 'completed' | null;
-  /** The cursor of an undo, which works backwards from this position. Null until the undo begins. */
+  /**
+   * How far an undo has got, as a position in the operation's list of tasks. An undo goes through the list backwards.
+   * Null until the undo begins.
+   */
   @Column('int', { name: 'undo_place' }) declare readonly undoPlace: number | null;
   @Column('int') declare readonly total: number;
   @Column('int') declare readonly done: number;
@@ -61,7 +68,10 @@ export class OperationRecord {
   @Column('int') declare readonly undone: number;
   /** The state of the `ratePerSecond` limiter: the rate's budget is spent up to this time, in microseconds. */
   @SafeBigintColumn('paced_until_us') declare readonly pacedUntilUs: number;
-  /** The latest scheduled time that the operation has given to a restart. Later restarts never get an earlier time. */
+  /**
+   * The latest `scheduledAt` that the operation has given to a restarted task. The tasks that it restarts afterwards
+   * never get an earlier time.
+   */
   @TimeColumn('last_restart_at') declare readonly lastRestartAtMs: number | null;
   @TimeColumn('created_at') declare readonly createdAtMs: number;
   @TimeColumn('finished_at') declare readonly finishedAtMs: number | null;
@@ -81,7 +91,10 @@ export type NewOperation = Pick<
   | 'createdAtMs'
 >;
 
-/** The work that an operation needs from the scheduled jobs. */
+/**
+ * What the background jobs must do for an operation. `work` means processing or undoing its tasks. `verify` means that
+ * the operation has ended, but its results are not final yet.
+ */
 export const attention = { none: 0, verify: 1, work: 2 } as const;
 
 const operationRows = new EntityRows(OperationRecord);
@@ -152,7 +165,8 @@ export const findOperations = async (
   sql: Sql,
   which: { readonly attention: number; readonly afterId: string; readonly limit: number },
 ): Promise<OperationRecord[]> => {
-  // Usually nothing matches, so try a one-column query first. Even an empty result carries metadata for each column.
+  // Usually nothing matches, so check with a one-column query first. The full query costs more even when it finds
+  // nothing, because the database sends metadata for every column.
   if ((await sql.rows(selectAnyByAttention, [which.attention, which.afterId])).length === 0) return [];
   const parameters = [which.attention, which.afterId, which.limit];
   return (await sql.rows<Record<string, unknown>>(selectByAttention, parameters)).map(operationRows.entityOf);
@@ -229,7 +243,10 @@ const selectSomeQueueIds = 'SELECT queue_id FROM operation_queues WHERE operatio
 const maxMarkedQueues = 100;
 const noQueueInParticular = 0;
 
-/** Marks an operation as changed in each of its queues. For more than 100 queues, writes one global mark instead. */
+/**
+ * Records a change to an operation in each of its queues, for live updates. If the operation has no queues or more than
+ * 100, records a single change that is not tied to a queue.
+ */
 export const markOperationChanged = async (
   sql: Sql,
   operationId: string,

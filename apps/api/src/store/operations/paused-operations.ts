@@ -14,21 +14,27 @@ export interface PausedOperation {
   readonly canary: number | null;
   readonly done: number;
   readonly pending: number;
-  /** Subjects that the operation could not process. */
+  /** The number of tasks or threads that the operation could not process. */
   readonly failed: number;
   /** Restarted tasks that died again. */
   readonly failedAgain: number;
   /** Restarted tasks that were cancelled or deleted. */
   readonly removed?: number;
-  /** How many error groups there are, and in how many a canary task died. Set only with `canaryPerGroup`. */
+  /**
+   * The `total` number of error groups, and how many are `stopped` because a canary task died. Set only if the
+   * operation has `canaryPerGroup`.
+   */
   readonly groups?: { readonly total: number; readonly stopped: number } | undefined;
-  /** The time of the operation's last restart, or else of its creation. The time of a pause is not stored. */
+  /**
+   * When the operation last restarted a task, or when it was created if it has restarted none. This stands in for the
+   * time of the pause, which is not stored.
+   */
   readonly lastActiveAtMs: number;
 }
 
 /**
- * Read limits. The index does not separate paused from ended operations, so the query scans only the newest `idle` of
- * both kinds.
+ * The row limits of the query below. The index cannot tell paused operations from ended ones, so the query scans the
+ * newest `most.idle` operations of either kind, and returns up to `most.paused` paused ones.
  */
 const most = { idle: 2_000, paused: 100 } as const;
 const selectPaused = `

@@ -1,4 +1,7 @@
-/** Finds the restart and delete operations that have yet to process a dead task. Other operations skip such a task. */
+/**
+ * Finds the restart and delete operations that have selected a dead task but not processed it yet. A new restart or
+ * delete operation skips such a task.
+ */
 import type { PendingOperation } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversEveryQueue, coversQueue } from '../../shared/caller.js';
@@ -12,7 +15,7 @@ const withOperation = `operation_tasks p FORCE INDEX (operation_tasks_by_task)
 const isPending = `p.task_id = t.id AND p.outcome = ${outcomeNumber.pending}
   AND w.state IN ('running', 'canary', 'paused') AND w.action IN ('restart', '${restartByGroup}', 'delete')`;
 
-/** Whether a dead task `t` is pending in a restart or a deletion that has not ended. */
+/** An SQL condition that is true if an unfinished restart or delete operation has yet to process the dead task `t`. */
 export const isDeadTaskTaken = `EXISTS (SELECT 1 FROM ${withOperation} WHERE ${isPending})`;
 
 const maxNamed = 10;

@@ -31,7 +31,8 @@ export const selectGroupsTouched = async (
       count: Number(row.count),
       errorType: error.type,
       message: listedMessage(error.message),
-      // A group created by an earlier release can mix several causes, so one task's root cause would mislead.
+      // Show the sample task's root cause only if the current rules put its error in this group. A group from an older
+      // Spool version can mix several causes, so showing just one would mislead.
       rootCause: fingerprintOf(error) === group ? listedCauseOf(error) : undefined,
     });
   }

@@ -30,7 +30,10 @@ export interface SelectedTask {
   readonly diedAtMs: number;
 }
 
-/** Chooses the index for a preview. A selective filter keeps its `own` index, and any other uses the thread index. */
+/**
+ * Chooses the index for listing dead tasks by thread. A filter by id, thread or error group is selective, so it uses
+ * the index that was chosen for the filter (`own`). Any other filter uses the index by thread.
+ */
 const threadIndex = ({ ids, threadKeys, group }: OperationSelection, own: string): string =>
   ids === undefined && threadKeys === null && group === undefined ? 'dead_tasks_by_thread' : own;
 
@@ -76,8 +79,8 @@ interface TaskRow {
 }
 
 /**
- * The first dead tasks of these threads, in the order in which they would run. A task that holds its thread comes first
- * (R23).
+ * Returns the first few selected dead tasks of each thread, in the order in which they would run after a restart. A
+ * task whose death put its thread on hold comes first (R23).
  */
 export const selectFirstOfThreads = async (
   sql: Sql,
@@ -132,7 +135,10 @@ interface SurroundingsRow {
   behind: string | number;
 }
 
-/** Counts each thread's members that would run before and after a restart. `firsts` has one dead task per thread. */
+/**
+ * Counts, per thread, the live tasks that would run before and after a task restarted at `nowMs`. The threads are given
+ * by `firsts`, which has one dead task from each.
+ */
 export const readSurroundings = async (
   sql: Sql,
   firsts: readonly SelectedTask[],

@@ -7,9 +7,11 @@ import { lockCreation, type OperationRecord, restartByGroup } from './operations
 type Sized = Pick<OperationRecord, 'id' | 'total'>;
 
 /**
- * How many of the newest operations are checked for overlap. Ids are assigned before the commit, so a concurrent
- * operation need not have the highest id. The check misses an operation that has more than this many newer ones. Even
- * then each task is processed only once, because each step locks and rechecks its tasks.
+ * How many of the newest operations are checked for tasks that a new operation has also selected. Ids are assigned
+ * before the commit, so an operation that has just committed need not have the highest id.
+ *
+ * An overlap with an operation outside this window goes unnoticed. Even then each task is processed only once, because
+ * an operation locks and rechecks a task before changing it.
  */
 const comparedOperations = 1_000;
 
@@ -33,7 +35,7 @@ export class RivalOperations {
     private readonly afterId: string,
   ) {}
 
-  /** Call this before the operation selects its tasks. */
+  /** Records which operations already exist. Call this before the new operation selects its tasks. */
   static async read(sql: Sql): Promise<RivalOperations> {
     const ids = idsOf(await sql.rows<{ id: string }>(selectNewest));
     return new RivalOperations(sql, new Set(ids), ids[comparedOperations - 1] ?? '0');
@@ -42,7 +44,8 @@ export class RivalOperations {
   /** Keeps further rivals from committing. The transaction starts over if a rival covers some of the same tasks. */
   async exclude(own: Sized): Promise<void> {
     this.knownIds.add(own.id);
-    // Check once before locking. All queues share the lock, and this leaves little to check while holding it.
+    // Do most of the checking before taking the lock, because all queues share it. The second check then only has to
+    // compare the operations that committed in between.
     await this.check(own);
     await lockCreation(this.sql);
     await this.check(own);

@@ -23,8 +23,8 @@ export interface PushAddress {
  */
 export interface PushTarget extends PushAddress, SigningSecrets {
   /**
-   * Tasks enqueued up to this time get the short `webhook-id` format of release 0.2.0. Null if a later release set up
-   * the push.
+   * Tasks enqueued up to this time are pushed with the shorter `webhook-id` header that Spool 0.2.0 used. Null if push
+   * was set up for the queue under a later version.
    */
   readonly shortIdsUntilMs: number | null;
   /** The database's time when the row was read. */
@@ -67,7 +67,7 @@ export const readPushTarget = async (
   const secrets = new RowSecrets(keyring, rowName(queueId));
   return {
     url: secrets.open('url', row.url),
-    // The contract checked the headers when they were stored.
+    // The cast is safe, because the headers were validated before they were stored.
     headers: JSON.parse(secrets.open('headers', row.headers)) as Record<string, string>,
     ...secrets.openSigning(row),
     shortIdsUntilMs: msOrNull(row.short_ids_until),
@@ -121,7 +121,10 @@ export const convertPushSecrets = async (sql: Sql, keyring: Keyring, queueId: nu
 
 export const removePushTarget = (sql: Sql, queueId: number): void => sql.defer(deleteByQueue, [queueId]);
 
-/** A stored refusal expires after 15 seconds. A replica that still refuses the address renews it before then. */
+/**
+ * The cutoff time for stored refusals. A replica stores a refusal when it will not push to a queue's address, and keeps
+ * renewing it. A refusal that has not been renewed for 15 seconds is ignored.
+ */
 const refusalLasts = 'NOW(3) - INTERVAL 15 SECOND';
 const noteRefusal = `
   UPDATE push_targets SET refused_since = IF(refusal IS NOT NULL AND refused_at > ${refusalLasts}, refused_since, NOW(3)),

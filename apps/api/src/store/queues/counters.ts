@@ -66,7 +66,10 @@ const sumCounters =
 const sumLive = 'SELECT queue_id, SUM(live) AS live FROM counters WHERE queue_id IN (?) GROUP BY queue_id';
 const deleteCounters = 'DELETE FROM counters WHERE queue_id = ?';
 
-/** Writes counter changes into a shard. Call it near the end of the transaction. */
+/**
+ * Adds `delta` to the stored counters, in each queue's row for `shard`. Call this near the end of the transaction,
+ * because the rows stay locked until the commit.
+ */
 export const addToCounters = (sql: Sql, shard: number, delta: CounterDelta): void => {
   const rows = delta
     .entries()
@@ -135,7 +138,7 @@ export interface CounterDrift {
   readonly excess: CounterTotals;
 }
 
-/** Above this number the dead and completed tasks of a queue are not recounted. */
+/** The check for drift skips a queue's `dead` or `completed` counter if its value is above this limit. */
 const mostRecounted = 10_000;
 /** An extra shard that holds no counts. Its row is locked while a queue's counters are being corrected. */
 const correctionShard = counterShards;
@@ -145,8 +148,8 @@ const lockCorrections = (queueCount: number): string => `
   VALUES ${Array.from({ length: queueCount }, () => `(?, ${correctionShard}, 0, 0, 0, 0, 0)`).join(', ')}
   ON DUPLICATE KEY UPDATE live = live`;
 /**
- * One statement sees one snapshot, and every transaction changes rows and counters together. Any difference that this
- * statement finds is therefore real drift.
+ * Reads each queue's counters and counts its actual tasks. A single statement sees a single snapshot, and every
+ * transaction changes tasks and counters together. So any difference means that a counter really is wrong.
  */
 const selectDrift = `
   SELECT /* scan: the rows of a queue are counted to check its counters */
@@ -218,8 +221,9 @@ export const lockCounterCorrections = async (sql: Sql, queueIds: readonly number
 };
 
 /**
- * Picks the next batch of queues to recount, starting after the id `after`. A batch has at most `taskCount` live tasks,
- * unless its only queue has more. `next` is the cursor for the next batch, or null after the last queue.
+ * Picks the next batch of queues to recount, starting after the queue id `after`. The queues in a batch have at most
+ * `taskCount` live tasks in total, but a larger queue gets a batch to itself. The returned `next` is the cursor for the
+ * next batch, or null after the last queue.
  */
 export const findQueuesToCount = async (
   sql: Sql,

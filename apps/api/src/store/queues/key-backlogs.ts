@@ -4,12 +4,16 @@ import { readCounters } from './counters.js';
 import { leaseKeyOfTask } from '../leases/leases.js';
 import { textOrNull } from '../sql/column-values.js';
 
-/** A sample can be larger than expected, by chance or through new tasks. */
+/**
+ * The maximum number of tasks in a sample. The extra 500 allow for chance, and for tasks enqueued since the counters
+ * were read.
+ */
 const maxSampled = limits.backlogSample + 500;
 
 /**
- * Counts a sample of tasks by limit key, because no index contains that key. Tasks are sampled by a hash of their id.
- * Taking the first tasks would miss a recent flood, and taking every n-th id could miss producers that alternate.
+ * Counts a sample of a queue's tasks by limit key. No index contains the limit key, so an exact count would read every
+ * row. Tasks are sampled by a hash of their id. Taking the first tasks would miss a recent flood, and taking every n-th
+ * id could miss one of several producers that enqueue in turn.
  */
 const countSample = `
   SELECT /* scan: index entries, until the sample is full */ t.limit_key, COUNT(*) AS sampled, COUNT(l.task_id) AS running
@@ -33,7 +37,8 @@ export const readBacklog = async (sql: Sql, queueId: number): Promise<QueueBackl
   const enqueuedOf = (row: SampleRow): number => Number(row.sampled) - Number(row.running);
   const found = rows.reduce((sum, row) => sum + enqueuedOf(row), 0);
   const isCut = rows.reduce((sum, row) => sum + Number(row.sampled), 0) === maxSampled;
-  // If the sample spans the whole queue, scale it to the queue's counters, so that no key exceeds the queue's total.
+  // Estimate the total of enqueued tasks. If the sample was drawn from the whole queue, take the total from the
+  // counters, so that no key's estimate exceeds the queue's own count.
   const enqueued = oneIn === 1 || isCut ? found * oneIn : live - inProgress;
   const keys = rows
     .flatMap((row) => {

@@ -126,7 +126,7 @@ const overrideOf = (row: OverrideRow): OverrideNow => {
   };
 };
 
-/** Reads the overrides of some keys, and returns one list for each element of `parts`. */
+/** Reads the overrides of the given limit keys in several queues. Returns one list for each element of `parts`. */
 export const readOverrides = async (
   sql: Sql,
   parts: readonly { readonly queueId: number; readonly limitKeys: readonly string[] }[],
@@ -183,8 +183,8 @@ export const storeOverride = (sql: Sql, { queueId, limitKey, pause, limits }: Ke
 };
 
 /**
- * Updates a locked queue's `overridden` and `overrides_version` after its overrides have changed. Returns the number of
- * active overrides.
+ * Updates a queue's row after its overrides have changed: stores which kind is active (none, pauses or limits), and
+ * increments `overrides_version`. The queue must be locked. Returns the number of active overrides.
  */
 export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<number> => {
   const [row] = await sql.rows<{ count: number | string; has_limits: number | string | null }>(countOfQueue, [
@@ -200,8 +200,8 @@ export const summarizeOverrides = async (sql: Sql, queueId: number): Promise<num
 export const pruneOverrides = pruningByExpiry('overrides', 'limit_key');
 
 /**
- * Updates `overridden` for queues whose overrides have ended, so that claims stop doing extra work for those overrides.
- * Returns the number of queues updated.
+ * Finds the queues that are still flagged as having overrides that have since ended, and corrects the flag
+ * (`queues.overridden`). Claims then stop doing extra work for those overrides. Returns the number of queues updated.
  */
 export const summarizeEndedOverrides = async (sql: Sql): Promise<number> => {
   let count = 0;
@@ -216,7 +216,7 @@ export const summarizeEndedOverrides = async (sql: Sql): Promise<number> => {
 /** Deletes the overrides of a deleted queue. */
 export const removeOverrides = (sql: Sql, queueId: number): void => sql.defer(deleteOfQueue, [queueId]);
 
-/** The given lease keys whose task has a paused limit key. */
+/** Returns those of `leaseKeys` for which the leased task has a paused limit key. */
 export const findPausedLeases = async (sql: Sql, leaseKeys: readonly string[]): Promise<Set<string>> => {
   const rows =
     leaseKeys.length === 0

@@ -25,7 +25,10 @@ const withLaterSettings = (stored: unknown): QueueConfiguration =>
 export const hasLimits = ({ limits, breaker }: QueueConfiguration): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || breaker !== null;
 
-/** Whether claims on a queue must be serialized by a lock. Paused keys alone do not require that. */
+/**
+ * Whether a queue has limits, in its settings or in an override. Claims on such a queue take a lock and run one at a
+ * time. An override that only pauses a key does not count as a limit.
+ */
 export const isLimited = ({ configuration, overridden }: QueueRecord): boolean =>
   overridden === 'limits' || hasLimits(configuration);
 
@@ -40,16 +43,22 @@ export const revisionOf = ({ version, overridesVersion }: QueueRecord): number =
 export class QueueRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
-  /** The contract checked the configuration when it was stored. */
+  /** The queue's settings. They were validated before they were stored, so reads do not check them again. */
   @JsonColumn('configuration', withLaterSettings, withoutUnusedSettings)
   declare readonly configuration: QueueConfiguration;
-  /** Whether the queue has ever had limits or overrides. Its tasks may stay parked after a limit is removed. */
+  /**
+   * Whether the queue has ever had limits or overrides. If so, it may have parked tasks, even after the limits have
+   * been removed.
+   */
   @FlagColumn('had_limits') declare readonly hasHadLimits: boolean;
   @NumberedColumn('overridden', overriddenNumbers) declare readonly overridden: Overridden;
   @Column('int', { name: 'overrides_version' }) declare readonly overridesVersion: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
   @Column('varchar', { name: 'pause_reason' }) declare readonly pauseReason: string | null;
-  /** Null if the queue is not paused, or if an older replica paused it without storing the time. */
+  /**
+   * When the queue was paused. Null if it is not paused, or if an older Spool version paused it without storing the
+   * time.
+   */
   @TimeColumn('paused_at') declare readonly pausedAtMs: number | null;
   @Column('int') declare readonly version: number;
   @TimeColumn('created_at') declare readonly createdAtMs: number;

@@ -1,6 +1,7 @@
 /**
- * Each replica writes its counters to its own block of shards. A row of `shard_blocks` is not a lock: it only tells
- * other replicas to prefer another block.
+ * A queue's counters are spread over many rows, called shards. Each replica reserves a block of shards in
+ * `shard_blocks`, and writes its counter changes to that block. A reservation is not a lock: it only tells other
+ * replicas to prefer another block.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { counterShards } from './counters.js';
@@ -8,7 +9,10 @@ import { counterShards } from './counters.js';
 export const shardsPerBlock = 16;
 export const blockCount = counterShards / shardsPerBlock;
 
-/** A renewal time far in the future also counts as lapsed, so that a clock set back cannot leave a block reserved. */
+/**
+ * True if a block's reservation has not been renewed for a minute. It is also true if the renewal time is over a minute
+ * in the future, so that setting the clock back cannot leave a block reserved.
+ */
 const hasLapsed = '(renewed_at < NOW(3) - INTERVAL 60 SECOND OR renewed_at > NOW(3) + INTERVAL 60 SECOND)';
 const renewOwn = 'UPDATE shard_blocks SET renewed_at = NOW(3) WHERE id = ? AND holder = ?';
 const selectBlocks = `SELECT /* scan: at most 16 rows */ id, ${hasLapsed} AS has_lapsed FROM shard_blocks`;
