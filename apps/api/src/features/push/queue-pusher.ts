@@ -29,7 +29,7 @@ export interface PusherParts {
     readonly running: readonly { readonly status: string }[] | undefined;
   }>;
   handBack(task: ClaimedTask): Promise<unknown>;
-  /** Hands back whatever a failed call has leased. */
+  /** Hands back any task that a failed dequeue has leased. `dequeueDigest` identifies that dequeue. */
   cancel(queueId: number, dequeueDigest: string): Promise<unknown>;
   readReceiver(queue: string): Promise<Receiver | null>;
   noteRefusal(queueId: number, reason: string): Promise<void>;
@@ -54,24 +54,27 @@ const isQueueGone = (thrown: unknown): boolean =>
   thrown instanceof SpoolError && thrown.code === 'queue_not_found';
 
 /**
- * Delivers the tasks of one queue on this replica. Each slot acts as a separate worker, and the slots' calls share
- * transactions.
+ * Delivers the tasks of one push queue on this replica. It runs one loop, called a slot, for each concurrent delivery.
+ * A slot dequeues, delivers and reports like a separate worker, and the slots' calls share transactions.
  */
 export class QueuePusher implements SlotHost {
   private readonly slots = new Set<Promise<void>>();
   /** The number of slots that may start a delivery. Any other slots are only finishing their last report. */
   private activeSlots = 0;
-  /** The waits in progress. They are aborted when the queue changes, the endpoint throttles, or the pusher stops. */
+  /**
+   * One controller for each long poll or sleep in progress. All are aborted when the queue's settings change, the
+   * endpoint throttles, or the pusher stops.
+   */
   private readonly waiting = new Set<AbortController>();
-  /** Reports that are delayed because the handler may still be running. They no longer occupy a slot. */
+  /** Reports that are held back because the endpoint's handler may still be running. They no longer occupy a slot. */
   private readonly parked = new Set<Promise<void>>();
-  /** The receiver of each running delivery, which may be older than the current receiver. */
+  /** The receiver that each running delivery uses. It differs from `receiver` if the queue has changed since. */
   private readonly sending = new Map<ClaimedTask, Receiver>();
   private readonly stopping = new AbortController();
   private readonly abandoning = new AbortController();
   readonly abandoned = this.abandoning.signal;
   private reading: Promise<void> | null = null;
-  /** Resolves when the address guard allows the address again. Null while the address is allowed. */
+  /** While the address guard refuses the push URL, a promise that resolves once the URL is allowed. Otherwise null. */
   private refused: Promise<void> | null = null;
   private readonly throttle = new Throttle();
   /** Set while deliveries are paused because the endpoint throttles them. Aborted early if the queue changes. */
@@ -117,7 +120,8 @@ export class QueuePusher implements SlotHost {
   }
 
   async receiverFor({ queueId, queueVersion }: ClaimedTask): Promise<Receiver | null> {
-    // Slots dequeue by name, and a new queue can have the name of a deleted one.
+    // Stop if the task is from a different queue. Slots dequeue by name, and this pusher's queue may have been deleted
+    // and its name reused.
     if (queueId !== this.receiver.queue.id) void this.stop();
     try {
       await this.follow(queueVersion);
@@ -140,7 +144,8 @@ export class QueuePusher implements SlotHost {
     const result = await receiver.send(receiver.messageIdOf(task), body, receiver.push.timeoutMs);
     this.sending.delete(task);
     const durationMs = performance.now() - startedAtMs;
-    // The wait lets slots whose responses arrived together report in one transaction.
+    // Wait until the end of this event loop turn, so that slots whose responses arrived together report in one
+    // transaction.
     await endOfTurn();
     const outcome = outcomeOf(result, { nowMs: Date.now(), durationMs });
     const averageMs = this.averageMs ?? durationMs;
@@ -191,7 +196,8 @@ export class QueuePusher implements SlotHost {
   private async read(): Promise<void> {
     const receiver = await this.parts.readReceiver(this.name).catch(nullIfUnreadable);
     const isSameQueue = receiver?.queue.id === this.receiver.queue.id;
-    // If the version is not newer, the database was restored, and this pusher stops.
+    // The queue is only reread after a newer version has been seen. If the stored version is not newer after all, the
+    // database has been restored from a backup, so stop this pusher.
     if (isSameQueue && receiver.queue.version > this.receiver.queue.version) this.use(receiver);
     else void this.stop();
   }
@@ -269,10 +275,12 @@ export class QueuePusher implements SlotHost {
   }
 
   /**
-   * Delays a report while the handler may still be running, and returns what the slot still has to report. Usually the
-   * report is parked and the slot is freed, so that one slow thread does not block others. At most `concurrency`
-   * reports are parked, and further reports keep their slots. Without that limit, an outage would quickly cost every
-   * task in the backlog an attempt.
+   * Holds a report back while the endpoint's handler may still be running.
+   *
+   * Usually the report waits in `parked` and an empty report is returned at once. That frees the slot, so one slow
+   * thread does not block others. If `concurrency` reports are already parked, this waits and then returns the report
+   * for the slot to send. Without that limit, slots would keep taking tasks during an outage of the endpoint, and every
+   * task in the backlog would soon lose an attempt.
    */
   private async awaitHandler(report: SlotReport, leaseEndsAtMs: number): Promise<SlotReport> {
     const ended = sleep(Math.ceil((report.notBeforeMs ?? 0) - performance.now()), this.abandoned);

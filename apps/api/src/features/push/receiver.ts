@@ -50,12 +50,12 @@ export class Receiver {
       : `task_${id}_${enqueuedAtMs}`;
   }
 
-  /** Posts a task. `id` is the same for all its attempts. */
+  /** Posts a task to the endpoint. `id` is the `webhook-id`, which is the same for all attempts of the task. */
   send(id: string, task: LeasedTask, timeoutMs: number): Promise<PostResult> {
     const body = Buffer.from(writeJson(task));
     const headers = {
-      // The receiver compares this time with its own clock, so it comes from the replica's clock and not the
-      // database's.
+      // `sentAtMs` comes from the replica's clock and not the database's, because the endpoint checks the signature's
+      // time against its own clock.
       ...signatureHeaders(this.secrets, { id, sentAtMs: Date.now(), body }),
       ...(task.traceparent === undefined ? {} : { traceparent: task.traceparent }),
     };

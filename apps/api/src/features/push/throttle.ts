@@ -3,7 +3,10 @@ import type { DeliveryOutcome } from './delivery-outcome.js';
 
 const defaultRestMs = 1_000;
 
-/** Detects whether an endpoint throttles all tasks, or only the tasks of one customer. */
+/**
+ * Decides when 429 responses should pause all of a queue's deliveries. Several threads must be throttled first, because
+ * an endpoint may throttle only one customer's tasks.
+ */
 export class Throttle {
   /** The threads that got a 429 since the last success or pause. A task without a thread counts as its own thread. */
   private readonly throttled = new Set<string>();

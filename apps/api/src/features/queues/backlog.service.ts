@@ -8,8 +8,8 @@ import { findQueue } from '../../store/queues/queues.js';
 const estimateCacheMs = 10_000;
 
 /**
- * Shows which limit keys fill a queue. Callers share one read, so that many open pages do not add load to a flooded
- * queue.
+ * Shows which limit keys have the most tasks in a queue. Concurrent callers share one database read, so that many open
+ * console pages do not add load to a flooded queue.
  */
 @Injectable()
 export class BacklogService {

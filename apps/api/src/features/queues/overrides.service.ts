@@ -89,7 +89,7 @@ export class OverridesService {
     return this.change(queueName, request, audit, (present) => ({ ...present, limits: null }));
   }
 
-  /** A page of the overrides in the queues that the caller covers. Throws `queue_not_found`. */
+  /** Returns a page of the overrides in the queues that the caller may access. Throws `queue_not_found`. */
   list(query: OverrideQuery, caller: Caller): Promise<Page<KeyOverride>> {
     const page = this.cursors.page('overrides', query, [numberValue, (text: string) => text]);
     return this.database.read(async (sql) => {

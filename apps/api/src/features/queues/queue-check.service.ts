@@ -19,7 +19,7 @@ import {
 interface Subject {
   readonly name: string;
   readonly current: QueueRecord | null;
-  /** All queues, with the request's `assumedQueues` applied. */
+  /** All queues, as if the changes in the request's `assumedQueues` had already been made. */
   readonly queues: readonly Forwarding[];
   readonly caller: Caller;
 }
@@ -56,8 +56,8 @@ export class QueueCheckService {
   ): Promise<ConfigurationCheck> {
     const refusals = new Refusals();
     const url = given.push?.url;
-    // Resolve the host only for admins, because the result would reveal details of the service's network to other
-    // callers.
+    // Check a new push URL only for admins. The check resolves the host name, so its result reveals details of the
+    // service's network.
     if (url !== current?.configuration.push?.url && caller.permissions.has('admin'))
       await refusals.of('/push/url', () => checkPushUrl(this.guard, caller, url));
     await refusals.of('/deadLetter', () => checkForwarding(name, given, queues, caller));

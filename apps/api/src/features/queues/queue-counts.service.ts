@@ -5,17 +5,19 @@ import { Database } from '../../database/database.js';
 import { type CountedQueue, countQueues } from '../../store/queues/counters.js';
 
 /**
- * Counts are not cached if counting was this quick. Nor are they cached if few tasks were read, even if a busy machine
- * made that slow.
+ * A count is cheap, and is not cached, if it took less than `cheapCountMs` or read fewer than `cheapCountTasks` tasks.
+ * The second test covers small counts that were slow only because the machine was busy.
  */
 const cheapCountMs = 50;
 const cheapCountTasks = 1_000;
-/** An expensive count is cached for its duration times this factor, so that counting stays a small part of the load. */
+/**
+ * An expensive count is cached for this many times as long as it took, so that counting stays a small part of the load.
+ */
 const cacheFactor = 10;
 const maxCacheMs = 4_500;
 /**
- * How long stale entries stay in the cache. A count in progress may still return an entry that was fresh when the count
- * began.
+ * How long an entry stays in the cache after it has expired. It cannot be removed at once, because a count that began
+ * while the entry was fresh may still need it.
  */
 const keptStaleMs = 60_000;
 
@@ -46,7 +48,7 @@ export class QueueCountsService {
     );
   }
 
-  /** Counts these queues. Concurrent calls share a count. */
+  /** Counts the tasks in these queues. Concurrent calls share one database read. */
   count(queueIds: readonly number[]): Promise<Counts> {
     return queueIds.length === 0 ? Promise.resolve(new Map()) : this.batcher.submit(queueIds);
   }

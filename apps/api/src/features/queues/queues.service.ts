@@ -135,8 +135,8 @@ export class QueuesService {
   }
 
   /**
-   * Checks the push URL only if it has changed, so that a stored URL which the guard refuses does not block changes of
-   * other settings.
+   * Checks the push URL against the address guard, but only if the URL has changed. Otherwise, a stored URL that is no
+   * longer allowed would block changes to all other settings.
    */
   private async checkNewUrl(name: string, url: unknown, caller: Caller): Promise<void> {
     if (url === undefined) return;
@@ -230,7 +230,7 @@ export class QueuesService {
     return { ...(await this.toResponse(record)), ...details };
   }
 
-  /** A page of the queues that the caller covers, by name. */
+  /** Returns a page of the queues that the caller may access, sorted by name. */
   async list(query: { limit: number; cursor?: string | undefined }, caller: Caller): Promise<Page<Queue>> {
     const page = this.cursors.page('queues', query, [queueNameValue]);
     const after = page.after?.[0] ?? '';

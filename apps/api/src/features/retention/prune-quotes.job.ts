@@ -9,8 +9,9 @@ const queuesPerRun = 500;
 const holdsPerRun = 1_000;
 
 /**
- * Removes leftover text from deleted tasks (R8). A deletion can miss text in holds, in rows written during the
- * deletion, in the errors of tasks that were not retained, and in rows written by older releases.
+ * Removes leftover copies (quotes) of deleted tasks' error text (R8). Deleting a task can miss copies in thread holds,
+ * in rows written during the deletion, and in rows written by older releases. The errors of tasks that were not
+ * retained can also be left behind.
  */
 @Injectable()
 export class PruneQuotes implements Job {

@@ -87,8 +87,8 @@ export class PruneFinished implements Job {
         listQueuesAfter(sql, this.afterQueueId, queuesPerRun),
         readClock(sql),
       ]);
-      // Tell the push job if any queue pushes. This is how it learns, without polling, that the first push queue was
-      // set up on another replica.
+      // Notify the push job if any queue pushes. That job does not poll while there are no push queues, so this is how
+      // it learns that another replica has set up the first one.
       if (queues.some(({ configuration }) => configuration.push !== null)) this.notifier.notifyPush();
       const isLastPage = queues.length < queuesPerRun;
       const orphans = isLastPage ? await deletedQueuesOfFinished(sql) : [];
@@ -158,7 +158,7 @@ const dueOf = ({ id: queueId, configuration: { retention } }: QueueRecord, nowMs
   { queueId, state: 'CANCELLED', beforeMs: nowMs - (retention.cancelledMs ?? retention.deadMs) },
 ];
 
-/** All finished tasks of a deleted queue. */
+/** Returns criteria that select all finished tasks of a deleted queue, whatever their age. */
 const allOf = (queueId: number, nowMs: number): Expired[] =>
   finishedStates.map((state) => ({ queueId, state, beforeMs: nowMs + 1, isQueueDeleted: true }));
 
@@ -166,7 +166,10 @@ const allOf = (queueId: number, nowMs: number): Expired[] =>
 type Pruning = (sql: Sql, limit: number) => Promise<number>;
 
 const rowsPerTransaction = 1_000;
-/** While an old snapshot is open, a full scan of the commit markers takes seconds, so it runs only this often. */
+/**
+ * The time between full scans for old commit markers while a long transaction keeps the database from purging deleted
+ * rows. A full scan then takes seconds.
+ */
 const allMarkersEveryMs = 600_000;
 
 /**
@@ -176,7 +179,10 @@ const allMarkersEveryMs = 600_000;
 @Injectable()
 export class PruneHousekeeping implements Job {
   readonly name = 'prune-housekeeping';
-  /** Must stay well below the 20 seconds that `pruneJustOldMarkers` covers. */
+  /**
+   * Must stay well below 20 seconds. `pruneJustOldMarkers` deletes only the commit markers that expired in the last 20
+   * seconds, so a longer interval would miss some.
+   */
   readonly intervalMs = 10_000;
   private allMarkersAtMs = 0;
 

@@ -12,7 +12,7 @@ import { payloadBytesAtOnce, runDueSchedules } from './schedule-runs.js';
 
 const schedulesPerTransaction = 100;
 const pageSize = 500;
-/** A run ends after this time, so that a backlog does not delay shutdown. The next run continues at once. */
+/** The time limit for one run of the job, so that a backlog does not delay shutdown. The next run starts at once. */
 const longestRunMs = 1_000;
 
 /**
@@ -45,7 +45,7 @@ export class RunSchedules implements Job {
     this.start = start;
   }
 
-  /** Runs the due schedules, for about a second at most. Returns the number of due times that it has handled. */
+  /** Runs the due schedules, for about a second at most. Returns how many occurrences of schedules it has handled. */
   async run(): Promise<number> {
     const deadlineMs = performance.now() + longestRunMs;
     for (let passed = 0; ;) {

@@ -33,7 +33,7 @@ import { readClock } from '../../store/sql/clock.js';
 import { locateTasks } from '../../store/tasks/tasks.js';
 import { nextTimeOf } from './schedule-times.js';
 
-/** One transaction handles at most this many due times. */
+/** The maximum number of due times (occurrences of schedules) that one transaction handles. */
 const timesAtOnce = 1_000;
 /** The maximum total payload size that one transaction inserts. A single larger payload is still allowed. */
 export const payloadBytesAtOnce = 8 * 1024 * 1024;
@@ -206,7 +206,7 @@ const recordsOf = (
     return { scheduleId: schedule.id, dueAtMs, number: schedule.runs + 1 + index, outcome: written, taskId };
   });
 
-/** The number of the latest run, and the ids of the schedule's last two tasks. */
+/** Returns a schedule's fields after these new runs: its total number of runs, and the ids of its last two tasks. */
 const afterRuns = (schedule: ScheduleRecord, records: readonly ScheduleRunRecord[]) => {
   const tasks = [...tasksOf(schedule).toReversed(), ...records.flatMap(({ taskId }) => taskId ?? [])];
   return {
@@ -243,8 +243,8 @@ export const writeTriggeredRun = async (
 };
 
 /**
- * Enqueues tasks for a locked schedule's past due times, and returns the new runs. They replace the `known` runs, which
- * have no task.
+ * Enqueues tasks for a locked schedule's past due times, and returns the new runs. `known` lists the runs that were
+ * recorded for those times without enqueuing a task. The new runs replace them.
  */
 export const writeBackfill = async (
   transaction: TaskTransaction,

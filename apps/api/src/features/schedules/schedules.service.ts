@@ -150,7 +150,8 @@ export class SchedulesService {
       requireThread(name, configuration, threadScope, caller);
     });
     let isPayloadKept = false;
-    // These checks run only for admins. They could reveal a schedule in another queue, or the size of a redacted value.
+    // These checks run only for admins. Their results could reveal that a schedule exists in a queue the caller may not
+    // access, or how large a redacted payload value is.
     if (caller.permissions.has('admin')) {
       // Like `put`, reveal that the name is taken only if the request is otherwise valid.
       if (refusals.issues.length === 0) await refusals.of('', () => requireCovered(found, caller));
@@ -466,8 +467,8 @@ const mergeSchedule = (
 };
 
 /**
- * A caller without `read` gets a placeholder instead of the payload. If the caller sends that back, the stored payload
- * is kept, so that the placeholder never reaches a worker.
+ * Whether a change should keep the stored payload. A caller without the `read` permission is shown a placeholder
+ * instead of the payload, and may send it back. Storing that placeholder would pass it on to workers.
  */
 const keepsHiddenPayload = ({
   before,

@@ -83,7 +83,10 @@ const operatorIdOf = ({ actor }: Caller): string => {
   throw new SpoolError('forbidden', 'Views belong to operators: sign in instead of using an API key.');
 };
 
-/** Reads the caller's own views and all shared views, except those that filter on a queue the caller may not access. */
+/**
+ * Reads the caller's own views and other operators' shared views. A shared view is left out if it filters on a queue
+ * that the caller may not access.
+ */
 const readVisibleViews = async (sql: Sql, caller: Caller): Promise<ViewRecord[]> => {
   const ownId = operatorIdOf(caller);
   const ofOthers = (await readSharedViews(sql)).filter(({ operatorId, filter }) => {
@@ -98,5 +101,5 @@ const toViewResponse = ({ operatorId, ...view }: ViewRecord, caller: Caller): Sa
   return { ...view, own, deletable: own || (caller.permissions.has('admin') && coversEveryQueue(caller)) };
 };
 
-/** The audit log does not get the view's filter, which can contain a part of a payload. */
+/** A view as the audit log records it. The filter is left out, because it can contain part of a payload. */
 const toAuditState = ({ name, shared }: NewView) => ({ name, shared });

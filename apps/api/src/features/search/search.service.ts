@@ -44,8 +44,9 @@ export class SearchService {
   ) {}
 
   /**
-   * A page of the tasks that match a valid filter, newest first. A slow search ends early: its page is short and has a
-   * cursor. Throws `queue_not_found`, and `validation_failed` for a search in payloads that have hidden values.
+   * Returns a page of the tasks that match a filter, newest first. A slow search ends early, and returns a short page
+   * with a cursor to continue from. Throws `queue_not_found`, and `validation_failed` for a payload search if payloads
+   * are redacted.
    */
   async findTasks(query: SearchQuery, caller: Caller, reads: Reads): Promise<SearchedPage<FoundTask>> {
     const { values, texts } = compileFilter(query.q);
@@ -155,16 +156,16 @@ const isOneEditApart = (left: string, right: string): boolean => {
 
 const comparedIdsEachSide = 5_000;
 /**
- * At most this many thread ids are looked up. That is more than the number of suggestions, because the caller may not
- * have access to some of the threads.
+ * The maximum number of partly matching or similar thread ids to look up. It exceeds the number of suggestions shown,
+ * because the caller may not have access to some of the threads.
  */
 const maxLookups = 20;
 
 type FoundThread = Pick<ThreadView, 'threadId' | 'scopeQueueId' | 'size'>;
 
 /**
- * Finds the threads with this id whose tasks have all ended. The index of ended tasks has only a hash of the id, so the
- * id must be complete.
+ * Finds threads that have exactly this id and no live tasks left. A partial id cannot match, because ended tasks are
+ * indexed only by a hash of their thread id.
  */
 const findEndedThreads = async (
   sql: Sql,

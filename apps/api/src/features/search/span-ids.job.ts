@@ -6,7 +6,10 @@ import type { Job } from '../../scheduler/job-scheduler.js';
 import { addSpan, findNextSpan, lockSpans, pruneSpans } from '../../store/search/id-spans.js';
 
 const addedPerRun = 20;
-/** A run checks more spans for deletion than it adds, so that the spans of deleted tasks do not pile up. */
+/**
+ * How many spans (ranges of task ids) one run checks for deletion. It exceeds `addedPerRun`, so that spans whose tasks
+ * are gone do not pile up.
+ */
 const checkedPerRun = 50;
 
 /** Records when each new range (span) of task ids was enqueued, and deletes spans whose tasks are gone (ADR 53). */
@@ -23,7 +26,7 @@ export class SpanIds implements Job {
     private readonly pacer: ScanPacer,
   ) {}
 
-  /** After an upgrade all existing tasks need spans, so the first run does not wait for the interval. */
+  /** Starts the first run immediately, because after an upgrade none of the existing tasks may have a span yet. */
   listenForWork(start: () => void): void {
     this.start = start;
     start();

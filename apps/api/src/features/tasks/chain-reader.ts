@@ -41,7 +41,7 @@ const shownOf = ({
   expired,
 });
 
-/** Few tasks are read at once, because each task can list 1,000 follow-ups. */
+/** How many tasks have their follow-up ids read at once. It is small, because each task can have 1,000 follow-ups. */
 const originsPerRead = 100;
 
 /**
@@ -65,7 +65,7 @@ export class ChainReader {
     await this.add([own]);
     if (own.task === undefined) throw taskNotFound(id);
     const earlier = await this.addEarlier(own);
-    // A chain has a limited number of steps, so the task's own descendants are added before the side branches.
+    // The response lists a limited number of tasks, so add this task's descendants before those of its ancestors.
     await this.addLater([own]);
     await this.addLater(earlier);
     const byId = [...this.steps.values()].sort((left, right) => compareTaskIds(left.id, right.id));
@@ -117,8 +117,8 @@ export class ChainReader {
     for (let depth = 0; level.length > 0; depth += 1) {
       const origins = level.filter(({ id }) => this.leadingOn.has(id));
       const next: ChainStep[] = [];
-      // Read the first level even if the chain is full. A step's children may all be listed already, and such a step
-      // must not be marked with `continues`.
+      // Read the children at depth 0 even if the chain has no room left. Otherwise the steps in `start` would be marked
+      // with `continues` (more tasks not shown), although all their children may be listed already.
       while (origins.length > 0 && depth < limits.chainDepth && (depth === 0 || this.room() > 0))
         next.push(...(await this.addNext(origins.splice(0, originsPerRead))));
       for (const step of origins) step.continues = true;

@@ -84,8 +84,8 @@ export const lockQueuesOf = async (
 };
 
 /**
- * Returns the locked record for a cached queue, which may have been paused or resumed since. Throws
- * `TransactionConflict` if the queue's version has changed.
+ * Returns the freshly locked record of a queue that was taken from the cache (`seen`). The locked record has the
+ * current pause state. Throws `TransactionConflict` if the queue's version has changed since it was cached.
  */
 export const requireUnchanged = (seen: QueueRecord, queues: Queues): QueueRecord => {
   const locked = queues.get(seen.name);
@@ -125,8 +125,9 @@ export const allNewByQueue = (queues: Queues, calls: readonly EnqueueCall[]): Qu
   byQueue(queues, calls).map((part) => ({ queue: part.queue, calls: part.calls, ...allNew(part.tasks) }));
 
 /**
- * Groups calls by queue and deduplicates their tasks. The dedup keys are locked based on the cached queues, but applied
- * only after the queues are locked and found unchanged. Refuses conflicting calls with `dedup_conflict`.
+ * Groups calls by queue and deduplicates their tasks. It starts locking the dedup keys at once, using the cached queues
+ * (`seen`). It deduplicates only after `locking` has locked the queues and they have proved unchanged. Refuses
+ * conflicting calls with `dedup_conflict`.
  */
 export const deduplicateByQueue = async (
   transaction: TaskTransaction,
@@ -147,8 +148,8 @@ export const deduplicateByQueue = async (
       });
     return deduplicated;
   } catch (error) {
-    // Check each call separately to find the conflict. This changes no tasks, because a call that replaces a task never
-    // shares its transaction.
+    // Deduplicate each call again by itself, to find which call has the conflict. Repeating this is safe: deduplication
+    // changes a task only when a call replaces it, and such a call never shares its transaction.
     if (calls.length > 1) CallsRefused.throwIfAny(await findConflicts(transaction, parts, known));
     const failed = parts[deduplicated.length];
     throw error instanceof SpoolError && failed !== undefined && parts.length > 1
@@ -175,7 +176,10 @@ const findConflicts = async (
   return refusals;
 };
 
-/** The calls that would exceed their queue's `maxLive` (L8). Only queues with that limit cost a statement. */
+/**
+ * Returns a refusal for each call that would exceed its queue's `maxLive` (L8). Runs no SQL unless one of the queues
+ * has that limit.
+ */
 export const findRefusalsOfFull = async (
   { sql }: TaskTransaction,
   parts: readonly QueueEnqueues[],

@@ -8,6 +8,6 @@ export interface EnqueueCall {
   readonly tasks: readonly NewTask[];
   readonly audit: AuditContext;
   readonly idempotency: Idempotency | null;
-  /** A call with a join has a transaction of its own. */
+  /** The join to create for these tasks. A call with a join never shares its transaction with other calls. */
   readonly join?: NewJoin | undefined;
 }

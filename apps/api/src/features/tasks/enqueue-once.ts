@@ -10,7 +10,8 @@ import { at, enqueueIn, readRepeated, type RepeatedTasks, responsesOf } from './
 import { spellingsOf, withSpellings } from './number-spellings.js';
 
 /**
- * A reused `Idempotency-Key` is an outcome and not an error, so the other calls of the transaction need not run again.
+ * The enqueued tasks, or `key-reused` if the call's `Idempotency-Key` was already used for a different request. That
+ * case is returned instead of thrown, so that it does not roll back the other calls in the transaction.
  */
 export type EnqueueOutcome = EnqueuedTask[] | 'key-reused';
 
@@ -25,9 +26,9 @@ export class KeyRepeated extends Error {
 export interface EnqueueOptions {
   readonly direct?: DirectClaims;
   /**
-   * Saves a round trip by locking queues and threads together with the idempotency keys. If a key is not new, the
-   * enqueue throws {@link KeyRepeated}. A repeated call then waits for locks that it does not need, so set this only if
-   * the transaction's lock waits can be interrupted.
+   * Saves a round trip by locking queues and threads before it is known whether the idempotency keys are new. If a key
+   * is not new, the enqueue throws {@link KeyRepeated}. Set this only if the transaction's lock waits can be
+   * interrupted, because it makes a repeated call wait for locks that it does not need.
    */
   readonly assumesNewKeys?: boolean;
 }
@@ -83,9 +84,9 @@ const withPayloadLast = (task: EnqueuedTask): EnqueuedTask => {
 };
 
 /**
- * Strips the payload from a response before it is stored under its idempotency key. A repeated request brings the same
- * payload, so only the spelling of its numbers is kept. All other properties must be stored, because 0.4.0 replicas
- * return the stored response as it is.
+ * Strips the payload from a response before it is stored under its idempotency key. A replay takes the payload from the
+ * repeated request, so only the way its numbers were written is kept. All other properties must be stored, because
+ * 0.4.0 replicas return the stored response as it is.
  */
 const withoutTexts = (task: EnqueuedTask): EnqueuedTask => {
   if (task.deduplicated === true) return { id: task.id, deduplicated: true };
