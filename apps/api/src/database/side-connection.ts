@@ -7,9 +7,9 @@ interface Question {
 }
 
 /**
- * Asks the server about other connections, over one connection that is open only while there are questions. When a
- * table is locked, all connections of a replica wait at once. Opening a connection for each question would then double
- * the number of connections.
+ * Runs queries about the state of other connections ("questions"). All questions share one extra connection, which is
+ * open only while needed. A connection per question would double the replica's connections when a table is locked,
+ * because all of them then wait at once.
  */
 export class SideConnection {
   private readonly questions: Question[] = [];

@@ -8,9 +8,11 @@ export const stallMs = 150;
 export type SideRead = <Result>(work: (sql: Sql) => Promise<Result>) => Promise<Result>;
 
 /**
- * Interrupts a transaction that waits for a row. MySQL's shortest lock timeout takes up to three seconds, and NOWAIT would
- * also refuse the usual short waits. Only the server can tell such a wait from a busy replica or a slow disk, so the watch
- * asks the server twice, and acts if the same statement is still running.
+ * Interrupts a transaction that is stuck on a row lock. MySQL's own options do not fit: its shortest lock timeout takes
+ * up to three seconds, and NOWAIT would also fail on normal short waits.
+ *
+ * A late response can also be due to a busy replica or a slow disk. So the watch asks the server what the session is
+ * doing, and interrupts only if two consecutive checks find the same statement.
  */
 export class StallWatch {
   /** True once the watch has sent an interruption, which may also hit any later statement of the connection. */
@@ -24,8 +26,8 @@ export class StallWatch {
   async waitFor<Response>(session: SessionId, response: Promise<Response>): Promise<Response> {
     let isWaiting = true;
     let lastSeen: string | null = null;
-    // Each query gets its own session, because a session sends nothing after an error, and reading the process list can
-    // need a second query after the first has failed.
+    // Each query gets its own session, because a session is unusable after an error. If reading the process list fails,
+    // `readRunningStatement` must still be able to run its fallback query.
     const query = (statement: string, parameters?: unknown[]): Promise<unknown[]> =>
       this.read(async (sql) => (isWaiting ? sql.rows(statement, parameters) : []));
     const interrupt = async (sql: Sql): Promise<void> => {

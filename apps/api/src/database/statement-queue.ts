@@ -36,8 +36,9 @@ const bytesOf = (parameter: unknown): number => {
 const sizeOf = ({ statement, parameters }: QueuedStatement): number => statement.length + bytesOf(parameters);
 
 /**
- * Sends statements in order, as many in a packet as fit. The first failure ends the queue: the server skips the rest of
- * the packet and nothing more is sent, so that no statement runs outside its transaction.
+ * Sends statements in order, as many in a packet as fit. After the first failure, the server skips the rest of the
+ * packet, and the queue sends nothing more. The failure may have ended the transaction, and no statement may run
+ * outside it.
  */
 export class StatementQueue {
   private queue: QueuedStatement[] = [];
@@ -55,8 +56,8 @@ export class StatementQueue {
   }
 
   /**
-   * Queues a statement without sending it, and returns a function that waits for its response. If the statement is
-   * still queued, that function sends it, so the caller never waits for a statement that nobody sends.
+   * Queues a statement without sending it, and returns a function that waits for its response. Calling that function
+   * also sends the statement if it is still queued.
    */
   sendLazily(statement: string, parameters: readonly unknown[]): () => Promise<unknown> {
     let queued: QueuedStatement;

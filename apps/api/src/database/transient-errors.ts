@@ -30,7 +30,7 @@ const kindByNumber: ReadonlyMap<number, DatabaseErrorKind> = new Map([
   [3989, 'read-only'],
 ]);
 
-/** Matches the messages of permanent errors, which Vitess and TiDB also report as 1105. */
+/** Vitess and TiDB use error 1105 for permanent errors as well as transient ones. This matches the permanent ones. */
 const lastingText = /unsupported|not (yet )?support|not implemented|syntax error|InvalidArgument|VT03\d{3}/i;
 
 /** The kind of a transient error of a proxy or a managed database. Undefined for any other error. */

@@ -25,10 +25,11 @@ interface Traits {
   readonly identity: string;
   /** Extra session settings for this kind of server. Spool refuses a server that ignores any of them. */
   readonly values: Values;
-  /** Session settings that are not verified, because results stay the same if a proxy drops them. */
+  /** Optional session settings. Spool does not verify them, because query results are the same without them. */
   readonly preferences: Values;
   /**
-   * Translates a statement into this kind's dialect. Parameters are filled in later, so no caller's text is changed.
+   * Translates a statement into this server's SQL dialect. It runs before the parameters are filled in, so it cannot
+   * alter user data.
    */
   readonly translate: (statement: string) => string;
 }
@@ -38,7 +39,7 @@ const lockWaitSeconds = 3;
 const microseconds = (seconds: number): string => String(seconds * 1_000_000);
 const unlimited = '18446744073709551615';
 
-/** The order matters, because setting max_join_size also changes sql_big_selects. */
+/** Session settings for MariaDB and MySQL. The order matters: setting max_join_size also changes sql_big_selects. */
 const valuesOfInnodb = {
   sql_select_limit: unlimited,
   max_join_size: unlimited,
@@ -59,7 +60,7 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     identity: "CONCAT(@@GLOBAL.server_id, ' ', @@GLOBAL.server_uid)",
     values: valuesOfInnodb,
     preferences: {
-      // With a threshold, MariaDB would convert a long list of keys into a join.
+      // 0 stops MariaDB from converting a long IN list into a join.
       in_predicate_conversion_threshold: '0',
       max_statement_time: '0',
       // The migration lock is held by an idle transaction, which must not time out.
@@ -77,15 +78,15 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
     values: valuesOfInnodb,
     preferences: {
       max_execution_time: '0',
-      // With a memory limit, a long list of keys would become a table scan, which locks the whole table.
+      // 0 means no limit. With a limit, MySQL would answer a long IN list with a table scan, which locks every row.
       range_optimizer_max_mem_size: '0',
     },
     translate: unchanged,
   },
   oceanbase: {
     driver: 'mysql',
-    // On OceanBase, only the first statement of a packet sleeps while it waits for a row. Later statements spin, and
-    // starve the server.
+    // Send one statement per packet. On OceanBase, any statement after the first in a packet busy-waits for row locks,
+    // which starves the server.
     isPipelined: false,
     skipsToNulls: false,
     // OceanBase's connection ids are valid in the whole cluster, so its nodes need not be told apart.
@@ -94,12 +95,11 @@ export const traitsOf: Readonly<Record<ServerKind, Traits>> = {
       sql_select_limit: '9223372036854775807',
       max_execution_time: '0',
       ob_trx_lock_timeout: microseconds(lockWaitSeconds),
-      // If the cluster loses its majority, a stuck statement still looks as if it is running. Only this timeout ends
-      // it.
+      // If the cluster loses its quorum, statements hang but still appear to be running. Only this timeout ends them.
       ob_query_timeout: microseconds(120),
       // The migration lock is held by a transaction, which must not time out.
       ob_trx_timeout: microseconds(86_400),
-      // A weak read may come from a follower, and miss a lease.
+      // With 'WEAK', a read could be served by a lagging follower node, and miss a lease.
       ob_read_consistency: "'STRONG'",
     },
     preferences: {},
@@ -113,8 +113,9 @@ const all = (kind: DatabaseErrorKind, numbers: readonly number[]) =>
 /**
  * The transient errors of OceanBase. MariaDB and MySQL use these numbers only for features that Spool does not use.
  *
- * Among these errors, only the lock timeout proves that a COMMIT had no effect. 4012, for example, can also mean an
- * unknown outcome. So after the other errors, the commit marker decides.
+ * If a COMMIT fails with the lock timeout, it had no effect. The other errors prove nothing: 4012, for example, can
+ * mean that the outcome is unknown. After those, Spool looks for the transaction's commit marker to learn whether it
+ * committed.
  */
 export const transientErrorsOfOceanBase: readonly (readonly [number, DatabaseErrorKind])[] = [
   // A timeout, a transaction that the server rolled back, or one whose outcome is unknown.
@@ -127,8 +128,8 @@ export const transientErrorsOfOceanBase: readonly (readonly [number, DatabaseErr
       6241,
     ],
   ),
-  // The server retries these itself, and reports them when it has to give up: a snapshot, replica, schema or counter that
-  // is out of date, a node or service that is not ready, or a concurrent change.
+  // Errors that the server reports only after its own retries have failed. The cause is stale state (a snapshot, data
+  // replica, schema or counter), a node or service that is not ready, or a concurrent change.
   ...all(
     'interrupted',
     [4121, 4122, 4138, 4139, 4242, 4346, 4383, 4390, 4400, 4550, 4664, 5296, 5627, 6001, 6232, 6235, 6288],

@@ -43,8 +43,9 @@ const selectTransactions = `
   WHERE ${isStranger} AND ${transactionAgeSeconds} > 1 ORDER BY p.db <=> DATABASE() DESC, trx_started LIMIT 3`;
 
 /**
- * Finds long-running or long-idle connections. It needs no privilege, because every user can see its own connections. A
- * connection that has been idle for longer than Spool's wait_timeout cannot belong to a replica.
+ * Finds long-running or long-idle connections. It needs no privilege, because every user can see its own connections.
+ * An idle connection is listed only after Spool's wait_timeout. That leaves out the pools of Spool's replicas, whose
+ * idle connections the server would have closed by then.
  */
 const selectConnections = `
   SELECT /* scan: the connections */ ${connectionColumns}, p.time AS age_s FROM information_schema.processlist p

@@ -3,9 +3,9 @@ const forcedTables =
 const blockStarts = /\bSELECT\b|^\s*(?:UPDATE|DELETE)\b/g;
 
 /**
- * A statement with this SQL comment gets the hint `USE_DAS`. Use the comment only if neither the plan nor the caller
- * relies on the order of rows. So the statement must have no ORDER BY, GROUP BY, DISTINCT, MIN, MAX or subquery, and
- * every join must be forced. A statement without the comment is only slower.
+ * An SQL comment that marks a statement as independent of row order, so that `withHints` may speed it up with
+ * `USE_DAS`. Neither the query plan nor the caller may rely on the order. So the statement must have no ORDER BY, GROUP
+ * BY, DISTINCT, MIN, MAX or subquery, and every join must be forced. Leaving the comment out is always safe.
  */
 const anyOrder = '/* any order */';
 
@@ -13,9 +13,9 @@ const anyOrder = '/* any order */';
  * Adds two optimizer hints. `USE_NL` makes a join look up each row. Without it, OceanBase may hash a whole table, and
  * keep that plan while the table grows.
  *
- * `USE_DAS` keeps OceanBase from starting parallel workers for a few keys in several partitions, which costs five times
- * as much. That hint needs `anyOrder`, because OceanBase reuses a plan for one partition on several partitions, and
- * their rows then arrive out of order.
+ * `USE_DAS` stops OceanBase from starting parallel workers to read a few keys from several partitions, which costs five
+ * times as much. It is added only to statements marked with `anyOrder`, because it can return rows out of order. That
+ * happens when OceanBase reuses a single-partition plan for several partitions.
  */
 const withHints = (statement: string): string => {
   const isOrderless = statement.includes(anyOrder);
@@ -23,7 +23,8 @@ const withHints = (statement: string): string => {
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
   ]);
-  // Every query block gets all hints, because a block ignores the hints for the tables of other blocks.
+  // Add all hints to every query block (each SELECT, UPDATE or DELETE). That is harmless, because a block ignores hints
+  // for tables that it does not use.
   return hints.length === 0
     ? statement
     : statement.replaceAll(blockStarts, `$& /*+ ${[...new Set(hints)].join(' ')} */`);

@@ -14,7 +14,10 @@ import type { ServerType } from './settings.js';
  */
 const waitBriefly = 'SET SESSION lock_wait_timeout = 1, innodb_lock_wait_timeout = 1';
 
-/** Calls that queued behind the statement get this long to finish, so that they are not reported as its blockers. */
+/**
+ * The delay between a lock timeout and the search for its cause. Queries that were stuck behind the migration's
+ * statement finish in this time, so they are not mistaken for its blockers.
+ */
 const settleMs = 1_000;
 /**
  * The longest pause between attempts. It leaves the table free for normal traffic 90% of the time, and must stay below
@@ -35,8 +38,8 @@ const tableOf = (statement: string): string =>
 const summaryOf = (statement: string): string => statement.replaceAll(/\s+/g, ' ').replace(/(?: \(|,).*/, '');
 
 /**
- * Turns a lack of space into a ConfigError, which aborts startup. A retry would repeat the whole build, only to run out
- * of space again.
+ * Turns an out-of-space error into a ConfigError, which aborts startup. A retry would repeat the whole ALTER TABLE,
+ * only to run out of space again.
  */
 const withAdvice = (error: unknown, statement: string): unknown => {
   const isLogFull = errorNumberOf(error) === onlineLogTooBig;
@@ -66,7 +69,8 @@ export class OnlineStatements {
   ) {}
 
   static async open(query: Query, server: ServerType, context: MigrationContext): Promise<OnlineStatements> {
-    // OceanBase needs no limit, because it waits for older transactions without blocking newer ones.
+    // OceanBase needs no short lock timeout. Its schema changes wait for older transactions without blocking newer
+    // ones.
     if (server.kind !== 'oceanbase') await query(waitBriefly);
     return new OnlineStatements(query, server, context);
   }
@@ -117,8 +121,8 @@ export class OnlineStatements {
   }
 
   /**
-   * Retries a statement until it gets its table lock. An index build needs the exclusive lock again at its end, and the
-   * server discards the build if that wait times out.
+   * Retries a statement until it gets its table lock. Even a nearly finished index build may have to start over: it
+   * needs the exclusive lock again at its end, and the server discards the build if that wait times out.
    */
   private async retryWhileBlocked<Result>(statement: string, send: () => Promise<Result>): Promise<Result> {
     const { log, lockConnectionId } = this.context;

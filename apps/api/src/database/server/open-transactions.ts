@@ -8,7 +8,7 @@ export interface OpenTransaction {
   readonly startedAtMs: number;
 }
 
-/** The servers give `trx_started` in the time zone of their machine. */
+/** SQL for a transaction's age. NOW() is converted because `trx_started` is in the server machine's time zone. */
 export const transactionAgeSeconds =
   "TIMESTAMPDIFF(SECOND, trx_started, CONVERT_TZ(NOW(), '+00:00', 'SYSTEM'))";
 
@@ -23,8 +23,8 @@ interface OldestRow {
 }
 
 /**
- * Returns no rows if the session lacks the PROCESS privilege. Running the query is the only reliable check, because a
- * session keeps the global privileges that it had when it connected.
+ * Reads the oldest open transaction, or no rows if the session lacks the PROCESS privilege. Checking the user's grants
+ * first would be unreliable, because a session keeps the global privileges that it had when it connected.
  */
 const readOldest = async (sql: Sql): Promise<OldestRow[]> => {
   try {

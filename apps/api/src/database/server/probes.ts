@@ -28,8 +28,9 @@ const readIdentityUnprepared = async (server: DatabaseServer): Promise<ServerIde
 };
 
 /**
- * Runs work that connects to a server. If the work is refused and the server is unsupported, the error names the
- * product or version. The setting or statement that happened to fail first would mislead the operator.
+ * Runs `work`, which connects to a server. If an unsupported server refuses one of its statements, this throws an error
+ * that names the server's product or version. The original error would mislead the operator, because it names only the
+ * statement that happened to fail first.
  */
 export const namingUnfitServer = async <Result>(
   server: DatabaseServer,
@@ -47,14 +48,14 @@ export const namingUnfitServer = async <Result>(
   }
 };
 
-/** A derived table like those of `store/sql/key-lists.ts`, with one column of each type. */
+/** A test query for JSON_TABLE. It has one column of each type, and mirrors the queries of `store/sql/key-lists.ts`. */
 const selectGiven = `
   SELECT CONCAT(j.id) AS id, j.hex, j.words, CONCAT(j.due) AS due
   FROM (SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (
     id BIGINT PATH '$.id', hex CHAR(32) CHARACTER SET ascii PATH '$.hex',
     words TEXT CHARACTER SET utf8mb4 PATH '$.words', due DATETIME(3) PATH '$.due')) AS given) j`;
 
-/** The id is above 2^53, so a server that reads it as a float changes it. */
+/** The test values. The id is above 2^53, to expose a server that reads it as a float. */
 const values = {
   id: '9007199254740993',
   hex: '00ff',

@@ -15,8 +15,9 @@ export interface ShownProcess {
 }
 
 /**
- * MySQL keeps the statements in `information_schema.processlist` and `innodb_trx` as utf8mb3. It refuses every read of
- * those tables while any visible statement has a character of four bytes, such as an emoji in a payload.
+ * Whether MySQL refused to read `information_schema.processlist` or `innodb_trx`. Those tables hold statement text as
+ * utf8mb3. Every read of them fails while any visible statement contains a four-byte character, such as an emoji in a
+ * payload.
  */
 export const isUnreadableList = (error: unknown): boolean =>
   errorNumberOf(error) === 3854 || (error instanceof Error && isUnreadableList(error.cause));

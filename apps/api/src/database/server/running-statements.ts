@@ -20,7 +20,10 @@ interface ProcessRow {
   readonly is_commit: number | string | null;
 }
 
-/** A restarted server reuses connection ids, so the database name must match too. */
+/**
+ * Selects one session from the process list. It also matches the database name, because a restarted server may have
+ * given the connection id to somebody else.
+ */
 const selectProcess = (kind: ServerKind): string => `
   SELECT command AS command, CRC32(info) AS digest, state AS state, info = 'COMMIT' AS is_commit
   FROM information_schema.processlist WHERE id = ? AND db = DATABASE() AND ${traitsOf[kind].identity} = ?`;
@@ -59,7 +62,10 @@ export const isRunningStatement = async (query: Query, session: SessionId): Prom
 /** Matches the process state during a wait for a table, a backup or the disk. A row lock wait has no such state. */
 const namedWait = /^waiting for/i;
 
-/** A digest of the statement that a connection is running, if that statement may be waiting for a row. */
+/**
+ * Returns a digest of the statement that a session is running. Returns null if the session cannot be waiting for a row
+ * lock: it is idle, committing, or waiting for something else.
+ */
 export const readRunningStatement = async (query: Query, session: SessionId): Promise<string | null> => {
   const row = await readProcess(query, session);
   if (row === undefined || row.digest === null) return null;
@@ -67,9 +73,9 @@ export const readRunningStatement = async (query: Query, session: SessionId): Pr
 };
 
 /**
- * Builds a KILL, which needs no privilege for the user's own connections. If the statement reaches another server, the
- * IF yields the id 0, which no connection has. The IF also gets past ProxySQL, which would take a plain number for the
- * id of one of its own sessions.
+ * Builds a KILL statement, which needs no privilege for the user's own connections. The IF has two purposes. On the
+ * wrong server it yields the id 0, so nothing is killed. It also makes ProxySQL pass the statement on, whereas a plain
+ * number would be treated as the id of a ProxySQL session.
  */
 const killOf = (what: 'QUERY' | 'CONNECTION', { id, server, kind }: SessionId): [string, unknown[]] =>
   kind === 'oceanbase'
@@ -83,14 +89,17 @@ export const interruptStatement = async (sql: Sql, session: SessionId): Promise<
 /** A wait for a table, or for the lock of a backup. */
 const waitForLock = /^waiting for .*(lock|flush)/i;
 
-/** A commit must not be killed. MariaDB would show its changes to other sessions, although no standby has them. */
+/**
+ * Whether the session is committing, and so must not be killed. MariaDB would make the changes of a killed commit
+ * visible to other sessions, although no standby has received them.
+ */
 const isCommitting = ({ is_commit, state }: ProcessRow): boolean =>
   Number(is_commit) === 1 || /semi-sync/i.test(state ?? '');
 
 /**
- * Kills a session whose client has given up, because MySQL would keep its thread for as long as it waits for a table
- * lock. If the client is already disconnected, the server may have restarted and reused the id. In that case, the
- * session is killed only if it is waiting for a table or backup lock.
+ * Kills a session whose client has given up. Otherwise MySQL would keep the session alive for as long as it waits for a
+ * table lock. If the client is already disconnected, the server may have restarted and given the id to another session.
+ * To be safe, the session is then killed only if it is waiting for a table or backup lock.
  */
 export const endAbandonedSession = async (
   query: Query,

@@ -17,7 +17,7 @@ export interface Schema {
   readonly missing: readonly string[];
   /** Migrations of newer versions. */
   readonly newer: readonly string[];
-  /** True if a newer migration or feature has raised the schema floor above this version, which then must not serve. */
+  /** True if this version of Spool must not serve, because a newer migration or a feature in use locks it out. */
   readonly isTooNew: boolean;
 }
 
@@ -77,7 +77,10 @@ const lockRow = `${selectRow} FOR UPDATE`;
 const lockRowUnlessLocked = `${selectRow} FOR UPDATE SKIP LOCKED`;
 const selectConnectionId = 'SELECT CONNECTION_ID() AS id';
 const anyStatement = 'SELECT 1';
-/** Well below the session's wait_timeout, after which the server would end the connection and release the lock. */
+/**
+ * How often the connection that holds the migration lock is pinged. This is well below wait_timeout, after which the
+ * server would close the idle connection and release the lock.
+ */
 const keepAliveMs = 5_000;
 const retryDelayMs = 100;
 
@@ -105,7 +108,8 @@ const insertMissingRow = async (connection: Connection): Promise<void> => {
 const unknownClauses = new Set<number | null>([1064, 1235]);
 
 /**
- * The first try uses SKIP LOCKED, as a claim does, so that `MigrationLock.probe` tests a lock taken with that clause.
+ * Takes the migration lock, however long that takes. It tries SKIP LOCKED first, because claims lock their rows that
+ * way, and `MigrationLock.probe` later uses this lock to test that such locking works.
  */
 const waitForLock = async (connection: Connection, identity: ServerIdentity): Promise<void> => {
   for (;;) {
@@ -164,8 +168,8 @@ export class MigrationLock {
   }
 
   /**
-   * Throws unless another connection skips the locked row. Some MySQL-compatible servers ignore row locks, or take none
-   * with SKIP LOCKED. They would hand out a task twice (R1).
+   * Tests that SKIP LOCKED works: a read on `other` must skip the row that this lock holds, or this method throws. Some
+   * MySQL-compatible servers ignore row locks, or take none with SKIP LOCKED. They would hand out a task twice (R1).
    */
   async probe(other: Sql): Promise<void> {
     const rows = await other.rows(lockRowUnlessLocked).catch((error: unknown) => {
@@ -173,8 +177,8 @@ export class MigrationLock {
       throw refusalOf(this.identity, 'waits for a locked row despite SKIP LOCKED');
     });
     if (rows.length === 0) return;
-    // Check that the lock is still held, because its connection may have broken or a cluster may have aborted its
-    // transaction. If so, this statement throws, and startup is retried instead of rejecting the server.
+    // Before blaming the server, check that we still hold the lock. Its connection may have broken, or a cluster may
+    // have aborted its transaction. In those cases this statement throws, and startup is retried.
     await this.connection.query(anyStatement);
     throw refusalOf(this.identity, 'hands out a row that another connection has locked');
   }

@@ -64,7 +64,7 @@ const transactions = 'SET SESSION TRANSACTION READ WRITE, ISOLATION LEVEL READ C
  */
 const waitForCluster = 'SET SESSION wsrep_sync_wait = 1';
 
-/** The statement {@link names} sets these values, so they are only verified. */
+/** The values that `SET NAMES` should have set. They are listed here only to be verified. */
 const characterSets = {
   character_set_client: "'utf8mb4'",
   character_set_connection: "'utf8mb4'",
@@ -97,13 +97,16 @@ const assignments = (settings: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name} = ${value}`)
     .join(', ');
 
-/** MySQL and MariaDB have different names for this setting. Each of them runs only one of the two comments. */
+/**
+ * Turns off the time limit for statements. MySQL and MariaDB have different names for this setting, so each name is in
+ * a conditional SQL comment that only the right server executes.
+ */
 const noTimeLimit = '/*!50708 , max_execution_time = 0 */ /*M! , max_statement_time = 0 */';
 
 /**
- * Begins a transaction for a few reads on an unprepared session, on any kind of server. The short lock_wait_timeout
- * makes a wait for a table lock fail before the client gives up. Otherwise the server might keep the thread after the
- * client has left.
+ * The statements that begin a short read transaction on any kind of server, without `prepareSession`. The short
+ * lock_wait_timeout makes a wait for a table lock fail before the client gives up. Otherwise the session might keep
+ * waiting on the server after the client has left.
  */
 export const beginningOfBriefRead: readonly string[] = [
   `SET SESSION ${assignments({
@@ -119,7 +122,10 @@ export const beginningOfBriefRead: readonly string[] = [
   'START TRANSACTION',
 ];
 
-/** The API's limits allow statements of up to 12 MiB. The minimum is 16 MiB, which is also MariaDB's default. */
+/**
+ * The smallest max_allowed_packet that Spool accepts, which is also MariaDB's default. The largest API requests produce
+ * statements of up to 12 MiB.
+ */
 const minPacketBytes = 16 * 1024 * 1024;
 const packetAdvice = `set max_allowed_packet to at least ${minPacketBytes} (16M)`;
 

@@ -68,8 +68,8 @@ const shownActions: ReadonlySet<AuditAction> = new Set([
 ]);
 
 /**
- * The audit log has no index by queue, so the list reads and filters batches of these sizes until a page is full. The
- * first batch is usually enough.
+ * The sizes of the successive batches in which `list` reads the audit log. The log has no index by queue, so `list`
+ * filters each batch in memory until the page is full. The first batch is usually enough.
  */
 const windowEntries = [300, 2_000, 4_000, 4_000];
 
@@ -78,7 +78,10 @@ const windowEntries = [300, 2_000, 4_000, 4_000];
 export class ActivityService {
   constructor(private readonly cursors: Cursors) {}
 
-  /** A page of changes, newest first. A long search ends early: its page is short and has a cursor. Throws `queue_not_found`. */
+  /**
+   * Returns a page of changes, newest first. If few entries match, the search may stop early, and return a short page
+   * with a cursor to continue from. Throws `queue_not_found`.
+   */
   list(query: ActivityQuery, caller: Caller, reads: Reads): Promise<Page<AuditEntry>> {
     const page = this.cursors.page('activity', query, [timeValue, idValue]);
     return reads.read(async (sql) => {
@@ -130,8 +133,10 @@ const visibleOf = async (
 };
 
 /**
- * Removes what the caller may not see from an entry's `before` or `after` state. A schedule's former queue and an
- * operation's side effects may be outside the caller's queues. Holds and pending operations name their authors.
+ * Removes what the caller may not see from an entry's `before` or `after` state:
+ * - `heldBy` and `pendingIn`, which name the person who held a thread or started an operation.
+ * - An operation's `sideEffects`, unless the caller has access to every queue.
+ * - The whole state if it is about a queue that the caller cannot access, such as a schedule's former queue.
  */
 const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry['before'] => {
   if (state === null) return null;
@@ -142,8 +147,8 @@ const toShownState = (state: AuditRecord['before'], caller: Caller): AuditEntry[
 };
 
 /**
- * A username is half of the credentials for a sign-in, so an API key sees actors' names only if the key may also read
- * the audit log.
+ * Whether the caller may see who made a change. Operators always may. An API key may only if it can also read the audit
+ * log, because a username is half of the credentials for a sign-in.
  */
 const seesNames = (caller: Caller): boolean =>
   caller.actor.type === 'operator' || (caller.permissions.has('admin') && coversEveryQueue(caller));

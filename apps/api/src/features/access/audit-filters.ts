@@ -7,7 +7,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { findKeysNamed } from '../../store/access/audit-log.js';
 import { selectOperationsOfTask } from '../../store/operations/operation-tasks.js';
 
-/** A search for a task includes the entries of at most this many operations. Each operation costs a statement. */
+/**
+ * A search for a task also returns the audit entries of bulk operations that included the task. This limits the number
+ * of those operations, because each one costs a statement.
+ */
 const mostOperations = 20;
 /** A search by key name covers at most this many API keys with that name. Each key costs a statement. */
 const mostKeys = 20;

@@ -19,8 +19,8 @@ const listedMethod = ({ token_endpoint_auth_methods_supported: listed = [] }: Se
   listed.includes('client_secret_post') ? 'client_secret_post' : 'client_secret_basic';
 
 /**
- * Finds out how the provider accepts the client secret. The provider's metadata lists all methods of the server, but
- * Hydra, Authelia and others allow a client only the method that it was registered with.
+ * Finds out by trial whether the provider wants the client secret in a Basic header or in the form body. Its metadata
+ * may list both methods, but Hydra, Authelia and others accept only the one that the client was registered with.
  */
 export class ClientAuthentication {
   private accepted: Method | null = null;
@@ -36,8 +36,9 @@ export class ClientAuthentication {
       const other = sent[0] === 'client_secret_post' ? 'client_secret_basic' : 'client_secret_post';
       const method = sent.length === 0 ? (this.accepted ?? listedMethod(server)) : other;
       sent.push(method);
-      // Remember the method before the outcome is known. If this provider did use up the authorization code on the
-      // rejected request, the next sign-in still starts with the right method.
+      // Remember the method before the outcome is known. Some providers invalidate the authorization code on the
+      // rejected first request, so the retry fails even with the right method. The next sign-in then starts with that
+      // method.
       this.accepted = method;
       methods[method](secret)(server, ...rest);
     };

@@ -9,9 +9,9 @@ export type Rights = Queues & Pick<OperatorRecord, 'role'>;
 const everyQueue: Queues = { queuePatterns: ['*'], ownQueuePatterns: null };
 
 /**
- * Computes an operator's rights: the highest role among the grants, on the queues for which that role is granted. A
- * grant without queue patterns applies to the operator's own queues, so it never widens what an administrator has set.
- * Returns null if there are no grants.
+ * Computes an operator's rights from the grants of their groups at the identity provider. The result is the highest
+ * granted role, on the queues for which that role is granted. A grant without queue patterns uses the patterns that an
+ * administrator set for the operator, so it adds no queues. Returns null if there are no grants.
  */
 export const rightsOf = (grants: readonly GroupGrant[], before = everyQueue): Rights | null => {
   const highest = role.options.findLast((option) => grants.some((grant) => grant.role === option));

@@ -210,8 +210,9 @@ const freeName = ({ name, issuer, subject }: ProviderIdentity, all: readonly Ope
 };
 
 /**
- * Records the refusal of an identity, and ends the sessions of its operator. The sessions stay if the provider left out
- * the groups because there are too many (`overage`), since the operator may still have a role.
+ * Records a refused sign-in in the audit log, and ends the operator's existing sessions. The exception is `overage`,
+ * where the provider left out the groups because there are too many. The operator may then still have a role, so the
+ * sessions stay.
  */
 const refuse = async (sql: Sql, identity: ProviderIdentity, client: SignInClient): Promise<void> => {
   const known = await findOperatorByIdentity(sql, identity);

@@ -1,6 +1,6 @@
 import { buildEndSessionUrl, type Configuration } from 'openid-client';
 
-/** Web servers commonly refuse a request line of 8 KiB. */
+/** The maximum length of a sign-out URL. Web servers commonly refuse a request line of 8 KiB. */
 export const maxAddressCharacters = 8_000;
 /** Entra ID shows the error AADSTS90015 for a longer address. */
 const maxEntraCharacters = 2_000;

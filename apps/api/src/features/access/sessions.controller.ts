@@ -39,8 +39,8 @@ const clientOf = ({ address, headers, id }: FastifyRequest): SignInClient => ({
 });
 
 /**
- * Refuses a password that arrived over plain HTTP from another machine. A browser that calls the service `localhost` is
- * on the same machine. HTTPS ends at a proxy, so it counts only if a trusted proxy reports it.
+ * Refuses a password that arrived over plain HTTP from another machine. A request addressed to `localhost` counts as
+ * coming from this machine. TLS is terminated by a proxy, so a request counts as HTTPS only if a trusted proxy says so.
  */
 const requireSecureTransport = (request: FastifyRequest): void => {
   if (isSecureOrigin(`${request.protocol}://${request.host}`)) return;
