@@ -3,8 +3,9 @@ import { systemAuditContext } from '../shared/caller.js';
 import { recordAudit } from './access/audit-log.js';
 
 /**
- * The schema floor that each feature requires. The floor is the timestamp of a migration, and a replica that lacks this
- * migration may not serve, because it would break the feature's rules.
+ * The schema floor that each feature requires. The floor is the timestamp of the migration that every replica must
+ * know. Once a feature is in use, replicas on older Spool versions must stop serving, because they would break its
+ * rules.
  */
 const floors = {
   lookahead: 1_764_770_000_000,

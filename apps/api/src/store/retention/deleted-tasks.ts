@@ -1,10 +1,16 @@
-/** Remembers recently deleted tasks. A replica may still have their errors in memory, and must not store them (R8). */
+/**
+ * Remembers the ids of recently deleted tasks. A replica may still have such a task's error in memory, and must not
+ * write that error to the database after the deletion (R8).
+ */
 import { limits } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { idList, idTable, rowLists, rowTable } from '../sql/key-lists.js';
 import { byIds, lockOldest } from '../sql/pruning.js';
 
-/** Ids are kept for twice the push timeout, because a push response can arrive a full timeout after the deletion. */
+/**
+ * How long the id of a deleted task is kept: twice the longest push timeout. If the task was being pushed, the
+ * endpoint's response can still arrive a full timeout after the deletion.
+ */
 const keptSeconds = (2 * limits.pushTimeoutMs) / 1_000;
 
 const insertRows = `

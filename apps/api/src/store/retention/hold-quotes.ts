@@ -1,6 +1,6 @@
 /**
- * When a task's death holds a thread, the hold's reason reads `task 7 died: ErrorType`. The error type is the task's
- * data, so it must be removed from the reason when the task is deleted (R8).
+ * When a task's death puts its thread on hold, the hold's reason reads `task 7 died: ErrorType`. The error type is the
+ * task's data, so it must be removed from the reason when the task is deleted (R8).
  */
 import type { Sql } from '../../database/pipelined-session.js';
 

@@ -27,7 +27,7 @@ export class ScheduleRecord {
   @PrimaryColumn('int') declare readonly id: number;
   @Column('varchar') declare readonly name: string;
   @Column('int', { name: 'queue_id' }) declare readonly queueId: number;
-  /** The contract checked the configuration when it was stored. */
+  /** The schedule's settings. They were validated before they were stored, so reads do not check them again. */
   @JsonColumn('configuration') declare readonly configuration: StoredScheduleConfiguration;
   @Column('int', { name: 'payload_bytes' }) declare readonly payloadBytes: number;
   @FlagColumn('paused') declare readonly isPaused: boolean;
@@ -83,7 +83,7 @@ export interface ScheduleTurnUpdate extends Pick<
   ScheduleRecord,
   'id' | 'runs' | 'lastTaskId' | 'previousTaskId'
 > {
-  /** Null leaves the schedule's next time as it is. */
+  /** When the schedule fires next. Null leaves the stored time unchanged. */
   readonly tick: ScheduleTick | null;
 }
 
@@ -257,8 +257,8 @@ interface SpecsRow {
 }
 
 /**
- * Reads the specs for a page of schedules after `id`. A configuration with invalid JSON yields no specs, rather than
- * failing the whole read.
+ * Reads the `specs` (the rules for when a schedule fires) of up to `limit` schedules after `id`. A schedule whose
+ * configuration is invalid JSON gets an empty list, so that it does not fail the whole read.
  */
 export const readSpecsAfter = async (sql: Sql, id: number, limit: number): Promise<StoredSpecs[]> =>
   (await sql.rows<SpecsRow>(selectSpecs, [id, limit])).map((row) => ({

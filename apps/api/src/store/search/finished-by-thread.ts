@@ -14,8 +14,9 @@ const byThread = 'FORCE INDEX (finished_tasks_by_thread)';
 export const selectHours = `SELECT /* scan: one entry per hour */ DISTINCT finished_hour FROM finished_tasks ${byThread}`;
 
 /**
- * The FROM clause for the given threads' finished tasks `t`. It joins the hours and keys, because long lists of both in
- * a WHERE clause would make the database fall back to a scan.
+ * Builds the FROM clause for the finished tasks of the given threads (alias `t`). The index starts with the hour in
+ * which a task finished, so every hour is paired with every thread key. This is done with a join, because two long IN
+ * lists would make the database fall back to a scan.
  */
 export const finishedOfThreads = (threadKeys: readonly string[]): Prepared => [
   `(${selectHours}) hours STRAIGHT_JOIN ${keyTable} k
@@ -38,7 +39,10 @@ export const hasEndedTask = async (
   return rows.length > 0;
 };
 
-/** The hours that have finished tasks, latest first. The list is valid for reads in the same snapshot. */
+/**
+ * Returns the distinct values of `finished_hour`, latest first. The list is only guaranteed to be complete for reads in
+ * the same database snapshot.
+ */
 export const readFinishedHours = async (sql: Sql): Promise<number[]> =>
   (await sql.rows<{ finished_hour: number }>(selectHours))
     .map((row) => row.finished_hour)

@@ -24,7 +24,10 @@ export const isInRanges = (column: string, ranges: IdRanges | undefined): Condit
 
 const maxNarrowIds = 200_000n;
 
-/** Whether the ranges are small enough that scanning them by primary key beats using a large queue's index. */
+/**
+ * Whether the id ranges are so small that scanning them by primary key is faster than reading all index entries of a
+ * large queue.
+ */
 export const isNarrow = (ranges: IdRanges | undefined): boolean =>
   ranges !== undefined && (ranges.spanned === null || ranges.spanned[1] - ranges.spanned[0] < maxNarrowIds);
 
@@ -40,8 +43,9 @@ const selectRanges = (earliest: string): string => `
   FROM id_spans WHERE latest_at >= ? AND ${earliest} < ?`;
 
 /**
- * Converts a time range to the id ranges that can contain its tasks. Returns undefined if any id is possible. An
- * erasure passes `'enqueue or join'`, so that a final task also matches by its join's creation time (R32).
+ * Converts a range of enqueue times to the id ranges that can contain its tasks. Returns undefined if the ids cannot be
+ * narrowed down. With `time` set to `'enqueue or join'`, the ranges also include the final tasks of joins that were
+ * created in that period, as an erasure requires (R32).
  */
 export const readIdRanges = async (
   sql: Sql,
@@ -66,11 +70,14 @@ export const readIdRanges = async (
 const inEveryTable = (select: (table: string) => string): string =>
   taskTables.map((table) => `(${select(`${table} FORCE INDEX (PRIMARY)`)})`).join(' UNION ALL ');
 
-/** A span ends as soon as it covers this many rows in any one task table. */
+/**
+ * The size of a span (a range of consecutive task ids). A span ends as soon as it covers this many rows in any one task
+ * table.
+ */
 export const tasksPerSpan = 5_000;
 /**
- * A span is added only once its last task is this old, so that transactions inserting lower ids have ended. The age is
- * taken as an absolute value, in case the clock was set back.
+ * How old the last task in a span of ids must be before the span is stored. The wait lets transactions that are still
+ * inserting lower ids finish. An enqueue time this far in the future also qualifies, in case the clock was set back.
  */
 const settledAfterSeconds = 60;
 
@@ -84,7 +91,10 @@ export interface Span {
   readonly lastId: bigint;
 }
 
-/** The span that can be added next; null while too few tasks are old enough. */
+/**
+ * Returns the next range of task ids to store as a span. Returns null if there are not yet enough tasks after the last
+ * span, or if they are too recent.
+ */
 export const findNextSpan = async (sql: Sql): Promise<Span | null> => {
   const [last] = await sql.rows<{ last_id: string | null }>(selectLastId);
   const afterId = BigInt(last?.last_id ?? 0);
@@ -124,8 +134,9 @@ interface TimesRow {
 }
 
 /**
- * Stores a span. Its time range is widened to include the task just before the span. The range then also covers any
- * uncommitted task, because that task was enqueued between its neighbours.
+ * Stores a span of ids with the earliest and latest enqueue time of its tasks. The task just before the span is
+ * included in these times. A task in the span that is not committed yet is then covered too, because its enqueue time
+ * lies between those of the tasks before and after it.
  */
 export const addSpan = async (sql: Sql, { firstId, lastId }: Span): Promise<void> => {
   const [times] = await sql.rows<TimesRow>(

@@ -1,4 +1,7 @@
-/** Finds the queues that use a limit key. Tasks are not indexed by limit key, so their scan has a time budget. */
+/**
+ * Finds the queues that use a limit key. Tasks are not indexed by limit key, so this scans live tasks for a limited
+ * time.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 
 const tasksInStep = 5_000;
@@ -38,7 +41,10 @@ const searchLiveTasks = async (sql: Sql, key: Buffer): Promise<StepRow[]> => {
   return rows;
 };
 
-/** The given queues in which the key has an override or a live task. */
+/**
+ * Returns those of `queueIds` in which the limit key has an override or a live task. The scan of tasks has a time
+ * budget, so it can miss a queue.
+ */
 export const findQueuesOfLimitKey = async (
   sql: Sql,
   limitKey: string,

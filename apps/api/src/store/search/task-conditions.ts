@@ -18,10 +18,13 @@ export interface TaskSelection
   readonly state?: TaskState | undefined;
   /** The queues to search; null for every queue. */
   readonly queueIds: readonly number[] | null;
-  /** The keys for the requested thread id, one per thread scope. Null matches any thread. */
+  /**
+   * The keys of the threads with the requested thread id, or null for any thread. One id can have several keys, because
+   * a queue can have its own threads.
+   */
   readonly threadKeys: readonly string[] | null;
   readonly texts?: readonly SearchedText[];
-  /** The time budget. Once it is used up, the search takes no further step. */
+  /** How long the search may run. After that, it returns what it has found so far. */
   readonly budgetMs?: number;
   readonly belowId: string | null;
   readonly rows: number;

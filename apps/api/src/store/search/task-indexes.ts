@@ -12,13 +12,17 @@ import { endConditions, hasEndTimes, isFinishedState, type TaskSelection } from 
 import type { TaskTable } from '../tasks/task-views.js';
 
 /**
- * A part of an index, with the alias `t`. `ranges` may contain only index range conditions, because any other condition
- * could make the scan unbounded.
+ * The part of an index that a search reads. `from` names the table (alias `t`) and the index. `ranges` may contain only
+ * conditions that the database can turn into index ranges. With any other condition, it might scan any number of
+ * entries despite a LIMIT.
  */
 export interface IndexPart {
   readonly from: Prepared;
   readonly ranges: readonly Condition[];
-  /** Extra filters on the index's own columns. They are used only when sorting, which reads all entries anyway. */
+  /**
+   * Further conditions on the index's columns, which do not narrow the range to scan. Only the query that sorts the
+   * entries by id applies them, because that query reads the whole range anyway.
+   */
   readonly covered?: readonly Condition[];
   /** The maximum number of entries to sort, or null for no limit. Above it, a primary key scan is likely faster. */
   readonly maxSorted: number | null;
@@ -63,7 +67,8 @@ export const indexOf = async (
   ranges.push(['t.queue_id IN (?)', queueIds]);
   if (table === 'tasks' && phase !== undefined) ranges.push([await rangesOfPhase(sql, phase)]);
   if (table !== 'tasks' && hasEndTimes(selection)) {
-    // The index has the state before the time, so a time range can use it only if the states are listed.
+    // In this index, the column `state` comes before `finished_at`. List all states, or the database could not use the
+    // index for the time range.
     if (table === 'finished_tasks' && state === undefined)
       ranges.push(['t.state IN (?)', Object.values(finishedState)]);
     ranges.push(...endConditions(table, selection));

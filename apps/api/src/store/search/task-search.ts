@@ -19,8 +19,8 @@ export interface FoundTasks {
 }
 
 /**
- * Returns the ids of the queues to search. The indexes for phases, rare states and end times start with the queue id,
- * so those searches need an explicit list even when they cover all queues.
+ * Returns the ids of the queues to search, or null for all. A search by phase, by end time or for a rare state such as
+ * CANCELLED uses an index that starts with the queue id. It therefore needs an explicit list, even for all queues.
  */
 const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelection['queueIds']> => {
   const { queueIds, phase, state, expired } = selection;
@@ -32,8 +32,8 @@ const queuesOf = async (sql: Sql, selection: TaskSelection): Promise<TaskSelecti
 };
 
 /**
- * The time budget for a search by thread or time. Such a search takes only a few steps, and should finish in one
- * request even with a cold cache.
+ * The time budget for a search by thread or by enqueue time. Such a search needs only a few queries, and should finish
+ * in one request even if the database's cache is cold.
  */
 const lookupBudgetMs = 600;
 
@@ -46,8 +46,9 @@ const budgetOf = (selection: TaskSelection): number => {
 };
 
 /**
- * Merges the results of several walks, highest id first. A result is certain only once every walk has passed its id, so
- * the walk that is furthest behind always takes the next step.
+ * Merges the results of several walks into one page. A walk scans a task table in steps, from the highest id down. A
+ * task's place in the page is `certain` only once every walk has got down to its id, so the walk that is furthest
+ * behind always takes the next step.
  */
 class MergedWalks {
   private found: TaskViewRow[] = [];
@@ -58,7 +59,10 @@ class MergedWalks {
     private readonly rows: number,
   ) {}
 
-  /** Null once the page is full or all walks have ended. */
+  /**
+   * The id down to which every walk has searched. Null if the search is complete, because the page is full or all walks
+   * have ended.
+   */
   get searchedDownTo(): string | null {
     return this.certain.length < this.rows ? (this.unfinished[0]?.lowestId ?? null) : null;
   }

@@ -1,4 +1,7 @@
-/** Strategies for scanning a task table. Each walks from the highest id down, in steps of bounded cost (ADR 36). */
+/**
+ * Strategies for scanning a task table during a search. Such a scan is called a walk: it goes from the highest id down,
+ * in steps that each have a bounded cost (ADR 36).
+ */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
 import { batchesWithin, idsOf } from '../../shared/collections.js';
@@ -43,7 +46,10 @@ const rowsPerStep = ({ texts = [] }: TaskSelection): number => {
   if (texts.some(({ field }) => field === 'payload')) return 500;
   return texts.length > 0 ? 2_000 : 5_000;
 };
-/** The first window is small, because it is usually enough to fill a page. */
+/**
+ * How many rows the first step of a scan reads. The number is small, because a few rows are usually enough to fill a
+ * page.
+ */
 const rowsOfFirstWindow = 500;
 const idsPerStatement = 1_000;
 /** If an index range has at most this many entries, the search sorts them without trying a table scan first. */
@@ -77,7 +83,10 @@ function* throughIds(
     };
 }
 
-/** Walks ids by calling `find` repeatedly. `find` must return the highest `limit` ids within the given bounds. */
+/**
+ * Yields search steps for the task ids that `find` returns, and calls `find` again for lower ids until none are left.
+ * `find` must return the highest `limit` ids within the given bounds.
+ */
 async function* throughFound(
   selection: WalkedSelection,
   limit: number,
@@ -126,8 +135,9 @@ const throughSorted = (sql: Sql, part: IndexPart, selection: WalkedSelection): S
 const windowsBeforeSort = 2;
 
 /**
- * Scans the table's newest rows first, because they often fill the page. If they do not, switches to sorting the index
- * range `part`, unless it is too large. That sort reads every entry of the thread or queue.
+ * Scans a table from its newest rows, because those often fill the page. If two steps are not enough, switches to
+ * `part`, the index range for the searched threads or queues. That means reading the whole range and sorting it by id,
+ * so the table scan continues instead if the range is too large.
  */
 async function* throughTable(
   sql: Sql,
@@ -146,7 +156,10 @@ async function* throughTable(
   }
 }
 
-/** Finds running tasks through `leases`. They are a backlog's oldest tasks, so a table scan would reach them last. */
+/**
+ * Finds running tasks through the `leases` table. In a backlog, the running tasks are the oldest ones, so a scan of
+ * `tasks` from the newest down would reach them last.
+ */
 const throughLeases = (sql: Sql, selection: WalkedSelection): Steps => {
   const { queueIds, state, workerId, texts = [] } = selection;
   const conditions = liveConditions({ workerId });
@@ -180,7 +193,7 @@ const narrowestWay = async (sql: Sql, table: TaskTable, selection: WalkedSelecti
     return throughFound(selection, idsPerStatement, (bounds, limit) =>
       findTagged(sql, tag, { bounds: bounds('task_id'), limit }),
     );
-  // The tasks of a join can outlive their entries in `join_tasks`.
+  // Use `join_tasks` only if it still has entries for this join. The entries can be deleted before the tasks are.
   if (joinId !== undefined && (await findTasksOfJoin(sql, joinId, { limit: 1 })).length > 0)
     return throughFound(selection, idsPerStatement, (bounds, limit) =>
       findTasksOfJoin(sql, joinId, { bounds: bounds('task_id'), limit }),
@@ -188,10 +201,16 @@ const narrowestWay = async (sql: Sql, table: TaskTable, selection: WalkedSelecti
   return throughTable(sql, table, part, selection);
 };
 
-/** Above this many queues, so much of the table matches that one primary key scan replaces the walks per queue. */
+/**
+ * The maximum number of queues that a search scans separately. With more queues, so much of the table matches that the
+ * search scans the primary key once instead.
+ */
 const maxWalkedQueues = 25;
 
-/** Returns one walk per queue over `finished_tasks`, if the queue is the only indexed filter. Otherwise null. */
+/**
+ * Plans a separate scan of `finished_tasks` for each selected queue. Returns null for other tables, for too many
+ * queues, or if the search has another filter that can use an index.
+ */
 const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): Steps[] | null => {
   const { queueIds, threadKeys, state = 'COMPLETED', expired, tag, joinId } = selection;
   if (table !== 'finished_tasks' || queueIds === null || queueIds.length > maxWalkedQueues) return null;
@@ -208,7 +227,10 @@ const throughQueues = (sql: Sql, table: TaskTable, selection: WalkedSelection): 
   );
 };
 
-/** Plans a search as a list of walks, which together visit each selected task exactly once. */
+/**
+ * Plans a search as a list of walks (stepwise scans of a task table). Together they visit each selected task exactly
+ * once.
+ */
 export const walksOf = async (sql: Sql, selection: WalkedSelection): Promise<Walk[]> => {
   const { queueIds, tag, joinId, belowId } = selection;
   if (queueIds?.length === 0) return [];

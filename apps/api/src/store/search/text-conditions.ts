@@ -7,7 +7,7 @@ import type { TaskTable } from '../tasks/task-views.js';
 /** Compares a column with a searched text. */
 type Comparison = (column: string) => Condition;
 
-/** Ignores case; `*` matches any text. */
+/** Builds a case-insensitive comparison with `pattern`, in which `*` matches any text. */
 const matches = (pattern: string): Comparison => {
   const like = pattern.replaceAll(/[\\%_]/g, String.raw`\$&`).replaceAll('*', '%');
   return (column) => [`LOWER(CONVERT(${column} USING utf8mb4) COLLATE utf8mb4_bin) LIKE LOWER(?)`, like];
@@ -36,7 +36,8 @@ const frameLines = [
  * function. Stripping the frames is costly, so it is done only for traces that contain the text somewhere.
  */
 const inCauses = (text: string): Condition => {
-  // This collation also ignores accents, which does no harm here, and is three times as fast as LOWER.
+  // A cheap first test, with a case-insensitive collation that is three times as fast as LOWER. It also ignores
+  // accents, which does no harm, because the second test does not.
   const anywhere = 'a.error_stack COLLATE utf8mb4_general_ci LIKE ?';
   const [besideFrames, like] = contains(text)("REGEXP_REPLACE(CONCAT(?, a.error_stack), ?, '')");
   return [`(${anywhere} AND ${besideFrames})`, like, '\n', `\n(?=[^\n]{3})(?:${frameLines})`, like];
@@ -45,14 +46,20 @@ const inCauses = (text: string): Condition => {
 const inErrorOf = (alias: string, text: string): Condition[] =>
   [`${alias}.error_type`, `${alias}.error_message`].map(contains(text));
 
-/** Most tasks have never failed, and need no lookup of their attempts. */
+/**
+ * For each table, a cheap test of whether a task `t` can have failed attempts. Most tasks have never failed, so this
+ * usually saves the lookup in `failed_attempts`.
+ */
 const mayHaveFailed: Readonly<Record<TaskTable, string>> = {
   tasks: 't.attempt > 0',
   dead_tasks: 'TRUE',
   finished_tasks: `(t.attempt > 1 OR t.state <> ${finishedState.COMPLETED})`,
 };
 
-/** The subquery is scalar, because an optimizer may turn EXISTS into a read of all failed attempts. */
+/**
+ * Builds a condition that is true if any failed attempt `a` of the task `t` meets the given condition. It uses a scalar
+ * subquery, because the optimizer may turn EXISTS into a scan of the whole `failed_attempts` table.
+ */
 const inFailedAttempt = (table: TaskTable, [failed, ...values]: Condition): Condition => [
   `(${mayHaveFailed[table]} AND (
     SELECT /* scan: every attempt of the task */ 1 FROM failed_attempts a FORCE INDEX (PRIMARY)
@@ -76,8 +83,9 @@ const inAnyError = (table: TaskTable, text: string): Condition =>
   ]);
 
 /**
- * Searches the error that a task died of. The last attempt's trace counts only if its error type matches, because an
- * expired task did not die of its last attempt.
+ * Builds the condition that the error that a task died of contains `text`. The stack trace of the last attempt is
+ * searched only if that attempt has the same error type. The types differ, for example, if the task failed and later
+ * died because it expired.
  */
 const inFatalError = (text: string): Condition => {
   const [inTrace, ...values] = inCauses(text);
@@ -132,8 +140,8 @@ export const textCondition = (
 const queueOfDead = '(SELECT n.name FROM queues n FORCE INDEX (PRIMARY) WHERE n.id = t.queue_id)';
 
 /**
- * Builds the condition for a search term on `dead_tasks t`. Only the error that a task died of is searched, and not its
- * earlier errors, because a user may go on to delete all matches.
+ * Builds the condition for a search term on `dead_tasks t`. It searches only the error that a task died of. A user may
+ * go on to delete all matches, so a task must not match because of an error in an earlier attempt.
  */
 export const deadTextCondition = (searched: SearchedText): Condition =>
   conditionOf({ table: 'dead_tasks', queueName: queueOfDead, inError: inFatalError }, searched);

@@ -27,14 +27,17 @@ export const deletionInQueue = (
 export const deletionOfExpired = (table: string, column: string): ReturnType<typeof deletionInQueue> =>
   deletionInQueue(table, column, 'd.expires_at < NOW(3)');
 
-/** Deletes rows of a table by their ids. */
+/** Returns a function that builds the DELETE statement for the rows of `table` with the given ids. */
 export const deletionById = (table: string): ((ids: readonly string[]) => Prepared) => {
   const one = `DELETE FROM ${table} WHERE id = ?`;
   const many = `DELETE /* any order */ t FROM ${idTable} j STRAIGHT_JOIN ${table} t FORCE INDEX (PRIMARY) ON t.id = j.id`;
   return (ids) => (ids.length === 1 ? [one, idValues(ids)] : [many, [idList(ids)]]);
 };
 
-/** Deletes rows of a table by a binary key. */
+/**
+ * Returns a function that builds the DELETE statement for the rows of `table` with the given keys in the binary
+ * `column`.
+ */
 export const deletionByKey = (table: string, column: string): ((keys: readonly string[]) => Prepared) => {
   const one = `DELETE FROM ${table} WHERE ${column} = ?`;
   const many = `

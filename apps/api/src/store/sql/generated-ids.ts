@@ -34,9 +34,11 @@ export const insertGenerating = async (
 };
 
 /**
- * Queues an INSERT, which is sent with the COMMIT at the latest. Returns a function that gives the rows' AUTO_INCREMENT
- * values, without a round trip if it is called after the commit. In a cluster, the INSERT is sent immediately, because
- * the increment may change.
+ * Defers an INSERT, which is sent with the COMMIT at the latest. Returns a function that gives the rows' AUTO_INCREMENT
+ * values. If that function is called after the commit, it needs no round trip.
+ *
+ * On a database cluster, the INSERT is sent immediately instead. The values are computed from
+ * `auto_increment_increment`, which a cluster can change at any time.
  */
 export const insertGeneratingAtEnd = async (
   sql: Sql,

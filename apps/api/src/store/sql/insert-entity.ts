@@ -2,8 +2,8 @@ import type { EntityTarget, ObjectLiteral, QueryDeepPartialEntity } from 'typeor
 import type { Sql } from '../../database/pipelined-session.js';
 
 /**
- * Inserts a row and returns its generated id. TypeORM's own `insert` adds RETURNING on MariaDB alone, and every
- * statement of the store must be the same on all servers.
+ * Inserts a row and returns its generated id. This replaces TypeORM's `insert`, which adds a RETURNING clause only on
+ * MariaDB. Spool must send the same statements to every kind of database server.
  */
 export const insertEntity = async <Entity extends ObjectLiteral>(
   { manager }: Sql,

@@ -5,9 +5,9 @@ import { HexBytes } from '../../database/statement-text.js';
 import { batchesWithin } from '../../shared/collections.js';
 
 /**
- * A derived table of keys or rows. `… FROM <keys> j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON …` visits exactly
- * these rows, in the order of the array, at every table size. Callers sort their arrays, so that every transaction
- * locks in the same order.
+ * Builds SQL that turns a JSON array parameter into a derived table. A join such as `FROM <derived> j STRAIGHT_JOIN
+ * tasks t FORCE INDEX (PRIMARY) ON …` then visits only the listed tasks, in the order of the array, whatever the size
+ * of `tasks`. Callers sort their arrays, so that all transactions lock rows in the same order.
  */
 const derivedTable = (columns: string): string =>
   `(SELECT * FROM JSON_TABLE(?, '$[*]' COLUMNS (${columns})) AS given)`;
@@ -33,8 +33,9 @@ export const rowTable = (columns: Readonly<Record<string, DerivedColumn>>): stri
   );
 
 /**
- * The most bytes in one list. Escaping may double them, and servers accept 16 MiB by default. Building a list of this
- * size blocks the event loop only briefly.
+ * The maximum size of the JSON array of rows that one statement takes. Escaping can double the size, which still fits
+ * the 16 MiB that database servers accept by default. Building an array of this size blocks the event loop only
+ * briefly.
  */
 const listBytes = 1024 * 1024;
 

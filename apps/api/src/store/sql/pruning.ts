@@ -5,7 +5,10 @@ import { deletionOfExpired, keysInQueues } from './deletions.js';
 import { idValues } from './key-lists.js';
 import type { Prepared } from './statements.js';
 
-/** How many batches of candidates are read, which is how many replicas can prune one table at once. */
+/**
+ * A replica reads this many batches of candidate rows, but locks only one batch. This many replicas can therefore prune
+ * a table at once, and each still finds unlocked rows.
+ */
 const batchesFound = 4;
 /**
  * Each statement tries to lock at least this fraction of a batch. Otherwise, filling the last few rows of a batch could
@@ -14,14 +17,14 @@ const batchesFound = 4;
 const smallestShareOfBatch = 0.1;
 
 /**
- * Locks up to `limit` of the first rows that `find` returns. Locked rows are skipped, so replicas can share the pruning
- * of a table.
+ * Locks up to `limit` rows for pruning, in the order in which `find` returns them. Skips rows that are already locked,
+ * so that several replicas can prune one table.
  *
  * `find` must end with `LIMIT ?`. `lock` must select the given rows by key, and recheck any condition that may have
- * changed. It must also read a non-key column, or MySQL may scan and lock a small table's whole index.
+ * changed. `lock` must also read a non-key column, or MySQL may scan and lock a small table's whole index.
  *
- * Finding and locking need separate statements. OceanBase applies `LIMIT` before `SKIP LOCKED`, so locked rows would
- * shorten the batch. MariaDB would also lock the row after the batch, which other calls may still need.
+ * A single statement cannot both find and lock the rows. OceanBase applies `LIMIT` before `SKIP LOCKED`, so locked rows
+ * would shorten the batch. MariaDB would lock one extra row after the batch, and other calls may still need that row.
  */
 export const lockOldest = async <Key, Row = Key>(
   sql: Sql,

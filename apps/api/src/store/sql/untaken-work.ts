@@ -6,7 +6,8 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { idValues, keyValues } from './key-lists.js';
 
 /**
- * `other` must be a non-key column. If only the key is selected, the database may scan and lock all of a small table.
+ * Builds a SELECT for the rows with the given keys in `column`. It also selects `other`, which must be a non-key
+ * column. If a locking read selects only the key, the database may scan and lock all of a small table.
  */
 const selectKeys = (table: string, column: string, other: string): string =>
   `SELECT ${column} AS item, ${other} FROM ${table} FORCE INDEX (PRIMARY) WHERE ${column} IN (?)`;
@@ -18,8 +19,9 @@ const readKeys = async (sql: Sql, select: string, values: readonly unknown[]): P
 };
 
 /**
- * Creates a function that returns the keys that are still due and not locked. `selectGuards` selects the rows that the
- * job locks. A due item with no such row is returned too, because the job still has to handle it.
+ * Creates a function that filters a job's items, given by key, down to those that are still due and not locked.
+ * `selectDue` finds the due items. `selectGuards` finds the row that the job locks for each item, such as its thread's
+ * row. A due item without such a row is kept, because the job still has to handle it.
  */
 const searchOfUntaken =
   (selectDue: string, selectGuards: string, valuesOf: (keys: readonly string[]) => unknown[]) =>
@@ -45,7 +47,10 @@ export const findUntakenHolds = searchOfUntaken(
   keyValues,
 );
 
-/** A task without a thread has no thread row to lock, so the first statement also skips locked leases. */
+/**
+ * Finds the lapsed leases that no other replica is handling. A lock on the thread's row normally shows that a lease is
+ * being handled. A task without a thread has no such row, so leases that are themselves locked are skipped too.
+ */
 export const findUntakenLapses = searchOfUntaken(
   `${selectKeys('leases', 'slot', 'queue_id')} AND expires_at <= NOW(3) ${skipLocked}`,
   selectKeys('threads', 'thread_key', 'decisions'),

@@ -37,8 +37,9 @@ export const readAwaitedMark = async (
 };
 
 /**
- * Marks live tasks as awaited. This is done regardless of the queue's retention, because the retention can change and a
- * task can move to another queue.
+ * Marks live tasks as awaited, which means that a caller is waiting for their outcome. Tasks are marked even if their
+ * queue keeps ended tasks long enough for the caller to read them, because the retention can change and a task can move
+ * to another queue.
  */
 export const markAwaited = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
@@ -75,7 +76,7 @@ export const deleteAwaitedOutcomes = (sql: Sql, ids: readonly string[]): void =>
   if (ids.length > 0) sql.defer(...deleteOutcomes(ids));
 };
 
-/** Deletes up to `limit` expired copies; returns how many. */
+/** Deletes up to `limit` saved outcomes that have expired, and returns how many it deleted. */
 export const pruneAwaitedOutcomes = async (sql: Sql, limit: number): Promise<number> => {
   const ids = idsOf(await lockOldest(sql, [selectExpired, []], byIds(selectExpiredById), limit));
   deleteAwaitedOutcomes(sql, ids);

@@ -46,7 +46,7 @@ const columnOf =
 export const TimeColumn = columnOf('datetime', milliseconds);
 /** TINYINT, as a boolean. */
 export const FlagColumn = columnOf('tinyint', flag);
-/** VARBINARY that holds text in UTF-8: it compares byte by byte. */
+/** A VARBINARY column that holds UTF-8 text, which the database therefore compares byte by byte. */
 export const BytesTextColumn = columnOf('varbinary', utf8);
 /** BINARY, as hexadecimal digits. */
 export const HexColumn = columnOf('binary', hexadecimal);

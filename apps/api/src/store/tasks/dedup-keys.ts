@@ -28,8 +28,9 @@ interface KeyRow {
 const idBytes = 8;
 
 /**
- * Prefixes the digest with its task's id, so that a stale digest can be detected. A digest goes stale when an older
- * replica reuses the key for a new task, because older versions do not update the digest.
+ * Encodes the digest of a task's content for storage, prefixed with the task's id. Older Spool versions do not update
+ * the digest when they reuse a dedup key for a new task. The prefix then differs from the row's `task_id`, which shows
+ * that the digest is stale.
  */
 const storedDigest = (taskId: string, digest: string): Buffer => {
   const id = Buffer.alloc(idBytes);
@@ -49,8 +50,8 @@ export interface QueueKey {
 }
 
 /**
- * Locks dedup keys in sorted order. Returns a map from queue id to key to the task that first used the key. Keys
- * without an open deduplication window are left out.
+ * Locks dedup keys in sorted order. Returns the task that first used each key, in nested maps by queue id and then by
+ * key. Keys without an open deduplication window are left out.
  */
 export const lockDedupKeys = async (
   sql: Sql,

@@ -1,12 +1,16 @@
 /**
- * Recognizes expired tasks by their existing columns. A column or index for that purpose would slow down every task.
+ * Finds the tasks that ended because they expired. This is inferred from their state, error and expiry time, because
+ * maintaining a dedicated column or index would slow down every task.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { finishedState } from './finished-tasks.js';
 import { type Condition, valuesOf, whereOf } from '../sql/statements.js';
 
-/** A worker may report the type EXPIRED too, so the message that the expiry job writes is compared as well. */
+/**
+ * The condition that a task `t` died because it expired. A worker can also report the error type EXPIRED, so the
+ * condition also checks for the message that the expiry job writes.
+ */
 const diedOfExpiry = `t.error_type = 'EXPIRED' AND t.error_message LIKE 'The task expired before its %'`;
 
 /** For each table, the condition that a task `t` ended because it expired. */

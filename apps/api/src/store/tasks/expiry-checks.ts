@@ -1,6 +1,6 @@
 /**
- * The table `expiry_checks` says when to check each task that has an expiry. An index on `tasks` would slow down every
- * task.
+ * The table `expiry_checks` says when to check each task that has an expiry. It is a separate table, because an index
+ * on `tasks.expiry` would slow down all tasks, even those without an expiry.
  */
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -21,8 +21,8 @@ const upsertChecks =
 const deleteById = `
   DELETE /* any order */ c FROM ${idTable} j STRAIGHT_JOIN expiry_checks c FORCE INDEX (PRIMARY) ON c.task_id = j.id`;
 /**
- * The id breaks ties, so that all replicas split a backlog into the same batches. Otherwise OceanBase returns ties in
- * any order.
+ * Selects the due expiry checks, sorted by time and then by task id. Without the id, OceanBase returns ties in any
+ * order, and replicas would not split a backlog into the same batches.
  */
 const selectDue = (order: 'ASC' | 'DESC'): string => `
   SELECT c.task_id AS id, t.queue_id FROM expiry_checks c FORCE INDEX (expiry_checks_by_time)

@@ -55,7 +55,10 @@ const finishedColumns = {
 const hourOf = (time: string): string => `TIMESTAMPDIFF(HOUR, '1970-01-01', ${time})`;
 const ownColumns =
   'state, finished_at, finished_hour, result, worker_id, started_at, settled_token, successor_id, error_type, error_message';
-/** Copies `attempt` as at least 1, because a reserved member can complete before its attempt was counted (A3). */
+/**
+ * The columns to copy from `tasks`, with `attempt` raised to at least 1. A task that a worker has reserved through
+ * lookahead can complete before its first attempt was counted (A3).
+ */
 const carriedWithAttempt = carriedColumns
   .map((name) => (name === 'attempt' ? 'GREATEST(t.attempt, 1)' : `t.${name}`))
   .join(', ');
@@ -227,7 +230,7 @@ export interface CancelledTask {
   readonly joinId: string | null;
 }
 
-/** Whether a live task `t` is the pinned member of its thread. */
+/** An SQL condition that is true if the live task `t` is pinned to the front of its thread. */
 export const isPinnedTask = `(
   SELECT h.pinned AND h.front_task_id = t.id FROM threads h FORCE INDEX (PRIMARY) WHERE h.thread_key = t.thread_key) IS TRUE`;
 const copyLiveToCancelled = `

@@ -1,4 +1,7 @@
-/** A completed task stores the ids of its follow-ups, because an index on `follows_from` would slow down every task. */
+/**
+ * Stores the ids of a completed task's follow-ups in its own row. Finding them through their `follows_from` column
+ * instead would need an index, which would slow down every task.
+ */
 import type { Sql } from '../../database/pipelined-session.js';
 import { idsOf } from '../../shared/collections.js';
 import { deferRows, idValues, rowTable } from '../sql/key-lists.js';
@@ -18,7 +21,7 @@ export const storeFollowUpIds = (
     tasks.map(({ id, followUpIds }) => ({ id, ids: followUpIds.join() })),
   );
 
-/** Undefined for a task without follow-ups. */
+/** Reads the ids of a finished task's follow-ups. Returns undefined if it has none. */
 export const readFollowUpIds = async (sql: Sql, id: string): Promise<string[] | undefined> => {
   const [row] = await sql.rows<{ follow_up_ids: string | null }>(selectById, [BigInt(id)]);
   return row?.follow_up_ids?.split(',');
@@ -26,7 +29,7 @@ export const readFollowUpIds = async (sql: Sql, id: string): Promise<string[] | 
 
 const fromOrigins = 'FROM finished_tasks FORCE INDEX (PRIMARY) WHERE id IN (?) AND follow_up_ids IS NOT NULL';
 
-/** The given tasks that have follow-ups. The lists of follow-ups can be long, so they are not read. */
+/** Returns those of `ids` that have follow-ups, without reading the lists of follow-ups, which can be long. */
 export const findWithFollowUps = async (sql: Sql, ids: readonly string[]): Promise<Set<string>> =>
   new Set(idsOf(await sql.rows<{ id: string }>(`SELECT id ${fromOrigins}`, [idValues(ids)])));
 

@@ -13,7 +13,10 @@ const lockKeys = (count: number): string => `
 const selectResults = `
   SELECT /* any order */ digest, result FROM idempotency_keys FORCE INDEX (PRIMARY)
   WHERE digest IN (?) AND result IS NOT NULL`;
-/** Every row already exists, so only `result` is written and the expiry stays. */
+/**
+ * Stores the results of `count` keys. Locking the keys has already inserted their rows, so this upsert only updates
+ * `result` and leaves `expires_at` unchanged.
+ */
 const storeResults = (count: number): string => `
   INSERT INTO idempotency_keys (digest, expires_at, result) VALUES ${Array.from({ length: count }, () => '(?, NOW(3), ?)').join(', ')}
   ON DUPLICATE KEY UPDATE result = VALUES(result)`;
