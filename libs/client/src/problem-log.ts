@@ -4,19 +4,23 @@ import { isError, textOf } from './worker/error-text.js';
 
 const minuteMs = 60_000;
 /**
- * Limits how many new problems are logged. Otherwise a fault in every other request would log two lines per failure.
+ * The maximum number of new problems that are logged per minute. If requests fail and succeed in turn, each failure
+ * would otherwise log both the start and the end of a problem.
  */
 const startsPerMinute = 3;
 
-/** The stack of these errors shows only the client's own code, and would add dozens of lines to the log. */
+/**
+ * Whether an error comes from a request to Spool. Such an error is logged without its stack, which has dozens of lines
+ * and shows only the client's own code.
+ */
 const isFromRequest = (error: unknown): boolean =>
   [SpoolProblem, SpoolConnectionError, SpoolTimeoutError].some((type) => error instanceof type);
 
 const maxCauses = 3;
 
 /**
- * Falls back to the error code, because connecting to a host with several addresses can fail with an AggregateError
- * that has no message.
+ * An error's message, or its code if the message is empty. Connecting to a host with several addresses can fail with an
+ * AggregateError that has no message.
  */
 const messageOf = (error: unknown): string =>
   isError(error) ? error.message || textOf('code' in error ? error.code : error.name) : textOf(error);
@@ -33,7 +37,7 @@ export class ProblemLog {
   #problem: { readonly startedAtMs: number; loggedAtMs: number; isFromRequest: boolean } | null = null;
   #recentStartsMs: number[] = [];
 
-  /** `subject` begins each line, as in "The worker of queue mail". Each line has the `fields`. */
+  /** `subject` begins each log line, as in "The worker of queue mail". `fields` are attached to each line. */
   constructor(
     private readonly logger: Pick<Logger, 'warn' | 'error'>,
     private readonly subject: string,

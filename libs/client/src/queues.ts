@@ -63,7 +63,7 @@ export class Queues {
     return this.transport.call(routes.getQueueBacklog, { params: { queue } }, options);
   }
 
-  /** Lists the tasks that a dequeue would get next, and the first tasks that must still wait, with the reasons. */
+  /** Lists the tasks that a dequeue would get next. Also lists the first tasks that cannot start yet, and why not. */
   next(queue: string, query: QueryOf<typeof routes.getNextTasks> = {}, options?: CallOptions) {
     return this.transport.call(routes.getNextTasks, { params: { queue }, query }, options);
   }

@@ -5,7 +5,7 @@
 import { isUnexpectedAnswer, SpoolConnectionError, SpoolProblem, SpoolTimeoutError } from './errors.js';
 import { hadNoEffect } from './retry.js';
 
-/** These statuses concern the caller or the timing, and never an item of the request. */
+/** A response with one of these statuses is about the caller or the timing, and never about an item of the request. */
 const generalStatuses: ReadonlySet<number> = new Set([401, 408, 429]);
 
 /** Whether Spool or a gateway has refused a request. Nothing was stored, so its items can be sent again one by one. */
@@ -20,8 +20,8 @@ export const mayBeFromGateway = (error: unknown): boolean =>
   isUnexpectedAnswer(error) || (error instanceof SpoolConnectionError && !hadNoEffect(error));
 
 /**
- * Whether the body may be the cause of a recurring error. The caller may split the request only if it is safe to
- * repeat.
+ * Whether the request body could be the cause of an error. Spool may still have applied the request, so the caller may
+ * resend its items separately only if they are safe to repeat.
  */
 export const mayConcernBody = (error: unknown): boolean =>
   isRefusal(error) ||

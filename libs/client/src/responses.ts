@@ -4,8 +4,9 @@ import { parsedJson, problemFrom, unexpectedAnswer, type ResponseHead } from './
 import { isRecord } from './json.js';
 
 /**
- * The fields by which a response is recognised as Spool's. Every release sends them wherever a schema requires them.
- * Other fields are not checked, so that older and newer services pass, and payloads are not traversed.
+ * The fields that are checked to confirm that a response comes from Spool. If a route's schema requires one of them,
+ * every release of Spool sends it. Other fields are not checked, so that responses of older and newer releases are
+ * accepted, and payloads are not traversed.
  */
 const identifyingNames: ReadonlySet<string> = new Set(
   `action address buckets causes complete deduplicated delivered dueAt estimated fail group id issues items leaseToken lines local lost maxAttempts name nextCursor
@@ -76,7 +77,10 @@ export interface Asked {
   readonly body: unknown;
 }
 
-/** Copies the ids from the lists of a body, because the caller may reuse the body while the call is in flight. */
+/**
+ * Copies the task ids from the lists in a request body, so that the response can be checked against them. A copy is
+ * needed because the caller may change the body while the call is in flight.
+ */
 export const identitiesIn = (body: unknown): unknown => {
   const identityOf = (item: unknown) => (isRecord(item) ? item['id'] : item);
   if (!isRecord(body)) return body;

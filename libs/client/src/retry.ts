@@ -52,7 +52,10 @@ export const jitteredDelayMs = (
   return Math.round((retryAfterMs ?? 0) + (fullMs * (1 + random)) / 2);
 };
 
-/** Caps `Retry-After`, because a maintenance page may ask for hours while finished work waits to be reported. */
+/**
+ * The cap on `Retry-After`. A maintenance page may ask for a wait of hours, which would keep finished tasks from being
+ * reported.
+ */
 const longestRetryAfterMs = 30_000;
 
 /** Returns an error's `Retry-After` with a cap, for loops that retry forever. */

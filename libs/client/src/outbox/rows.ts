@@ -12,7 +12,7 @@ import { mismatchCode, type OutboxRow, type RefusedTask, type StoredRow } from '
 /** Why a row cannot be sent. The reason is logged, so it never quotes the payload. */
 interface Malformed {
   readonly refusal: string;
-  /** The thread that the task names, if it differs from `thread_id`. The row blocks both threads. */
+  /** The task's `threadId` in hex, if it differs from the column `thread_id`. Such a row blocks both threads. */
   readonly otherThreadHex?: string;
 }
 
@@ -27,7 +27,9 @@ const parseObject = (text: string, parse: (text: string) => unknown): Members | 
   }
 };
 
-/** The message of the parser is left out, because it quotes the payload. */
+/**
+ * Explains why a row's text is not a JSON object. The parser's own message is not used, because it quotes the payload.
+ */
 const explainInvalidJson = (text: string): string => {
   if (text.startsWith('\uFEFF')) return 'The task begins with a byte order mark. Write it without one.';
   return text.trimStart().startsWith('{')
@@ -36,14 +38,18 @@ const explainInvalidJson = (text: string): string => {
 };
 
 /**
- * Only `payload` is checked. Spool checks the other fields, so that a relay need not know the fields of later releases.
+ * Whether a parsed object has a `payload`. The other fields are left for Spool to validate, so that a relay need not
+ * know the fields of later releases.
  */
 const isTask = (members: Members | null): members is Members & NewTask =>
   members !== null && 'payload' in members;
 
 const countMembers = (json: string): number => json.replace(/\\./g, '').replace(/"[^"]*"|[^:"]+/g, '').length;
 
-/** Finds faults that parsing would hide from Spool. The payload is skipped, because Spool gets it as unchanged text. */
+/**
+ * Finds faults that Spool could no longer see after the relay has parsed the task, such as a field that appears twice.
+ * The payload is skipped, because Spool gets it as unchanged text.
+ */
 const findHiddenIssue = (text: string): string | null => {
   const frame = replaceData(text, () => '0');
   const value: unknown = JSON.parse(frame);
@@ -62,7 +68,8 @@ const threadOf = (hex: string | null, named: unknown): { readonly id: string | n
     return bytes !== null && id === null ? { refusal: 'invalid_encoding: thread_id is not UTF-8.' } : { id };
   const { data: name, error } = threadId.safeParse(named);
   if (error !== undefined) return { refusal: `invalid_task: /threadId ${error.issues[0]?.message}` };
-  // From a latin1 connection, MySQL converts the task to UTF-8, but stores the binary `thread_id` unconverted.
+  // Also accept the same thread id in latin1. If the row was written over a latin1 connection, MySQL has converted the
+  // task to UTF-8, but has stored the binary `thread_id` unconverted.
   const isLatin1 = id === null && bytes?.length === name.length && String.fromCharCode(...bytes) === name;
   if (name === id || isLatin1) return { id: name };
   const otherThreadHex = hexOf(name);

@@ -7,11 +7,14 @@ import type { NewTask } from '../tasks.js';
 /** Why a batch was not stored. */
 export interface Rejection {
   readonly error: unknown;
-  /** False if a gateway refuses all requests for the queue, whatever tasks they hold. */
+  /** Whether the batch's tasks caused the error. False if a gateway refuses every request for the queue. */
   readonly concernsTasks: boolean;
 }
 
-/** How often a single task must fail before it counts as the cause. One failure may be the last moment of an outage. */
+/**
+ * How many times a task that is sent alone must fail before it is blamed for the error. A single failure could come
+ * from an outage that has just ended.
+ */
 const triesOfBody = 3;
 
 const hasCode = (error: unknown, code: SpoolProblemCode): boolean =>
@@ -22,7 +25,7 @@ const isRefusedBySpool = (error: unknown): boolean =>
 
 /** Sends a relay's batches, and works out whether a failure was caused by the tasks or by an outage. */
 export class BatchSender {
-  /** A client without retries. Retries would repeat a body that causes a 503 until the timeout. */
+  /** A client without retries. If the body itself causes a 503, a retrying client would resend it until the timeout. */
   readonly #once: SpoolClient;
 
   constructor(
@@ -57,12 +60,14 @@ export class BatchSender {
    * answers, the route works, so the body was at fault.
    */
   async #concernsBody(queue: string, error: unknown): Promise<boolean> {
-    // An empty batch cannot detect these outages, because Spool answers it even while the database is down.
+    // `unavailable` and timeouts always count as outages. An empty batch would prove nothing about them, because Spool
+    // answers it even while the database is down.
     if (!mayConcernBody(error) || hasCode(error, 'unavailable') || error instanceof SpoolTimeoutError)
       return false;
     return await this.#once.tasks.enqueueBatch(queue, [], { signal: this.signal }).then(
       () => true,
-      // Spool refuses an empty batch with 400, but a gateway may replace that refusal with its own page.
+      // Spool refuses an empty batch with 400, and a gateway may replace that response with its own error page. So any
+      // 400 counts as Spool's answer, if the real batch was refused with a different status.
       (answer: unknown) =>
         isRefusedBySpool(answer) || (isRefusal(error) && statusOf(answer) === 400 && statusOf(error) !== 400),
     );

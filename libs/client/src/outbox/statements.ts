@@ -1,6 +1,9 @@
 import type { OutboxDriver } from './drivers.js';
 
-/** Returns the SQL for a value: a placeholder or a literal. Call the methods in the order that the values appear. */
+/**
+ * Turns each value of a statement into SQL: a placeholder or a literal. Call the methods in the order in which the
+ * values appear in the statement.
+ */
 export interface Slots {
   readonly isBound: boolean;
   /** A number. It is bound as text, because libraries bind numbers differently. */
@@ -12,9 +15,9 @@ export interface Slots {
 type Statement = (slots: Slots) => string;
 
 /**
- * Runs statements with varying values. If the database library prepares every statement, the values are bound as
- * parameters, because the server keeps each distinct SQL text. Otherwise they are inlined as literals, because a
- * driver's `read` is not required to accept values.
+ * Runs SQL statements, and chooses how to pass their values. If the database library prepares every statement, the
+ * values are bound as parameters, so that the server does not keep a prepared statement for each distinct value. With
+ * other libraries the values are inlined as literals, because a driver's `read` is not required to accept parameters.
  */
 export class Statements<Transaction> {
   /** Whether reads use bound parameters. Null until a read has shown whether the driver supports them. */
@@ -42,7 +45,8 @@ export class Statements<Transaction> {
   }
 
   /**
-   * Runs a write. `leading` holds the values for the statement's own `?` placeholders, which must precede all slots.
+   * Runs a write. If the statement has `?` placeholders that do not come from `Slots`, pass their values as `leading`.
+   * Those placeholders must come first in the statement.
    */
   async write(
     statement: Statement,

@@ -81,13 +81,16 @@ const postgresBytes = (column: string): string =>
 
 const postgresThread = `encode(${postgresBytes('o.thread_id')}, 'hex')`;
 
-/** A binary column is not converted to UTF-8, because that would hide its invalid bytes. */
+/**
+ * The SQL that reads the column `task` as base64. A binary column is not converted to UTF-8 first, because that would
+ * hide its invalid bytes.
+ */
 const mysqlTask = `IF(CHARSET(o.task) = 'binary', TO_BASE64(o.task), TO_BASE64(CONVERT(o.task USING utf8mb4)))`;
 
-/** The id is read as text, because some libraries round a BIGINT. */
+/** The SQL fragments that differ by dialect. The id is read as text, because some libraries round a BIGINT. */
 const expressions = {
   mysql: {
-    // With a hash join, MySQL reads and sorts the whole backlog for each page.
+    // This hint prevents a hash join, with which MySQL would read and sort the whole backlog for each page.
     hint: '/*+ NO_BNL() */',
     columns: `CAST(o.id AS CHAR) AS id, HEX(o.queue) AS queue, LOWER(HEX(o.thread_id)) AS thread,
       CASE WHEN OCTET_LENGTH(o.task) <= ${limits.taskBodyBytes} THEN ${mysqlTask} END AS task`,
@@ -205,8 +208,9 @@ export class OutboxTable<Transaction> {
       fullQueues.length === 0
         ? ''
         : ` ${operator} (${queue} IN (${fullQueues.map((name) => slots.text(hexOf(name))).join(', ')}))`;
-    // A `thread_mismatch` row blocks the thread that its task names even when the row is due for a retry. This is
-    // needed because an earlier refused row can keep the mismatched row out of the page.
+    // A `thread_mismatch` row also blocks a second thread: the one named in its task. The join `named` applies this
+    // block even when the row is due for a retry. The row may still be stuck behind an earlier refused row, and later
+    // rows of the second thread must not overtake it.
     const rows = await this.#statements.read(
       (slots) => `
       SELECT ${hint} ${columns} FROM ${this.name} o
@@ -243,7 +247,10 @@ export class OutboxTable<Transaction> {
     return { pending, refused, oldestAgeMs: pending === 0 ? 0 : Math.max(0, Date.now() - oldest) };
   }
 
-  /** The threads that refused rows block, each with its first refused row. A mismatched row blocks two threads. */
+  /**
+   * Lists the threads that wait behind refused rows, each with its first refused row. A `thread_mismatch` row blocks
+   * two threads.
+   */
   async readBlocked(): Promise<BlockedThreads> {
     const { thread, otherThread, blockedHex, id } = expressions[this.driver.dialect];
     const blocked = `
