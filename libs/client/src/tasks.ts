@@ -14,8 +14,8 @@ type WithoutNull<Value> = Value extends readonly unknown[] | Date
     : Value;
 
 /**
- * The REST API also accepts null for an unset field. This type omits null, so that programs that read these fields need
- * not handle it.
+ * The fields of a new task, apart from its payload. The REST API accepts null for an unset field. This type allows null
+ * only in the `NullableMember` fields, so that code that reads the other fields need not handle it.
  */
 type TaskMembers = Pick<TaskRequest, NullableMember> & WithoutNull<Omit<TaskRequest, NullableMember>>;
 
@@ -159,7 +159,7 @@ export class Tasks {
    * task with `awaited: true`, so that its outcome is kept for you.
    *
    * The wait continues through outages, even with `retry: false`. It has no time limit unless you pass `timeoutMs` to
-   * this call. Every error has the `taskId`, except the reason of your own signal.
+   * this call. If the call rejects, the error has a `taskId` property, unless your own signal aborted the call.
    *
    * @throws {SpoolProblem} `task_not_found` if the task was deleted.
    */
@@ -195,7 +195,7 @@ export class Tasks {
     return this.transport.call(routes.explainTask, { params: { id } }, options);
   }
 
-  /** The tasks before and after a task, across follow-ups, restarts and forwards. */
+  /** Lists the earlier and later tasks that are linked to a task by follow-ups, restarts and forwards. */
   chain(id: string, options?: CallOptions) {
     return this.transport.call(routes.getTaskChain, { params: { id } }, options);
   }

@@ -3,8 +3,8 @@ import { localProblem } from './errors.js';
 import { isDotSegment, type BodyOf, type CallOptions, type QueryOf, type Transport } from './transport.js';
 
 /**
- * A thread. The ids `.` and `..` cannot appear in a URL path, so those threads are read through the list call and lack
- * `next` and `deadCount`.
+ * A thread, as `threads.get` returns it. The ids `.` and `..` cannot appear in a URL path, so those threads are read
+ * through the list call, and lack `next`, `ifItFails` and `deadCount`.
  */
 export type ThreadView = ThreadSummary & Partial<Pick<Thread, 'next' | 'ifItFails' | 'deadCount'>>;
 

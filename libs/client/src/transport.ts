@@ -97,8 +97,8 @@ export interface SpoolClientOptions {
    */
   readonly apiKey?: string | undefined;
   /**
-   * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or its connections on Node. The
-   * client passes `cache: 'no-store'`, so that no framework caches a response.
+   * Your own `fetch` for all requests. By default, the client uses the global `fetch`, or on Node the connections that
+   * underlie it. The client passes `cache: 'no-store'`, so that no framework caches a response.
    */
   readonly fetch?: typeof fetch;
   /**
@@ -225,7 +225,8 @@ const sentBodyOf = (route: Route, id: Asked['id'], body: unknown, warn: Warn): S
 });
 
 /**
- * Checks the size before sending. Spool disconnects on an oversized body, often before the sender has read the refusal.
+ * Throws if a body is too large for its route. The client checks this itself, because Spool disconnects on an oversized
+ * body, often before the sender has read the refusal.
  */
 const assertWithinLimit = (route: Route, body: string): void => {
   const maxBytes = bodyBytesOf(route);

@@ -6,14 +6,15 @@ import { boundedRetryAfterMs, isOutage, jitteredDelayMs, wait } from './retry.js
 import type { AnswerOf, CallOptions, Transport } from './transport.js';
 
 /**
- * The pause between reads. It prevents a busy loop, because a replica that shuts down answers a waiting read at once.
+ * The pause between two long polls for a task. It prevents a busy loop, because a replica that is shutting down answers
+ * a long poll at once.
  */
 const betweenWaitsMs = 100;
 const outageDelays = { initialMs: 100, maxMs: 2_000 };
 
 /**
- * Adds the task's id to an error, so that the caller does not enqueue the task again. A signal's reason is left
- * unchanged, because many calls may share it.
+ * If `work` rejects, adds `taskId` to the error, so that the caller knows that the task need not be enqueued again. A
+ * signal's abort reason is left unchanged, because many calls may share that object.
  */
 export const namingTask = <Result>(
   id: string,

@@ -29,7 +29,10 @@ const expire = (store: Store, task: TaskRecord): boolean => {
   return true;
 };
 
-/** Repeats until no more tasks expire, because ending one task can make the thread's next expired task eligible. */
+/**
+ * Ends the expired tasks. It repeats until no more tasks end, because ending one task can make the next expired task of
+ * its thread eligible.
+ */
 export const expireTasks = (store: Store): void => {
   while (store.list().filter((task) => expire(store, task)).length > 0);
 };

@@ -5,8 +5,9 @@ const ownTokenOf = (store: Store, { links, firstToken }: TaskRecord): string | n
   store.find(links.restartedFrom ?? '')?.firstToken ?? firstToken;
 
 /**
- * Returns the lease token that determines a restarted task's position in its thread (R29). A task that never ran has no
- * token. It uses the lowest token among the thread's dead tasks with larger ids, so that it sorts before them.
+ * Returns the lease token of a dead task's first attempt. Tasks that are restarted together are sorted by this token
+ * (R29). A task that never ran has no token, and must sort before its thread's dead tasks with larger ids. It therefore
+ * borrows the lowest token of those tasks.
  */
 export const firstTokenOf = (store: Store, id: string): string | null => {
   const task = store.find(id);

@@ -132,7 +132,10 @@ const reservable = (task: TaskRecord) => ({
   type: task.fields.type ?? null,
 });
 
-/** Reserves the next members of a leased task's thread. `tasks` is the number of tasks in the response (A2, A7). */
+/**
+ * Reserves the tasks that follow a leased task in its thread (A2, A7), and returns the task's entry in the dequeue
+ * response. `tasks` is the number of tasks that the dequeue has leased.
+ */
 const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tasks: number): LeasedTask => {
   const { nowMs } = store;
   const { configuration, buckets } = task.queue;
@@ -158,8 +161,8 @@ const reserve = (store: Store, { task, lease }: Held, request: NamedRequest, tas
 };
 
 /**
- * The lease durations for a dequeue response (R31). The wait is measured in real time rather than simulated time,
- * because the caller measures it on its own clock.
+ * The lease durations for a dequeue response (R31). They include the time that the dequeue waited for tasks. That wait
+ * is measured in real rather than simulated time, because the caller counts the durations on its own clock.
  */
 const leaseTermsOf = ({ task, lease }: Held, arrivedAtMs: number): LeaseTerms => {
   const { maxRunMs } = task.queue.configuration;
@@ -326,8 +329,8 @@ const fail = (store: Store, item: FailItem): FailResult => {
 };
 
 /**
- * Handles a lapsed lease by failing the attempt (R7). If the lease has reserved members, the task is released instead
- * (A6).
+ * Handles a lapsed lease by failing the attempt (R7). If the lease has reserved further tasks of the thread, the task
+ * is released instead (A6).
  */
 export const lapse = (store: Store, held: Held): void => {
   const { task, lease } = held;
@@ -367,7 +370,10 @@ const cancelDequeues = (store: Store, queue: QueueRecord, dequeueIds: readonly s
     );
 };
 
-/** The time left on a lease. Elapsed real time counts too, because the caller measures `maxRunMs` on its own clock. */
+/**
+ * The time left on a lease. The real time since the task began also counts towards `maxRunMs`, because the worker
+ * measures that limit on its own clock rather than the simulated one.
+ */
 const leaseMsOf = (store: Store, { task, lease }: Held, extendMs: number | undefined): number => {
   const startedAtMs = lease.startedAtMs - Math.floor(performance.now() - lease.realStartMs);
   return Math.max(0, Math.round(expiryMsOf(store, task, startedAtMs, extendMs) - store.nowMs));

@@ -40,7 +40,10 @@ export interface DrainOptions {
 /** How long `drain` waits for a worker to take a ready task. A running worker takes it at once. */
 const untakenMs = 2_000;
 
-/** Without this bound, a long advance with a schedule that runs every second would seem to hang. */
+/**
+ * The maximum number of schedule runs in one call of `advance`. Without it, a long advance would seem to hang if a
+ * schedule runs every second.
+ */
 const maxRunsPerAdvance = 100_000;
 
 /**
@@ -70,7 +73,7 @@ export class MemorySpool {
   constructor({ queues = {}, now = new Date() }: MemorySpoolOptions = {}) {
     const store = new Store(now.getTime());
     for (const [name, configuration = {}] of Object.entries(queues)) {
-      // Warnings are ignored, because the validation below refuses the same values.
+      // The last argument discards warnings, because `validate` below refuses the values that would cause one.
       const sendable = sendableBody(configuration, false, '', () => undefined);
       putQueue(store, validate(queueName, name), validate(queueConfiguration, sendable));
     }

@@ -10,7 +10,7 @@ export class MemoryOutbox extends Outbox<object> {
     super({
       dialect: 'mysql',
       read: () => Promise.resolve([]),
-      // Only the insert of a row has values.
+      // Enqueue the task of an INSERT. Other statements are ignored, because they come without values.
       write: async (_statement, [queue, _threadId, text]) => {
         if (typeof queue === 'string' && typeof text === 'string')
           await client.tasks.enqueue(queue, parseKeepingPayloads(text) as NewTask);

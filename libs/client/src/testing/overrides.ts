@@ -71,8 +71,8 @@ export const overrideHandlers = (store: Store): RouteHandlers => {
     removeKeyLimits: ({ params, body }) => change(params.queue, body, () => ({ limits: null })),
     listOverrides: ({ query: { queue: name, ...query } }) => {
       const queues = name === undefined ? [...store.queues.values()] : [store.queue(name)];
-      // A key keeps its position after its override ends, so that cursors stay valid if a program resumes keys while
-      // paging through them.
+      // Cursor positions also count the keys whose overrides have ended. A cursor therefore stays valid if a program
+      // resumes keys while paging through them.
       const all = queues.flatMap((queue) =>
         [...queue.overrides.keys()].sort().map((limitKey) => toOverride(store, queue, limitKey)),
       );

@@ -10,7 +10,7 @@ interface Item {
 
 const kinds = ['complete', 'fail', 'release', 'running'] as const;
 
-/** Moves a lease to a reserved member, once the earlier members have completed (A3). */
+/** Moves a lease to a task that it has reserved, once the earlier tasks of the reservation have completed (A3). */
 const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
   const { nowMs } = store;
   const { thread } = task;
@@ -33,8 +33,9 @@ const advance = (store: Store, task: TaskRecord, lease: LeaseRecord): void => {
 };
 
 /**
- * Checks the items that a call reports against each lease's reservation (A3). Returns a wrapper for the function that
- * handles one item. The wrapper refuses the item or moves the lease to it, so items must be handled in order.
+ * Checks that a call reports the reserved tasks of each lease in a valid order (A3). Returns a wrapper for the function
+ * that handles one item, such as a completion. The wrapper first refuses the item, or moves the lease to the item's
+ * task. The items must therefore be handled in order.
  */
 export const decideReports = (
   store: Store,

@@ -37,7 +37,10 @@ const findRefusedNumber = (text: string): Issue | null => {
 const withoutExactNumbers = (data: string): string =>
   replaceNumbers(data, (number) => (number.length > maxNumberCharacters ? number : '0'));
 
-/** Finds faults that the service refuses in the text of a request, and that parsing would hide. */
+/**
+ * Finds faults that are visible only in a request's raw text, such as a field that appears twice. The real service
+ * refuses them too.
+ */
 export const findTextIssue = (text: string, headers: Headers): Issue | null => {
   const isExact = asksForExactNumbers(headers);
   if (headers.has(numbersHeader) && !isExact)
@@ -53,7 +56,7 @@ export const findTextIssue = (text: string, headers: Headers): Issue | null => {
   );
 };
 
-/** Wraps a JSON text for the schemas, so that its exact numbers pass and are kept. */
+/** Wraps a JSON text so that the schemas accept numbers that a double cannot hold, and keep their digits. */
 export const prepareExact = (data: string): PreparedJson =>
   new PreparedJson(
     JSON.parse(withoutExactNumbers(data)),

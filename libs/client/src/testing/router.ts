@@ -96,7 +96,10 @@ export const validate = <Output>(schema: z.ZodType<Output>, value: unknown): Out
   throw new Refusal(issues.some(isTooLarge) ? 'payload_too_large' : 'validation_failed', detail, { errors });
 };
 
-/** Paths without parameters come first, so that `/v1/tasks/delete` does not match `/v1/tasks/:id`. */
+/**
+ * All routes, each with a pattern for its path. Paths without parameters come first, so that `/v1/tasks/delete` does
+ * not match `/v1/tasks/:id`.
+ */
 const catalogue = Object.entries<Route>(routes)
   .map(([name, route]) => ({
     name,

@@ -7,7 +7,8 @@ const withSortedKeys = (_name: string, value: unknown): unknown =>
     : value;
 
 const canonicalText = (json: string): string => {
-  // Parsing would round long numbers, so each becomes `[0,"digits"]`. The 0 distinguishes it from a payload's string.
+  // Parsing would round long numbers, so every number is rewritten as `[0,"digits"]`. A plain `"digits"` would make the
+  // number equal to a string with the same digits.
   const quoted = replaceNumbers(withComparableNumbers(json), (number) => `[0,"${number}"]`);
   return JSON.stringify(JSON.parse(quoted), withSortedKeys);
 };

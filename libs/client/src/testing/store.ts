@@ -81,7 +81,7 @@ export interface LeaseRecord {
   heardAtMs: number;
   expiresAtMs: number;
   progress?: string | undefined;
-  /** The later members of the thread that this lease has reserved. */
+  /** The later tasks of the thread that this lease has reserved. */
   reservation: Reservation | null;
 }
 
@@ -120,7 +120,10 @@ export interface TaskRecord {
   isPossiblyRun: boolean;
   /** The number of consecutive times that the task's lease has lapsed (R33). */
   lapses: number;
-  /** The token of the first failed attempt. For a RESTARTED task, it is the token that its restart inherits (R29). */
+  /**
+   * The lease token of the first failed attempt, by which restarts are ordered (R29). A RESTARTED task holds the token
+   * that its replacement inherits.
+   */
   firstToken: string | null;
   end: { readonly atMs: number; readonly keptUntilMs: number } | null;
   result?: string | undefined;
@@ -136,7 +139,7 @@ export interface JoinRecord {
   readonly finalQueue: QueueRecord;
   readonly finalTask: NewTask;
   readonly createdAtMs: number;
-  /** Includes tasks that were deleted, or are past their retention. */
+  /** The tasks of the join, including those that were deleted or are past their retention. */
   readonly members: TaskRecord[];
   end: { readonly atMs: number; readonly taskId: string; readonly counts: JoinCounts } | null;
 }
@@ -277,7 +280,7 @@ export class Store {
     return [...(task.thread?.members ?? [])].filter((member) => member !== task).sort(compareMembers);
   }
 
-  /** The parts of a key's override that apply now. */
+  /** The pause and the limits of a limit key that are in effect now. */
   overrideOf(queue: QueueRecord, limitKey: string): OverrideRecord {
     return overrideAt(queue.overrides.get(limitKey) ?? noOverride, this.nowMs);
   }
@@ -287,7 +290,7 @@ export class Store {
     return queue.pause !== null || (limitKey !== null && this.overrideOf(queue, limitKey).pause !== null);
   }
 
-  /** The ids of the reserved members that the worker running this task may still start (A5). */
+  /** Given a running task, returns the ids of the reserved tasks that its worker may still start (A5). */
   reservedIds(task: TaskRecord): string[] {
     const { lease, queue, thread } = task;
     if (lease === null || lease.reservation === null) return [];
@@ -303,7 +306,7 @@ export class Store {
     });
   }
 
-  /** The lease that has reserved this member, with the running task of that lease. */
+  /** The lease that has reserved this task, and the task that is running under that lease. Null if not reserved. */
   reserverOf({ id, thread }: TaskRecord): { task: TaskRecord; lease: LeaseRecord } | null {
     const task = thread?.current;
     return task?.lease?.reservation?.ids.includes(id) === true ? { task, lease: task.lease } : null;

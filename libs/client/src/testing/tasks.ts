@@ -80,7 +80,7 @@ export const insert = (
     priority = defaultPriority,
   } = fields;
   const thread = threadId === null ? null : store.thread(threadId, queue);
-  // `lastArrivalMs` is not needed, because the simulated clock never goes backwards.
+  // `lastArrivalMs` keeps tasks in order if the clock steps back. The simulated clock never does, so null is enough.
   const { scheduledAtMs } = scheduleArrival({
     requestedAtMs: requestedAtMsOf(fields, nowMs),
     nowMs,
@@ -227,7 +227,7 @@ export const oncePerKey = <Response>(
     name === 'payload' && typeof value === 'string' ? withComparableNumbers(value) : value,
   );
   const first = store.enqueuesByKey.get(idempotencyKey);
-  // The cast is safe, because an equal request went to the same route.
+  // The cast is safe: equal requests belong to the same route, so the stored response has the right type.
   if (first?.request === request) return first.response as Response;
   if (first !== undefined)
     throw new Refusal('idempotency_key_reused', 'This key belongs to another request.');
