@@ -1,8 +1,8 @@
 import { boundedRetryAfterMs, jitteredDelayMs } from '../retry.js';
 
 /**
- * Caps `Retry-After`. Even with the longest backoff added, the worker must report within the grace period that Spool
- * gives leases after an outage (R7).
+ * The cap on `Retry-After`. After an outage, Spool keeps leases valid for a grace period (R7). This cap plus the
+ * longest backoff must fit into that period, so that the worker reports in time.
  */
 const longestRetryAfterMs = 15_000;
 
@@ -49,7 +49,10 @@ export class Backoff {
     this.#lastError = null;
   }
 
-  /** Forgets the error, but does not reset the delays: a gateway may pass short requests and fail every long poll. */
+  /**
+   * Forgets the last error after a short request has succeeded. The failure count is kept, so that the delays keep
+   * growing if a gateway passes short requests but fails every long poll.
+   */
   recordRecovery(): void {
     this.#lastError = null;
   }

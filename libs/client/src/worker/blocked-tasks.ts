@@ -33,13 +33,17 @@ export class BlockedTasks {
     return [...this.held.in('waiting')].filter((next) => this.exclusion.isBehindCancelled(next));
   }
 
-  /** Called in each turn of the worker's loop. */
+  /**
+   * Releases the blocked tasks that have waited too long, and sets a timer for the next check. Called in each turn of
+   * the worker's loop.
+   */
   watch(): void {
     const nowMs = performance.now();
     let nextAtMs = Number.POSITIVE_INFINITY;
     for (const next of this.held.in('waiting')) {
       if (!this.exclusion.isBlocked(next)) continue;
-      // A poll that was open before the pause can bring a released task back. That task is released again at once.
+      // A poll that was already open when dequeues were paused can bring a released task back. While the task's thread
+      // is left to other processes (`isYielded`), release the task again at once.
       const endMs = this.exclusion.isYielded(next, nowMs) ? nowMs : waitEndOf(next);
       if (endMs > nowMs) nextAtMs = Math.min(nextAtMs, endMs);
       else {

@@ -24,7 +24,10 @@ interface Cancel {
   readonly onConfirmed: (() => void) | undefined;
 }
 
-/** Cancels dequeues whose tasks the worker will never run, so that they lose no attempt (R11). */
+/**
+ * Cancels dequeues whose tasks the worker will never run. Spool then releases those tasks, so that they do not use up
+ * an attempt (R11).
+ */
 export class Cancels {
   #addedAtMs = 0;
   #pending: Cancel[] = [];
@@ -38,7 +41,7 @@ export class Cancels {
     return this.#addedAtMs;
   }
 
-  /** Cancels a dequeue, whose leases expire within `withinMs`. */
+  /** Queues the cancel of a dequeue. `withinMs` is the longest time until that dequeue's leases expire. */
   add(dequeueId: string, withinMs: number, onConfirmed?: () => void): void {
     if (this.#ending.signal.aborted) return;
     this.#addedAtMs = performance.now();
@@ -46,7 +49,7 @@ export class Cancels {
     this.#sending ??= this.#sendAll();
   }
 
-  /** Resolves when no cancel is left, or at {@link end}. */
+  /** Resolves when no cancel is left to send, or when {@link end} is called. */
   async sent(): Promise<void> {
     await this.#sending;
   }
@@ -69,7 +72,10 @@ export class Cancels {
     this.#sending = null;
   }
 
-  /** Returns false if the cancels must be sent again. An older service answers `not_found`, which is not retried. */
+  /**
+   * Sends a batch of cancels, and returns false if it must be sent again. A service that is too old for this call
+   * answers `not_found`, which is not retried.
+   */
   async #send(batch: readonly Cancel[]): Promise<boolean> {
     const { client, queue } = this.settings;
     const ids = batch.map(({ dequeueId }) => dequeueId);

@@ -78,15 +78,16 @@ export class Dequeues {
   }
 
   /**
-   * Registers the tasks in a response as held. `terms.leaseMs` is needed only if the call may have waited for tasks.
+   * Adds the tasks of a dequeue response to the tasks that the worker holds. `terms.leaseMs` is needed only if the
+   * dequeue was a long poll.
    */
   take(tasks: readonly LeasedTask[], read: CallTimes, sentTimeoutMs: number, terms: LeaseTerms): void {
     const { held, leases, reservations, events, loopWatch, isStopping, onTaken } = this.parts;
     this.#isQueueEmpty = tasks.length === 0;
     const [first] = tasks;
     if (first === undefined) return;
-    // The response names the timeout if the service used the queue's setting. Otherwise it used the timeout that was
-    // sent.
+    // The response includes the keepalive timeout only if the service used the queue's setting. Otherwise the timeout
+    // from the request applies.
     const timeoutMs = first.keepaliveTimeoutMs ?? sentTimeoutMs;
     const now = { wallMs: Date.now(), monotonicMs: performance.now() };
     const arrivedAtMs = loopWatch.arrivalMs(read.sentAtMs, now.monotonicMs);
@@ -95,8 +96,9 @@ export class Dequeues {
     const promisedMs = promisedEndMs(read, terms);
     const neededMs = keepaliveDelayMs(timeoutMs, false) + stopMarginMs(timeoutMs);
     const isLate = promisedMs !== null && promisedMs - now.monotonicMs < neededMs;
-    // A stale lease may lapse before its first keepalive, so its task is released below. A release uses up no attempt,
-    // and is worth sending for as long as the lease could still be valid.
+    // If the response arrived late or was read late, its leases are stale: they may lapse before the first keepalive.
+    // Their tasks are released below, which uses up no attempt. A stale lease gets the latest possible `endsAtMs`,
+    // because the release is worth sending for as long as the lease could be valid.
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),

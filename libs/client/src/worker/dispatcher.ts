@@ -15,7 +15,10 @@ export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly blocked: BlockedTasks;
 }
 
-/** A refused settlement normally occupies a slot. Up to this many are exempt if their own content is the cause. */
+/**
+ * A task whose settlement was refused normally keeps its concurrency slot. Up to this many such tasks give up their
+ * slots, if the content of their own settlement caused the refusal.
+ */
 const maxSetAside = 32;
 
 const pendingOf = ({ bytes, followUps, isSentAlone, settled }: Report): PendingResult => ({
@@ -140,7 +143,8 @@ export class Dispatcher {
     let blamed = 0;
     for (const stage of ['unsent', 'unreported', 'sending'] as const)
       for (const task of held.in(stage)) {
-        // The members of a reservation share one slot.
+        // Count only refused settlements, which are sent alone. A reservation uses one slot, so only its first task
+        // counts.
         if (!task.isSentAlone || (task.reservation?.members[0] ?? task) !== task) continue;
         refused += 1;
         if ((task.failedSendings?.blames ?? 0) > 0) blamed += 1;

@@ -16,7 +16,7 @@ export const textOf = (thrown: unknown): string => {
   }
 };
 
-/** Also recognises errors from other realms, such as a sandbox in which a handler runs. */
+/** Like `instanceof Error`, but also recognises errors from other realms, such as a handler's sandbox. */
 export const isError = (thrown: unknown): thrown is Error =>
   thrown instanceof Error || builtInClassOf(thrown) === 'Error';
 

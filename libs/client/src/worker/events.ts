@@ -26,7 +26,7 @@ export interface WorkerEvents {
   readonly resultDropped: { readonly task: LeasedTask; readonly error: Error };
   /** A handler threw, timed out or did not exist, or its follow-ups were refused; the failure is sent next. */
   readonly failed: { readonly task: LeasedTask; readonly error: Error; readonly durationMs: number };
-  /** Spool has the task's outcome. */
+  /** Spool has confirmed the task's outcome. */
   readonly settled: { readonly task: LeasedTask; readonly outcome: SettledOutcome | 'released' };
   /** The worker has lost the task; this run does not count. */
   readonly leaseLost: { readonly task: LeasedTask; readonly loss: LeaseLoss };
@@ -154,14 +154,14 @@ export class WorkerEmitter {
     this.#logUnlessHeard(isHeard, () => this.#log.noteDroppedResult(task, error));
   }
 
-  /** Warns that middleware has returned nothing in place of its handler's Observable. */
+  /** Warns that a handler returned an Observable, but its middleware returned nothing, so the work may not have run. */
   reportIgnoredObservable(task: LeasedTask): void {
     this.#guarded(() => this.#log.noteIgnoredObservable(task));
   }
 
   /**
-   * Passes a metric to `onMetric`. Only successful requests are measured, so a request metric can also mark the end of
-   * a logged problem.
+   * Passes a metric to `onMetric`. Only successful requests are measured, so this is also the place to log that the
+   * worker has recovered from failing requests.
    */
   measure(metric: WorkerMetric): void {
     const { onMetric } = this.settings;
@@ -170,7 +170,10 @@ export class WorkerEmitter {
     if (onMetric !== null) this.#guarded(() => onMetric(metric));
   }
 
-  /** Without a logger, log lines become process warnings. Those are left out if a listener has received the event. */
+  /**
+   * Calls `log`, unless a listener has received the event (`isHeard`) and the worker has no logger. In that case the
+   * line would only become a needless process warning.
+   */
   #logUnlessHeard(isHeard: boolean, log: () => void): void {
     if (!isHeard || this.settings.logger !== null) this.#guarded(log);
   }

@@ -10,8 +10,9 @@ interface OpenRun {
   /** Callbacks that wake the workers which wait for this handler to return. */
   awaiting?: Set<() => void>;
   /**
-   * Tracks the checks of waiting tasks' leases against this run's lease. `distinct` means that both leases are valid,
-   * so the two tasks belong to different threads despite having the same key.
+   * The waiting tasks whose leases have been checked with Spool together with this run's lease. `pending` means that
+   * there is no verdict yet. `distinct` means that both leases are valid, so the two tasks belong to different threads,
+   * even though their thread ids are equal.
    */
   compared?: WeakMap<HeldTask, 'pending' | 'distinct'>;
   /** Until this time, the workers of this process leave the handler's thread to other processes. */
@@ -20,8 +21,8 @@ interface OpenRun {
 
 const compareAgainMs = 500;
 /**
- * How long a thread is left to other processes: enough for a release, and for a poll at another replica to find the
- * task.
+ * How long this process leaves a thread to other processes after releasing its blocked task. The time is enough for the
+ * release to reach Spool, and for a poll at another replica to find the task.
  */
 const yieldMs = 1_000;
 
@@ -37,8 +38,9 @@ const runsBefore = (next: HeldTask): OpenRun[] =>
   openRuns.get(keyOf(next.task))?.filter((run) => blocks(run, next)) ?? [];
 
 /**
- * Keeps a task from starting while a handler of the same thread runs in this process. A thread has only one lease (R1),
- * so one of the two leases must be lost, unless the tasks come from different Spool installations.
+ * Keeps a task from starting while a handler with the same thread id runs in this process. A thread has only one lease
+ * (R1), so this normally means that one of the two tasks has lost its lease. If both leases prove valid, for example
+ * because the tasks come from different Spool installations, the task may start.
  */
 export class Exclusion {
   constructor(

@@ -9,9 +9,10 @@ import type { CallTimes } from './leases.js';
 const transitMs = 100;
 
 /**
- * Estimates Spool's clock minus the worker's monotonic clock. Spool granted the lease `timeoutMs` before
- * `leaseExpiresAt`, or later if `maxRunMs` shortened the lease. The worker's wall clock is trusted only if it falls
- * within that span.
+ * Estimates Spool's clock minus the worker's monotonic clock, from a lease that has just arrived. Spool's time is at
+ * least `leaseExpiresAt` minus `timeoutMs`, and may be as late as `leaseExpiresAt` if `maxRunMs` shortened the lease.
+ * If the worker's wall clock is between those two times, it is taken as Spool's time. Otherwise the earlier time is
+ * used.
  */
 export const clockOffsetMsOf = (
   { leaseExpiresAt }: LeasedTask,
@@ -25,8 +26,8 @@ export const clockOffsetMsOf = (
 };
 
 /**
- * A task that starts this soon after its arrival is not checked, because Spool has just checked it. Otherwise a
- * cautious estimate of the clock could release the task again and again.
+ * A task that starts this soon after its arrival is not checked for expiry, because Spool has just checked it.
+ * Otherwise a worker that overestimates Spool's time could release and dequeue the same task again and again.
  */
 const justArrivedMs = 5;
 

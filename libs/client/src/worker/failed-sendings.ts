@@ -2,9 +2,13 @@ import { isRefusal, mayBeFromGateway } from '../refusals.js';
 import type { Settlement } from './settlement.js';
 
 /**
- * How long a failing settlement is retried. After `strikes` failures in a row, the worker tries substitutes
- * (`substitutes.ts`). After `extensions` successful keepalives between failures, it gives up the lease. An error other
- * than a refusal may be a partial outage, and gets more time.
+ * The retry limits for a settlement that cannot be sent:
+ *
+ * - `strikes`: after this many failures in a row, the worker tries stripped-down settlements (`substitutes.ts`).
+ * - `extensions`: once keepalives have extended the lease between failures this many times, the worker gives up the
+ *   lease.
+ *
+ * An error other than a refusal may be a partial outage, so its limits are higher.
  */
 const afterRefusal = { strikes: 4, extensions: 6 };
 const afterOtherError = { strikes: 8, extensions: 30 };
@@ -29,19 +33,22 @@ export class FailedSendings {
   }
 
   /**
-   * The number of consecutive times that this settlement failed when sent alone, although probe requests succeeded. See
-   * `resending.ts`.
+   * How many times in a row this settlement was found to be the cause of a failure: it failed when sent alone, while
+   * test requests succeeded. See `resending.ts`.
    */
   get blames(): number {
     return this.#blames;
   }
 
-  /** The index of the substitute to send next. A negative index means the original settlement. */
+  /** Which stripped-down settlement (`substitutes.ts`) to send next. A negative index means the original. */
   get substituteIndex(): number {
     return this.#strikes - this.#patience.strikes;
   }
 
-  /** Whether to give up the lease. Only successful keepalives count, so an outage never makes a settlement hopeless. */
+  /**
+   * Whether to stop retrying and give up the lease. A failure counts only if a keepalive has succeeded since the
+   * previous failure, so an outage never makes a settlement hopeless.
+   */
   get isHopeless(): boolean {
     return this.#extensions >= this.#patience.extensions;
   }

@@ -4,7 +4,10 @@ import { isRecord, sendableBody } from '../json.js';
 import { JsonText, serialize, standInOf } from '../json-text.js';
 import type { FollowUp } from '../tasks.js';
 
-/** The follow-ups and the result share one item of a request, so this limit leaves space for the result. */
+/**
+ * The maximum total size of a task's follow-ups. They share one item of a request with the task's result, so the limit
+ * leaves space for the result.
+ */
 const maxBytes = limits.itemBodyBytes - 2 * limits.resultBytes;
 const maxValues = Math.floor((limits.payloadBytes - limits.resultBytes) / 2);
 
@@ -29,7 +32,8 @@ const storedFollowUpOf = (given: unknown): StoredFollowUp => {
     throw new TypeError('A follow-up is one task, such as { type, payload }.');
   const members = { ...given, payload: given['payload'] };
   const sendable = sendableBody(members, true);
-  // If nothing had to change, the original is serialised, because the copy lacks the `toJSON` of its class.
+  // If `sendableBody` changed nothing, serialise the original object. Its class may have a `toJSON` method, which the
+  // copy in `members` lacks.
   const serialized = serialize(sendable === members ? given : sendable);
   const { text, isExact } = serialized;
   const checked = standInOf(serialized);

@@ -1,4 +1,7 @@
-/** A handler that is a generator function runs no line of its body until something, such as middleware, iterates it. */
+/**
+ * Detects a handler that is a generator function and was never iterated. Such a handler runs none of its code unless
+ * something, such as middleware, iterates it.
+ */
 import { builtInClassOf, isRecord } from '../json.js';
 
 class UnstartedHandlerError extends TypeError {
@@ -19,7 +22,7 @@ export const watchingGenerator = <Task extends object>(handle: (task: Task) => u
   return function (this: unknown, task) {
     const generator = handle.call(this, task);
     const next = isRecord(generator) ? generator['next'] : undefined;
-    // A proxy around the function can return anything.
+    // The result may not be a generator after all, because a proxy around the function can return anything.
     if (typeof next !== 'function' || !isRecord(generator)) return generator;
     unstarted.add(task);
     return Object.defineProperty(generator, 'next', {

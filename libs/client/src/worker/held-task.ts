@@ -5,7 +5,7 @@ import type { FailedSendings } from './failed-sendings.js';
 import type { RunLimit } from './run-limit.js';
 import { release, type Settlement } from './settlement.js';
 
-/** See {@link HeldTask}. */
+/** How far the worker has got with a task. {@link HeldTask} explains the stages. */
 export type Stage = 'waiting' | 'running' | 'unsent' | 'unreported' | 'sending' | 'done';
 
 export type HeldStage = Exclude<Stage, 'done'>;
@@ -15,8 +15,8 @@ type TasksByStage = Readonly<Record<HeldStage, Set<HeldTask>>>;
 export const stopMarginMs = (leaseMs: number): number => Math.min(1_000, Math.max(0, leaseMs) / 6);
 
 /**
- * How long after a lease's end the worker keeps retrying a settlement or a cancel. Spool still accepts them after an
- * outage (R7).
+ * How long after a lease's end the worker keeps trying to settle the task, or to cancel its dequeue. Spool still
+ * accepts these late requests after an outage (R7).
  */
 export const longestOutageMs = 300_000;
 
@@ -24,11 +24,14 @@ export const longestOutageMs = 300_000;
 export interface Grant {
   /** The end of the lease by the worker's monotonic clock, unless it is extended. */
   readonly endsAtMs: number;
-  /** The limit that `maxRunMs` sets on the lease. All members of a reservation share this object. */
+  /** The deadline that `maxRunMs` sets for the lease. All tasks that share the lease also share this object. */
   readonly limit?: RunLimit | undefined;
   /** How long the lease lasts without a keepalive. A change to the queue's setting applies only to later leases. */
   readonly timeoutMs: number;
-  /** Whether the task arrived while the worker was stopping. The cancel of its dequeue may then release it first. */
+  /**
+   * Whether the task arrived while the worker was stopping. A stopping worker cancels its polls, so Spool may already
+   * have released the task.
+   */
   readonly isTakenAtStop?: boolean;
   /** How long the response may have waited unread, because the event loop was blocked. */
   readonly unreadMs?: number;
@@ -36,7 +39,10 @@ export interface Grant {
   readonly clockOffsetMs: number;
 }
 
-/** The part of a reservation (`lookahead/reservation.ts`) that runs use. All its members share one lease. */
+/**
+ * A reservation (`lookahead/reservation.ts`), as seen by the code that runs handlers. Its members are consecutive tasks
+ * of one thread that share one lease.
+ */
 export interface SharedLease {
   /** The members that have begun, and are neither settled nor lost. */
   readonly members: readonly HeldTask[];
@@ -85,7 +91,7 @@ export class HeldTask {
   runMs = 0;
   /** Null until a request with this task's settlement has failed. */
   failedSendings: FailedSendings | null = null;
-  /** Set by a typed job, whose schema may require a result. */
+  /** Tells whether the task needs its result in order to complete. Set by a typed job, whose schema may require one. */
   needsResult: (() => Promise<boolean>) | null = null;
   readonly #byStage: TasksByStage;
   readonly #controller = new AbortController();
@@ -151,7 +157,10 @@ export class HeldTask {
     if (this.#stage === 'sending') this.#enter('done');
   }
 
-  /** Only `Leases.lose` calls this. `announce` tells the listeners, before the signal fires. */
+  /**
+   * Marks the lease as lost, and cancels the run. `announce` notifies the worker's listeners before the handler's
+   * signal fires. Only `Leases.lose` calls this method.
+   */
   lose(reason: LeaseLostError, announce: () => void): void {
     this.#isLost = true;
     this.#reservation?.close();
@@ -230,8 +239,8 @@ export class HeldTask {
   }
 
   /**
-   * Set while the task shares its lease with other members. Reports then extend the lease, and keepalives skip the
-   * task.
+   * Set while the task shares its lease with other tasks of its thread (lookahead). Keepalives then skip the task,
+   * because the reservation's reports extend the lease.
    */
   get reservation(): SharedLease | null {
     return this.#reservation;
@@ -263,7 +272,8 @@ export class HeldTask {
   }
 
   /**
-   * Fires on {@link cancel}, with the reason. The platform creates the signal lazily, as most handlers never read it.
+   * Fires on {@link cancel}, with the reason. The AbortController creates its signal on first access, which saves work
+   * because most handlers never read it.
    */
   get signal(): AbortSignal {
     this.#isSignalUsed = true;

@@ -9,7 +9,7 @@ import { interopOf } from './observables.js';
 
 type Members = Readonly<Record<PropertyKey, unknown>>;
 
-/** Why a result that may be unstarted work is not stored. */
+/** The reason for dropping a lazy result, such as a function or a stream, whose work may not have run. */
 export class LazyResultError extends NotSerializableError {
   constructor(what: string) {
     super('/result', `is ${what}. If that is unfinished work, finish it before the handler returns`);
@@ -69,14 +69,18 @@ const lazinessOf = (value: unknown): string | undefined => {
   return isRecord(value) ? lazinessOfObject(value) : undefined;
 };
 
-/** A real promise is already running, but another thenable, such as a database query, may start only when awaited. */
+/**
+ * Describes an array element if it looks lazy. A thenable such as a database query counts, because it may start only
+ * when awaited. A real promise does not, because it is already running.
+ */
 const lazinessOfItem = (item: unknown): string | undefined =>
   isRecord(item) && has(item, 'then') && builtInClassOf(item) !== 'Promise'
     ? 'a thenable, which the worker does not await'
     : lazinessOf(item);
 
 /**
- * Finds lazy work inside a result. An object's functions and streams do not count, because HTTP responses have those.
+ * Finds lazy work among the elements or properties of a result. Properties that are functions or streams do not count,
+ * because ordinary results such as HTTP responses have them.
  */
 const lazinessOfMembers = (result: unknown): string | undefined => {
   if (!isRecord(result)) return undefined;

@@ -13,8 +13,9 @@ export interface CallTimes {
 }
 
 /**
- * The earliest time at which the leases of a response can lapse (R31). Null if an older service does not say. Also null
- * if `maxRunMs` ends the leases first, because such a short lease does not mean that the response is late.
+ * The earliest time at which the leases of a dequeue response can lapse (R31). Null if the service is too old to send
+ * `leaseMs`. Also null if `maxRunMs` has shortened the leases, because the caller would mistake their early end for a
+ * late response.
  */
 export const promisedEndMs = ({ sentAtMs }: CallTimes, { leaseMs, maxLeaseMs }: LeaseTerms): number | null =>
   leaseMs === undefined || leaseMs === maxLeaseMs ? null : sentAtMs + leaseMs;
@@ -32,8 +33,8 @@ export const keepaliveDelayMs = (timeoutMs: number, hasFailed: boolean): number 
   hasFailed ? timeoutMs / 12 : timeoutMs / 3;
 
 /**
- * How often leases are checked. Allowing for two round trips, a handler's signal then fires within a second after its
- * task is deleted.
+ * How often the worker asks Spool whether leases were lost. With this interval plus two round trips, a handler's signal
+ * fires within a second after its task is deleted.
  */
 const checkEveryMs = 500;
 const checkTimeoutMs = 2_000;
@@ -52,7 +53,7 @@ export class Leases {
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryTimer: ReturnType<typeof setTimeout> | undefined;
   #expiryAtMs = Number.POSITIVE_INFINITY;
-  /** Tasks that the worker has given up, but whose handlers still run and whose leases Spool has not refused. */
+  /** Tasks that the worker has given up, but whose handlers still run. They get keepalives until Spool refuses one. */
   readonly #overdue = new Set<HeldTask>();
   readonly progress: ProgressSender;
   readonly #ending = new AbortController();
@@ -128,8 +129,8 @@ export class Leases {
   }
 
   /**
-   * Asks Spool whether a lease is still valid, and marks it as lost if not. Always false for a reservation, whose lease
-   * only a report can confirm.
+   * Asks Spool whether a lease is still valid, and marks it as lost if not. Returns false without asking if the task is
+   * part of a reservation, because such a lease is confirmed by the reservation's reports rather than by keepalives.
    */
   async verify(held: HeldTask): Promise<boolean> {
     if (held.reservation !== null || (await this.#extend([held])) !== null) return false;
@@ -166,7 +167,10 @@ export class Leases {
     this.#scheduleCheck();
   }
 
-  /** Looks for lost leases. Spool answers without taking locks, so each reported loss is confirmed with a keepalive. */
+  /**
+   * Asks Spool which of these leases are lost. Spool answers without taking locks, so the answer is only a hint, and
+   * each reported loss is confirmed with a keepalive.
+   */
   async #check(batch: readonly HeldTask[]): Promise<void> {
     const items = batch.map(({ task: { id, leaseToken } }) => ({ id, leaseToken }));
     const options = { signal: this.#ending.signal, timeoutMs: checkTimeoutMs };
@@ -206,7 +210,7 @@ export class Leases {
 
   /**
    * Extends the leases of a batch. Returns null if Spool has responded, and otherwise the error. The regular keepalives
-   * carry no progress, because a gateway might refuse a request for that content.
+   * leave out the tasks' progress, because a gateway that objects to a progress value would refuse the whole request.
    */
   async #extend(
     batch: readonly HeldTask[],
@@ -248,7 +252,8 @@ export class Leases {
     // The lease's row was locked, so the lease keeps its old expiry time. The next keepalive tries again.
     if (result?.code === 'unavailable') return true;
     this.#overdue.delete(held);
-    // The task's reservation has opened since the request, so the lease may have passed to a later member.
+    // Ignore the refusal if the task has started a reservation since the keepalive was sent. The lease may simply have
+    // passed to a later task of that reservation.
     if (held.reservation !== null) return false;
     // Ignore the refusal if the task may have been settled meanwhile. The settlement's response gives the outcome.
     if (held.stage !== 'sending' && (held.stage !== 'unsent' || result?.outcome === undefined))

@@ -17,9 +17,9 @@ interface LimitedType {
 }
 
 /**
- * Dequeues the types that have their own concurrency. Each type has its own poll for its free slots, so that its
- * backlog cannot fill the worker. A worker with a `*` handler cannot exclude a type from its dequeues, and has no such
- * polls.
+ * Dequeues the task types that have their own concurrency. Each such type has a separate poll, which asks only for as
+ * many tasks as the type has free slots. Its backlog therefore cannot fill the worker. A worker with a `*` handler has
+ * no such polls, because its main dequeue cannot exclude a type.
  */
 export class LimitedTypes {
   readonly #types: readonly LimitedType[];

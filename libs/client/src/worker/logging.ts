@@ -11,7 +11,10 @@ export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt 
 const warnProcess = ({ err }: LogFields, message: string): void =>
   process.emitWarning(message, { type: 'SpoolWorker', ...(isError(err) && { detail: stackOf(err) }) });
 
-/** Bounds the set of warned types, because a `*` handler can meet any number of types. Further types get no warning. */
+/**
+ * The maximum number of task types that get a one-time warning. The log must remember each of them, and a `*` handler
+ * can meet any number of types.
+ */
 const maxWarnedTypes = 1_000;
 
 /** Logs a worker's failed requests and dropped results, without flooding the log. Without a logger, it emits process warnings. */

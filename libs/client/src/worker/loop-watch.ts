@@ -1,12 +1,21 @@
 const tickMs = 100;
-/** A longer gap means that the loop was blocked. It allows for two ticks and some lateness. */
+/**
+ * If the sockets may have gone unread for longer than this, the event loop counts as blocked. The value allows for two
+ * timer ticks and some lateness.
+ */
 const blockedAfterMs = 300;
 
-/** Notices that the event loop was blocked or the process frozen. A response is then older than it looks. */
+/**
+ * Detects that the event loop was blocked or the process frozen. A response may then have arrived long before the
+ * worker reads it.
+ */
 export class LoopWatch {
   #timer: ReturnType<typeof setInterval> | undefined;
   #lastTickMs = 0;
-  /** When the sockets were last known to be read. Timers run before reads, so this is the tick before the last. */
+  /**
+   * The last time at which the event loop is known to have read its sockets. Each turn runs timers before it reads, so
+   * a tick proves only that the reads after the previous tick have happened. This is the time of that previous tick.
+   */
   #readAtMs = 0;
 
   start(): void {

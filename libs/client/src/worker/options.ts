@@ -290,7 +290,7 @@ export const workerSettingsOf = (options: WorkerOptions): WorkerSettings => {
     types: typesOf(options.handlers)?.filter((type) => !concurrencyByType.has(type)) ?? null,
     onMetric: options.onMetric ?? null,
     onRun: aroundRunOf(options),
-    // The id is taken last, so that an invalid option does not use one up.
+    // Take the worker id last, so that it is not left marked as in use if an invalid option throws.
     workerId: options.workerId ?? takeWorkerId(options.queue),
   };
 };

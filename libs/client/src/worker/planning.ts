@@ -5,7 +5,7 @@ import { limits } from '@spool/contracts';
 export interface PendingResult {
   readonly bytes: number;
   readonly isSentAlone: boolean;
-  /** For a reservation's report, the number of members that it settles. */
+  /** If this is the report of a reservation, the number of tasks that it settles. */
   readonly members?: number;
   readonly followUps?: number;
 }
@@ -24,8 +24,8 @@ export interface WorkerState {
   readonly isPolling: boolean;
   readonly isStopping: boolean;
   /**
-   * Whether dequeues get reservations. If so, only one request settles at a time, as a second would delay the first
-   * (A4).
+   * Whether dequeues return reserved tasks (lookahead). If so, only one settling request is in flight at a time. A
+   * second would delay the first one's response, whose reserved tasks may start only for a short time (A4).
    */
   readonly isReserving?: boolean;
 }
@@ -39,7 +39,10 @@ type NextRequest =
   | { readonly kind: 'poll'; readonly max: number }
   | { readonly kind: 'none' };
 
-/** With two requests in flight, the worker prepares one while the service processes the other. */
+/**
+ * The maximum number of settling requests in flight. With two, the worker prepares one while the service processes the
+ * other.
+ */
 const maxSettling = 2;
 const maxResults = 500;
 /**
@@ -83,9 +86,11 @@ export const nextRequest = (state: WorkerState): NextRequest => {
   if (pending.length > 0) {
     if (settling >= (state.isReserving === true ? 1 : maxSettling)) return { kind: 'none' };
     const count = resultsThatFit(pending);
-    // Do not dequeue while many members are unreported, because a response can add more than one request can settle.
+    // Do not dequeue while many reserved tasks still wait to be settled. A dequeue can bring more tasks than one
+    // request can settle, so the worker would fall further behind.
     const isBehind = pending.slice(count).reduce((sum, { members = 0 }) => sum + members, 0) >= maxResults;
-    // A request that is sent alone does not dequeue. It may be refused again, and the dequeue would fail with it.
+    // Do not add a dequeue to a settlement that is sent alone after a refusal. It may be refused again, and the dequeue
+    // would fail with it.
     return { kind: 'settle', count, max: pending[0]?.isSentAlone === true || isBehind ? 0 : max };
   }
   return max > 0 && !isPolling ? { kind: 'poll', max } : { kind: 'none' };

@@ -44,7 +44,7 @@ export class Poller {
   async poll(free: number, keepaliveTimeoutMs: number): Promise<void> {
     const { settings, events, backoff, startup, sizer, isStopping, schedule } = this.parts;
     const size = this.dequeues.begin(free);
-    // After a failure, a call that does not wait shows at once that Spool is back.
+    // After a failure, poll without waiting for tasks, so that the worker learns at once whether Spool is back.
     const isRecovering = !startup.isPending && backoff.lastError !== null;
     const waitMs = startup.isPending || isRecovering ? 0 : settings.waitMs;
     const poll = { dequeueId: globalThis.crypto.randomUUID(), size, waitMs, keepaliveTimeoutMs };
@@ -76,14 +76,17 @@ export class Poller {
   }
 
   /**
-   * Cancels the poll of a stopping worker. The poll is aborted after Spool confirms the cancel, so that no task is
-   * lost.
+   * Asks Spool to cancel the poll of a stopping worker. The HTTP request is aborted only after Spool confirms the
+   * cancel, so that no task stays leased without a worker.
    */
   cancel(): void {
     if (this.#inFlight !== null) this.#cancel(this.#inFlight, () => this.abort());
   }
 
-  /** Aborts the poll. Unless it is also cancelled, the tasks in its response stay leased until their leases lapse. */
+  /**
+   * Aborts the poll's HTTP request. Without {@link cancel}, any tasks in its response stay leased until their leases
+   * lapse.
+   */
   abort(): void {
     this.#aborting.abort(new Error('The worker stops.'));
   }

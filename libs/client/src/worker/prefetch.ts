@@ -29,7 +29,7 @@ export class WaitLimit {
   ) {}
 
   /**
-   * Whether tasks have waited too long since the last run ended. If so, the average run time is no longer a good
+   * True once a prefetched task has waited too long, until a run ends. While true, the average run time is a poor
    * estimate.
    */
   get isStalled(): boolean {

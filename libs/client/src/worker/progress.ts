@@ -24,7 +24,7 @@ export class ProgressSender {
     private readonly sendProgress: SendProgress,
   ) {}
 
-  /** Sends new progress at once, or after the progress that is being sent. */
+  /** Sends new progress at once, or after the batch that is in flight. */
   send(): void {
     if (!this.#isSendingBatch) void this.#sendBatches();
   }

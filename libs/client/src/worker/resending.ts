@@ -1,6 +1,6 @@
 /**
- * Handles a failed request that carried settlements. An outage delays all requests. A refused body delays only the
- * settlement that caused it.
+ * Handles a failed request that carried settlements. After an outage, all requests are delayed. If the request was
+ * refused for its content, only the settlement at fault is delayed.
  */
 import { SpoolProblem } from '../errors.js';
 import { isRefusal, mayConcernBody } from '../refusals.js';
@@ -32,8 +32,8 @@ export const isInvalidRequest = (error: unknown): boolean =>
 
 const unusedId = String(Number.MAX_SAFE_INTEGER);
 /**
- * A probe completes a task that does not exist. It takes the same path to the database as a real completion, and
- * changes nothing.
+ * The body of a test request, which completes a task that does not exist. It takes the same path to the database as a
+ * real completion, and changes nothing.
  */
 const probe = { complete: [{ id: unusedId, leaseToken: unusedId }], fail: [] };
 const probeTimeoutMs = 2_000;
@@ -54,8 +54,8 @@ export const failedForBody = async (
   const failures = Math.max(...sent.map(({ failedSendings }) => failedSendings?.count ?? 0));
   if (failures === 0 && !isRefusal(error)) return false;
   try {
-    // The number of probes alternates. Otherwise a round-robin balancer could send every real request to one broken
-    // replica.
+    // Send one or two probes in turn. With a fixed number, a round-robin balancer could send every real request to one
+    // broken replica, and every probe to a healthy one.
     for (let left = 1 + (failures % 2); left > 0; left -= 1)
       await client.tasks.exchange(queue, probe, { signal: ended, timeoutMs: probeTimeoutMs });
     return true;
@@ -65,7 +65,8 @@ export const failedForBody = async (
 };
 
 const substituteFor = async (held: HeldTask, failed: FailedSendings, error: unknown) => {
-  // Only the last member of a reservation may fail, because a failure would undo the members that ran after it (A3).
+  // Within a reservation, only the last task that ran may have its completion replaced by a failure. Failing an earlier
+  // task would undo the tasks that ran after it (A3).
   const mayFail = (held.reservation?.members.at(-1) ?? held) === held;
   const needsResult = mayFail && (await held.needsResult?.()) === true;
   const substitute = substitutesOf(failed.original, error, needsResult)[failed.substituteIndex];
@@ -118,7 +119,8 @@ export const resend = async (
     const failed = (held.failedSendings ??= new FailedSendings(held.settlement, held.leaseEndsAtMs));
     failed.add(error, isBlamed, held.leaseEndsAtMs);
     const substitute = failed.substituteIndex < 0 ? undefined : await substituteFor(held, failed, error);
-    // Only a refusal replaces the completion permanently. Any other error may be an outage of writes.
+    // Replace a completion with a failure permanently only if the request was refused. Any other error may be an outage
+    // that affects only writes, so the completion could still succeed.
     if (isRefusal(error) && substitute?.kind === 'fail' && failed.original.kind === 'complete')
       failInstead(held, substitute, parts);
     else held.replaceSettlement(substitute ?? failed.original);

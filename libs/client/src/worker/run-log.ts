@@ -8,7 +8,10 @@ import type { WorkerSettings } from './options.js';
 const gatherMs = 500;
 /** The longest time that a task's settlement waits for its last log lines. */
 const sendTimeoutMs = 5_000;
-/** The wait is shorter once the run's signal has fired, because the remaining time is needed to report the outcome. */
+/**
+ * How long a settlement waits for log lines once the run's signal has fired. The wait is short, because the remaining
+ * time is needed to report the outcome.
+ */
 const cancelledWaitMs = 500;
 
 /** Converts any logged value to a string. It never throws, because logging must not fail the task. */
@@ -85,8 +88,8 @@ export class RunLog {
   }
 
   /**
-   * Sends lines without a retry, which could duplicate them. Only lines that a gateway refused are sent again, one by
-   * one.
+   * Sends log lines. A failed request is not retried, because that could duplicate lines. The exception is a request
+   * that a gateway refused, whose lines are sent again one by one.
    */
   async #send(lines: NewLogLine[]): Promise<void> {
     const { settings, events } = this.parts;

@@ -46,9 +46,7 @@ const endingOf = (
   });
 
 const weightOfLatestRun = 0.1;
-/**
- * Reserved members run back to back for at most this long. Then the event loop gets a turn for timers and responses.
- */
+/** Reserved tasks run back to back for at most this long. Then the event loop gets a turn for timers and responses. */
 const sliceMs = 5;
 
 const endingNames = { complete: 'completed', fail: 'failed', release: 'released' } as const;
@@ -82,7 +80,7 @@ export class Runs {
     return this.#averageMs;
   }
 
-  /** The number of abandoned runs that have not returned. */
+  /** The number of abandoned runs: handlers that are still running, although they were told to stop. */
   get overdue(): number {
     return this.#overdue.size;
   }
@@ -91,7 +89,7 @@ export class Runs {
     return [...this.#overdue].filter(({ task }) => task.type === type).length;
   }
 
-  /** Set while abandoned runs fill all slots of the worker, or all slots of a type. */
+  /** An error while abandoned runs fill all slots of the worker, or all slots of a task type. Otherwise null. */
   get problem(): Error | null {
     const { queue, concurrency, concurrencyByType } = this.parts.settings;
     const full = [...concurrencyByType].find(([type, slots]) => this.overdueOf(type) >= slots);
@@ -102,7 +100,10 @@ export class Runs {
     );
   }
 
-  /** An abandoned run keeps its slot, and so does a reservation between two members. */
+  /**
+   * The number of concurrency slots in use. An abandoned run keeps its slot, and so does a reservation that waits to
+   * start its next task.
+   */
   get busySlots(): number {
     return this.parts.held.in('running').size + this.parts.reservations.paused.length + this.overdue;
   }
@@ -125,7 +126,8 @@ export class Runs {
       if (free <= 0) return;
       if (!this.parts.exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
       const nowMs = performance.now();
-      // An earlier handler may have blocked the event loop, so the timer for lapsed leases may not have run yet.
+      // Check here that the lease has time left. An earlier handler may have blocked the event loop, so the timer for
+      // lapsed leases may not have run yet.
       if (next.stopsAtMs <= nowMs || hasExpiredWaiting(next, nowMs)) {
         next.release();
         continue;
@@ -137,7 +139,7 @@ export class Runs {
     }
   }
 
-  /** Starts the next member in the slot of its reservation; returns whether it did. */
+  /** Starts a reservation's next task in the slot that the reservation occupies. Returns whether a task started. */
   #startMember(reservation: SharedLease): boolean {
     const { next } = reservation;
     if (next === undefined) return false;
@@ -155,7 +157,7 @@ export class Runs {
     this.parts.leases.watchRun(held);
     const log = new RunLog(held, this.parts);
     const ending = await this.#handle(held, log);
-    // The reason is read before the log is sent, so that a stop during the sending does not change the outcome.
+    // Read the cancel reason before the log is sent, so that stopping the worker meanwhile does not change the outcome.
     const { cancelReason } = held;
     if (cancelReason !== null && held.isSignalUsed && settlementOf(ending, cancelReason)?.kind === 'complete')
       log.add(`The task completes, although its handler was told to stop: ${cancelReason.message}`, 'warn');
@@ -230,7 +232,7 @@ export class Runs {
     running.then(end, end);
   }
 
-  /** Keeps the slot and the thread of an abandoned run until it returns. */
+  /** Keeps an abandoned run's slot occupied, and its thread blocked in this process, until the handler returns. */
   #keepSlot(held: HeldTask, running: Promise<unknown>, leave: () => void): void {
     const { task } = held;
     const { events, schedule } = this.parts;
@@ -247,8 +249,9 @@ export class Runs {
   }
 
   /**
-   * Continues the keepalives for an abandoned run whose lease the worker has given up, so that other workers stay out
-   * of its thread. This is skipped if the handler has a `timeoutMs`, so that the timeout can free a hung thread.
+   * Continues the keepalives for a task that the worker has given up while its handler still runs. This keeps other
+   * workers from running the same thread meanwhile. A handler with a `timeoutMs` gets no such keepalives, so that it
+   * cannot block its thread for ever if it hangs.
    */
   #keepLease(held: HeldTask, running: Promise<unknown>, timeoutMs: number | undefined): void {
     const { leases } = this.parts;

@@ -17,7 +17,10 @@ export interface ExchangeItems {
 /** The result of one settlement. */
 type ItemResult = { readonly status: 'ok'; readonly outcome?: 'retrying' | 'dead' } | ItemRefusal;
 
-/** The refusal codes that concern an item's lease or report. Any other code concerns the item's follow-ups (F3). */
+/**
+ * The codes with which Spool refuses a completion because of its lease or its reservation. Any other code means that
+ * its follow-ups were refused (F3).
+ */
 const leaseCodes: ReadonlySet<string> = new Set([
   'lease_lost',
   'task_not_found',
@@ -85,7 +88,10 @@ export class SettlementBatch {
     return this.#released.map(({ task: { id, leaseToken } }) => ({ id, leaseToken }));
   }
 
-  /** With `keepsConflicts`, a completion that was refused as a conflict is sent again. */
+  /**
+   * Applies an exchange's response to each task. With `keepsConflicts`, a completion that was refused as a conflict is
+   * sent again.
+   */
   applyExchange(response: AnswerOf<typeof routes.exchange>, { keepsConflicts = false } = {}): void {
     this.parts.backoff.recordSuccess();
     for (const [index, held] of this.#completed.entries()) {
@@ -140,8 +146,8 @@ export class SettlementBatch {
   }
 
   #apply(held: HeldTask, result: ItemResult | undefined): void {
-    // A refusal means a lost lease, with two exceptions. If it has an outcome, an earlier request settled the task. If
-    // the task arrived during the stop, the cancel of its dequeue has released it.
+    // A refusal means a lost lease, with two exceptions. If the refusal has an `outcome`, an earlier request settled
+    // the task. If the task arrived while the worker was stopping, Spool released it when the dequeue was cancelled.
     if (result?.status !== 'ok' && result?.outcome === undefined && !held.isTakenAtStop) {
       this.parts.leases.lose(held, 'refused');
       return;
@@ -155,8 +161,8 @@ export class SettlementBatch {
 
   #announceDeath({ task, settlement, failedSendings, inFailureContext }: HeldTask): void {
     const failure = [failedSendings?.original, settlement].find((sent) => sent?.kind === 'fail');
-    // `failure` is undefined if Spool accepted a substitute failure but the response was lost, and the worker then
-    // resent the original completion.
+    // A task can die although the worker last sent a completion, so `failure` can be undefined. In that case the worker
+    // had sent a failure in place of the completion, and Spool accepted it, but the response was lost.
     const thrown =
       failure === undefined ? new Error('The completion of the task was refused.') : failure.thrown;
     this.parts.events.emit('died', { task, error: errorOf(thrown) }, inFailureContext);
@@ -167,7 +173,10 @@ export class SettlementBatch {
     failInstead(held, fail(error), this.parts);
   }
 
-  /** Emits the events for a substitute settlement (`substitutes.ts`). Called only once Spool has accepted it. */
+  /**
+   * Emits `resultDropped` or `failed` if a stripped-down settlement (`substitutes.ts`) was sent in place of a
+   * completion. Called only once Spool has accepted it.
+   */
   #announceSubstitute({ task, settlement, failedSendings, runMs }: HeldTask, isCompleted: boolean): void {
     const { events } = this.parts;
     if (failedSendings?.original.kind !== 'complete' || settlement === failedSendings.original) return;

@@ -69,9 +69,11 @@ const decidesRetry = (ending: RunEnding): boolean =>
 
 /**
  * Decides the settlement of a run, or returns null if the lease is lost. `reason` is why the run was cancelled, if it
- * was. A result counts even if the handler returned it after the cancellation, unless the run has follow-ups, which may
- * be incomplete. During a stop, a task is released if its handler has read the signal and returns nothing, because its
- * work is probably unfinished.
+ * was. A handler that returns after a cancellation still completes its task, with two exceptions:
+ *
+ * - The run has follow-ups, which may be incomplete.
+ * - The worker is stopping, and the handler has read its signal and returns nothing. Its work is probably unfinished,
+ *   so the task is released.
  */
 export const settlementOf = (ending: RunEnding, reason: Error | null): Settlement | null => {
   if (reason instanceof LeaseLostError) return null;

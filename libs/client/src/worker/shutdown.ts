@@ -11,9 +11,12 @@ import type { LoopWatch } from './loop-watch.js';
 import type { WaitLimit } from './prefetch.js';
 import { abortGraceMs } from './runs.js';
 
-/** The time for the last settlements, after the grace period. */
+/** How long a stopping worker keeps trying to send settlements after the grace period. */
 const lastSettlementsMs = 5_000;
-/** How long a stop waits for a poll whose cancel Spool has not confirmed. Aborting the poll earlier may lose tasks. */
+/**
+ * How long a stopping worker waits for Spool to confirm that a poll is cancelled, before it aborts the request.
+ * Aborting earlier could discard a response with leased tasks.
+ */
 const pollEndMs = 2_000;
 
 export interface ShutdownParts {
@@ -71,7 +74,8 @@ export class Shutdown {
     this.#stopTaking();
     schedule();
     await drained;
-    // The cancels get only a short time. Most release nothing, and an outage must not delay the stop of an idle worker.
+    // Wait only briefly for Spool to confirm the cancelled dequeues. Most of them have leased no tasks, and an outage
+    // must not delay the stop of an idle worker.
     const leftMs = Math.max(stoppedAtMs, cancels.addedAtMs) + lastSettlementsMs - performance.now();
     timers.push(startTimer(Math.max(0, leftMs), () => cancels.end()));
     await cancels.sent();
@@ -79,7 +83,10 @@ export class Shutdown {
     this.#end();
   }
 
-  /** Called in each turn of the worker's loop. Every lost lease, ended run and response causes a turn. */
+  /**
+   * Lets the stop finish once no task is held and no request is in flight. Called in each turn of the worker's loop,
+   * which follows every lost lease, ended run and response.
+   */
   endIfDrained(): void {
     const { held, dispatcher } = this.parts;
     if (this.#onDrained !== null && held.isEmpty && !dispatcher.hasRequestsInFlight) this.#onDrained();

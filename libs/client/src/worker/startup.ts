@@ -4,7 +4,8 @@ import { SpoolProblem } from '../errors.js';
 const permanentStatuses: ReadonlySet<number> = new Set([400, 401, 403, 404, 405]);
 
 /**
- * A promise that knows whether anything awaits it. For a subclass, `await`, `catch` and `Promise.all` all call `then`.
+ * A promise that knows whether anything awaits it. This works because `await`, `catch` and `Promise.all` all call
+ * `then` on a subclass of Promise.
  */
 class ObservedPromise extends Promise<void> {
   static override get [Symbol.species](): PromiseConstructor {

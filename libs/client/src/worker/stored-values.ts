@@ -16,7 +16,7 @@ const checkedCopyOf = (original: unknown, schema: typeof resultText) => {
   const { error } = schema.safeParse(value);
   if (error !== undefined) throw new TypeError(error.issues.map(({ message }) => message).join(' '));
   if (!serialized.isExact) return { value, bytes: serialized.text.length };
-  // The text is parsed and written again to drop white space and repeated keys, which the validation did not count.
+  // Parse and serialise the text again, to drop white space and repeated keys. The size check above did not count them.
   const copy = JsonText.from(new JsonText(serialized.text).parseExact());
   return { value: copy, bytes: copy.text.length };
 };

@@ -28,7 +28,7 @@ export const substitutesOf = (original: Settlement, error: unknown, needsResult:
   return needsResult ? [failPlainly(new UnusableResultError(loss))] : withoutResult;
 };
 
-/** A failure without a stack trace, because firewalls also refuse stack traces. */
+/** Builds a failure without a stack trace, because a firewall may refuse a request that contains one. */
 const failPlainly = (thrown: Error): Settlement => ({
   kind: 'fail',
   failure: { error: { message: thrown.message, type: thrown.name }, retryable: false },

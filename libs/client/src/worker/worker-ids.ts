@@ -1,7 +1,7 @@
 /**
- * The default worker id of this process. All workers in the process share it, because a crash takes down all of them,
- * and Spool uses the worker id to separate tasks that may be causing crashes (R33). Two workers of the same queue get
- * different ids, because Spool stores a worker's task types by id.
+ * The default worker id of this process. Spool uses the worker id to keep apart tasks that may be causing crashes
+ * (R33). A crash takes down all workers of a process, so workers of different queues share this id. A second worker of
+ * the same queue adds a suffix, because Spool stores a worker's task types by id.
  */
 let ofProcess: string | undefined;
 const inUse = new Set<string>();

@@ -90,7 +90,7 @@ export class Worker {
   #isIdle = false;
   #isStarted = false;
   #stopping: Promise<void> | null = null;
-  /** Why the worker has stopped. Set by a refused start, or at the end of a stop. */
+  /** Why the worker has stopped. Set when Spool refuses the worker's start, or when `stop` has finished. */
   #stopped: Error | null = null;
 
   /**
@@ -260,8 +260,9 @@ export class Worker {
   }
 
   /**
-   * Reads the queue's keepalive timeout, unless a read is in flight or requests are delayed. The worker sends the value
-   * with its dequeues, because an older service ignores the header that asks for the queue's timeout.
+   * Reads the queue's keepalive timeout, unless a read is in flight or the worker is backing off. Each dequeue asks for
+   * the queue's timeout with a header, but an older service ignores that header. So the worker also sends the value
+   * itself.
    */
   async #readKeepaliveTimeout(): Promise<void> {
     const { client, queue } = this.#settings;

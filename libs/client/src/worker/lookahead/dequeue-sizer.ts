@@ -1,26 +1,35 @@
 import { freshMs, limits, type ItemRefusal, type LeasedTask, type RunningResult } from '@spool/contracts';
 import { SpoolProblem } from '../../errors.js';
 
-/** Slower runs get no lookahead, because a commit per task costs little in comparison. */
+/**
+ * If the average run takes longer than this, lookahead is off. It would save a commit per task, which matters little
+ * for such slow runs.
+ */
 const slowRunMs = 50;
-/** The planned duration of a reservation, well within the second that it may last (A2). */
+/** How long the tasks of one reservation should take in total. This is well within the limit of one second (A2). */
 const plannedMs = 250;
 
-/** The number of members to reserve behind a task. None while the duration of runs is unknown (`averageRunMs` null). */
+/**
+ * How many further tasks of a thread to reserve with each dequeued task. Returns 0 while the duration of runs is
+ * unknown (`averageRunMs` null).
+ */
 export const lookaheadCount = (lookahead: number, averageRunMs: number | null): number =>
   averageRunMs === null || averageRunMs > slowRunMs
     ? 0
     : Math.min(lookahead, Math.floor(plannedMs / Math.max(averageRunMs, 1)));
 
 /**
- * The budget is the number of reserved members to ask for in one response. This maximum keeps those members and the
- * dequeued tasks within one report.
+ * The budget is the total number of reserved tasks that one dequeue asks for. With this maximum, a single request can
+ * still report both the reserved and the dequeued tasks.
  */
 const maxBudget = 800;
 const firstBudget = 256;
-/** With fewer members, the fixed cost of a transaction outweighs what reservations save. */
+/** The smallest budget. With fewer reserved tasks, the fixed cost of a transaction outweighs what reservations save. */
 const minBudget = 128;
-/** After this many late responses in a row at the smallest budget, lookahead pauses, because it only adds requests. */
+/**
+ * Lookahead is paused after this many late responses in a row at the smallest budget. No reserved task may start after
+ * a late response, so lookahead then only adds requests.
+ */
 const maxFutileResponses = 3;
 const betweenPollsMs = 1_000;
 const latePauseMs = 10_000;
@@ -40,9 +49,10 @@ const refusesLookahead = (error: unknown): boolean =>
   );
 
 /**
- * Chooses dequeue sizes. Reservations should be long, but the response must arrive while the reserved members may still
- * start. Response times also depend on other workers' requests, so the budget adapts like a TCP window: it grows after
- * fast responses and halves after late ones.
+ * Chooses how many tasks a dequeue leases, and how many it reserves. Long reservations are efficient, but reserved
+ * tasks may start only for a short time, so the response must arrive quickly. Response times also depend on other
+ * workers' requests. The budget of reserved tasks therefore adapts like a TCP window: it grows after fast responses and
+ * halves after late ones.
  */
 export class DequeueSizer {
   #reservedPerTask = 0;
@@ -57,7 +67,7 @@ export class DequeueSizer {
 
   constructor(private readonly cap: number) {}
 
-  /** The average number of members reserved per task in the last non-empty dequeue. It is 0 without lookahead. */
+  /** The average number of reserved tasks per leased task in the last non-empty dequeue. It is 0 without lookahead. */
   get reservedPerTask(): number {
     return this.#reservedPerTask;
   }
@@ -67,7 +77,9 @@ export class DequeueSizer {
     this.#expectedPerTask = ofQueue;
   }
 
-  /** The size of a dequeue for `free` slots. If it asks for fewer tasks, further dequeues fill the remaining slots. */
+  /**
+   * The size of a dequeue for `free` slots. If `max` is less than `free`, further dequeues fill the remaining slots.
+   */
   sizeOf(free: number, averageRunMs: number | null, nowMs: number): DequeueSize {
     const budget = Math.floor(this.#budget);
     const usable = Math.max(this.#runsBetweenFollowUps, this.#runsSinceFollowUps);
@@ -90,8 +102,8 @@ export class DequeueSizer {
   }
 
   /**
-   * Tracks how often runs have follow-ups. Such a run ends its reservation, which wastes the members behind it and
-   * their rate tokens.
+   * Tracks how often runs have follow-ups. Such a run ends its reservation, so the remaining tasks were reserved in
+   * vain, and their rate limit tokens are wasted.
    */
   noteRun(hasFollowUps: boolean): void {
     if (hasFollowUps) this.#runsBetweenFollowUps = this.#runsSinceFollowUps;
@@ -116,7 +128,10 @@ export class DequeueSizer {
     if (listing !== undefined) this.noteDuration('report', sentAtMs + (listing.waitedMs ?? 0), nowMs);
   }
 
-  /** Whether to skip a poll, because the next report will dequeue anyway. Every extra request delays the others. */
+  /**
+   * Whether to skip a poll, because the request that settles a reservation will dequeue anyway. Every extra request
+   * delays the worker's other requests.
+   */
   defersPoll(nowMs: number): boolean {
     return this.#reservedPerTask > 0 && nowMs - this.#polledAtMs < betweenPollsMs;
   }
@@ -126,14 +141,16 @@ export class DequeueSizer {
     if (tasks.length === 0) return;
     const reserved = tasks.reduce((sum, { reservation }) => sum + (reservation?.length ?? 0), 0);
     this.#reservedPerTask = reserved / tasks.length;
-    // The response reached its limit of reserved members, so fewer tasks would have got longer reservations.
+    // Spool limits the total number of reserved tasks in a response. If that limit was reached, the reservations were
+    // cut short, so expect longer ones from a dequeue of fewer tasks.
     const wasShared = reserved + tasks.length > limits.reservedMembers;
     if (lookahead !== undefined) this.#expectedPerTask = (wasShared ? 4 : 1) * this.#reservedPerTask;
   }
 
   /**
-   * Adjusts the budget according to how long ago Spool confirmed the members in a response. A late report halves the
-   * budget, because it can end the reservation. A late dequeue does not, because it costs only one extra report.
+   * Adjusts the budget of reserved tasks when a response arrives. The response is late if Spool confirmed its reserved
+   * tasks so long ago that they may no longer start. A late response to a report halves the budget, because it can end
+   * the reservation. A late response to a dequeue does not, because it costs only one extra report.
    */
   noteDuration(call: 'dequeue' | 'report', confirmedAtMs: number, nowMs: number): void {
     const durationMs = nowMs - confirmedAtMs;
@@ -143,7 +160,7 @@ export class DequeueSizer {
       this.#budget = Math.max(minBudget, Math.min(maxBudget, factor * this.#budget));
       return;
     }
-    // A request that was already in flight at the last halving does not show the effect of that halving.
+    // Do not halve the budget for a request that was in flight at the last halving. It still reflects the old budget.
     if (call === 'dequeue' || confirmedAtMs < this.#halvedAtMs) return;
     if (this.#budget === minBudget) this.#futileResponses += 1;
     this.#halvedAtMs = nowMs;

@@ -11,14 +11,14 @@ export interface ReporterParts extends BatchParts {
   readonly reservations: Reservations;
 }
 
-/** A report that names a running member, and so keeps its lease. */
+/** A report that names one of the reservation's tasks as running, so that the lease continues. */
 export type RunningReport = Report & { readonly running: HeldTask };
 
 export const namesRunning = (report: Report): report is RunningReport => report.running !== null;
 
 /**
- * Sends the reports for reservations that are still running. These requests do not dequeue, because a slower response
- * would use up the short time in which the confirmed members may start (A4).
+ * Sends the reports for reservations that are still running. Each response confirms the reserved tasks, which may then
+ * start only for a short time (A4). These requests do not dequeue, because a slower response would use up that time.
  */
 export class Reporter {
   #inFlight = 0;
@@ -43,7 +43,8 @@ export class Reporter {
     try {
       const body = { ...batch.items, running };
       const response = await settings.client.tasks.exchange(settings.queue, body, options);
-      // Resend completions that got a conflict: Spool applies none of a report whose running member is gone (A3).
+      // Resend completions that got a conflict. If the task that a report names as running is gone, Spool refuses the
+      // whole report, including its valid completions (A3).
       batch.applyExchange(response, { keepsConflicts: true });
       const results = response.running ?? [];
       const nowMs = performance.now();
@@ -69,7 +70,7 @@ export class Reporter {
     const { leases, reservations } = this.parts;
     if (result?.status !== 'ok' || result.id !== running.task.id) {
       reservation.refuse(running);
-      // If the member has already finished, the response to its settlement decides whether it is lost.
+      // If the task has already finished, the response to its settlement decides whether its lease is lost.
       if (running.stage === 'running') leases.lose(running, 'refused');
       return;
     }

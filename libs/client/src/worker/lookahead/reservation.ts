@@ -3,11 +3,11 @@ import type { HeldTask, HeldTasks, SharedLease } from '../held-task.js';
 import { maxRequestBytes } from '../planning.js';
 import { followUpCountOf } from '../settlement.js';
 
-/** What one request tells Spool about a reservation: which members have finished, and which is running (A3). */
+/** What one request tells Spool about a reservation: which of its tasks have finished, and which is running (A3). */
 export interface Report {
   readonly reservation: Reservation;
   readonly settled: readonly HeldTask[];
-  /** The member that the report names as running; null if the report ends the lease. */
+  /** The task that the report names as running; null if the report ends the lease. */
   readonly running: HeldTask | null;
   readonly handBack: boolean;
   readonly bytes: number;
@@ -15,7 +15,7 @@ export interface Report {
   readonly isSentAlone: boolean;
 }
 
-/** The members that a dequeue reserved behind a task. */
+/** The further tasks of a thread that a dequeue reserved together with a leased task. */
 export interface Reserved {
   readonly members: readonly LeasedTask[];
   readonly confirmedAtMs: number;
@@ -27,9 +27,11 @@ const bytesOf = (members: readonly HeldTask[]): number =>
   members.reduce((sum, { settlement }) => sum + (settlement?.bytes ?? 0), 0);
 
 /**
- * A lease whose task has begun, with the members reserved behind it. The class decides which member may start (A4), and
- * what to report. A report names a member as running only after it has begun. Naming it earlier would start it in
- * Spool, even if a command has since stopped the reservation (A5).
+ * A leased task that has begun, and the later tasks of its thread that are reserved under the same lease. All these
+ * tasks are the reservation's members. The class decides which member may start (A4), and what to report.
+ *
+ * A report names a member as running only after its handler has begun. Spool treats a named member as started, even if
+ * a command such as a pause has since stopped the reservation (A5).
  */
 export class Reservation implements SharedLease {
   #current: HeldTask | null;
@@ -42,7 +44,9 @@ export class Reservation implements SharedLease {
   #lastStartMs: number;
   /** The members that may still start, in reverse order. */
   #ahead: LeasedTask[];
-  /** A lower bound on the time at which Spool last confirmed the members in `#ahead`. */
+  /**
+   * When Spool last confirmed that the members in `#ahead` are reserved. The true time may be later, but not earlier.
+   */
   #confirmedAtMs: number;
   #lateResults = 0;
   /** Members that were reported as running, but that Spool refused. They may still be settled. */
@@ -79,7 +83,9 @@ export class Reservation implements SharedLease {
     return this.#ahead.at(-1);
   }
 
-  /** Whether the reservation is between two members. It keeps its slot during that time. */
+  /**
+   * Whether one member has finished and the next has not begun. The reservation keeps its concurrency slot meanwhile.
+   */
   get isPaused(): boolean {
     return this.#current === null && this.#ahead.length > 0;
   }
@@ -122,8 +128,9 @@ export class Reservation implements SharedLease {
   }
 
   /**
-   * When the next report is due. It is due earlier if the remaining members cannot all start before their confirmation
-   * is stale.
+   * When the next report is due. Members may start only within `freshMs` of Spool's last confirmation, which a report
+   * renews. The report is due at the end of that period, or halfway through if the remaining members would not all
+   * start in time.
    */
   dueAtMs(averageRunMs: number): number {
     if (this.#isReporting) return Number.POSITIVE_INFINITY;
@@ -144,7 +151,8 @@ export class Reservation implements SharedLease {
     const { members } = this;
     const fitting = this.#fitting(members);
     const canBeNamed = (member: HeldTask): boolean => !this.#refused.has(member);
-    // Between two members, the finished member is reported as running to keep the lease. The next report settles it.
+    // The lease continues only if the report names a running member. If the next member has not begun yet, name the one
+    // that has just finished. The next report settles it.
     const running =
       members.slice(fitting).find(canBeNamed) ?? (this.hasEnded ? null : members.findLast(canBeNamed));
     if (running === undefined) return null;
@@ -165,7 +173,7 @@ export class Reservation implements SharedLease {
     };
   }
 
-  /** No further report is due until {@link endReport}. */
+  /** Marks a report as in flight. No further report is due until {@link endReport}. */
   beginReport(): void {
     this.#isReporting = true;
   }
@@ -196,7 +204,7 @@ export class Reservation implements SharedLease {
     this.close();
   }
 
-  /** How many of the first members one exchange can settle. An exchange cannot carry a release. */
+  /** How many members, counted from the first, one exchange can settle. An exchange cannot carry a release. */
   #fitting(members: readonly HeldTask[]): number {
     let bytes = 0;
     const end = members.findIndex(({ settlement }, place) => {

@@ -24,12 +24,14 @@ export class Reservations {
     return this.#all.size === 0;
   }
 
-  /** The reservations that are between two members, and keep their slots. */
+  /** The reservations that have finished one task and not yet begun the next. Each keeps its concurrency slot. */
   get paused(): Reservation[] {
     return this.#all.size === 0 ? [] : [...this.#all].filter(({ isPaused }) => isPaused);
   }
 
-  /** Registers a dequeued task that has reserved members. The reservation opens when the task starts. */
+  /**
+   * Registers a dequeued task and the tasks reserved behind it. The reservation opens when the dequeued task starts.
+   */
   hold(leased: LeasedTask, grant: Grant, sentAtMs: number): HeldTask {
     const { reservation: members = [], waitedMs = 0, ...task } = leased;
     const first = this.held.add(task, grant);
@@ -90,15 +92,15 @@ export class Reservations {
   }
 
   /**
-   * Closes the reservations in a failed request. Their reports are sent again later, and then include any members that
-   * have finished meanwhile.
+   * Handles a failed request that carried reports. Their reservations start no further tasks. The reports are sent
+   * again later, and then include any tasks that have finished meanwhile.
    */
   async failReports(reports: readonly Report[], error: unknown, batch: SettlementBatch): Promise<void> {
     for (const { reservation } of reports) reservation.close();
     const isRefused = (await batch.retryExchange(error)) || isRefusal(error);
     for (const { reservation, isSentAlone } of reports) {
       if (isRefused) reservation.isolate();
-      // The whole reservation is lost, because no member can be settled without the members before it.
+      // The whole reservation is lost, because its later tasks cannot be settled before the refused one.
       if (isSentAlone && isInvalidRequest(error))
         for (const member of reservation.members) this.leases.lose(member, 'refused');
     }
