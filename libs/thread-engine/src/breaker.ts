@@ -10,7 +10,7 @@ export interface BreakerPolicy {
   readonly errorTypes: readonly string[];
 }
 
-/** The attempts that ended within a tenth of the window. */
+/** The counts of the attempts that ended in one slice of time. A slice lasts a tenth of the policy's `windowMs`. */
 interface WindowSlice {
   readonly fromMs: number;
   readonly attempts: number;
@@ -43,14 +43,15 @@ export type Breaker = ClosedBreaker | OpenBreaker;
 export const newBreaker: Breaker = { state: 'closed', sinceMs: null, slices: [] };
 
 /**
- * Opens a breaker. If it is already open, its timestamps are kept, so a command cannot add or delay a probe (B2, B6).
+ * Opens a breaker. If it is already open, its timestamps are kept, so that opening it again can neither add nor delay a
+ * probe (B2, B6).
  */
 export const openBreaker = (breaker: Breaker, reason: string | null, nowMs: number): Breaker =>
   breaker.state === 'open'
     ? { ...breaker, reason: reason ?? breaker.reason }
     : { state: 'open', sinceMs: nowMs, probedAtMs: nowMs, reason };
 
-/** Closes an open breaker, with an empty window (B3, B6). */
+/** Closes an open breaker, which then counts attempts from zero (B3, B6). */
 export const closeBreaker = (breaker: Breaker, nowMs: number): Breaker =>
   breaker.state === 'open' ? { state: 'closed', sinceMs: nowMs, slices: [] } : breaker;
 
@@ -79,8 +80,8 @@ export const wasProbed = ({ probedIds = [] }: OpenBreaker, taskId: string): bool
   probedIds.includes(taskId);
 
 /**
- * Chooses the first ready task that was not probed lately, or else the task that was probed longest ago (B2). Otherwise
- * a task that always fails and is always first would keep the breaker open.
+ * Chooses the next probe: the first ready task that was not probed lately, or else the task that was probed longest ago
+ * (B2). If the first task were always chosen, one task that always fails could keep the breaker open.
  */
 export const chooseProbe = <Task extends { readonly id: string }>(
   { probedIds = [] }: OpenBreaker,
@@ -127,7 +128,10 @@ const isFailure = ({ errorTypes }: BreakerPolicy, { failure }: EndedAttempt): bo
 
 const windowSlices = 10;
 
-/** Adds attempts to the window, and drops the expired slices. If the clock has stepped back, future slices go too. */
+/**
+ * Adds attempts to the sliding window, and drops the slices older than `windowMs`. If the clock has stepped back,
+ * slices that now lie in the future are dropped too.
+ */
 const slide = (slices: readonly WindowSlice[], added: WindowSlice, windowMs: number): WindowSlice[] => {
   const kept = slices.filter(({ fromMs }) => fromMs > added.fromMs - windowMs && fromMs <= added.fromMs);
   const last = kept.at(-1);
@@ -166,7 +170,10 @@ const breakerAfter = (
     : { ...breaker, slices };
 };
 
-/** Each refund raises a task's `maxAttempts` by one. This cap stops a failing task from being retried for ever. */
+/**
+ * The highest `maxAttempts` that refunds can reach. An attempt that fails during an outage is refunded by raising the
+ * task's `maxAttempts` by one. Without a cap, a failing task could be retried for ever.
+ */
 const mostAttempts = 1_000;
 
 /** Applies a batch of ended attempts to a breaker (B1, B3). Returns the new breaker and the attempts to refund (B5). */
