@@ -11,7 +11,7 @@ import { ApiKeyAccess } from './api-key-access.js';
 import { checkOrigin } from './check-origin.js';
 
 const howToAuthenticate = 'Send an API key as "Authorization: Bearer <key>", or sign in.';
-/** The same message for every reason, so that it reveals nothing about a key. */
+/** The message for every refused API key. It does not say which reason applies, so it reveals nothing about the key. */
 const refusedKey = 'This API key is unknown, revoked or expired.';
 const endedSession = 'This session has ended: sign in again.';
 

@@ -24,12 +24,12 @@ declare module 'fastify' {
     caller: Caller | null;
     /** The response to the request; null before it is admitted. */
     openResponse: OpenResponse | null;
-    /** The request's share of the load; null before it is admitted. */
+    /** The load shedder's record of this request; null before the request is admitted. */
     load: LoadShare | null;
   }
 }
 
-/** The parts that the hooks of the HTTP server use. */
+/** The services and settings that the HTTP server's hooks depend on. */
 export interface HookParts extends AccessParts {
   readonly connections: OpenConnections;
   readonly load: LoadShedder;
@@ -98,7 +98,8 @@ export const useHooks = (server: FastifyInstance, parts: HookParts): void => {
     // Wait for the other requests in this turn of the event loop. Running each step for all of them together makes
     // better use of the CPU caches. It also gives a small body time to arrive.
     await endOfTurn();
-    // A pipelined long poll waits for the earlier responses on its connection, because it cannot deliver a task sooner.
+    // With HTTP pipelining, a response cannot be sent before the earlier responses on its connection. A long poll waits
+    // for those here, so that it does not claim a task that it cannot deliver yet.
     if (isWaitingRoute(request)) await openResponseOf(request).turn();
     if (!request.is404) {
       await checkAccess(parts, request, reply);

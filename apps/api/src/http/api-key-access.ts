@@ -19,7 +19,10 @@ const callerOfRecord = (record: ApiKeyRecord): Caller => ({
   sharesThreads: record.sharesThreads,
 });
 
-/** Always compares both the current and the previous secret, so that timing does not reveal which one matched. */
+/**
+ * Whether `secret` is the API key's current or previous secret. Both are always compared, so that timing does not
+ * reveal which one matched.
+ */
 const hasSecret = ({ secretHash, previousSecretHash }: ApiKeyRecord, secret: string): boolean => {
   const isNew = secretMatches(secret, secretHash);
   const isOld = previousSecretHash !== null && secretMatches(secret, previousSecretHash);
@@ -57,7 +60,10 @@ export class ApiKeyAccess {
     return entry.caller;
   }
 
-  /** The caller of a key whose record has just been read; null when the secret does not match. */
+  /**
+   * Returns the caller for an API key record that has already been read. Returns null if the key has expired or
+   * `secret` does not match.
+   */
   callerBy(record: ApiKeyRecord, secret: string): Caller | null {
     return this.isValid(record, secret) ? callerOfRecord(record) : null;
   }

@@ -7,14 +7,17 @@ import type { LastKnownCallers } from './last-known-callers.js';
 import { RateLimits } from './rate-limits.js';
 import { checkAccept } from './responses.js';
 
-/** The parts that decide whether a caller may make a call. */
+/** The services that authenticate callers and limit their request rates. */
 export interface AccessParts {
   readonly access: AccessControl;
   readonly lastKnownCallers: LastKnownCallers;
   readonly rates: RateLimits;
 }
 
-/** Runs before the body is read: the bytes of an unauthenticated caller are never parsed. */
+/**
+ * Authenticates the caller, and checks its rate limit and permission. This runs before the body is read, so an
+ * unauthenticated caller's body is never parsed.
+ */
 export const checkAccess = async (
   parts: AccessParts,
   request: FastifyRequest,

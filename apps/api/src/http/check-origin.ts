@@ -14,9 +14,10 @@ const headerText = (value: string | string[] | undefined): string | undefined =>
   Array.isArray(value) ? value.join(',') : value;
 
 /**
- * Refuses a state-changing request that another site's page made with an operator's session. Every browser that
- * supports SameSite cookies sends Origin with such requests. Without it, Sec-Fetch-Site must be `same-origin`. A
- * request with neither header comes from a program that holds the cookie itself.
+ * Guards against CSRF: refuses a state-changing request that another site's page made with an operator's session. Every
+ * browser that supports SameSite cookies sends `Origin` with such requests. If `Origin` is missing, `Sec-Fetch-Site`
+ * must be `same-origin`. A request with neither header is allowed, because it comes from a program that has the session
+ * cookie, not from a browser.
  */
 export const checkOrigin = (request: FastifyRequest, publicUrl: string | null): void => {
   if (safeMethods.has(request.method)) return;

@@ -5,7 +5,7 @@ const mappedIpv4 = /^::ffff:(?:0:)?([0-9.]+)$/i;
 const mappedIpv4Groups = /^\[::ffff:([0-9a-f]{1,4}):([0-9a-f]{1,4})\]$/;
 const bracketed = /^\[([^\]]*)\](?::[0-9]{1,5})?$/;
 const ipv4WithPort = /^([0-9.]+):[0-9]{1,5}$/;
-/** Longer than any address with a zone and a port. */
+/** The maximum length of a text to parse as an IP address. Any real address is shorter, even with a zone and a port. */
 const longestAddress = 100;
 
 const ipv4OfGroups = (high: string, low: string): string =>
@@ -61,7 +61,10 @@ const addressesOfForwarded = (header: string): string[] =>
     return quoted ?? plain ?? '';
   });
 
-/** Returns the addresses that follow the last invalid entry. Nothing before an invalid entry can be trusted. */
+/**
+ * Returns the end of a list of forwarded addresses, after its last invalid entry. Each proxy appends to the list, so
+ * nothing before an invalid entry can be trusted.
+ */
 const believable = (texts: readonly string[]): string[] => {
   const addresses: string[] = [];
   for (const text of texts.toReversed()) {

@@ -40,7 +40,10 @@ export interface Compacting {
   readonly keepsNumbers: boolean;
 }
 
-/** Each method reads one part of the text, and returns false to give up. */
+/**
+ * Validates and compacts JSON text in one pass. Each parsing method consumes one JSON construct, and returns false if
+ * the text must be left to the regular parser.
+ */
 class Compactor {
   /** The extracted payloads, results and progress as compact JSON. The output refers to them as `[0]`, `[1]`, etc. */
   readonly members: string[] = [];
@@ -62,7 +65,7 @@ class Compactor {
     return this.takeOutput();
   }
 
-  /** `hasItems` is true for a top-level field of a batch, and for the elements of such a field. */
+  /** Reads any JSON value. `hasItems` is true if the value may be a batch's list of items, or one of those items. */
   private value(depth: number, hasItems = false): boolean {
     const code = this.next();
     if (code === quote) return this.string();
@@ -75,7 +78,10 @@ class Compactor {
     return true;
   }
 
-  /** `isTask` is true for the body and for batch items. Their `payload`, `result` and `progress` are extracted. */
+  /**
+   * Reads an object. `isTask` is true for the request body and for an item of a batch. The `payload`, `result` and
+   * `progress` of such an object are extracted into `members`.
+   */
   private object(depth: number, isTask: boolean): boolean {
     this.at += 1;
     if (depth > limits.payloadLevels) return false;
@@ -135,7 +141,7 @@ class Compactor {
     let at = start + 1;
     let hasEscapes = false;
     for (let code = text.charCodeAt(at); code !== quote; code = text.charCodeAt(++at)) {
-      // This also catches the end of the text, where `charCodeAt` returns NaN.
+      // Give up on a control character. The negated test also catches the end of the text, where `code` is NaN.
       if (!(code >= space)) return false;
       if (code !== backslash) continue;
       hasEscapes = true;
@@ -191,7 +197,7 @@ class Compactor {
     return true;
   }
 
-  /** Replaces the text from `start` to the current position in the output. */
+  /** Writes `replacement` to the output in place of the input between `start` and the current position. */
   private replace(start: number, replacement: string): void {
     this.output += this.text.slice(this.copied, start) + replacement;
     this.copied = this.at;
@@ -209,8 +215,8 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * Parses a body or an item of a batch. Each payload, result or progress that is an object or a list becomes a {@link
- * PreparedJson}. Returns null if the compactor gives up.
+ * Parses a request body or an item of a batch. Objects and arrays in `payload`, `result` and `progress` stay as text,
+ * wrapped in a {@link PreparedJson}. Returns null if the text needs the regular parser.
  */
 export const parseCompact = (text: string, options: Compacting): Record<string, unknown> | null => {
   const compactor = new Compactor(text, options);

@@ -22,11 +22,17 @@ const scope = 'idempotency';
 export interface Idempotency {
   /** A digest of the caller and its key, in hexadecimal. */
   readonly digest: string;
-  /** A digest of the credentials and the whole request. It encrypts the stored result, which may contain a secret. */
+  /**
+   * The encryption key for the stored result, which may contain a secret. It is a digest of the credentials and the
+   * whole request.
+   */
   readonly secret: Buffer;
 }
 
-/** A `JSON.stringify` replacer that normalises the numbers in payloads, which are JSON strings after validation. */
+/**
+ * A `JSON.stringify` replacer that normalises how the numbers in payloads are written, so that equal requests get the
+ * same digest. In a validated body, each payload is a string of JSON text.
+ */
 const withComparableTexts = (name: string, value: unknown): unknown =>
   typeof value === 'string' && jsonMembers.has(name) ? comparableText(value) : value;
 

@@ -58,8 +58,11 @@ const needsIds = ({ tasks, audit, idempotency }: EnqueueCall): boolean =>
 
 /**
  * Enqueues the calls' tasks. A plain enqueue takes two round trips: the first locks, and the second writes and commits.
- * Dedup keys and threads are locked based on the cached queues, and the transaction is retried if a queue has changed.
- * `checkEarlierLocks` runs after the first round trip. If it throws, its error takes precedence over any refusal.
+ * To avoid reading the queues first, it works from their cached settings. The transaction is retried if those turn out
+ * to be stale.
+ *
+ * `checkEarlierLocks` lets the caller check the result of locks that it requested before this call. It runs after the
+ * first round trip, and an error from it takes precedence over any refusal.
  */
 export const enqueueIn = async (
   transaction: TaskTransaction,
@@ -95,8 +98,8 @@ export const enqueueIn = async (
     queue: requireUnchanged(part.queue, queues),
   }));
   CallsRefused.throwIfAny(refusals);
-  // Only one insert per transaction can get its generated ids with the commit. If a claim follows, its lease insert
-  // needs that, so the task ids are fetched now.
+  // The commit's round trip can return the generated ids of only one insert. If this transaction also claims tasks,
+  // that must be the insert of the leases, so the task ids are fetched now.
   const isClaiming = direct?.takeCallersFor(placement.tasks) === true;
   const ids = await insertPlaced(transaction, placement, { needsIds: !isPlain || isClaiming });
   const inserted = { parts, placed: placement.tasks, ids };
@@ -172,8 +175,8 @@ const recordAudit = (sql: Sql, { queue, calls, sources, ids }: EnqueuedInQueue):
 };
 
 /**
- * Builds each call's response. For a plain enqueue the task ids arrive with the commit, so calling this earlier costs
- * an extra round trip.
+ * Builds each call's response. Call it after the commit where possible: a plain enqueue receives its task ids with the
+ * commit, and fetching them sooner costs an extra round trip.
  */
 export const responsesOf = async (enqueued: Enqueued): Promise<Map<EnqueueCall, EnqueuedTask[]>> =>
   new Map(

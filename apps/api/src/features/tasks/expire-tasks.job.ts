@@ -24,13 +24,14 @@ import { LOGGER } from '../../telemetry/logger.js';
 
 const tasksPerTransaction = 500;
 /**
- * How often to recheck an expired task that a lease has reserved. Polling is needed because ending a reservation does
- * not write to the task's row.
+ * How often to recheck an expired task that a worker has reserved to run next. It cannot be removed until the
+ * reservation ends. That has to be polled for, because ending a reservation does not write to the task's row.
  */
 const listedAgainMs = 500;
 /**
- * How often to recheck other expired tasks that cannot be removed yet, in case their queue's settings change. A task
- * that returns to its queue or becomes its thread's head is rechecked at once.
+ * How often to recheck an expired task that cannot be removed yet because it is running or must wait for its turn in
+ * its thread. This only has to catch changes of the queue's settings. A task that returns to its queue or becomes its
+ * thread's head is rechecked at once.
  */
 const othersAgainMs = 60_000;
 const retryMs = 5_000;

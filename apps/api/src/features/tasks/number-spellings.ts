@@ -10,8 +10,9 @@ const mostCharacters = 1_000;
 const tooMany = false;
 
 /**
- * Lists how a payload spells its numbers. A number that already has the normalised spelling gets an empty entry.
- * Returns null if all numbers have that spelling.
+ * Returns a comma-separated list of a payload's numbers, exactly as they are written. The entry is empty for a number
+ * that is already in normalised form. Returns null if all numbers are in that form, and `tooMany` if the list is too
+ * long.
  */
 export const spellingsOf = (payload: string): string | null | typeof tooMany => {
   if (comparableText(payload) === payload) return null;

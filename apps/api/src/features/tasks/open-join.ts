@@ -28,8 +28,8 @@ export const openJoin = async (
 };
 
 /**
- * Throws `dedup_conflict` if a join's batch contains a duplicate (J4). The original task may already have ended, or may
- * belong to another join.
+ * Throws `dedup_conflict` if a join's batch contains a duplicate of an earlier task (J4). The join cannot wait for that
+ * earlier task instead, because it may have ended already or belong to another join.
  */
 export const requireAllNew = ({ sources }: Deduplicated): void => {
   const index = sources.findIndex(({ kind }) => kind !== 'new');

@@ -56,7 +56,8 @@ export class TaskLogsService {
       const locked = await loadLockedTasks(transaction, [id], { areLeased: false });
       const task = locked.tasks.get(id);
       const lease = locked.leases.get(task?.threadKey ?? '') ?? null;
-      // Reserved tasks may log too, because a worker can start such a task before reporting it as running (A3).
+      // A worker may also log for a task that it has only reserved, because it can start such a task before reporting
+      // it as running (A3).
       const isReserved = task !== undefined && hasReserved(lease ?? undefined, id);
       const holders = isReserved ? new Map([[id, { queueId: task.queueId, lease }]]) : locked.tasks;
       for (const { state } of await withTokenStates(sql, holders, locked.queues, [

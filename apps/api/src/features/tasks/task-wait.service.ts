@@ -74,7 +74,8 @@ export class EndWaiters {
         const tookMs = performance.now() - startedAtMs;
         restMs = Math.min(longestRestMs, Math.max(pollEveryMs, restPerSearchTime * tookMs));
       } catch {
-        // The error is ignored. If the database is still down after the wait, the caller's own read reports that.
+        // Ignore the error and poll again later. Each caller reads its task when its wait ends, and gets an error then
+        // if the database is still down.
         restMs = longestRestMs;
       }
     }
@@ -118,8 +119,8 @@ export class TaskWaitService {
   }
 
   /**
-   * Marks a live task as awaited, so that its outcome stays readable. Returns false if the task is not live or the
-   * caller may not see it.
+   * Marks a live task as awaited, so that its outcome can be read even if its queue does not retain ended tasks.
+   * Returns false if the task is not live or the caller may not see it.
    */
   private async prepareWait(id: string, caller: Caller): Promise<boolean> {
     const mark = await this.database.read(async (sql) => {

@@ -14,25 +14,24 @@ export const tasksJobs = [ExpireTasks];
 /**
  * Enqueues, reads, changes and awaits single tasks, and keeps their logs.
  *
- * A job (`features/tasks/expire-tasks.job.ts`) removes expired tasks through `changeTasks`, as a death or a
- * cancellation. A claim skips expired tasks, so no task starts late even when the job is behind. Some expired
- * tasks cannot leave yet, for example a task in progress. The job looks at such a task again when the task
- * waits again or becomes the head of its thread.
- *
- * No column marks an expired task. `store/tasks/expired-tasks.ts` recognises an expired task by the row's
+ * A job (`features/tasks/expire-tasks.job.ts`) removes expired tasks through `changeTasks`, which marks them as dead or
+ * cancelled. Claims skip expired tasks, so none starts even when the job is behind. Some expired tasks cannot be
+ * removed yet, for example a task in progress. The job rechecks such a task when it returns to its queue or becomes the
+ * head of its thread. No column marks a task as expired: `store/tasks/expired-tasks.ts` infers that from the row's
  * times and error.
  *
- * An enqueue into a queue with `maxLive` sums the queue's counters without a lock. The engine decides which
- * of the enqueues in the transaction still fit into the queue (`features/tasks/queue-full.ts`). No index
- * includes a task's `limitKey`, so `store/queues/key-backlogs.ts` samples a large queue to find the keys that
- * fill it.
+ * If a queue limits its size with `maxLive`, an enqueue reads the size from the queue's counters, without a lock. The
+ * engine decides which of the transaction's enqueues still fit (`features/tasks/queue-full.ts`). To show which limit
+ * keys fill a large queue, `store/queues/key-backlogs.ts` samples its tasks, because no index includes `limitKey`.
  *
- * Payloads, results and progress are stored as text. `http/compact-json.ts` writes that text for an ordinary
- * large payload without parsing the payload. Where the service must parse that text, it uses
- * `shared/exact-json.ts`. A transaction passes each new text to `noteStored`. If an older release would
- * change a number in the text, the transaction records that older releases must not run. The client writes
- * and parses its bodies in `json-text.ts`, and the console reads payloads as text. The command line holds a
- * `JsonText` for each number that parsing would change, so it writes payloads with `jsonOf`.
+ * Payloads, results and progress are stored as JSON text, and their numbers must not change on the way:
+ * - `http/compact-json.ts` produces the stored text of a typical large payload without parsing it into values.
+ * - Where the service must parse the text, it uses `shared/exact-json.ts`.
+ * - A transaction passes each new text to `noteStored`. If an older release would change a number in that text, the
+ *   transaction records that older releases must not run.
+ * - The client writes and parses its bodies in `json-text.ts`, and the console reads payloads as text.
+ * - The command line wraps each number that parsing would change in a `JsonText`, so it must write payloads with
+ *   `jsonOf`.
  */
 @Module({
   imports: [CoreModule, HttpModule],

@@ -226,8 +226,9 @@ const causesOfLimits = async (sql: Sql, ready: TaskRecord): Promise<Cause[]> => 
 };
 
 /**
- * Returns what a limited task is waiting for, or null if no limit applies. In order of precedence, that is the end of
- * its key's pause, a breaker probe, a free slot, or the rate limit that frees up last.
+ * Returns the event that a task held back by limits is waiting for, or null if no limit holds it back. The first of
+ * these that applies is returned: the end of its limit key's pause, the breaker's next probe, a free slot, or the time
+ * when all its rate limits allow it.
  */
 const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
   const pause = causes.find(({ code, limitKey }) => code === 'queue_paused' && limitKey !== undefined);
@@ -247,7 +248,7 @@ const nextStepOfLimits = (causes: readonly Cause[]): NextStep | null => {
   return rate === undefined ? null : { code: 'at_time', taskId: rate.taskId, at: rate.until };
 };
 
-/** If a cause is in a queue that the caller may not read, only the cause's code is shown. */
+/** Strips a cause down to its code if it concerns a queue that the caller may not read. */
 const hideCause = (cause: Cause, current: TaskRecord, caller: Caller): Cause => {
   const isAboutCurrent = cause.taskId === current.id || cause.queue === current.queue;
   return isAboutCurrent && !coversQueue(caller, current.queue) ? { code: cause.code, hidden: true } : cause;

@@ -51,8 +51,8 @@ const freshness: Freshness = { factor: 50, leastMs: 250, mostMs: 5_000 };
 export class ActiveThreads {
   private readonly sample = new SharedRead<ActiveSample>(freshness);
   /**
-   * A sample built from incomplete problem facts has its own cache, so that it is not served once the facts are
-   * complete.
+   * A separate cache for samples taken while the problem checks had only partial data (`facts.isComplete` is false).
+   * Keeping them apart ensures that they are not served once the data is complete.
    */
   private readonly sampleOfIncompleteFacts = new SharedRead<ActiveSample>(freshness);
 
@@ -73,7 +73,8 @@ export class ActiveThreads {
       thread === null ? [] : keyOf(thread),
     );
     const stalls = [...groupBy(facts.stalls, ({ thread }) => keyOf(thread))];
-    // Skip idle queues. The facts may be a few seconds old, so an empty queue is still read if it has workers.
+    // Skip idle queues. The task counts in `facts` may be a few seconds old, so a queue that looks empty is still read
+    // if it has workers.
     const idle = facts.queues.filter(
       ({ tasks, workers, overridden }) =>
         workers + tasks.ready + tasks.in_progress + (overridden?.count ?? 0) === 0,

@@ -160,7 +160,7 @@ const inOrderOfFirstRuns = async (sql: Sql, dead: readonly TaskRecord[]): Promis
   return dead.map((task) => ({ firstToken: tokens.get(task.id) ?? null, ...task })).sort(compareFirstRuns);
 };
 
-/** The tasks that an action applies to. A slow search ends early. */
+/** Finds the tasks that the request's action applies to. `isSearched` is false if a slow search ended early. */
 const findTasks = async (sql: Sql, request: ForecastRequest, caller: Caller) => {
   const { action } = request;
   const {
@@ -427,8 +427,9 @@ const playDequeue = async (
 };
 
 /**
- * Returns the ids of a queue's first ready tasks. A queue with limits moves a blocked key's tasks into a separate lane
- * for that key (ADR 37). So this reads the main lane, the first key lanes, and the lanes of keys that may start a task.
+ * Returns the ids of a queue's first ready tasks. In a queue with limits, claims move the tasks of a blocked limit key
+ * from the main lane into a lane for that key (ADR 37). So this reads the main lane, the earliest key lanes whether
+ * blocked or not, and the lanes of keys that may start a task now.
  */
 const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Promise<string[]> => {
   const { reader, queue, room } = queueRoom;
@@ -452,8 +453,8 @@ const findFirstReady = async (sql: Sql, queueRoom: QueueRoom, count: number): Pr
 };
 
 /**
- * The tasks that a queue hands out next. `later` lists the ready tasks that the queue holds back, and then the other
- * tasks by time.
+ * Returns the tasks that a queue would hand out next (`items`), and the first tasks that must wait (`later`). `later`
+ * starts with the ready tasks that are held back, followed by the tasks that are not ready, by scheduled time.
  */
 const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise<NextTasks> => {
   // Tasks that are not ready are read first, so a task that becomes due meanwhile is found twice instead of being
@@ -472,7 +473,8 @@ const readNextTasks = async (sql: Sql, queue: QueueRecord, max: number): Promise
   const whyNot = ({ threadKey, eligibleAtMs, attempt }: TaskRecord): Pick<LaterTask, 'reason' | 'at'> => {
     const hold = holds.get(threadKey ?? '');
     if (hold !== undefined) return { reason: 'thread_held', at: isoTimeOrNull(hold.untilMs) };
-    // Treat the task as not ready, as it was when it was found, even if it has become due since.
+    // `nowMs: -Infinity` keeps the task from counting as ready. It was not ready when it was read, but may have become
+    // due since.
     const phase = phaseOf({ isQueuePaused: false, eligibleAtMs, attempt, nowMs: -Infinity });
     if (phase === 'waiting') return { reason: 'behind_in_thread', at: null };
     return { reason: phase === 'backoff' ? 'backoff' : 'not_due', at: isoTimeOrNull(eligibleAtMs) };

@@ -40,8 +40,8 @@ export class ReconcileThreads implements Job {
   }
 
   /**
-   * Reconciles the next page. While an old snapshot is open, each page has to scan the deleted rows of all ended tasks,
-   * so the job then pauses between pages.
+   * Checks and repairs the next page of rows. The job pauses between pages while a long transaction keeps the database
+   * from purging deleted rows, because each page then has to scan the deleted rows of all ended tasks.
    */
   async run(): Promise<number> {
     const startedAtMs = performance.now();

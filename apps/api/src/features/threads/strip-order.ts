@@ -1,4 +1,7 @@
-/** Decides which sampled threads the list of strips shows, and in which order. `strips.ts` explains what a strip is. */
+/**
+ * Decides which sampled threads the thread list shows, and in which order. Each entry of that list is a strip: a
+ * summary of one thread's ended, current and waiting tasks (see `strips.ts`).
+ */
 import type { ThreadStripQuery } from '@spool/contracts';
 import { stuckOf } from '@spool/thread-engine';
 import type { ThreadFront } from '../../store/threads/thread-fronts.js';
@@ -7,8 +10,8 @@ import type { ActiveSample } from './active-threads.js';
 
 /**
  * The sections of the thread list, in display order. Threads that were paused or held on purpose come after the other
- * stuck threads, so that they do not hide real trouble. `dead` and `held` come from the table of holds, and the other
- * sections from the sample.
+ * stuck threads, so that they do not hide real trouble. `dead` (on hold for a dead task) and `held` are read from the
+ * table of holds. The other sections come from the cached sample of active threads.
  */
 export const parts = { dead: 0, stuck: 1, paused: 2, held: 3, running: 4, next: 5 } as const;
 

@@ -54,8 +54,8 @@ interface Found {
 }
 
 /**
- * Returns the threads to consider for the list. A search by prefix also reads the first matching threads from the
- * database, because the sample may have missed them.
+ * Returns the threads to consider for the list, from the cached sample of active threads. A search by prefix also reads
+ * the first matching threads from the database, because the sample may have missed them.
  */
 const readCandidates = async (sql: Sql, sample: ActiveSample, { prefix, queueIds }: Selection) => {
   if (prefix === null) return { listed: listSample(sample.threads, sample, queueIds), isWhole: false };
@@ -90,7 +90,7 @@ const findActive = async (sql: Sql, sample: ActiveSample, selection: Selection) 
     ({ position }) =>
       shown.includes(position[0]) && (after === null || comparePositions(position, after) > 0),
   );
-  // Use the counts to skip the query for any kind of hold that does not occur.
+  // A hold is either caused by a dead task or placed deliberately. Query each kind only if its count is above zero.
   const hasDeliberate = holds.threads > holds.deaths;
   const dead =
     holds.deaths > 0 ? await findHolds(sql, selection, parts.dead, hasDeliberate ? 'deaths' : 'all') : [];
@@ -178,7 +178,10 @@ export class StripsService {
     private readonly problems: ProblemFactsSource,
   ) {}
 
-  /** Returns a page of thread strips, with the counts of stuck and running threads. Throws `queue_not_found`. */
+  /**
+   * Returns a page of strips (summaries of each thread's ended, current and waiting tasks), with the counts of stuck
+   * and running threads. Throws `queue_not_found`.
+   */
   async list(query: ThreadStripQuery, caller: Caller, reads: Reads): Promise<ThreadStripPage> {
     const page = this.cursors.page('thread-strips', query, [numberValue, timeValue, hexValue]);
     const sample = await this.active.read();
@@ -211,16 +214,16 @@ export class StripsService {
         period,
         tasks: limits.stripTasks,
       });
-      // Empty strips are dropped, because the cached sample could otherwise show the id of a thread that was just
-      // erased.
+      // Drop threads that have nothing left to show. The cached sample may still contain a thread that was just erased,
+      // and its id must not appear.
       const existing = query.show === 'all' ? strips : strips.filter((strip) => !isEmpty(strip));
       return { items: existing, nextCursor, stuck, running, checkedAt: isoTime(nowMs) };
     });
   }
 
   /**
-   * Returns one thread's strip. This also works for an ended thread, as long as its tasks are retained. Throws
-   * `thread_not_found`, `queue_not_found`.
+   * Returns one thread's strip: a summary of its ended, current and waiting tasks. This also works for an ended thread,
+   * as long as its tasks are retained. Throws `thread_not_found`, `queue_not_found`.
    */
   async get({ threadId, queue, taskId }: OneStripQuery, caller: Caller, reads: Reads): Promise<OneStrip> {
     const facts = await this.problems.readPromptly();

@@ -129,8 +129,8 @@ interface Found {
 }
 
 /**
- * Chooses which obstacle to show. A paused queue takes precedence, and then a paused key. A key's own limits are shown
- * only if nothing else is in the way.
+ * Chooses which reason to show for a due task that cannot start. A paused queue takes precedence, and then a paused
+ * limit key. Limits that an operator has set for the key are shown only if there is no other reason.
  */
 const obstacleOf = (
   id: string,
@@ -178,8 +178,8 @@ const toStrip = (parts: Parts, found: Found, { caller, tasks: most }: StripRead)
 };
 
 /**
- * Reads the strips for these threads. Call it within one snapshot, because tasks move between tables. For a thread that
- * has ended, only `ended` is filled.
+ * Reads each thread's strip: a summary of its ended, current and waiting tasks. Call it within one snapshot, because
+ * tasks move between tables. A thread that has ended has only `ended` tasks.
  */
 export const readStrips = async (
   sql: Sql,
@@ -188,8 +188,8 @@ export const readStrips = async (
 ): Promise<ThreadStrip[]> => {
   if (threads.length === 0) return [];
   const keys = threads.map(({ key }) => key);
-  // Read one extra waiting task and one extra ended task, because either list may include the strip's front task. One
-  // more ended task is needed for `hasMoreEnded`.
+  // Read one extra waiting task and one extra ended task, because either list may include the task at the thread's
+  // front, which is shown separately. A second extra ended task tells whether there are more (`hasMoreEnded`).
   const [all, queues, members, ended] = await Promise.all([
     readParts(sql, threads, read),
     listQueues(sql),

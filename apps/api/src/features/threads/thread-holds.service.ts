@@ -43,7 +43,10 @@ import { findQueueOfMember } from '../../store/threads/thread-views.js';
 import { readThreads, type ThreadIdentity, threadKeyOf } from '../../store/threads/threads.js';
 import { findUntakenHolds } from '../../store/sql/untaken-work.js';
 
-/** A cursor position. With `deaths-first`, it also records whether the list is past the holds caused by dead tasks. */
+/**
+ * A cursor position in the list of holds. The sort order `deaths-first` adds `isDeliberate`, which is 1 once the list
+ * has passed the holds caused by dead tasks.
+ */
 type HoldPosition =
   | readonly [heldAtMs: number, key: string]
   | readonly [heldAtMs: number, key: string, isDeliberate: number];
@@ -242,8 +245,8 @@ const resolveDeath = async (
   if (meantId !== undefined && meantId !== id)
     throw new SpoolError('conflict', `The thread is now held by dead task ${id}: look at that task first.`);
   const { dead, queues } = await lockForRestart(transaction.sql, [id]);
-  // Normally the restart itself ends the hold. If the queue's `threadScope` has changed, the task joins a different
-  // thread, so the hold must be ended here.
+  // For a retry, leave the hold in place, because the restart below ends it. The exception is a queue whose
+  // `threadScope` has changed: the restarted task then joins a different thread, so the hold must be ended here.
   const returns =
     action === 'retry' && [...queues.values()].every((queue) => threadScopeOf(queue) === thread.scopeQueueId);
   await changeHold(transaction, thread, (present) => (returns ? present : null));
@@ -273,13 +276,16 @@ const expire = async (transaction: TaskTransaction, seen: readonly ThreadIdentit
   });
 };
 
-/** Removes the dead task's error type from a hold's reason, because the audit log outlives the task (R8). */
+/**
+ * A hold as the audit log records it. If a dead task caused the hold, the task's error type is left out of the reason,
+ * because the audit log outlives the task (R8).
+ */
 const toAuditState = (hold: HoldRecord) =>
   toHoldResponse(hold.deadTaskId === null ? hold : { ...hold, reason: `task ${hold.deadTaskId} died` }, null);
 
 /**
- * Writes the audit entries and notifies event streams. The notice is explicit, because a hold may not change any
- * counter that the streams watch.
+ * Writes the audit entries for changed holds, and notifies the event streams. The streams would not notice by
+ * themselves, because they watch counters that a hold may leave unchanged.
  */
 const recordChanges = async (
   sql: Sql,

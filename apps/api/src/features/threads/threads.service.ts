@@ -58,7 +58,7 @@ export class ThreadsService {
     private readonly pacer: ScanPacer,
   ) {}
 
-  /** A page of the threads that have a member in a queue that the caller may read. Throws `queue_not_found`. */
+  /** Returns a page of the threads that have a task in a queue that the caller may read. Throws `queue_not_found`. */
   list(query: ThreadQuery, caller: Caller, reads: Reads): Promise<Page<ThreadSummary>> {
     const page = this.cursors.page('threads', query, [timeValue, hexValue]);
     const search = reads.readSnapshot(async (sql) => {
@@ -242,7 +242,10 @@ const queuesOfCaller = async (sql: Sql, caller: Caller): Promise<ReadonlyMap<num
   return new Map(queues.map((queue) => [queue.id, queue]));
 };
 
-/** The cursor position after a run. After the run in progress, the list continues with the newest ended run. */
+/**
+ * Returns the cursor position that follows a run in a thread's history. A run in progress has no end time, so it gets
+ * the position just before the newest ended run.
+ */
 const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number] => {
   const { endedAtMs, taskId, attempt } = run;
   return endedAtMs === null ? positionOf(latestRun) : [endedAtMs, taskId, attempt];
@@ -251,8 +254,9 @@ const positionOf = (run: RunPosition | ThreadRunRecord): [number, string, number
 const noTask = '0';
 
 /**
- * Encodes, for the cursor, the task that arrived first among all previous pages. The next page needs that task to
- * detect overtaking, so that the result does not depend on the page size.
+ * Encodes a task's attempt for the history cursor. The cursor carries the earliest-enqueued task of the pages so far,
+ * so that the next page can tell which of its runs overtook that task. Otherwise the result would depend on the page
+ * size.
  */
 const valuesOfTurn = (turn: Turn | null): [string, number, string] => [
   turn?.taskId ?? noTask,
