@@ -12,8 +12,8 @@ import { Keyring } from './shared/keyring.js';
 const failed = 2;
 
 /**
- * Warns of secrets that cannot be decrypted. They are no error, because the restore is complete and the replicas may
- * have keys that this program was not given.
+ * Returns warnings about stored secrets that cannot be decrypted. Such secrets do not fail the restore: the data is
+ * complete, and the replicas may have keys that this program was not given.
  */
 const warningsOfKeys = (server: DatabaseServer): Promise<string[]> =>
   withDatabase(server, async (database) => {

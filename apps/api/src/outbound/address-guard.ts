@@ -14,7 +14,7 @@ import {
   refusalOf,
 } from './address-rules.js';
 
-/** An address that Spool must not contact. The message names the setting, and holds no secret. */
+/** Thrown for an address that Spool must not contact. The message names `SPOOL_PUSH_ALLOW`, and contains no secret. */
 export class AddressRefused extends Error {
   override readonly name = 'AddressRefused';
 }
@@ -43,8 +43,8 @@ const refusalIn = (check: Promise<unknown>): Promise<string | null> =>
  */
 export class AddressGuard {
   /**
-   * The lookups under way. Calls for one host share a lookup, because each hanging lookup holds one of Node's few
-   * threads.
+   * The DNS lookups in progress, by host. Concurrent calls for a host share one lookup, because each hanging lookup
+   * blocks one of the few threads in Node's thread pool.
    */
   private readonly resolving = new Map<string, Promise<readonly LookupAddress[]>>();
 
@@ -73,7 +73,8 @@ export class AddressGuard {
 
   /**
    * Checks a host that is reached through the proxy. The proxy may pick any address of the host, so all addresses must
-   * be allowed. A name that only the proxy can resolve must be listed by name. Throws {@link AddressRefused}.
+   * be allowed. If Spool cannot resolve the host itself, `SPOOL_PUSH_ALLOW` must list the host by name. Throws {@link
+   * AddressRefused}.
    */
   async checkForProxy(host: string, port: number): Promise<void> {
     const rules = { allowed: this.config.pushAllow };

@@ -11,14 +11,15 @@ export interface Answer {
   readonly headers: IncomingHttpHeaders;
   /** The body, or only its start if it is too long. */
   readonly body: Buffer;
-  /** False where the body is too long to keep, or has not ended. */
+  /** Whether `body` is complete. False if the body was too long to keep, did not end, or could not be decompressed. */
   readonly isWhole: boolean;
-  /** False if the body timed out, broke off, or exceeded the most that Spool reads. */
+  /** Whether the response was read to its end. False if it timed out, broke off, or exceeded the size limit. */
   readonly hasEnded: boolean;
 }
 
 /**
- * A request that got no response. After `timeout` and `broken`, the request may have arrived. `message` has no secret.
+ * The result of a request that got no response. If `kind` is `timeout` or `broken`, the server may still have received
+ * the request. `message` contains no secret.
  */
 export interface NoAnswer {
   readonly kind: 'refused' | 'unreachable' | 'timeout' | 'broken';
@@ -29,7 +30,10 @@ export interface NoAnswer {
 
 export type PostResult = Answer | NoAnswer;
 
-/** Twice the limit of a result, because a pretty-printed result is longer than its compact form. */
+/**
+ * How much of a response body is kept. This is twice the size limit of a task's result, because pretty-printed JSON is
+ * longer than its compact form.
+ */
 const keptBytes = 2 * limits.resultBytes;
 /** A socket accepts a request of this size in one write. So if that write fails, nothing of the request was sent. */
 const oneWriteBytes = 8 * 1024;

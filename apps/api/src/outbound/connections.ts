@@ -32,8 +32,11 @@ const nothing = (): void => undefined;
 
 /**
  * The connections to one origin. Each connection goes to an address that the guard has just allowed, or through the
- * proxy. Connections are reused only after a trial has shown that the server keeps them open. The reason is that a
- * request that fails on a closing connection may have reached the handler, and so costs the task an attempt.
+ * proxy.
+ *
+ * Reusing a connection is risky if the server is about to close it: the request fails, but may have reached the
+ * handler, so the task loses an attempt. Connections are therefore reused only after a trial connection has shown that
+ * the server keeps them open.
  */
 export class Connections {
   readonly proxy: URL | null;
@@ -84,7 +87,7 @@ export class Connections {
   private newAgent(options: AgentOptions): Agent {
     const isSecure = this.url.protocol === 'https:';
     const agent = isSecure ? new SecureAgent(options) : new Agent(options);
-    // The secure agent's own method adds TLS to a given socket, and resumes sessions.
+    // Save the agent's original method. For HTTPS, it wraps a given socket in TLS and resumes TLS sessions.
     const secure = agent.createConnection.bind(agent);
     agent.createConnection = (given: ClientRequestArgs & ConnectOptions, opened) => {
       const finish = (socket: Socket): Duplex => {

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net';
 
 const headStartMs = 250;
 
-/** Alternates IPv4 and IPv6 addresses, so that an unusable family delays the connection by only one head start. */
+/** Alternates IPv4 and IPv6 addresses. If one family is unusable, the other is then tried within `headStartMs`. */
 const inTurns = (addresses: readonly LookupAddress[]): LookupAddress[] => {
   const firstFamily = addresses[0]?.family;
   const preferred = addresses.filter(({ family }) => family === firstFamily);
@@ -51,7 +51,7 @@ export const dial = (
         keepAliveInitialDelay: 1_000,
       });
       attempts.add(socket);
-      // This listener stays, so that an error cannot end the process before the caller listens.
+      // Never remove this listener. An unhandled error could crash the process before the caller adds its own listener.
       socket.on('error', (error) => {
         if (!attempts.delete(socket)) return;
         errors.push(error.message);

@@ -3,8 +3,8 @@ import { unescape } from 'node:querystring';
 import { hideInJson, hideInText, isJson } from './hide-secrets.js';
 
 /**
- * Secrets shorter than this are not hidden, because accidental matches would garble the text. The minimum is higher for
- * results, where a false match would corrupt data.
+ * The minimum length of a secret to hide, in an error response and in a task's result. Shorter secrets would match by
+ * accident and garble the text. The minimum is higher for results, where a false match would corrupt data.
  */
 const minLength = { error: 4, result: 8 } as const;
 /** A long secret is matched in parts, which keeps each pattern small. */
@@ -18,7 +18,9 @@ const basicCredentialsOf = (value: string): string[] => {
   return colon < 0 ? [] : [text, text.slice(0, colon), text.slice(colon + 1)];
 };
 
-/** The texts of a request's URL and headers that its response must not reveal. */
+/**
+ * Collects the strings to hide in a response: the credentials and query of the request's URL, and its header values.
+ */
 export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): string[] => {
   const [user, password] = [unescape(url.username), unescape(url.password)];
   const credentials = user + password === '' ? [] : [`${user}:${password}`, user, password];
@@ -38,7 +40,10 @@ export const secretsOf = (url: URL, headers: Readonly<Record<string, string>>): 
   ];
 };
 
-/** A pattern for a character, plain or escaped as in URLs, HTML and JSON. It matches bytes that are read as Latin-1. */
+/**
+ * Builds a regular expression that matches a character, either plain or escaped as in URLs, HTML and JSON. The text to
+ * search must be UTF-8 bytes decoded as Latin-1.
+ */
 const patternOf = (character: string): string => {
   if (/[a-z0-9]/i.test(character)) return character;
   const bytes = Buffer.from(character).toString('hex').match(/../g) ?? [];

@@ -21,8 +21,8 @@ export const isJson = (text: string): boolean => {
 };
 
 /**
- * Replaces each token with the string that `replace` returns, or keeps the token if it returns null. Replaced keys get
- * numbers to stay distinct, because a result with a repeated key is refused.
+ * Replaces each JSON token with the string that `replace` returns, or keeps the token if that is null. If a replaced
+ * key would equal another key, a number is appended, because Spool refuses a task result with duplicate keys.
  */
 const replaceTokens = (json: string, replace: (token: string, at: number) => string | null): string => {
   const keys = new Set<string>();
@@ -51,7 +51,8 @@ export const hideInText = (text: string, patterns: readonly RegExp[]): string =>
 };
 
 /**
- * Hides every value that a secret overlaps. This catches secrets that span values, or begin or end within an escape.
+ * Hides each JSON token that overlaps a secret. This catches secrets that span several tokens, or that begin or end
+ * inside an escape sequence.
  */
 const hideAcrossTokens = (json: string, patterns: readonly RegExp[]): string => {
   const isSecret = new Uint8Array(json.length);

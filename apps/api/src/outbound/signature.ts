@@ -8,7 +8,10 @@ const secretBytes = 32;
 
 export const newSigningSecret = (): string => `${prefix}${randomBytes(secretBytes).toString('base64')}`;
 
-/** The secrets after a rotation. The old secret also signs for another day, so that receivers have time to switch. */
+/**
+ * Returns the signing secrets after a rotation. For one more day, requests are also signed with the old secret, so that
+ * receivers have time to switch.
+ */
 export const rotated = (present: SigningSecrets, secret: string, nowMs: number): SigningSecrets =>
   secret === present.secret
     ? { secret, previous: present.previous }

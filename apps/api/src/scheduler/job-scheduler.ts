@@ -31,7 +31,7 @@ import { Metrics } from '../telemetry/metrics.js';
 export interface Job {
   /** The name in the log and in metrics. */
   readonly name: string;
-  /** Null for a job that runs only when it finds work. */
+  /** The time between runs. Null for a job that is started only through `listenForWork`. */
   readonly intervalMs: number | null;
   /** Does the work that is due. An error is logged, and the job runs again at its next interval. */
   run(): Promise<unknown>;

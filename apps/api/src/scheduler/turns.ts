@@ -25,8 +25,8 @@ export interface Backlog<Item> {
 
 const mostFound = { earliest: 100_000, latest: 2_000 } as const;
 /**
- * How long to work before the backlog is searched from its start again. If a search is slow, the work lasts twice as
- * long as the search instead.
+ * How long to process found items before searching the backlog from its start again. After a slow search, this period
+ * is extended to twice the search's duration.
  */
 const searchEveryMs = 300;
 
@@ -72,9 +72,11 @@ export const workOffInTurns = async <Item extends OfQueue>(backlog: Backlog<Item
 export type Turn = () => Promise<boolean>;
 
 /**
- * Gives each piece of work one turn per round, until all are done. During a long run, `find` is called again every
- * `intervalMs`, and its turns replace those with the same key. Work that fails gets no further turn, and the first
- * error is thrown at the end. An outage of the database is thrown at once.
+ * Runs the turns that `find` returns in a round robin, until none has work left. During a long run, `find` is called
+ * again every `intervalMs`, and a new turn replaces an existing turn with the same key.
+ *
+ * A turn that throws is dropped, and the first such error is rethrown at the end. If the database is down, the error is
+ * rethrown at once.
  */
 export const takeTurns = async <Key>(
   find: () => Promise<ReadonlyMap<Key, Turn>> | ReadonlyMap<Key, Turn>,

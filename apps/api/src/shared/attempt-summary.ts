@@ -8,7 +8,7 @@ import { dayMs } from './time.js';
 export interface ListedError {
   readonly type: string | null;
   readonly message: string;
-  /** If the root cause is known, the error is shown under its type and message. */
+  /** The error's root cause, if known. Lists then show the root cause's type and message instead of the error's own. */
   readonly rootCause?: RootCause | undefined;
 }
 
@@ -36,7 +36,8 @@ export interface Streak {
 /** The recent failures of a queue, stored as JSON. The lists are newest first. */
 export interface Failures {
   /**
-   * The streak at the last merge. Read it through {@link streakOf}, as another replica may have completed a task since.
+   * The run of consecutive failures, as of the last merge of summaries. Read it through {@link streakOf}, because
+   * another replica may since have ended the streak by completing a task.
    */
   readonly streak: Streak | null;
   readonly latest: readonly AttemptMark[];
@@ -90,8 +91,8 @@ const newestFirst = <Mark extends AttemptMark>(marks: readonly Mark[], most: num
   marks.toSorted((left, right) => right.atMs - left.atMs).slice(0, most);
 
 /**
- * The streak of failures since the last completion. If that completion fell within the stored streak, only the failures
- * in `latest` can be counted.
+ * Returns the streak of failures since the last completion. If a task completed after the stored streak began, the
+ * stored count is out of date, so the streak is recounted from the short list `failures.latest`.
  */
 export const streakOf = (failures: Failures | null, lastCompletedAtMs: number | null): Streak | null => {
   if (failures === null || failures.streak === null) return null;
@@ -158,7 +159,7 @@ export const summaryOfFailure = (
   },
 });
 
-/** Merges summaries. If two entries have the same time, the entry of the earlier summary counts as newer. */
+/** Merges summaries. If two entries have the same time, the one that comes first in `summaries` counts as newer. */
 export const mergeSummaries = (summaries: readonly AttemptSummary[]): AttemptSummary => {
   const completions = summaries.flatMap(({ lastCompletedAtMs }) => lastCompletedAtMs ?? []);
   const lastCompletedAtMs = completions.length === 0 ? null : Math.max(...completions);
@@ -185,8 +186,8 @@ export const quotesOf = ({ failures, responses }: AttemptSummary): AttemptMark[]
 };
 
 /**
- * Removes the given errors from a summary. `unkeptDeath` loses only its text and keeps its time, because the alert that
- * it triggers also covers other tasks.
+ * Removes the entries in `quotes` from a summary, so that their error texts are gone. `unkeptDeath` is an exception:
+ * only its text is removed. Its time drives the alert about dying tasks, which also concerns other tasks.
  */
 export const withoutQuotes = (
   { lastCompletedAtMs, failures, responses }: AttemptSummary,

@@ -38,17 +38,20 @@ export const patternMatches = (pattern: string, name: string): boolean => {
   return true;
 };
 
-/** Whether a caller may access a queue. To the caller, any other queue appears not to exist. */
+/** Whether a caller may access a queue. A queue that the caller may not access is reported as not existing. */
 export const coversQueue = (caller: Caller, queueName: string): boolean =>
   coversEveryQueue(caller) || caller.queuePatterns.some((pattern) => patternMatches(pattern, queueName));
 
 /** Whether a caller covers every queue, so that no filter is needed. */
 export const coversEveryQueue = (caller: Caller): boolean => caller.queuePatterns.includes('*');
 
-/** Whether a caller may see stored payloads and errors, which the responses to some changes contain. */
+/** Whether a caller may see stored payloads and errors. This matters for write calls whose responses contain them. */
 export const mayRead = (caller: Caller): boolean => caller.permissions.has('read');
 
-/** Whether a caller may learn if a value equals a stored secret. This requires the right to set all such secrets. */
+/**
+ * Whether a caller may be told that a submitted value equals a stored secret. Only an administrator of all queues may,
+ * who has the right to set every such secret anyway.
+ */
 export const mayCompareSecrets = (caller: Caller): boolean =>
   caller.permissions.has('admin') && coversEveryQueue(caller);
 

@@ -39,7 +39,7 @@ export const hashSecret = (secret: string): Buffer => Buffer.from(digest('sha256
 export const secretMatches = (secret: string, storedHash: Buffer): boolean =>
   timingSafeEqual(hashSecret(secret), storedHash);
 
-/** The session cookie. The prefix restricts it to this host, over HTTPS or loopback. */
+/** The session cookie's name. With the `__Host-` prefix, browsers send it only to this host, over HTTPS or loopback. */
 export const sessionCookieName = '__Host-spool-session';
 
 /** The cookie that binds a sign-in at the identity provider to a browser. */
@@ -63,7 +63,7 @@ const readToken = (name: string, header: string | undefined): string | null => {
 export const readSessionToken = (header: string | undefined): string | null =>
   readToken(sessionCookieName, header);
 
-/** The Set-Cookie header that begins a session. The browser deletes the cookie when it closes. */
+/** The Set-Cookie header that begins a session. The cookie lasts until the browser is closed. */
 export const sessionCookie = (token: string): string => `${sessionCookieName}=${token}; ${cookieAttributes}`;
 
 /** The Set-Cookie header that ends a session. */
@@ -103,7 +103,7 @@ export const passwordMatches = async (password: string, storedHash: string | nul
 };
 
 const productName = 'spool';
-/** Shorter names are not searched for in a password, because they are part of many words. */
+/** A password may contain a username that is shorter than this, because such short names occur in many words. */
 const leastNameCharacters = 3;
 
 const readCommonPasswords = async (): Promise<ReadonlySet<string>> => {
@@ -114,7 +114,7 @@ const readCommonPasswords = async (): Promise<ReadonlySet<string>> => {
 
 let commonPasswords: Promise<ReadonlySet<string>> | undefined;
 
-/** The name itself, and the part of an email address before the @. */
+/** The names that a password must not contain: the username and, if it is an email address, the part before the @. */
 const namesIn = (username: string): string[] =>
   [username, username.split('@')[0] ?? ''].filter(({ length }) => length >= leastNameCharacters);
 
