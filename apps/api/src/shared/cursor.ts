@@ -61,7 +61,10 @@ export class Cursors {
   /** `key` has 32 bytes. */
   constructor(private readonly key: Buffer) {}
 
-  /** Starts the page that a query asks for. Throws `validation_failed` if the cursor is for another list or filter. */
+  /**
+   * Decodes the query's cursor, and returns a {@link ListPage} for building the response. Throws `validation_failed` if
+   * the cursor is for another list or filter.
+   */
   page<const Position extends readonly (string | number)[]>(
     list: string,
     query: ListQuery,

@@ -1,4 +1,4 @@
-/** The durations of a bin differ by less than this factor, so that a quantile is at most 8 % too high. */
+/** The ratio between the upper and lower bound of a histogram bin. A quantile is therefore at most 8 % too high. */
 const binFactor = 1.08;
 const binsPerLog = 1 / Math.log(binFactor);
 

@@ -21,7 +21,10 @@ export interface ErrorTraits {
 }
 
 const fingerprintBytes = 8;
-/** How many stack frames go into a fingerprint. Three are enough to see past a request helper and a retry helper. */
+/**
+ * How many stack frames go into a fingerprint. With three, the calling code is still included if the two innermost
+ * frames are generic helpers, such as for requests and retries.
+ */
 const callerCount = 3;
 const wrappersWithCodes = 3;
 
@@ -42,15 +45,18 @@ const functionOf = ({ name, place }: TraceFrame): string => {
 };
 
 /**
- * Takes the innermost functions separately for each frame `owner`, so that frames from an unrecognised library cannot
- * crowd out the application's frames.
+ * Returns the `count` innermost functions of each package (`owner`) in a stack trace. The limit is per package, so that
+ * frames from an unrecognised library cannot crowd out the application's frames.
  */
 const innermostFunctions = (frames: readonly TraceFrame[], count: number): string[] =>
   [...groupBy(frames, ({ owner }) => owner).values()].flatMap((own) =>
     distinct(own.map(functionOf)).slice(0, count),
   );
 
-/** The functions of an endless recursion, sorted, because the stack can overflow at any point of the cycle. */
+/**
+ * Returns the functions that repeat in the trace of a stack overflow. They are sorted, so that the result is the same
+ * wherever in the cycle the stack overflowed.
+ */
 const cycleOf = (frames: readonly TraceFrame[]): string[] => {
   const cycle = [...groupBy(frames, functionOf)].filter(([, calls]) => calls.length > 1);
   return cycle.length === 0 ? innermostFunctions(frames, 1) : cycle.map(([name]) => name).sort();
@@ -68,8 +74,8 @@ const signatureOf = (error: ErrorTraits, chain: CauseChain, printedCodes: readon
   const [frame] = frames;
   if (frame === undefined) return [type, codes, wordingOf(root.message), thrower?.name];
 
-  // An error that the application throws is the same for every caller. If a library throws, the callers tell which call
-  // has failed.
+  // If the application threw the error itself, the throwing function identifies it, whoever the caller was. If a
+  // library threw it, more of the application's frames are needed to tell which call failed.
   const isOwn = frame === thrower;
   const functions = innermostFunctions(frames, isOwn && codes.length === 0 ? 1 : callerCount);
   const isTextInSource = isOwn && literalRaise.test(frame.source) && !passedReason.test(frame.source);

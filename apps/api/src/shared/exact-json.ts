@@ -14,7 +14,10 @@ const markedNumbers = new RegExp(`"${mark}([^"]+)"`, 'g');
 /** Whether this process has ever marked a number. Until then, searches for exact numbers can be skipped. */
 let hasMarked = false;
 
-/** Wraps a number in a marked string if parsing would change it or Spool would refuse it. `json` must be valid. */
+/**
+ * Replaces numbers in valid JSON text with strings that start with `mark`. Only numbers that need protection are
+ * replaced: those that parsing would change, or that Spool refuses without the header `Spool-Numbers: exact`.
+ */
 export const markNumbers = (json: string): string =>
   replaceNumbers(json, (number) => {
     if (isPlainNumber(number)) return number;
@@ -31,7 +34,7 @@ export const writeExact = (value: unknown): string => JSON.stringify(value).repl
 /** Wraps a value with marked numbers, so that it can be validated as a payload, result or progress. */
 export const prepareExact = (value: unknown): PreparedJson => new PreparedJson(value, writeExact);
 
-/** Whether a text from a request has a number that only `Spool-Numbers: exact` keeps. */
+/** Whether a request's JSON text contains a number that is preserved only with the header `Spool-Numbers: exact`. */
 export const hasExactNumber = (json: string): boolean => hasMarked && markNumbers(json) !== json;
 
 /** Normalises the numbers in a request's JSON text before it is hashed (N4). */

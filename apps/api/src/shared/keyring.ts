@@ -52,7 +52,7 @@ export const nullIfUnreadable = (error: unknown): null => {
  * values are always readable.
  */
 export class Keyring {
-  /** The ids of the entries, in their order. An id reveals nothing of its key. */
+  /** The ids of the keys, in the configured order. An id reveals nothing about its key. */
   readonly ids: readonly string[];
   readonly #keys = new Map<string, Buffer>();
 

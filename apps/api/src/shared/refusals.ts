@@ -5,7 +5,10 @@ import { SpoolError } from './spool-error.js';
 export class Refusals {
   readonly issues: ConfigurationCheck['issues'] = [];
 
-  /** Runs a check and returns its result, or undefined if it refuses. `path` is used for a refusal without a path. */
+  /**
+   * Runs a check and returns its result. If the check refuses by throwing a `SpoolError`, adds the error to `issues`
+   * and returns undefined. `path` is the field to blame if the error names none.
+   */
   async of<Result>(path: string, check: () => Result | Promise<Result>): Promise<Result | undefined> {
     try {
       return await check();

@@ -12,12 +12,12 @@ export class Shutdown {
   /** Fires when the stop begins: new requests are rejected, streams end, jobs start no run. */
   readonly signal: AbortSignal = this.stopController.signal;
 
-  /** Once the replica has retired, the newer migrations that it does not know. Otherwise null. */
+  /** The migrations that made this replica too old for the schema. Null until `retire` is called. */
   retiredBy: readonly string[] | null = null;
 
   /**
-   * Stops a replica that is too old for the schema. The process stays alive to report why, because a restart would
-   * fail.
+   * Takes this replica out of service because it is too old for the schema. The process stays alive to report the
+   * reason. If it exited, it could not start again on this schema.
    */
   retire(newerMigrations: readonly string[], drainDelayMs: number): void {
     this.retiredBy = newerMigrations;

@@ -48,7 +48,7 @@ export const validationFailed = (issues: readonly RequestIssue[]): SpoolError =>
 export const payloadTooLarge = (issues: readonly RequestIssue[]): SpoolError =>
   withIssues('payload_too_large', issues);
 
-/** No queue of this name exists, or the caller does not cover it. */
+/** No queue of this name exists, or the caller may not access it. */
 export const queueNotFound = (name: string): SpoolError =>
   new SpoolError(
     'queue_not_found',

@@ -9,7 +9,7 @@ const reasons = Object.values(STATUS_CODES).join('|');
 const labels = [
   String.raw`HTTP(?:/[\d.]{1,3})?(?: error)?|SMTP|status|errno|WinError|signal|SQL ?(?:state|code|error)`,
   '(?:error|err|status|exit|response|reply|result|return|reason|decline|vendor|http|with)[ _]?(?:code|number)',
-  // Ignore "code" after any other word, as in "postal code".
+  // Match "code" only if no word precedes it, which rules out phrases such as "postal code".
   '(?<![a-z] )code',
 ].join('|');
 const statusVerbs =
@@ -24,14 +24,17 @@ const patterns = [
   new RegExp(String.raw`\b(?:(?:GET|POST|PUT|PATCH|DELETE) |https?://)\S{1,300} \(?${status}`, 'g'),
   new RegExp(String.raw`(?<![\w./-])${status}[ :,(-]{1,3}(?:${reasons}|Client Error|Server Error)`, 'g'),
   new RegExp(String.raw`^[(\[]?${status}`, 'g'),
-  // Oracle, the MySQL drivers of Go and Python, and Npgsql.
+  // The error code formats of Oracle, the MySQL drivers for Go and Python, and Npgsql.
   /\b(ORA-\d{5})/g,
   /\bError (\d{4})(?: \(\w{5}\))?:/g,
   /^\((\d{4}), ["']/g,
   /^(\d\d[\dP]\d\d): [a-z]/g,
 ];
 
-/** Extracts HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. Alphabetic codes are treated as words. */
+/**
+ * Extracts HTTP and SMTP statuses, SQLSTATEs, error numbers and exit codes. Codes without digits, such as ECONNRESET,
+ * are not extracted, because they count as ordinary words of the message.
+ */
 export const causeCodesOf = (message: string): string[] =>
   /\d/.test(message)
     ? patterns.flatMap((pattern) => Array.from(message.matchAll(pattern), ([, code = '']) => code))

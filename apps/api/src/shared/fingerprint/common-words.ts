@@ -1,4 +1,7 @@
-/** Words that are common in error messages. Any other word is assumed to be a name if it appears where a name could. */
+/**
+ * Words that are common in error messages. A word that is not listed here may be the name of a customer, a host or the
+ * like. `message-names.ts` decides that from the words around it.
+ */
 
 export const wordSet = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
 

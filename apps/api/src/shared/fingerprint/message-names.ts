@@ -1,6 +1,9 @@
 /**
- * Guesses which unknown words of a message are names. A wrong guess does harm only if that word alone tells two causes
- * apart. If the error has a stack frame, the guess is bolder, because it can then mix only the errors of one function.
+ * Guesses which words of an error message are names, such as a customer's or a host's, so that error grouping can
+ * ignore them. Mistaking a word for a name does harm only if two different errors differ in just that word.
+ *
+ * If the error has a stack frame, more words are treated as names (`isBold`), because a mistake can then merge only
+ * errors from the same function.
  */
 import { wordSet } from './common-words.js';
 import type { Token } from './message-tokens.js';
@@ -67,7 +70,7 @@ const isName = (place: Place): boolean => {
   return isCapitalised(token) ? isCapitalisedName(place) : isSmallName(place);
 };
 
-/** Extends each name over its neighbours, as in "Acme Payment Services" and "Ana de la Cruz". */
+/** Marks capitalised words next to a name as part of that name, as in "Acme Payment Services" and "Ana de la Cruz". */
 const extendNames = (tokens: readonly Token[]): void => {
   const isNamed = (token: Token | undefined): boolean =>
     token?.kind === 'value' && isCapitalised(token) && !/\d/.test(token.text);

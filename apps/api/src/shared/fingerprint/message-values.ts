@@ -11,7 +11,7 @@ const jsonMember =
 const assignment =
   /\b(\w{1,40})=("[^"]{0,300}"|'[^']{0,300}'|\{[^{}]*\}|[^\s,;)\]]+(?: [A-Z][a-z]+\b(?!=))*)/g;
 
-/** An apostrophe within a word neither opens nor closes a quote. */
+/** Matches quoted text. An apostrophe within a word neither opens nor closes a quote. */
 const quoted =
   /"[^"]*"|`[^`]*`|“[^“”]*”|«[^«»]*»|‘[^‘’]*’|(?<![\p{L}\p{N}])b?'(?:[^']|(?<=\p{L})'(?=\p{L}))*'/gu;
 /** Quoted text next to these words is an identifier, such as a property or column name, rather than data. */
@@ -28,12 +28,12 @@ const unit =
   /(?<=\d) (?:[nuµμm]?s|(?:milli)?sec(?:ond)?s?|min(?:ute)?s?|h|hours?|days?|bytes?|[kKMGTP]?i?B)\b/g;
 const hexAddress = /(?<![\w:])(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}\b/gi;
 const sqliteColumn = /(?<=constraint failed: )[\w.]+/g;
-/** PostgreSQL prints `Key (name)=(value)`. */
+/** Matches the `=(value)` in PostgreSQL's `Key (name)=(value)`. */
 const keyValue = /=\([^()]*\)/g;
 
 /**
- * Turns a quoted identifier into one word with an underscore, so that later steps do not mistake it for a name. A
- * leading schema is dropped, because it can differ by tenant.
+ * Turns a quoted identifier into one word with a leading underscore, so that it is not later discarded as the name of a
+ * person or company. A schema prefix is dropped, because it can differ by tenant.
  */
 const symbolOf = (quote: string): string =>
   ` _${quote
@@ -44,7 +44,10 @@ const symbolOf = (quote: string): string =>
 const memberOf = (key: string, value: string): string =>
   causeKey.test(key) ? `: ${value.replaceAll('\\"', '"')}, ` : mark;
 
-/** `source` is the failing line of code, if known. Quoted text that also appears there is a literal, so it is kept. */
+/**
+ * Replaces the values in an error message with a placeholder. `source` is the failing line of code, if known. Quoted
+ * text that also appears in `source` is a constant, so it is kept.
+ */
 export const withoutValues = (message: string, source: string): string =>
   message
     // Spring puts a response's body between quotes without escaping it.

@@ -20,11 +20,11 @@ export const gistOf = (message: string): string => {
   return announcement.test(first.trim()) ? text : first;
 };
 
-/** `frame` is the application's innermost frame, if the error has a trace. */
+/** Returns a message's words without values and names. `frame` is the application's innermost stack frame, if any. */
 export const wordingOf = (message: string, frame?: Pick<TraceFrame, 'source'>): string => {
   const tokens = tokensOf(withoutValues(gistOf(message), frame?.source ?? ''));
   const words = withoutNames(tokens, frame !== undefined)
-    // Drop plural endings here and repeated words below, because both vary with the number of items.
+    // Drop plural endings here and repeated words below, so that messages about one item and about many items match.
     .map(({ text }) => text.toLowerCase().replace(/(?<=.{2}[^s])s$/, ''));
   return [...new Set(words)].slice(0, keptWords).join(' ');
 };

@@ -10,7 +10,7 @@ const whileCurrent =
     `IF(${alias}.previous_ends_at > NOW(3), ${alias}.${column}, NULL)`;
 const hasExpired = (alias: string): string => `COALESCE(${alias}.expires_at <= NOW(3), 0)`;
 
-/** Drops the scopes that this release does not know, so a scope of a later release allows nothing here. */
+/** Parses a key's stored scopes. Scopes that a later release has added are dropped, so they grant nothing here. */
 const storedScopes = z
   .array(z.string())
   .transform((scopes) => scopes.flatMap((scope) => permission.safeParse(scope).data ?? []));

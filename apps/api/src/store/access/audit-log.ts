@@ -78,7 +78,7 @@ const recordOf = (row: Readonly<Record<string, unknown>>): AuditRecord => {
 const jsonOrNull = (state: State | null | undefined): string | null =>
   state === null || state === undefined ? null : JSON.stringify(state);
 
-/** Nobody has to repeat these actions if a failover loses their commits, so they do not count as changes by users. */
+/** Audited actions that change nothing a user would miss. If a failover loses them, nobody has to repeat them. */
 const actionsWithoutChange: ReadonlySet<AuditAction> = new Set([
   'alert-channel.read-secret',
   'alert-channel.test',
@@ -216,8 +216,8 @@ const selectRevokedByName = `
   WHERE JSON_UNQUOTE(JSON_EXTRACT(a.before_state, '$.name')) IN (?) ORDER BY a.id DESC LIMIT ?`;
 
 /**
- * The ids of the newest API keys with one of these names. A revoked key is found by the audit entry of its revocation,
- * which is pruned later than the key's other entries.
+ * Returns the ids of the newest API keys with one of these names, including revoked keys. A revoked key has no row, so
+ * it is found through the audit entry of its revocation. That entry is the key's last, so it is pruned last.
  */
 export const findKeysNamed = async (sql: Sql, names: readonly string[], most: number): Promise<string[]> => {
   const [present, revoked] = await Promise.all([

@@ -21,8 +21,8 @@ export class OperatorRecord {
   @JsonColumn('queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly queuePatterns: readonly string[];
   /**
-   * The manually set queue patterns (all queues by default), saved here while the operator's groups at the identity
-   * provider determine `queuePatterns`. Null otherwise.
+   * A saved copy of the manually set queue patterns (all queues by default). It is set only while `queuePatterns` comes
+   * from the operator's groups at the identity provider, and is null otherwise.
    */
   @JsonColumn('own_queue_patterns', (json) => queuePatterns.parse(json))
   declare readonly ownQueuePatterns: readonly string[] | null;
