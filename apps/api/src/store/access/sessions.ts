@@ -41,7 +41,7 @@ export interface NewSession {
   readonly username: string;
   readonly address: string;
   readonly userAgent: string | null;
-  /** Null for a local account. */
+  /** The encrypted ID token from the identity provider. Null for a local account. */
   readonly sealedIdToken: Buffer | null;
 }
 

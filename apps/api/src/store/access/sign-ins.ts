@@ -3,7 +3,9 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { BytesTextColumn } from '../tasks/columns.js';
 import { keyValues } from '../sql/key-lists.js';
 
-/** How many sign-ins a subject has attempted in its current window, and the time until that window ends. */
+/**
+ * The number of sign-in attempts by one user or address in the current time window, and the time left in that window.
+ */
 export interface CountedAttempts {
   readonly attempts: number;
   readonly windowEndsInMs: number;
@@ -24,8 +26,8 @@ const takeBack = 'UPDATE sign_in_attempts SET attempts = attempts - 1 WHERE subj
 const deleteOld = `DELETE FROM sign_in_attempts WHERE ${isOver} ORDER BY began_at LIMIT ?`;
 
 /**
- * Adds one sign-in attempt to each subject's 15-minute window, and returns the new counts. Each subject is given as a
- * SHA-256 hash in hexadecimal.
+ * Adds one sign-in attempt to each subject's 15-minute window, and returns the new counts. A subject is the user or
+ * address being counted, given as a SHA-256 hash in hexadecimal.
  */
 export const countAttempts = async (
   sql: Sql,
@@ -45,7 +47,7 @@ export const countAttempts = async (
   );
 };
 
-/** Deletes a subject's attempts. */
+/** Resets the count of sign-in attempts for a user or address (`subject`). */
 export const forgetAttempts = async (sql: Sql, subject: string): Promise<void> => {
   await sql.change(deleteAttempts, keyValues([subject]));
 };
@@ -67,7 +69,9 @@ const upsertKnown = `
 const deleteUnseen = `
   DELETE FROM known_addresses WHERE seen_at <= NOW(3) - INTERVAL ${knownDays} DAY ORDER BY seen_at LIMIT ?`;
 
-/** Whether a subject has given a correct password in the last 90 days. The subject is an operator at an address. */
+/**
+ * Whether an operator gave the correct password from an address in the last 90 days. `subject` identifies that pair.
+ */
 export const isKnownAddress = async (sql: Sql, subject: string): Promise<boolean> =>
   (await sql.rows(selectKnown, keyValues([subject]))).length > 0;
 

@@ -24,7 +24,7 @@ export interface ChannelTarget extends SigningSecrets {
 export interface ChannelRecord extends Pick<ChannelTarget, 'name' | 'settings'> {
   /** The channel's secrets as they are stored, which may be encrypted. */
   readonly stored: SigningRow & { readonly url: string };
-  /** The timestamp of the problem data that the channel's last check used. */
+  /** The time of the list of problems that was last checked for alerts to this channel. Null before the first check. */
   readonly checkedAtMs: number | null;
   /** The message that is waiting to be delivered, if any. */
   readonly messageId: string | null;
@@ -95,7 +95,7 @@ const updateWorking = `
 
 const recordOf = (row: ChannelRow): ChannelRecord => ({
   name: row.name,
-  // The contract checked the settings when they were stored.
+  // The cast is safe, because the settings were validated before they were stored.
   settings: JSON.parse(row.settings) as ChannelSettings,
   stored: row,
   checkedAtMs: msOrNull(row.checked_at),
@@ -153,11 +153,11 @@ export const storeChannel = (
   ]);
 };
 
-/** Changes a channel's settings but not its address, so it works even if this replica cannot decrypt the address. */
+/** Changes a channel's settings but not its URL. This works even if this replica cannot decrypt the URL. */
 export const storeSettings = (sql: Sql, { name, stored }: ChannelRecord, settings: ChannelSettings): void =>
   sql.defer(upsert, [name, JSON.stringify(settings), stored.url, stored.secret]);
 
-/** The caller must hold {@link lockAlertLimits}. */
+/** Stores a channel's signing secrets. The caller must hold {@link lockAlertLimits}. */
 export const storeSigningSecrets = (
   sql: Sql,
   keyring: Keyring,

@@ -1,6 +1,7 @@
 /**
- * The reads that set and move a queue's bookmark (see `bookmarks.ts`), and the polls that begin at a bookmark. A read
- * that uses stoppers (see `leases/stoppers.ts`) needs a transaction.
+ * Reads that use or maintain a queue's bookmark: a position in the ready index from which reads start, to skip deleted
+ * entries (see `bookmarks.ts`). Reads from a bookmark need a transaction, because they insert temporary rows that end
+ * the scan (see `leases/stoppers.ts`).
  */
 import type { Database } from '../../database/database.js';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -84,7 +85,7 @@ export const pollQueues = async (
   return new Map([...waits, ...rows.flat().map((row) => [row.queue_id, waitOf(row)] as const)]);
 };
 
-/** Reads the task types in one step of the main lane. Starts at the queue's bookmark if there is one. */
+/** Reads the task types in one page (`step`) of the main lane. Starts at the queue's bookmark if there is one. */
 export const pollTypes = (database: Database, bookmarks: Bookmarks, step: ReadyStep): Promise<SeenTypes> => {
   const bookmark = bookmarks.of(step.queueId);
   return bookmark === undefined

@@ -3,15 +3,22 @@
  * queue. A read from the start of the queue has to skip all those entries. A bookmark lets the read begin after them
  * (ADR 49).
  *
- * Two kinds of read maintain a bookmark. A look begins at the bookmark, and moves it forward. A sweep begins at the
- * start of the index, and moves the bookmark back if it finds an earlier task.
+ * Two kinds of read maintain a bookmark:
+ * - A "look" begins at the bookmark, and moves it forward.
+ * - A "sweep" begins at the start of the index, and moves the bookmark back if it finds an earlier task.
  */
 import { type Bookmark, indexStart } from './ready-index.js';
 import type { ReadyNotices } from './ready-notices.js';
 
-/** The longest delay in finding a task that another replica has added to the index before this replica's bookmark. */
+/**
+ * Another replica can add a task at a position that this replica's bookmark skips. This is the longest time for which
+ * such a task can go unnoticed.
+ */
 export const maxDelayMs = 5_000;
-/** A bookmark stays this far behind the clock, because a transaction reads the clock before it commits. */
+/**
+ * A bookmark stays at least this far behind the clock. A task gets its time before its transaction commits, so tasks
+ * with slightly earlier times can still appear.
+ */
 const openCommitMs = 250;
 
 const earlierOf = (left: Bookmark, right: Bookmark | undefined): Bookmark =>
@@ -25,13 +32,16 @@ const nothing: Bookmark = indexStart.map(() => Infinity);
  */
 export class QueueBookmark {
   private place = indexStart;
-  /** The earliest times passed to `notice` since the last look. A look in progress may have missed those tasks. */
+  /**
+   * The earliest times passed to `notice` since the last call of `moveUp` or `stay`. A read in progress may have missed
+   * those tasks, so `moveUp` must not advance the bookmark past them.
+   */
   private noticed = nothing;
   private trustedUntilMs = 0;
 
   /**
-   * Returns where reads should begin. If there was no recent sweep, that is the start of the index, so that tasks
-   * before the bookmark do not wait too long.
+   * Returns where reads should begin. That is the bookmark only if the index has recently been read from its start (see
+   * `swept`). Otherwise it is the start of the index, so that tasks before the bookmark do not wait too long.
    */
   at(nowMs: number): Bookmark {
     return nowMs < this.trustedUntilMs ? this.place : indexStart;
@@ -56,8 +66,8 @@ export class QueueBookmark {
   }
 
   /**
-   * Records a read that was fast enough to leave the bookmark in place. With an earlier bookmark, fewer new tasks land
-   * before it and have to wait for a sweep.
+   * Records that a read from the bookmark was fast, so the bookmark need not advance. Advancing has a cost: more new
+   * tasks would land before the bookmark, where only a read from the start of the index finds them.
    */
   stay(): void {
     this.noticed = nothing;

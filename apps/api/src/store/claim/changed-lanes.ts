@@ -23,11 +23,14 @@ const updateWaits = `
   SET n.wait_rate = IF(j.ms = 0, '', ?), n.wait_until_ms = j.ms`;
 const clearWait = "UPDATE lanes SET wait_rate = '', wait_until_ms = 0 WHERE queue_id = ? AND lane = ?";
 
-/** A transaction stores wait times for at most this many lanes per queue. Later claims store the rest. */
+/**
+ * The maximum number of lanes per queue for which one transaction stores a wait time: the time before which no task of
+ * the lane can start. Later claims store the rest.
+ */
 const maxWaits = 2_000;
 const longestWaitMs = Date.parse('9999-12-31T23:59:59.999Z');
 
-/** The new wait time of each limit key, and the queue record that the times were computed from. */
+/** For each limit key, the time before which none of its tasks can start. The times were computed from `queue`. */
 interface Waits {
   readonly queue: QueueRecord;
   readonly untilMs: Map<string, number>;
@@ -57,7 +60,7 @@ export class ChangedLanes {
       waits.untilMs.set(limitKey, Math.min(untilMs ?? 0, longestWaitMs));
   }
 
-  /** The keys of a queue whose rows in `lanes` may be out of date within this transaction. */
+  /** Returns the limit keys whose lanes this transaction has changed. Their rows in `lanes` may be out of date. */
   keysOf(queueId: number): string[] {
     return [...(this.byQueue.get(queueId) ?? [])];
   }
@@ -97,12 +100,12 @@ export class ChangedLanes {
 }
 
 /**
- * Stores the lanes' wait times. Wait times are only an optimization, so lanes locked by another transaction are
- * skipped.
+ * Stores each lane's wait time, before which none of its tasks can start. Wait times are only an optimization, so lanes
+ * locked by another transaction are skipped.
  *
- * A concurrent change to an override can make a wait time wrong, so the queue is read again after the lanes are locked.
- * If that read does not show the change, the other transaction has not locked the lane yet, and will clear the wait
- * when it does.
+ * A concurrent change to an override can make a wait time wrong. So the queue is read again after the lanes are locked,
+ * and nothing is stored if its overrides have changed. A change that commits later is safe too, because it has to lock
+ * the lane after this transaction, and then clears the wait.
  */
 const storeWaits = async (sql: Sql, { queue, untilMs }: Waits): Promise<void> => {
   const listOf = (lanes: readonly Buffer[]): string =>
@@ -118,8 +121,8 @@ const storeWaits = async (sql: Sql, { queue, untilMs }: Waits): Promise<void> =>
 };
 
 /**
- * Ends the wait of a key's lane after its override has changed, so that claims find the lane again. The lane is locked
- * even if it has no row yet.
+ * Clears the stored time until which claims skip a limit key's lane. Call this when the key's override has changed. The
+ * lane is locked even if it has no row yet.
  */
 export const endWaitOfLane = async (sql: Sql, queueId: number, limitKey: string): Promise<void> => {
   const lanes = new ChangedLanes();

@@ -6,8 +6,8 @@ import { selectEach } from '../sql/statements.js';
 import { withStoppersBefore } from '../leases/stoppers.js';
 
 /**
- * Each transaction leaves a marker row, whose time is set before the commit. The last commit therefore need not have
- * the latest marker, so the digest covers this many markers.
+ * How many of the newest commit markers go into the digest. Each writing transaction inserts a marker row, which is
+ * timestamped before the commit. Checking only the newest marker would miss a transaction that was slow to commit.
  */
 const latestMarkers = 50;
 const selectCommitsDigest = `
@@ -44,7 +44,7 @@ export interface QueueStates {
   readonly byId: ReadonlyMap<number, Omit<QueueWait, 'waitMs'>>;
 }
 
-/** The caller must read in a snapshot, so that the digest matches the states. */
+/** Reads the state of every queue, and a digest of those states. Call this in a snapshot, so that the two agree. */
 export const readQueueStates = async (sql: Sql): Promise<QueueStates> => {
   const [digest, rows] = await Promise.all([
     readQueuesDigest(sql),
@@ -76,14 +76,14 @@ interface Scan {
   readonly queueIds: readonly number[];
   readonly aheadMs: number;
   readonly maxEntries: number;
-  /** Whether to end each range with a stopper (see `leases/stoppers.ts`). That needs a transaction. */
+  /** Whether to insert temporary rows that end the index scans (see `leases/stoppers.ts`). Needs a transaction. */
   readonly hasStoppers: boolean;
 }
 
 export interface Scanned {
   /**
-   * The queues that have a task due within `aheadMs` in any lane. Each value is the time until a task of the queue's
-   * main lane is due. The map is null if the queues have too many entries to read them all.
+   * Map from queue id to the time until a task in its main lane is due. A queue is included only if one of its tasks,
+   * parked or not, is due within `aheadMs`. Null if the scan was cut off at `maxEntries`.
    */
   readonly waitsMs: Map<number, number> | null;
   /** The digest of all queues' settings and states, comparable with the digest in {@link QueueStates}. */

@@ -52,7 +52,7 @@ export interface LaneRow extends PositionRow {
   lane: Buffer;
 }
 
-/** The value of `wait_rate` for the present settings of a queue. */
+/** Formats the queue's current `perKey` rate, as stored in the column `lanes.wait_rate`. */
 export const waitRateOf = ({ configuration }: QueueRecord): string => {
   const rate = configuration.limits.perKey?.rate;
   return rate === undefined ? 'none' : `${rate.tasks}/${rate.perMs}+${rate.burst}`;
@@ -103,12 +103,15 @@ export const readLanesWithFuture = async (sql: Sql): Promise<string> =>
 
 const laneOf = (row: LaneRow): Lane => ({ limitKey: row.lane.toString('utf8'), ...positionOf(row) });
 
-/** A page of a queue's lanes. If `waitRate` is set, lanes that are still waiting under that rate are left out. */
+/**
+ * A request for one page of a queue's lanes. To skip lanes whose tasks cannot start yet, set `waitRate` to the queue's
+ * current per-key rate (see {@link waitRateOf}).
+ */
 export interface LaneStep extends ReadyStep {
   readonly waitRate?: string;
 }
 
-/** Reads one page of lanes per step. Each page has the lanes after the step's position, sorted by position. */
+/** Reads one page of lanes for each request in `steps`. A page is sorted by the lanes' positions in the ready index. */
 export const findLanes = async (sql: Sql, steps: readonly LaneStep[]): Promise<Lane[][]> => {
   const [ofAll, ofUnwaiting]: [unknown[][], unknown[][]] = [[], []];
   for (const [part, step] of steps.entries()) {
@@ -130,7 +133,10 @@ export const findLanes = async (sql: Sql, steps: readonly LaneStep[]): Promise<L
   );
 };
 
-/** Returns the keys of up to `limit` lanes whose stored wait has expired or is for another rate, unsorted. */
+/**
+ * Finds up to `limit` lanes whose stored wait time has passed, or was computed from a rate limit that has since
+ * changed. Returns their limit keys, unsorted.
+ */
 export const findEndedWaits = async (sql: Sql, queue: QueueRecord, limit: number): Promise<string[]> => {
   const rate = waitRateOf(queue);
   const rows = await sql.rows<{ lane: Buffer }>(selectEndedWaits, [rate, rate, rate, queue.id, limit]);
@@ -180,7 +186,7 @@ export interface KeyedEntry {
   readonly limitKey: string;
 }
 
-/** Reads one step of the main lane, and returns the tasks that have a limit key. */
+/** Reads one page (`step`) of the main lane, and returns the tasks that have a limit key. */
 export const findKeyed = async (sql: Sql, step: ReadyStep): Promise<KeyedEntry[]> =>
   (await readStep<{ id: string; limit_key: Buffer }>(sql, step, selectKeyed(step), stepValues(step))).map(
     (row) => ({ id: row.id, limitKey: row.limit_key.toString('utf8') }),

@@ -5,8 +5,8 @@ import type { QueueRecord } from '../queues/queues.js';
 import { hasBreaker, lockBreakers } from './breakers.js';
 
 /**
- * The statement increments `claims` so that the row really changes. That makes concurrent claims on two Galera nodes
- * conflict (ADR 34).
+ * Locks each queue's row in `rate_buckets`, creating it if needed. The statement increments `claims`, because claims on
+ * two Galera nodes conflict only if they really change the row (ADR 34).
  */
 const lockQueueBuckets = (count: number): string => `
   INSERT INTO rate_buckets (queue_id, limit_key, missing_tokens, counted_at)
@@ -16,7 +16,10 @@ const selectBuckets =
 const selectBreakers =
   'SELECT /* any order */ queue_id, turns FROM breakers FORCE INDEX (PRIMARY) WHERE queue_id IN (?)';
 
-/** A queue whose only limit is its breaker needs no bucket row, because the breaker's lock is enough. */
+/**
+ * Whether claims must lock the queue's row in `rate_buckets`. If the queue's only limit is its breaker, locking the
+ * breaker is enough.
+ */
 const hasBucketRow = ({ configuration: { limits }, overridden }: QueueRecord): boolean =>
   isLimiting(limits) || isLimiting(limits.perKey) || overridden === 'limits';
 

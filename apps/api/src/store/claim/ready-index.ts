@@ -18,13 +18,13 @@ import type { LiveTask } from '../tasks/tasks.js';
 export const priorities = Array.from({ length: limits.leastUrgentPriority + 1 }, (_, priority) => priority);
 
 /**
- * Listing every priority turns a condition on `ready_at` into one index range per priority. The servers can then skip
- * the tasks that wait in their threads or are not due.
+ * An SQL condition that lists every priority. It filters nothing, but turns a condition on `ready_at` into one index
+ * range per priority. The database can then skip the tasks that wait in their threads or are not due.
  */
 export const everyPriority = `ready_priority IN (${priorities.join(', ')})`;
 /** The condition for the main lane of a queue; a range of `ready_at` may follow. */
 export const inMainLane = `lane = '' AND ${everyPriority}`;
-/** The range of `ready_at` for ready tasks. Without the lower bound, a read would begin at the waiting tasks (NULL). */
+/** Matches ready tasks. The lower bound makes the index scan skip the waiting tasks, whose `ready_at` is NULL. */
 export const isDue = "ready_at >= '1000-01-01' AND ready_at <= NOW(3)";
 /** Like {@link isDue}, but also matches tasks that are due soon. The parameter says how soon, in microseconds. */
 export const isDueSoon = "ready_at >= '1000-01-01' AND ready_at <= NOW(3) + INTERVAL ? MICROSECOND";
@@ -105,9 +105,9 @@ interface EntryRow extends PositionRow {
 }
 
 /**
- * Selects one step (page) of the ready index: a fixed number of entries, whatever their task type. The caller filters
- * by type in an outer query, which keeps the scan bounded. `stepEnd` reads the step's last entry in the same snapshot,
- * and the next step begins after that entry.
+ * Selects one page (`step`) of the ready index: a fixed number of entries, whatever their task type. Filtering by type
+ * here could scan the whole queue, so the caller filters in an outer query. `stepEnd` selects the page's last entry in
+ * the same snapshot, and the next page begins after that entry.
  */
 export const stepEntries = (step: ReadyStep): string =>
   `SELECT ${positionColumns}, payload_bytes, type, lapses, limit_key ${fromStep(step)} LIMIT ?`;
@@ -134,11 +134,11 @@ export interface ReadyStep {
   readonly bookmark?: Bookmark | undefined;
 }
 
-/** The ready tasks of a step, in order; its parameters are {@link stepValues}. */
+/** The SQL from FROM to ORDER BY that selects a step's ready tasks. Its parameters are {@link stepValues}. */
 export const fromStep = ({ bookmark }: ReadyStep): string =>
   bookmark === undefined ? fromReadyAfter : fromBookmarkAfter;
 
-/** Runs a statement that reads a step without a lock. */
+/** Runs a non-locking statement that reads one page (`step`) of the main lane. */
 export const readStep = <Row>(sql: Sql, step: ReadyStep, ...statement: Prepared): Promise<Row[]> =>
   step.bookmark === undefined
     ? sql.rows<Row>(...statement)
@@ -150,7 +150,9 @@ export const stepValues = (
   limitOrOffset = entries,
 ): unknown[] => [queueId, ...bookmark.map((atMs) => new Date(atMs)), ...positionValues(after), limitOrOffset];
 
-/** Selects the entries of a step. The text of any further `columns` must begin with a comma. */
+/**
+ * Builds the SELECT for one page (`step`) of the main lane. The SQL for any extra `columns` must begin with a comma.
+ */
 export const entriesOf = (step: ReadyStep, [columns, values]: Prepared = ['', []]): Prepared =>
   step.after === firstPosition && step.bookmark === undefined
     ? [
@@ -162,7 +164,7 @@ export const entriesOf = (step: ReadyStep, [columns, values]: Prepared = ['', []
         [...values, ...stepValues(step)],
       ];
 
-/** Reads a step's entries in index order, without locking them. */
+/** Reads one page (`step`) of the main lane in index order, without locking it. */
 export const findReady = async (sql: Sql, step: ReadyStep): Promise<ReadyEntry[]> =>
   (await readStep<EntryRow>(sql, step, ...entriesOf(step))).map((row) => ({
     rank: rankOf(row.ready_priority, row.ready_at.getTime()),
@@ -196,16 +198,18 @@ export const filterCondition = ({ list, skipsSuspects, refusedKeys = [] }: Ready
   return [whereOf(conditions), ...valuesOf(conditions)];
 };
 
-/** The task types in one step, each with the rank of its first task. A rank combines priority and time. */
+/**
+ * The task types in one page of the main lane, each with the rank of its first task. A rank combines priority and time.
+ */
 export interface SeenTypes {
   readonly types: ReadonlyMap<string | null, number>;
-  /** The rank of the step's last task, or 0 if the step is empty. */
+  /** The rank of the page's last task, or 0 if the page is empty. */
   readonly lastRank: number;
-  /** The last entry of the step, or null if the lane ends within the step. */
+  /** The last entry of the page, or null if the lane ends within the page. */
   readonly end: ReadyPosition | null;
 }
 
-/** Reads the types in one step, without a lock. */
+/** Reads the task types in one page (`step`) of the main lane, without a lock. */
 export const readReadyTypes = async (sql: Sql, step: ReadyStep): Promise<SeenTypes> => {
   const rows = await readStep<{
     type: Buffer | null;

@@ -4,10 +4,13 @@ import { priorities } from './ready-index.js';
 /** A task's type, or undefined if the transaction has not read the type. */
 type NoticedType = string | null | undefined;
 
-/** The types of the tasks that became eligible, each with the rank of its first task. */
+/** The types of the tasks that became eligible, each with the rank (priority and time) of its first task. */
 export type ReadyTypes = ReadonlyMap<NoticedType, number>;
 
-/** Stands for tasks of any type that are already in the index, for example when a queue is resumed. */
+/**
+ * The {@link ReadyTypes} value to use when existing tasks of any type may have become claimable, for example because
+ * their queue was resumed.
+ */
 export const everyType: ReadyTypes = new Map([[undefined, Infinity]]);
 
 /** The tasks that a transaction has added to the ready index, and has not claimed itself. */

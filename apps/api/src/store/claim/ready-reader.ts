@@ -55,9 +55,9 @@ class Batch<Request extends { readonly queueId: number }, Result> {
 }
 
 /**
- * Reads the ready tasks of many queues. Each method takes a request for one queue. The requests of one tick share one
- * statement per method, and all statements share one packet. Code that is written for one queue therefore needs no more
- * round trips for fifty queues.
+ * Batches the reads that claims make for many queues. Each method takes a request for one queue. Calls to the same
+ * method within one tick are merged into one statement, and all statements are sent in one packet. Fifty queues
+ * therefore need no more round trips than one.
  */
 export class ReadyReader {
   private readonly locking = new Batch<LockStep, LockedStep>(lockSteps);
@@ -69,20 +69,24 @@ export class ReadyReader {
   private readonly queuesAfterLocks = new Map<number, ReturnType<typeof readQueuesNow>>();
   private isScheduled = false;
 
-  /** `uncommitted` has the tasks that the transaction itself has made eligible, which may lie before a bookmark. */
+  /**
+   * `uncommitted` lists the tasks that this transaction has made eligible. Reads start early enough to find these
+   * tasks, even if the queue's bookmark would skip them (see `bookmarks.ts`).
+   */
   constructor(
     private readonly sql: Sql,
     private readonly bookmarks = new Bookmarks(),
     private readonly uncommitted?: ReadyNotices,
   ) {}
 
-  /** Reads a step of the main lane, and locks its tasks with SKIP LOCKED. */
+  /** Reads one page (`step`) of the main lane, and locks its tasks with SKIP LOCKED. */
   async lockStep(step: LockStep): Promise<LockedStep> {
     const startedAtMs = performance.now();
     const locked = await (this.locksAsItReads(step.queueId)
       ? this.add(this.locking, step)
       : this.readThenLock(step));
-    // A queue that is slow to read although it is empty may need a bookmark.
+    // Record the time spent finding nothing. A slow empty read suggests deleted index entries that a bookmark could
+    // skip.
     if (locked.tasks.length === 0)
       this.bookmarks.noteUse(
         step.queueId,
@@ -162,7 +166,8 @@ export class ReadyReader {
     const queueIds = ofTasks.flatMap((batch) => batch.queueIds);
     for (const batch of [...ofTasks, this.lanes, this.buckets, this.overrides]) void batch.send(this.sql);
     if (queueIds.length === 0) return;
-    // A claim must read its queue after taking its last lock. Any lock may be the last, so read the queues every time.
+    // A claim must reread its queue after locking its last task, to notice a new pause or limit. It is not known yet
+    // whether more locks will follow, so reread the queues with every batch.
     const reading = readQueuesNow(this.sql, queueIds);
     reading.catch(() => undefined);
     for (const id of queueIds) this.queuesAfterLocks.set(id, reading);

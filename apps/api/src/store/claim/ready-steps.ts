@@ -1,6 +1,6 @@
 /**
- * The statements that claims use to scan and lock the ready index. One statement serves many queues: it is a UNION with
- * one numbered part for each queue's step.
+ * The statements that claims use to scan and lock the ready index. A "step" is a request for one page of a queue's main
+ * lane. One statement serves many queues: it is a UNION with one numbered part for each step.
  */
 import { limits } from '@spool/contracts';
 import { comparePositions, rankOf, type ReadyPosition } from '@spool/thread-engine';
@@ -65,7 +65,10 @@ const readyTaskOf = (row: ReadyRow): ReadyTask =>
     payload: row.payload,
   });
 
-/** Runs one statement per hundred steps, and returns the rows of each step. A step with a bookmark runs alone. */
+/**
+ * Reads a page of the ready index for each of `steps`, and returns the rows of each page. Up to 100 pages share a
+ * statement, but a page that starts at a bookmark gets its own.
+ */
 const rowsOfSteps = async <Step extends ReadyStep, Row extends PartRow>(
   sql: Sql,
   steps: readonly Step[],
@@ -81,7 +84,7 @@ const rowsOfSteps = async <Step extends ReadyStep, Row extends PartRow>(
   return (await Promise.all(found)).flat();
 };
 
-/** A step that looks for the first `limit` entries that match a filter. */
+/** A request to search one page of the ready index for the first `limit` entries that match a filter. */
 export interface SearchStep extends ReadyStep {
   readonly filter: ReadyFilter;
   readonly limit: number;
@@ -89,11 +92,11 @@ export interface SearchStep extends ReadyStep {
 
 export interface Searched {
   readonly found: ReadyEntry[];
-  /** The last entry of the step, or null if the step reached the end of the lane. */
+  /** The last entry of the searched page, or null if the search reached the end of the lane. */
   readonly end: ReadyPosition | null;
 }
 
-/** On MariaDB the union of an unsigned number and NULL is a decimal, which arrives as text. */
+/** `payload_bytes` can be a string: MariaDB types the UNION of an unsigned number and NULL as a decimal. */
 type SearchRow = PositionRow & PartRow & { payload_bytes: number | string | null };
 
 const searchOf = (step: SearchStep, part: number): Prepared => {
@@ -114,7 +117,7 @@ const unionOf = (selects: readonly Prepared[]): Prepared => [
   selects.flatMap(([, values]) => values),
 ];
 
-/** Finds the entries that match each step's filter, without locking them. */
+/** Searches each requested page of the ready index for entries that match the request's filter. Takes no locks. */
 export const searchSteps = async (sql: Sql, steps: readonly SearchStep[]): Promise<Searched[]> => {
   const searched = await rowsOfSteps<SearchStep, SearchRow>(sql, steps, (batch) =>
     unionOf(batch.map(searchOf)),
@@ -148,7 +151,7 @@ export const lockReadyOfQueues = async (sql: Sql, parts: readonly ReadyIds[]): P
   );
 };
 
-/** A step that reads tasks and locks them in the same statement. */
+/** A request to read one page of the ready index, and to lock its tasks in the same statement. */
 export interface LockStep extends ReadyStep {
   /** Tasks are locked only while their total size in a response stays within this many bytes. */
   readonly maxBytes: number;
@@ -167,7 +170,10 @@ export interface LockedStep {
 const alwaysFits = ({ entries, maxBytes, maxPayloadBytes }: LockStep): boolean =>
   entries * (Math.min(maxPayloadBytes, limits.payloadBytes) + envelopeBytes) <= maxBytes;
 
-/** The column `room` is the step's `maxBytes`, or 0 for an entry that must not be locked. */
+/**
+ * Builds one queue's part of the UNION. Its column `room` is the byte budget `maxBytes`, or 0 for a task that must not
+ * be locked because it is too large or does not match the filter.
+ */
 const partOf = (step: LockStep, part: number): Prepared => {
   const [isTaken, ...values] = filterCondition(step.filter ?? { list: undefined });
   const columns = `, queue_id, ? AS part, IF(payload_bytes <= ? AND ${isTaken}, ?, 0) AS room`;
@@ -190,8 +196,8 @@ type StepRow = PartRow & { entry_id: string; entry_priority: number; entry_at: D
   );
 
 /**
- * Reads each step's entries and locks their tasks, skipping tasks that another transaction has locked. The steps must
- * not have bookmarks.
+ * Reads the requested pages of the ready index and locks their tasks, skipping tasks that another transaction has
+ * locked. No request may have `bookmark` set.
  */
 export const lockSteps = async (sql: Sql, steps: readonly LockStep[]): Promise<LockedStep[]> => {
   const found = await rowsOfSteps<LockStep, StepRow>(sql, steps, lockOf);

@@ -18,8 +18,8 @@ export interface OthersSearch {
   readonly threadKey: string;
   readonly runningId: string;
   /**
-   * The running member's scheduled time, if it is known to be the thread's earliest. Starting the read there skips
-   * deleted index entries.
+   * The scheduled time at which the search starts, or null to read from the beginning. Set it only if no member is
+   * earlier. The read then skips deleted index entries.
    */
   readonly fromMs: number | null;
   readonly limit: number;
@@ -79,8 +79,9 @@ export const findOthers = async (sql: Sql, searches: readonly OthersSearch[]): P
 };
 
 /**
- * Narrows each search to start at the thread's `lineStartMs` and stop at the thread's last member. The search then
- * avoids the deleted index entries that an old snapshot keeps alive.
+ * Narrows each search to the index range that holds the thread's members: it starts at their lower time bound
+ * (`lineStartMs`), and asks for no more members than exist. This avoids scanning deleted index entries that the
+ * database cannot purge while an old snapshot is open.
  */
 const withinLines = (
   searches: readonly OthersSearch[],
@@ -97,8 +98,8 @@ const withinLines = (
   });
 
 /**
- * Runs the searches and reads their threads. If `isPurgeBehind` is set, the threads are read first and used to narrow
- * the searches.
+ * Like {@link findOthers}, but also reads the threads' rows. If the database is behind in purging deleted index
+ * entries, the threads are read first and used to narrow the searches.
  */
 export const findOthersWithThreads = async (
   sql: Sql,
@@ -136,16 +137,17 @@ const markById = `
   WHERE t.id IN (?)`;
 
 /**
- * Marks members as possibly run (A6), and increments their lapse counts as `lapsesAfter` does (R33). The caller must
- * have locked their threads.
+ * Marks reserved tasks as possibly run (A6), and increments their counts of consecutive lapses, with the same cap as
+ * the engine's `lapsesAfter` (R33). The caller must have locked their threads.
  */
 export const markPossiblyRun = (sql: Sql, ids: readonly string[]): void => {
   if (ids.length > 0) sql.defer(markById, [idValues(ids)]);
 };
 
 /**
- * The members that each lease still reserves, by lease key. A command such as a pause or a hold does not write to the
- * lease. What remains of a reservation is therefore worked out here, from the present thread and queue (A5).
+ * Returns a map from lease key to the ids of the tasks that lookahead still reserves for that lease. The list stored in
+ * the lease can be out of date, because a command such as a pause or a hold does not update it. The list is therefore
+ * checked against the current state of the thread and the queue (A5).
  */
 export const readStandingIds = async (
   sql: Sql,

@@ -3,7 +3,10 @@ import type { Sql } from '../../database/pipelined-session.js';
 
 /** A report counts for 30 seconds. Replicas repeat their reports every five seconds, but a slow read can delay that. */
 const isCurrent = 'seen_at > NOW(3) - INTERVAL 30 SECOND';
-/** Assignments run from left to right, so `slow_since` is computed from the previous report's `seen_at`. */
+/**
+ * Stores the reports. A queue keeps its `slow_since` if its previous report is still current. That test needs the old
+ * `seen_at`, so `slow_since` must be assigned first.
+ */
 const upsertReports = (count: number): string => `
   INSERT INTO slow_queues (queue_id, slow_since, seen_at, read_ms)
   VALUES ${Array<string>(count).fill('(?, NOW(3), NOW(3), ?)').join(', ')}

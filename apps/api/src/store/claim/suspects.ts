@@ -19,7 +19,10 @@ export const pushHolderOf = (queueId: number): string => `${pushWorkerPrefix}${q
 
 const pushHolderOfLease = `CAST(CONCAT('${pushWorkerPrefix}', l.queue_id) AS BINARY)`;
 export const isSuspect = `t.lapses >= ${suspectLapses}`;
-/** The SQL form of the engine's `isIsolated`, for a task whose running attempt is already counted. */
+/**
+ * Matches a running suspect that must not share its worker with another suspect. This mirrors the engine's
+ * `isIsolated`, except that `t.attempt` already includes the running attempt.
+ */
 export const runsIsolated = `(t.lapses >= ${isolatedLapses} OR t.attempt >= t.max_attempts)`;
 const selectLastHeld = `
   SELECT h.worker_id, ${runsIsolated} AS is_isolated FROM suspect_holders h FORCE INDEX (PRIMARY)
@@ -60,8 +63,8 @@ export const storeLapses = (
 };
 
 /**
- * Returns which kinds of suspect each holder may receive. Only the holder's last suspect is checked, so a holder
- * reported as `any` may still be running an earlier suspect.
+ * Returns which suspects each holder (a worker or push queue) may still receive. Only the last suspect that the holder
+ * received is checked. The result `any`, which means that it runs no suspect, can therefore be wrong.
  */
 const readHolders = async (sql: Sql, holders: readonly string[]): Promise<Map<string, SuspectRoom>> => {
   const rooms = new Map<string, SuspectRoom>(holders.map((holder) => [holder, 'any']));
@@ -81,10 +84,14 @@ const findHolding = async (sql: Sql, holders: readonly string[]): Promise<Set<st
 };
 
 /**
- * Returns which kinds of suspect each holder may receive. The costlier check for `any` runs only if `needed` is `any`.
+ * Returns which suspects each holder (a worker or push queue) may still receive, and locks the holders so that no other
+ * claim gives them one.
  *
- * Holders that can take a suspect stay locked until this transaction ends, so that no other claim gives them one.
- * Holders with an isolated suspect keep polling, so a first read filters them out without a lock.
+ * Holders that are running an isolated suspect can take no other, yet keep polling. They are left out without being
+ * locked.
+ *
+ * The result `any` means that a holder runs no suspect at all. Proving that takes a scan of the leases, so `any` is
+ * returned only if it is `needed`.
  */
 export const lockHolders = async (
   sql: Sql,
@@ -103,7 +110,7 @@ export const lockHolders = async (
   return rooms;
 };
 
-/** Records the suspect that each holder has just received. Lock the holders with {@link lockHolders} first. */
+/** Records the suspect that each worker or push queue has just received. Call {@link lockHolders} first. */
 export const storeHolders = (
   sql: Sql,
   holders: readonly { readonly holder: string; readonly taskId: string }[],
@@ -112,7 +119,9 @@ export const storeHolders = (
   if (holders.length > 0) sql.defer(upsert(holders.length, 'task_id = VALUES(task_id)'), rows);
 };
 
-/** Deletes up to `limit` rows that have not been used for an hour, and whose suspects have ended. */
+/**
+ * Deletes up to `limit` rows of `suspect_holders` that have been unused for an hour, and whose task is no longer live.
+ */
 export const pruneHolders = async (sql: Sql, limit: number): Promise<void> => {
   const rows = await sql.rows<HolderRow>(selectStale, [limit]);
   const keys = rows.map((row) => ({ hex: row.worker_id.toString('hex') }));

@@ -35,7 +35,7 @@ export const readYields = async (sql: Sql, queueIds: readonly number[]): Promise
   return new Map(rows.map((row) => [row.queue_id, JSON.parse(row.yields ?? '[]') as Yield[]]));
 };
 
-/** The caller must hold the lock of the queue's limits. */
+/** Stores a queue's latest yields. The caller must have locked the queue's limits. */
 export const storeYields = (sql: Sql, queueId: number, yields: readonly Yield[]): void =>
   sql.defer(upsertYields, [queueId, JSON.stringify(yields)]);
 
@@ -55,7 +55,7 @@ export interface PassedSearch {
   readonly entries: number;
 }
 
-/** The tasks at the front of these lanes that do not match a filter, in order. */
+/** Finds the tasks that a claim skips on its way to `last` because they do not match its filter, in index order. */
 export const findPassed = async (
   sql: Sql,
   { queueId, lanes, last, entries }: PassedSearch,
