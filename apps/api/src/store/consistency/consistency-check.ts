@@ -12,7 +12,7 @@ export interface ConsistencyCheckOptions {
   readonly deletedIds?: Iterable<string>;
   /** The approximate page size in rows. Defaults to 20,000. */
   readonly rowsAtOnce?: number;
-  /** Called after each page, with the name of the table walk and the page's row count. */
+  /** Called after each page, with a name for the rows being checked, such as "live tasks", and the page's row count. */
   readonly onPage?: (walk: string, rows: number) => void;
 }
 
@@ -34,7 +34,9 @@ const sentencesPerCheck = 20;
 const checkRows = async (sql: Sql, options: ConsistencyCheckOptions): Promise<string[]> => {
   const { rowsAtOnce = 20_000, onPage } = options;
   const found = new Map<string, string[]>();
-  /** The checks start in the same turn of the event loop, so they share a packet. */
+  /**
+   * Runs checks and adds their findings to `found`. They start together, so their statements share a network packet.
+   */
   const runChecks = async (checks: readonly string[], page: Page | null): Promise<unknown> =>
     Promise.all(
       checks.map(async (check) => {
@@ -57,11 +59,14 @@ const checkRows = async (sql: Sql, options: ConsistencyCheckOptions): Promise<st
   return [...found.values()].flat();
 };
 
-/** A page of a walk: the rows whose key is above `after`, up to and including `last`. */
+/** One page of a table: the rows whose key is above `after`, up to and including `last`. */
 interface Page {
   readonly after: string | Buffer;
   readonly last: string | Buffer;
-  /** The number of rows counted. The page has more rows if many share the key `last`. */
+  /**
+   * The page's row count, capped at `rowsAtOnce`. The page can be larger, because it includes every row with the key
+   * `last`.
+   */
   readonly rows: number;
 }
 
@@ -127,16 +132,16 @@ const findLostTasks = async (
 /** Restricts `column` to the current page. Each use adds two parameters to a check: the lower and upper bound. */
 const withinPage = (column: string): string => `${column} > ? AND ${column} <= ?`;
 
-/** Names a thread in a sentence, by its key. */
+/** The CONCAT arguments that name a thread by its key in a check's message. */
 const thread = (column: string): string => `'thread ', HEX(${column})`;
 
-/** Names a task in a sentence, by its id. */
+/** The CONCAT arguments that name a task by its id in a check's message. */
 const task = (column: string): string => `'task ', ${column}`;
 
 /** The distinct ids of leased tasks. This is a derived table, because the servers index such a table for a join. */
 const held = '(SELECT DISTINCT task_id FROM leases)';
 
-/** The thread members in the page that have a lease, whatever key that lease has. */
+/** The leased tasks of the page's threads. Leases are matched by task id, so a lease with a wrong key still counts. */
 const holders = `(
   SELECT t.thread_key, t.id FROM ${held} l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('t.thread_key')})`;
 
@@ -171,12 +176,15 @@ const leaseChecks: readonly string[] = [
 const leaseSumChecks: readonly string[] = [
   `SELECT CONCAT('There are ', COUNT(*), ' leases for ', ${task('l.task_id')}, '.') AS sentence
    FROM leases l GROUP BY l.task_id HAVING COUNT(*) > 1`,
-  // R1
+  // R1: at most one task of a thread is in progress.
   `SELECT CONCAT('There are ', COUNT(*), ' members of thread ', HEX(t.thread_key), ' in progress.') AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE t.thread_key IS NOT NULL GROUP BY t.thread_key HAVING COUNT(*) > 1`,
 ];
 
-/** The page's members, numbered within each thread. Place 1 is the pinned member, or else the earliest. */
+/**
+ * The tasks of the page's threads, numbered within each thread. Place 1 is the task that is pinned to the front, if
+ * there is one, and otherwise the earliest task.
+ */
 const orderedMembers = `(
   SELECT t.id, t.thread_key, t.ready_at, o.thread_key IS NOT NULL AS is_held,
     ROW_NUMBER() OVER (PARTITION BY t.thread_key ORDER BY p.thread_key IS NULL, t.scheduled_at, t.id) AS place
@@ -198,7 +206,7 @@ const memberChecks: readonly string[] = [
    WHERE n.place = 1 AND n.ready_at IS NULL AND h.id IS NULL AND NOT n.is_held`,
   `SELECT CONCAT('Offered for dequeue, but not the head of ', ${thread('n.thread_key')}, ': ', ${task('n.id')}, '.') AS sentence
    FROM ${orderedMembers} n WHERE n.place > 1 AND n.ready_at IS NOT NULL`,
-  // R22
+  // R22: a held thread has no eligible task.
   `SELECT CONCAT('Offered for dequeue, but ', ${thread('t.thread_key')}, ' is held: ', ${task('t.id')}, '.') AS sentence
    FROM thread_holds o JOIN tasks t ON t.thread_key = o.thread_key
    WHERE ${withinPage('o.thread_key')} AND t.ready_at IS NOT NULL`,
@@ -310,11 +318,11 @@ const joinSums =
   '(SELECT join_id, SUM(live) AS live, SUM(in_dlq) AS in_dlq FROM join_counts GROUP BY join_id)';
 
 const joinChecks: readonly string[] = [
-  // J2
+  // J2: a join's `live` count equals its number of live tasks.
   `SELECT CONCAT('Join ', j.id, ' has ', COALESCE(t.count, 0), ' live tasks, but counts ', COALESCE(c.live, 0), '.') AS sentence
    FROM joins j LEFT JOIN ${countedInJoins('tasks')} t ON t.join_id = j.id LEFT JOIN ${joinSums} c ON c.join_id = j.id
    WHERE COALESCE(t.count, 0) <> COALESCE(c.live, 0)`,
-  // J3
+  // J3: if an open join waits for dead tasks, its `in_dlq` count equals its number of tasks in the DLQ.
   `SELECT CONCAT('Join ', j.id, ' has ', COALESCE(t.count, 0), ' tasks in the DLQ, but counts ', COALESCE(c.in_dlq, 0), '.') AS sentence
    FROM joins j LEFT JOIN ${countedInJoins('dead_tasks')} t ON t.join_id = j.id LEFT JOIN ${joinSums} c ON c.join_id = j.id
    WHERE j.state = 'open' AND j.wait_for_dead = 1 AND COALESCE(t.count, 0) <> COALESCE(c.in_dlq, 0)`,
@@ -322,7 +330,7 @@ const joinChecks: readonly string[] = [
 
 /** Checks for each live task, paged by id. */
 const taskChecks: readonly string[] = [
-  // R2
+  // R2: a task without a thread is either eligible or leased.
   `SELECT CONCAT('Without a thread, in nobody''s hands, and not offered: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t LEFT JOIN ${held} l ON l.task_id = t.id
    WHERE ${withinPage('t.id')} AND t.thread_key IS NULL AND t.ready_at IS NULL AND l.task_id IS NULL`,
@@ -332,7 +340,7 @@ const taskChecks: readonly string[] = [
    FROM tasks t JOIN threads h ON h.thread_key = t.thread_key WHERE ${withinPage('t.id')} AND NOT t.thread_id <=> h.thread_id`,
   `SELECT CONCAT('A thread id without a thread, or the reverse, is on ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND (t.thread_id IS NULL) <> (t.thread_key IS NULL)`,
-  // E2
+  // E2: every task with an expiry has a row in `expiry_checks`.
   `SELECT CONCAT('With an expiry that nothing checks: ', ${task('t.id')}, '.') AS sentence FROM tasks t
    WHERE ${withinPage('t.id')} AND t.expiry IS NOT NULL
    AND NOT EXISTS (SELECT 1 FROM expiry_checks c WHERE c.task_id = t.id)`,
@@ -396,7 +404,10 @@ const counterChecks = Object.entries(counted).map(
    WHERE COALESCE(r.count, 0) <> COALESCE(c.count, 0)`,
 );
 
-/** Checks that each error group's stored count, plus its pending journal changes, equals its number of dead tasks. */
+/**
+ * Checks that each error group's stored count, plus its pending changes in `error_group_changes`, equals its number of
+ * dead tasks.
+ */
 const groupCheck = `
    SELECT CONCAT('Group ', HEX(k.error_group), ' has ', COALESCE(d.dead, 0), ' dead tasks in ', COALESCE(d.threads, 0),
      ' threads, but counts ', COALESCE(g.dead, 0), ' in ', COALESCE(g.threads, 0), '.') AS sentence
@@ -412,7 +423,7 @@ const groupCheck = `
 /** Checks that run on whole tables. Each scans an index and aggregates to one row per queue, group or lease. */
 const sumChecks: readonly string[] = [...leaseSumChecks, ...counterChecks, groupCheck, ...operationSumChecks];
 
-/** A table that is read along an index, a page at a time, and the checks of each page. */
+/** Describes how to page through one table along an index, and which checks to run on each page. */
 interface Walk {
   /** What progress reports call these rows. */
   readonly name: string;

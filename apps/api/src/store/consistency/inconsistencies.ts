@@ -12,7 +12,10 @@ import {
 } from '../claim/ready-index.js';
 import { hexOrNull } from '../sql/column-values.js';
 
-/** A lease key whose rows contradict each other. `taskId` is set if the check of a task found the problem. */
+/**
+ * A thread, or a task without a thread, whose rows contradict each other. `leaseKey` identifies it. `taskId` is set if
+ * the problem was found while checking a task's row.
+ */
 export interface InconsistentRow {
   readonly leaseKey: string;
   readonly taskId: string | null;
@@ -28,7 +31,7 @@ export interface InconsistencyPage<Position> {
 
 /** The check counts a thread's members only up to this number, so that very long threads stay cheap to check. */
 const countedMembers = 1_000;
-/** The most members that one page of threads counts in total. */
+/** The maximum number of members to count across all threads of one page. */
 const countedMembersPerPage = 5_000;
 
 const ownKey = leaseKeyOfTask('t');
@@ -38,8 +41,8 @@ const inOrder = 'ORDER BY m.thread_key, m.scheduled_at, m.id';
 const selectThreadSizes =
   'SELECT thread_key, size FROM threads WHERE thread_key > ? ORDER BY thread_key LIMIT ?';
 /**
- * Finds threads with a wrong current member or a wrong size. If the thread has a lease, the current member must be the
- * leased task. Otherwise it must be the pinned or earliest member, and be eligible unless the thread is held.
+ * Finds threads with a wrong `front_task_id` or `size`. If the thread has a lease, the front task must be the leased
+ * task. Otherwise it must be the pinned or earliest member, and be eligible unless the thread is held.
  */
 const selectInconsistentThreads = `
   SELECT h.thread_key FROM threads h FORCE INDEX (PRIMARY)
@@ -61,8 +64,8 @@ const selectLeasePage = `
   FROM leases l FORCE INDEX (PRIMARY) LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id
   WHERE l.slot > ? ORDER BY l.slot LIMIT ?`;
 /**
- * Checks each task. A task without a thread must be either eligible or leased. A member's thread must exist. If the
- * member is eligible, the thread must name it as its current member and have no lease.
+ * Checks each task. A task without a thread must be either eligible or leased. For a task with a thread, the thread's
+ * row must exist. If that task is eligible, it must be the thread's front task, and the thread must have no lease.
  */
 const taskPage = `
   SELECT t.id, t.thread_key, t.ready_priority, t.ready_at, CASE WHEN t.thread_key IS NULL
@@ -196,7 +199,7 @@ const count = async (sql: Sql, statement: string, threadKey: string): Promise<nu
   return Number(row?.count ?? 0);
 };
 
-/** The number of a thread's members. A recorded size above 1,000 is trusted if more than 1,000 members exist. */
+/** Counts a thread's members. If both the count and `recordedSize` exceed 1,000, stops and returns `recordedSize`. */
 export const readSize = async (sql: Sql, threadKey: string, recordedSize: number): Promise<number> => {
   const atLeast = await count(sql, countSomeMembers, threadKey);
   if (atLeast <= countedMembers) return atLeast;

@@ -1,4 +1,7 @@
-/** Turns a caller's filter of dead tasks into a selection. A task must match both the fields and the search `q`. */
+/**
+ * Converts an API filter for dead tasks into a `DeadTaskSelection`, from which the SQL is built. A task must match both
+ * the filter's fields and its search string `q`.
+ */
 import { compileDeadFilter, type DeadTaskFilter, enqueueTimesOf } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { type Caller, coversQueue } from '../../shared/caller.js';

@@ -1,4 +1,4 @@
-/** Summarizes selected dead tasks by sampling the newest and oldest, so that large selections cost no more. */
+/** Summarizes dead tasks from a sample of the newest and oldest matches, so that the cost stays bounded. */
 import { parseTrace, type PendingOperation, rootCauseOf } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
 import { listedMessage } from '../../shared/attempt-summary.js';

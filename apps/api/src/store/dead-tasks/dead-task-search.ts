@@ -101,7 +101,7 @@ export const downTo = ({ diedAtMs, id }: DeadTaskPosition): Condition => {
   return ['t.died_at >= ? AND (t.died_at > ? OR t.id >= ?)', at, at, id];
 };
 
-/** Whether the death of a task `t` holds its thread (R23). */
+/** An SQL condition that is true if the thread of task `t` is on hold because `t` died (R23). */
 export const holdsItsThread =
   '((SELECT th.dead_task_id FROM thread_holds th WHERE th.thread_key = t.thread_key) <=> t.id)';
 
@@ -194,7 +194,7 @@ export const endOfWindow = async (
   return row === undefined ? null : { diedAtMs: row.died_at.getTime(), id: row.id };
 };
 
-/** The first window is small, because it is usually enough to fill a page. */
+/** How many index entries a search scans first. The number is small, because a few entries usually fill a page. */
 const firstWindowEntries = 200;
 const windowEntries = 5_000;
 
@@ -216,8 +216,8 @@ const walk = async (
 };
 
 /**
- * Collects the ids of the selected tasks, and stops once it has more than `max`. Reads in windows, so that no query
- * holds a snapshot for long.
+ * Collects the ids of the selected tasks, and stops once it has more than `max`. Each query scans a limited number of
+ * index entries, so that none holds a snapshot for long.
  */
 export const findDeadIds = async (
   sql: Sql,

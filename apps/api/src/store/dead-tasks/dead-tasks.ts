@@ -128,8 +128,8 @@ export const deleteDead = async (sql: Sql, ids: readonly string[]): Promise<numb
 };
 
 /**
- * Locks dead tasks whose retention has ended, and skips locked ones. The search is a separate statement, so that it
- * locks no row of `joins`.
+ * Locks dead tasks whose retention has ended, skipping tasks that are already locked. The search has to read `joins`,
+ * to spare tasks that a join waits for. It runs as a separate, non-locking statement, so that no join gets locked.
  */
 export const lockExpiredDead = async (
   sql: Sql,

@@ -10,11 +10,12 @@ export interface DeathError extends ErrorTraits {
   readonly id: string;
 }
 
-/** This is small, because each task may have 40 KiB of text. */
+/** The batch size is small, because each task's error may have 40 KiB of text. */
 const tasksPerStatement = 100;
 
 /**
- * Uses the last attempt's trace only if its error type matches, because an expired task did not die of that attempt.
+ * Selects the error that each task died of. The stack trace comes from the last failed attempt, but only if the error
+ * types match. They differ if the task died by expiring, in which case that trace is unrelated.
  */
 const selectDeathErrors = `
   SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message,
@@ -48,8 +49,8 @@ export const readDeathCauses = async (
 };
 
 /**
- * Adds a root cause to each group, taken from the group's sample task. A group created by an earlier release gets none,
- * because it can mix several causes. Such a group's id differs from its sample's fingerprint.
+ * Adds a root cause to each error group, taken from the group's sample task. If the sample's fingerprint differs from
+ * the group's id, an earlier release created the group. Such a group can mix several causes, so it gets none.
  */
 export const groupsWithRootCauses = async <
   Group extends { readonly group: string; readonly sampleTaskId: string },

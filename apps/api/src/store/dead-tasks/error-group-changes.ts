@@ -8,8 +8,8 @@ import { lockOldest } from '../sql/pruning.js';
 import type { Prepared } from '../sql/statements.js';
 
 /**
- * The kinds of change in the journal of dead tasks. A `return` puts a task back into the DLQ. It is not a death, so it
- * does not make a resolved group regress. For `unquote`, see {@link isUnquote}.
+ * The kinds of change to the DLQ that `error_group_changes` records. A `return` puts a task back into the DLQ. It is
+ * not a new death, so a resolved error group stays resolved. For `unquote`, see {@link isUnquote}.
  */
 const steps = { death: 1, removal: -1, return: 2, unquote: 0 } as const;
 
@@ -34,14 +34,17 @@ export const addedDeadOf = ({ step, times }: GroupChange): number =>
   step === steps.removal ? -times : times;
 
 /**
- * Whether the change records the deletion of a restarted task. An empty group may still show that task's error text,
- * which must then be removed.
+ * Whether the change records the deletion of a restarted task. An error group with no dead tasks left may still quote
+ * that task's error text, which must then be removed.
  */
 export const isUnquote = ({ step }: GroupChange): boolean => step === steps.unquote;
 
 const changeRows = new EntityRows(GroupChange);
 export const messageCharacters = 500;
-/** The error's type and message are written only for replicas of older releases, which read them. */
+/**
+ * Builds the INSERT that records one kind of change (`step`) for a list of dead tasks. The error's type and message are
+ * written only because replicas of older releases read them.
+ */
 const insertChanges = (step: number, lock: '' | 'FOR UPDATE'): string => `
   INSERT INTO error_group_changes
     (task_id, died_at, step, times, error_group, queue_id, thread_key, error_type, message)
@@ -53,7 +56,10 @@ const noteDeathsById = insertChanges(steps.death, '');
 const noteReturnsById = insertChanges(steps.return, '');
 /** Locks the tasks, so that two transactions that remove the same task record one removal. */
 const noteRemovalsById = insertChanges(steps.removal, 'FOR UPDATE');
-/** These entries have no error group, because a restarted task has none. Older replicas skip such entries. */
+/**
+ * Records the deletion of restarted tasks. These entries have no error group, because a restarted task has none. Older
+ * replicas skip entries without a group.
+ */
 const insertUnquotes = `
   INSERT INTO error_group_changes (task_id, died_at, step, times, queue_id, message)
   SELECT j.id, NOW(3), ${steps.unquote}, 0, j.queue, '' FROM ${rowTable({ id: 'BIGINT', queue: 'BIGINT' })} j

@@ -37,7 +37,10 @@ type GroupThreadRow = Omit<GroupThread, 'dead'> & { readonly dead: number | stri
 
 const bytes = (hex: string): Buffer => Buffer.from(hex, 'hex');
 
-/** One SELECT per group, because the servers start at the end of the index only if the group is a constant. */
+/**
+ * Selects the newest dead task of each group. Each group has its own SELECT, because the database jumps straight to a
+ * group's last index entry only if the group is a constant.
+ */
 const selectNewestDead = (groupCount: number): string =>
   Array.from(
     { length: groupCount },
@@ -165,7 +168,10 @@ const selectGroup = `${selectGroups('PRIMARY')} WHERE g.error_group = ?`;
 const selectHours = `
   SELECT error_group, hour_at, deaths FROM error_group_hours FORCE INDEX (PRIMARY)
   WHERE error_group IN (?) AND hour_at >= ?`;
-/** Reads the newest hours first, so the limit cuts off the groups that have been quiet longest. */
+/**
+ * Selects the groups with recent deaths. It reads the newest hours first, so the limit drops the groups that have been
+ * quiet longest.
+ */
 const selectActiveGroups = `
   SELECT DISTINCT error_group FROM (
     SELECT error_group FROM error_group_hours FORCE INDEX (error_group_hours_by_age)
@@ -197,7 +203,10 @@ export const findEmptyGroupsQuoting = async (
   return (await sql.rows<Record<string, unknown>>(selectEmptyQuoting, values)).map(groupRows.entityOf);
 };
 
-/** Reads both tables in one statement, so that a task being restarted is not missed. */
+/**
+ * Selects the errors of dead or restarted tasks. A restart moves a task from `dead_tasks` to `finished_tasks`, so
+ * separate reads of the two tables could miss it.
+ */
 const selectQuotable = `
   SELECT j.id, COALESCE(d.error_type, f.error_type) AS type, COALESCE(d.error_message, f.error_message, '') AS message
   FROM ${idTable} j

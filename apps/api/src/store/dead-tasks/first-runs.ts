@@ -8,9 +8,12 @@ const firstAttemptOf = (taskId: string): string =>
   `(SELECT fa.token FROM failed_attempts fa FORCE INDEX (PRIMARY) WHERE fa.task_id = ${taskId} AND fa.attempt = 1)`;
 
 /**
- * SQL for the lease token of a task's first run, or NULL if the task has not failed and is not a restart. A restart
- * inherits the token stored with its original task. Releases up to 0.2.0 did not store that token, so the fallback is
- * the first attempt of the original's predecessor, and then of the original.
+ * SQL for the lease token of a task's first run. Tokens only grow, so they give the order of runs. The result is NULL
+ * if the task has never failed and is not a restart.
+ *
+ * A restart uses the `first_token` of the task that it was restarted from (`fr`). Releases up to 0.2.0 did not store
+ * that column. The fallback is the first attempt of the task that `fr` was itself restarted from, or else the first
+ * attempt of `fr`.
  */
 export const firstTokenOf = (task: string): string => `COALESCE(
   (SELECT COALESCE(fr.first_token, ${firstAttemptOf('fr.restarted_from')}, ${firstAttemptOf('fr.id')})
@@ -18,9 +21,11 @@ export const firstTokenOf = (task: string): string => `COALESCE(
   ${firstAttemptOf(`${task}.id`)})`;
 
 /**
- * Like {@link firstTokenOf}, for a dead task `t`. A task that never ran borrows a token: the smallest among its
- * thread's dead tasks with higher ids. It therefore sorts before those tasks. The join starts from `failed_attempts`,
- * because thousands of tasks may have expired without an attempt.
+ * Like {@link firstTokenOf}, for a dead task `t`. A task that died without running has no token, so it borrows one. It
+ * takes the smallest token among the later dead tasks (by id) of its thread, and so sorts before those tasks.
+ *
+ * The subquery starts from `failed_attempts`, to avoid scanning what may be thousands of tasks that expired without
+ * running.
  */
 const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
   SELECT MIN(${firstTokenOf('fo')}) FROM failed_attempts fx FORCE INDEX (failed_attempts_by_thread)
@@ -35,8 +40,8 @@ export const byFirstRun = (rows: string): string =>
 export const firstRunColumns = 't.id, t.thread_key, t.restarted_from, t.attempt';
 
 /**
- * The threshold for switching from one subquery per task to window functions. A thread must exceed it both in failed
- * attempts and in tasks that never ran.
+ * The threshold above which {@link withFirstTokens} uses window functions instead of one subquery per task. It does so
+ * if a thread has more than this many failed attempts, and more than this many tasks that never ran.
  */
 const fewInThread = 10;
 
@@ -52,8 +57,8 @@ const hasCrowdedThread = async (sql: Sql, [select, parameters]: Prepared): Promi
 };
 
 /**
- * The FROM clause for lenders: the dead tasks `fo` that have run, in threads where a selected task never ran. That
- * selected task borrows a lender's token.
+ * A dead task that never ran has no lease token to sort by, so it borrows one from a "lender": a dead task of its
+ * thread that did run. This FROM clause finds the possible lenders, as `fo`, for the tasks in `select`.
  */
 const fromLenders = (select: string): string => `
   FROM (SELECT DISTINCT t.thread_key FROM (${select}) t WHERE ${firstTokenOf('t')} IS NULL) k
@@ -61,9 +66,11 @@ const fromLenders = (select: string): string => `
   STRAIGHT_JOIN dead_tasks fo FORCE INDEX (PRIMARY) ON fo.id = fx.task_id WHERE fx.attempt = 1`;
 
 /**
- * Finds the lenders that were overtaken: a lender with a higher id ran first. Without them, tokens ascend with ids, so
- * each task can simply borrow from the next lender by id. This is not done in SQL, because MariaDB recomputes MIN over
- * a window for every row.
+ * Finds the lenders (see {@link fromLenders}) that ran out of order: a task of the same thread with a higher id ran
+ * before them. Once these are excluded, tokens ascend with ids, so a task that never ran can simply borrow the token of
+ * the next lender by id.
+ *
+ * This is not done in SQL, because MariaDB recomputes MIN over a window for every row.
  */
 const findOvertaken = async (sql: Sql, [select, parameters]: Prepared): Promise<string[]> => {
   const lenders = await sql.rows<{ id: string; thread: string; token: string }>(
@@ -102,8 +109,10 @@ export const withFirstTokens = async (
   const [select, parameters] = dead;
   // An empty IN list is invalid SQL, so add the id 0, which no task has.
   const overtaken = idValues(['0', ...(await findOvertaken(sql, dead))]);
-  // Going down by id, each lender starts a new `stretch`, and the other tasks in that stretch borrow its token. The `+
-  // 0` keeps the planner from scanning the whole table as the ranges between the overtaken ids.
+  // Tasks that never ran borrow a token from a task that did. Each thread is read in descending order of id. Every row
+  // with a token to lend (`lent`) starts a new `stretch`, and the other rows of that stretch borrow its token.
+  //
+  // Adding 0 to `fo.id` stops the planner from turning NOT IN into index ranges, which would scan the whole table.
   return [
     `SELECT ${scan} ${columnsOf('w', others)}, COALESCE(w.own, CAST(w.borrowed AS SIGNED)) AS first_token FROM (
        SELECT s.*, SUM(s.lent) OVER (PARTITION BY s.thread_key, s.stretch ORDER BY s.lent DESC ROWS UNBOUNDED PRECEDING) AS borrowed FROM (
@@ -118,7 +127,10 @@ export const withFirstTokens = async (
 
 const selectById = `SELECT ${firstRunColumns} FROM dead_tasks t FORCE INDEX (PRIMARY) WHERE t.id IN (?)`;
 
-/** Returns a map from dead task id to its first run's token. No lock is needed, as a dead task's token is fixed. */
+/**
+ * Returns a map from dead task id to the lease token of the task's first run. No lock is needed, because that token
+ * does not change.
+ */
 export const readFirstTokens = async (
   sql: Sql,
   ids: readonly string[],

@@ -69,7 +69,10 @@ const selectStrayMarks = `
   LEFT JOIN queues q ON q.id = m.queue_id WHERE q.id IS NULL AND m.queue_id > 0 ORDER BY m.kind, m.queue_id LIMIT ?`;
 const deleteMark = 'DELETE FROM change_marks WHERE kind = ? AND queue_id = ?';
 
-/** Deletes the marks of deleted queues, and returns their number. A job can still mark a queue after its deletion. */
+/**
+ * Deletes the rows of `change_marks` whose queue no longer exists, and returns their number. A job can write such a row
+ * even after the queue was deleted.
+ */
 export const pruneChangeMarks = async (sql: Sql, limit: number): Promise<number> => {
   const rows = await sql.rows<{ kind: ChangeKind; queue_id: number }>(selectStrayMarks, [limit]);
   for (const row of rows) sql.defer(deleteMark, [row.kind, row.queue_id]);

@@ -21,7 +21,10 @@ export interface ServerIdentity extends Pick<SeenServer, 'server' | 'isWritable'
 
 export interface ServerFacts extends SeenServer, ServerIdentity {
   readonly storedName: string | null;
-  /** The value to which ids were last raised, according to this server (see `raise-ids.ts`). */
+  /**
+   * The highest value to which a change of server has raised the id counters, as stored on this server (see
+   * `raise-ids.ts`).
+   */
   readonly firstId: bigint;
 }
 
@@ -38,8 +41,9 @@ const markerColumns = `(SELECT COUNT(*) FROM transaction_marks WHERE mark = ?) A
 const selectStored =
   'SELECT server, name, term, CONCAT(first_id) AS first_id FROM primary_server WHERE id = 1';
 /**
- * Uses SHOW because the variable exists only if the Group Replication plugin is loaded. The underscores are not
- * escaped, because escaping depends on the server's `sql_mode`.
+ * Reads the name of the server's replication group. It uses SHOW, because the variable exists only if the Group
+ * Replication plugin is loaded. The underscores in the LIKE pattern are not escaped, because escaping depends on the
+ * server's `sql_mode`.
  */
 const showGroup = "SHOW GLOBAL VARIABLES LIKE 'group_replication_group_name'";
 
@@ -69,8 +73,8 @@ const clockMarginMs = 60_000;
 
 /**
  * Whether the server has lost a commit. Every commit leaves a marker row, so a missing marker was either lost or pruned
- * as old. Pruning is a transaction too, and would have left a much newer marker. If there is no such marker, the commit
- * was lost.
+ * for its age. Pruning is a transaction too, and would have left its own marker at least `markersKeptMs` later. If the
+ * server's newest marker is older than that, the commit was lost.
  */
 const isLost = (commit: ConfirmedCommit, row: MarkerRow): boolean =>
   Number(row.markers) === 0 && Number(row.newest_marker_ms) < commit.atMs + markersKeptMs - clockMarginMs;
@@ -95,11 +99,14 @@ const describe = async <Row extends IdentityRow>(
   return [identity, row];
 };
 
-/** This reads only the server's variables, and no table. */
+/** Identifies the database server from its variables, without reading any table. */
 export const readServerIdentity = async (sql: Reader): Promise<ServerIdentity> =>
   (await describe(sql, sql.rows<IdentityRow>(selectIdentity(sql))))[0];
 
-/** Sends all statements in one turn of the event loop, so that they can share a packet with the session's setup. */
+/**
+ * Reads the server's identity, the stored primary server, and whether `commit` was lost. All statements are sent in one
+ * turn of the event loop, so that they can share a packet with the session's setup.
+ */
 export const readServerFacts = async (sql: Reader, commit: ConfirmedCommit | null): Promise<ServerFacts> => {
   const statement = `${selectIdentity(sql)}, ${markerColumns}`;
   const [[identity, row], [stored]] = await Promise.all([
@@ -157,8 +164,8 @@ export interface LostCommits {
 }
 
 /**
- * Each replica reports a loss separately. Reports within this many seconds count as the same loss, which keeps the
- * earliest start time.
+ * Each replica reports lost commits separately. Reports within this many seconds of each other are merged into one
+ * loss, with the earliest of their start times.
  */
 const sameLossSeconds = 3_600;
 

@@ -4,11 +4,14 @@ import type { Sql } from '../../database/pipelined-session.js';
 import { tablesWithHeldIds } from '../../database/server/held-ids.js';
 
 /**
- * These tables have id columns too small for a clock-based value. Outside the database, their ids appear only in
- * replicas' caches.
+ * The tables whose ids are raised by a fixed `margin`. Other tables jump to an id derived from the clock, which would
+ * not fit these id columns. Outside the database, these ids appear only in replicas' caches.
  */
 const tablesWithCachedIds = ['operators', 'schedules', 'queues'] as const;
-/** Replicas, and callers with `If-Match`, assume that an equal version means an equal configuration. */
+/**
+ * The tables whose `version` columns are raised. A lost version must not be reused, because replicas, and callers with
+ * `If-Match`, assume that an equal version means an equal configuration.
+ */
 const tablesWithVersions = ['schedules', 'queues'] as const;
 /**
  * How far to raise those ids and versions. It must exceed the number of queues created, and the number of changes to
@@ -33,8 +36,8 @@ const insertAndDelete = async (sql: Sql, table: string, id: bigint | null): Prom
 };
 
 /**
- * Raises the AUTO_INCREMENT counters by inserting a high id into each table. ALTER TABLE would wait for a backup's
- * snapshot, and could lower a counter. Returns the highest of the new first ids.
+ * Raises the AUTO_INCREMENT counters by inserting a high id into each table, and returns the highest such id. ALTER
+ * TABLE is avoided, because it would wait for a running backup, and could lower a counter.
  */
 export const raiseIds = async (sql: Sql, lastFirstId: bigint, nowMs: number): Promise<bigint> => {
   for (const table of tablesWithVersions)

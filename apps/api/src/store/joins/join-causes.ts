@@ -16,8 +16,9 @@ const selectFirstMembers = `
   WHERE join_id = ? ORDER BY task_id LIMIT ?`;
 
 /**
- * Builds a query for candidate task ids: the join's first `limit` tasks, plus up to `limit` later ids from `table`. The
- * later ids come from `table` because most tasks of a large join may already have finished.
+ * Builds a query for a bounded sample of ids that may belong to a join's tasks in `table`. It takes the join's first
+ * `limit` tasks. In a large join, most of those may have finished, so it adds up to `limit` higher ids straight from
+ * `table`. The caller filters out the tasks that are not in the join.
  */
 const candidatesOf = async (sql: Sql, table: Table, joinId: string, limit: number): Promise<Condition> => {
   const id = BigInt(joinId);
@@ -29,7 +30,10 @@ const candidatesOf = async (sql: Sql, table: Table, joinId: string, limit: numbe
   return [`(${selectFirstMembers}) UNION ALL (${selectLater})`, id, limit, ...range, limit];
 };
 
-/** Counts the live or the dead tasks of a join by cause and queue. It reads at most twice `limit` tasks. */
+/**
+ * Counts a join's live or dead tasks by queue and by the reason they are unfinished, such as `running` or `dead`. It
+ * reads at most twice `limit` tasks.
+ */
 export const countJoinCauses = async (
   sql: Sql,
   table: Table,

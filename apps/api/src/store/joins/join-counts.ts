@@ -6,8 +6,8 @@ import { idValues } from '../sql/key-lists.js';
 
 export interface JoinTotals extends JoinCounts {
   /**
-   * The number of the join's tasks in the DLQ. Retention never needs to decrement this count, because it keeps the dead
-   * tasks that an open join waits for.
+   * The number of the join's tasks in the DLQ. The retention job need not update this count, because the job never
+   * deletes a dead task that an open join waits for.
    */
   readonly inDlq: number;
 }

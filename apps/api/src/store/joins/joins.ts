@@ -47,7 +47,10 @@ const selectPayload = 'SELECT final_payload FROM joins WHERE id = ?';
 const insertRow = `
   INSERT INTO joins (queue_id, name, state, wait_for_dead, final_queue_id, final_task, final_payload, created_at)
   VALUES (?, ?, 'open', ?, ?, ?, ?, NOW(3))`;
-/** Updates the row rather than just locking it, so that another Galera node cannot close the join either (ADR 34). */
+/**
+ * Keeps open joins from closing during this transaction. It updates their rows, because a plain lock would not stop
+ * another Galera node (ADR 34).
+ */
 const countReturn = `UPDATE joins j FORCE INDEX (PRIMARY) SET j.returns_count = j.returns_count + 1 WHERE j.id IN (?) AND j.state = 'open'`;
 const selectOpen = `SELECT id FROM joins FORCE INDEX (PRIMARY) WHERE id IN (?) AND state = 'open'`;
 const updateClosed = `
@@ -78,7 +81,7 @@ const recordOf = (row: JoinRow): JoinRecord => ({
   state: row.state,
   waitsForDead: row.wait_for_dead === 1,
   finalQueueId: row.final_queue_id,
-  // The contract checked the task when the join was created.
+  // The cast is safe, because the final task was validated when the join was created.
   finalTask: JSON.parse(row.final_task) as FinalFields,
   createdAtMs: row.created_at.getTime(),
   closedAtMs: msOrNull(row.closed_at),
@@ -160,7 +163,7 @@ export interface JoinSelection {
   readonly rows: number;
 }
 
-/** Newest first. */
+/** Lists a page of joins, newest first. */
 export const listJoins = async (
   sql: Sql,
   { queueIds, state, belowId, rows }: JoinSelection,
