@@ -94,8 +94,8 @@ const attemptsPerUsername = 100;
  */
 const providerSignInsPerAddress = 100;
 /**
- * Limits concurrent sign-ins. Checking a password takes a processor and 19 MiB, and counting an attempt takes a
- * connection and a row lock.
+ * Limits concurrent sign-ins, because they are expensive. Each password check occupies a CPU core and 19 MiB of memory,
+ * and counting the attempt needs a database connection and a row lock.
  */
 export const concurrency = { running: 2, waiting: 100, waitingOfAddress: 10 };
 

@@ -102,8 +102,8 @@ export class AlertChannelsService {
   }
 
   /**
-   * Throws `validation_failed` for an address that the address guard refuses, and `conflict` if there are too many
-   * channels.
+   * Creates or replaces a channel. Throws `validation_failed` if Spool is not allowed to connect to its URL, and
+   * `conflict` if there are too many channels.
    */
   async put(
     name: string,
@@ -142,8 +142,8 @@ export class AlertChannelsService {
     const secret = newSigningSecret();
     if (stored === null) await requireRoom(sql);
     storeChannel(sql, keyring, { ...channel, secret });
-    // An unreadable signing secret is replaced, unless a webhook uses it. The receiver knows that secret, so only a
-    // rotation may replace it.
+    // Replace a signing secret that cannot be decrypted, unless the channel was and still is a webhook. A webhook's
+    // receiver verifies messages with that secret, so only an explicit rotation may replace it.
     const isUsed = stored?.settings.type === 'webhook' && channel.settings.type === 'webhook';
     if (stored !== null && !isUsed && ifReadable(() => signingSecretsOf(keyring, stored)) === null)
       storeSigningSecrets(sql, keyring, channel.name, { secret, previous: null });
@@ -170,8 +170,9 @@ export class AlertChannelsService {
   }
 
   /**
-   * Gives a webhook a new signing secret, and throws the same errors as {@link readSecret}. An undecryptable secret is
-   * replaced only if the channel's URL can be decrypted. Otherwise this replica may simply have the wrong key.
+   * Gives a webhook a new signing secret. Throws `not_found`, or `conflict` if the channel is not a webhook. The old
+   * secret need not be decryptable, but the channel's URL must be. If the URL is not, this replica may simply have the
+   * wrong encryption key, so the call fails and the secret stays.
    */
   async rotateSecret(name: string, audit: AuditContext): Promise<AlertChannelSecret> {
     requireEveryQueue(audit.caller);
@@ -190,8 +191,8 @@ export class AlertChannelsService {
   }
 
   /**
-   * Sends a test message. After a successful test, the channel's waiting message is sent without a backoff. Throws
-   * `not_found`.
+   * Sends a test message. If the test succeeds, any alert message that is waiting for a retry skips the rest of its
+   * backoff. Throws `not_found`.
    */
   async test(name: string, audit: AuditContext): Promise<AlertDelivery> {
     requireEveryQueue(audit.caller);

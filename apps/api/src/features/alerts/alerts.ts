@@ -25,13 +25,14 @@ export interface Alert extends AlertIdentity {
   /** False if the trouble has stopped and only its traces remain, such as dead tasks. */
   readonly isActive: boolean;
   /**
-   * A lingering alert is never announced as new. If the alert was announced earlier, it is not yet reported as over.
+   * Set on a placeholder that only keeps an already announced alert from being reported as over. It never causes a new
+   * announcement.
    */
   readonly isLingering?: true;
   readonly problems: readonly HealthProblem[];
 }
 
-/** Kinds of problems that begin and end together share one alert. */
+/** Maps a kind of problem to the kind of alert that reports it. Kinds that begin and end together share one alert. */
 const sharedKinds: Partial<Record<HealthProblemKind, HealthProblemKind>> = {
   'rising-error': 'dead-tasks',
   'regressed-error': 'dead-tasks',
@@ -53,7 +54,10 @@ const identityOf = (problem: HealthProblem): AlertIdentity => ({
 const isOutageOfDeaths = ({ kind, severity }: HealthProblem): boolean =>
   kind === 'dead-tasks' && severity === 'critical';
 
-/** Sorts an outage to the front. A message lists only a few problems, and rising errors could crowd the outage out. */
+/**
+ * Sorts critical `dead-tasks` problems first. A message lists only the first few problems of an alert, so
+ * `rising-error` problems could otherwise crowd them out.
+ */
 const outageFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   problems.toSorted((left, right) => Number(isOutageOfDeaths(right)) - Number(isOutageOfDeaths(left)));
 

@@ -11,7 +11,7 @@ import type { SendResult } from './shorter-forms.js';
 
 const submissionPort = 587;
 const tlsPort = 465;
-/** Some servers delay their greeting by several seconds, to catch senders of spam. */
+/** How long to wait for the mail server's greeting. Some servers delay it by several seconds to catch spammers. */
 const greetingMs = 15_000;
 
 export const smtpServerOf = (url: URL): { readonly host: string; readonly port: number } => ({
@@ -55,7 +55,10 @@ const securityOf = (url: URL) => {
   };
 };
 
-/** The client's name in EHLO. Relays require a full domain name, which a container's host name is not. */
+/**
+ * Chooses the name that Spool sends in the SMTP greeting (EHLO). Mail relays require a fully qualified name, which a
+ * container usually lacks. The fallbacks are the console's host, and then the sender's domain.
+ */
 export const clientNameOf = (names: {
   readonly machine: string;
   readonly origin: string;

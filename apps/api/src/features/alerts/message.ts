@@ -39,7 +39,9 @@ export interface AlertMessage {
   };
 }
 
-/** For whom and when a message is written. `origin` is the address of the console. */
+/**
+ * The context of an alert message: the channel's name, the console's address for links (`origin`), and the timestamp.
+ */
 export interface Envelope {
   readonly channel: string;
   readonly origin: string;
@@ -133,7 +135,7 @@ export const withoutErrors = (item: MessageItem): MessageItem => ({
 
 const harmsOfSeverities = { critical: 'degraded', warning: 'review', info: 'note' } as const;
 
-/** Rates an alert with the same word that the console's Overview uses for its problems. */
+/** The word that says how serious an alert is. The console's Overview page uses the same word for these problems. */
 const harmWordOf = ({ severity, problems: [problem, ...related] }: MessageItem): string =>
   harmWords[problem === undefined ? harmsOfSeverities[severity] : harmOf({ problem, related, severity })];
 

@@ -83,8 +83,8 @@ const isWanted = (alert: Alert, situation: Situation): boolean =>
   !isSilenced(alert, situation);
 
 /**
- * A newer release may have stored kinds of alerts that this release does not know. Only the newer replicas can tell
- * whether such an alert has ended.
+ * Whether this release knows a kind of alert. Unknown kinds were stored by a newer release, and only replicas of that
+ * release can tell when such an alert has ended.
  */
 const isKnownKind = (kind: string): boolean => healthProblemKind.safeParse(kind).success;
 
@@ -98,8 +98,8 @@ const isOver = (
   nowMs - goneSinceMs >= pace.quietMs * quietFactor ** returns;
 
 /**
- * Notes which announced alerts are gone. If the channel no longer covers a queue, that queue's alerts are forgotten and
- * not announced as over.
+ * Updates the announced alerts, recording since when each has been absent from `current`. If the channel no longer
+ * covers a queue, that queue's alerts are dropped without being announced as over.
  */
 const observe = (
   state: ChannelState,

@@ -68,8 +68,8 @@ export class SendAlerts implements Job {
     const channels = await database.read(listChannels);
     if (channels.length === 0) return;
     await noteUnreadable(this.service, channels);
-    // Skip the channels that this replica cannot decrypt. A message composed now would be out of date by the time the
-    // encryption key is restored.
+    // Skip channels whose secrets this replica cannot decrypt. It could not send them a message until it gets the right
+    // encryption key, and by then a message composed now would be out of date.
     const readable = channels.filter((channel) => ifReadable(() => openChannel(keyring, channel)) !== null);
     try {
       for (const channel of channels)
@@ -101,7 +101,8 @@ export class SendAlerts implements Job {
     const { origin, pace } = this.service;
     const { nowMs } = moment;
     const channel = await lockChannel(sql, name);
-    // Another replica may have checked with newer findings. Older findings would bring back a problem that is gone.
+    // Stop if another replica has already checked this channel with newer data. Our older data could announce a problem
+    // that has since ended.
     if (channel === null || nowMs <= (channel.checkedAtMs ?? -Infinity)) return;
     const stored = await readChannelState(sql, name);
     const situation = { ...moment, pace, settings: channel.settings, isSending: channel.messageId !== null };
@@ -117,8 +118,9 @@ export class SendAlerts implements Job {
   }
 
   /**
-   * A slow delivery continues after the run, so that it delays no other channel. The message's lease keeps later runs
-   * from sending it again.
+   * Sends the messages that are due, and waits at most `alertTimeoutMs`. A slower delivery continues in the background,
+   * so that it delays no other channel. The message stays leased meanwhile, so the job's next run does not send it
+   * again.
    */
   private async deliverDue(): Promise<void> {
     const { database, logger } = this.service;

@@ -5,8 +5,8 @@ import type { AlertMessage } from './message.js';
 /** The outcome of one attempt to send a message. */
 export interface SendResult extends AlertDelivery {
   /**
-   * Whether the message itself may have caused the failure: `likely` for a 413, `possible` for a 500, and undefined if
-   * there was no connection.
+   * Whether the message's content may have caused the failure. For example, this is `likely` for HTTP 413, `possible`
+   * for HTTP 500, and undefined if Spool could not connect.
    */
   readonly blame?: 'likely' | 'possible' | undefined;
 }

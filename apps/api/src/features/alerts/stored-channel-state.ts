@@ -4,8 +4,8 @@ import type { StoredChannelState } from '../../store/alerts/alert-channels.js';
 import { emptyChannelState, type ChannelState } from './news.js';
 
 /**
- * Alerts of these kinds are stored in a separate column. A replica of 0.3.0 never finds such problems, so it would
- * announce that their alerts are over.
+ * The kinds of alerts added after release 0.3.0. They are stored in a separate column, which that release does not
+ * read. A 0.3.0 replica cannot detect these problems, so it would wrongly announce that they are over.
  */
 const newer = new Set<HealthProblemKind>(['full-queue', 'failing-worker', 'expired-tasks']);
 

@@ -5,7 +5,10 @@ import { findQueue } from '../../store/queues/queues.js';
 import { hasErasedSince } from '../../store/monitoring/recent-attempts.js';
 import { type AlertMessage, type MessageItem, withoutErrors } from './message.js';
 
-/** Messages are composed from cached facts, so a message may quote a task that was deleted up to this long earlier. */
+/**
+ * A safety margin for cached data: a message may quote a task that was deleted up to this long before the message was
+ * composed.
+ */
 const lagMs = 15_000;
 
 const mayQuoteDeleted = async (sql: Sql, name: string, writtenAtMs: number): Promise<boolean> => {

@@ -42,7 +42,10 @@ export class DeadTasksService {
     private readonly cursors: Cursors,
   ) {}
 
-  /** A page of dead tasks, newest death first. A slow search ends early: its page is short and has a cursor. */
+  /**
+   * Returns a page of dead tasks, the most recent death first. A slow search may stop early, and return a short page
+   * with a cursor to continue from.
+   */
   list(query: DeadTaskQuery, caller: Caller, reads: Reads): Promise<SearchedPage<DeadTask>> {
     this.redaction.checkSearch(query.q);
     const page = this.cursors.page('dead-tasks', query, [timeValue, idValue]);
@@ -151,8 +154,9 @@ export class DeadTasksService {
 }
 
 /**
- * Throws `forbidden` if the caller may not postpone these restarts. A dead task that holds its thread restarts at the
- * front of the thread (R23). Postponing it delays the thread's tasks in every queue, which needs `sharesThreads`.
+ * Throws `forbidden` if the caller may not restart these tasks at a later time. If a task's death put its thread on
+ * hold, the restarted task goes to the front of that thread (R23). A later time then also delays the thread's tasks in
+ * other queues, so the caller needs the `sharesThreads` right.
  */
 const checkPostponement = async (
   sql: Sql,

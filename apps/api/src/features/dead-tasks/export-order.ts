@@ -38,7 +38,10 @@ const openThreadOf = (tasks: readonly (SizedTask & FirstRun)[]): OpenThread => (
 export class ExportOrder {
   private readonly open = new Map<string, OpenThread>();
 
-  /** Reads the threads that first appear in this batch of dead tasks. Changes no state, so the read can be retried. */
+  /**
+   * Reads the dead tasks of each thread that first appears in this batch, if the thread has more than one. Changes no
+   * state, so the read can be retried.
+   */
   async readNewThreads(
     sql: Sql,
     range: ExportedRange,

@@ -11,8 +11,9 @@ import { LOGGER } from '../../telemetry/logger.js';
 import { describeSurvey, type SecretOwner, surveySecrets } from './secret-survey.js';
 
 /**
- * Encrypts every stored secret with the first key of `SPOOL_ENCRYPTION_KEY`, and does nothing without that setting. The
- * job runs at the start and then periodically, because a replica with another first key may still write secrets.
+ * Re-encrypts all stored secrets with the first of the keys listed in `SPOOL_ENCRYPTION_KEY`. Does nothing without that
+ * setting. The job runs at startup and then periodically, because other replicas may still be writing secrets with a
+ * different key.
  */
 @Injectable()
 export class ConvertSecrets implements Job {

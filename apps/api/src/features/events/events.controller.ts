@@ -31,8 +31,8 @@ export class EventsController {
     reply.headers(streamHeaders);
     if (request.method === 'HEAD') return '';
     const stream = await this.events.open(request, caller);
-    // Free the stream's slot as soon as the client disconnects. Otherwise it would stay taken until the second
-    // heartbeat fails.
+    // Destroy the response as soon as the client disconnects. Otherwise the stream would count against the limit on
+    // open streams for two more heartbeats, until a write fails.
     if (disconnected.aborted) reply.raw.destroy();
     else disconnected.addEventListener('abort', () => reply.raw.destroy());
     return stream;

@@ -65,7 +65,10 @@ export class EventStream extends Readable {
     if (this.pending.size > 0 && this.blockedSinceMs === null) this.sendPending();
   }
 
-  /** Sends a heartbeat, which keeps proxies from closing the stream and tells the client whether it is up to date. */
+  /**
+   * Sends a heartbeat, which keeps proxies from closing the stream. If `isCurrent`, the heartbeat includes an `alive`
+   * event, which tells the client that the replica is still polling for changes successfully.
+   */
   sendHeartbeat(isCurrent: boolean): void {
     if (this.blockedSinceMs !== null) return;
     this.send(isCurrent ? ': alive\nevent: alive\ndata: {}\n\n' : ': open\n\n');
@@ -77,8 +80,8 @@ export class EventStream extends Readable {
   }
 
   /**
-   * Ends the stream with an event that gives the reason. A reader that is not reading, or never reads that event, is
-   * disconnected.
+   * Ends the stream with an `end` event that gives the reason. If the client has stopped reading, the stream is
+   * destroyed instead. A client that never reads the `end` event is disconnected later, as stalled.
    */
   close(reason: EndEvent['reason']): void {
     if (this.isEnding && reason !== 'too-slow') return;
@@ -138,7 +141,7 @@ class StreamSlots {
 }
 
 const pollIntervalMs = 1_000;
-/** Short enough that every replica closes a stream within a second after its API key or session becomes invalid. */
+/** How often callers are authenticated again. A stream must close within a second of its caller losing access. */
 const accessCheckIntervalMs = 500;
 const heartbeatIntervalMs = 2_000;
 
@@ -244,8 +247,8 @@ export class EventsService {
 
   /**
    * Polls for changes and publishes them. Access is checked after the poll, so a client never gets changes made after
-   * it lost access. A stream that opens during the check misses nothing, because its first event id includes these
-   * changes.
+   * it lost access. A stream that opens during that check is not sent these changes here. It misses nothing, because it
+   * starts at an event id that already covers them.
    */
   private async publishChanges(): Promise<void> {
     this.unpublished = mergeChanges(this.unpublished, await this.feed.poll());

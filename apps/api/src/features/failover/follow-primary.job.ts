@@ -37,14 +37,15 @@ export class FollowPrimary implements Job, OnModuleInit {
   }
 
   /**
-   * The first check may write, so it runs here and not in a provider factory. If startup fails, Nest does not wait for
-   * factories, so the write would still be running after the failure.
+   * Finds the primary server at startup. This may write to the database, so it does not run in a provider factory. Nest
+   * does not wait for pending factories when startup fails, so the write could outlive the failed startup.
    */
   async onModuleInit(): Promise<void> {
     for (const database of this.databases) database.guardWith(this.primary);
     await this.primary.follow();
     while (this.primary.isPaused) await pause(undecidedIntervalMs).then(() => this.primary.follow());
-    // The new server may lack the last keepalives, or the record that older releases must not run (the schema's floor).
+    // The new server may have lost recent commits. Keepalives may be missing, so give leases extra time. The record of
+    // which features are in use (it locks out older releases) may be missing too, so clear its cache.
     this.primary.on('change', () => {
       this.grace.noteFailover();
       this.transactions.cache.features.clear();

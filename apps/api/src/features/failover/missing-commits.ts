@@ -41,8 +41,8 @@ const recordLoss = async (
 };
 
 /**
- * Reports a missing commit as lost if it does not arrive in time. The wait is needed because all replicas share one
- * report, which no replica can withdraw.
+ * Reports a missing commit as lost if it does not reach the new server in time. The wait avoids a false alarm, which
+ * could not be withdrawn: all replicas share one record of the loss.
  */
 export class MissingCommits {
   private readonly dueAtMs = new Map<MissingCommit, number>();

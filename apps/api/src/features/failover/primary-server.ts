@@ -34,21 +34,24 @@ export interface PrimarySettings {
   readonly logger: Logger;
 }
 
-/** A check of an unresponsive address must time out quickly, so that the next check can find the standby. */
+/**
+ * The timeout for checking which server the database's address leads to. It is short, so that an unresponsive server
+ * does not delay the next check, which may find the promoted standby.
+ */
 const lookTimeoutMs = 3_000;
 /**
- * Writes pause when the address has led to a former primary for this long. If the address stays there, all further
- * writes to the newer primary will be lost.
+ * Writes pause once the database's address has pointed back to a former primary for this long. If that lasts, Spool
+ * switches back to that server, and anything written to the current primary in the meantime would be lost.
  */
 const pauseForStaleAfterMs = 3_000;
 
 /**
- * Tracks the database server that this replica writes to, called its own server (ADR 54). Pooled connections are only
- * checked against that server. Switching servers is left to {@link follow}, which opens a fresh connection to see where
- * the database's address leads. The code calls this check a look.
+ * Tracks the database server that this replica writes to, called its own server (ADR 54). {@link check} only tells
+ * whether a pooled connection leads to that server. {@link follow} decides whether to switch servers. For that, it
+ * takes a "look": it opens a fresh connection to see where the database's address now leads.
  *
  * Writes pause as soon as a look finds another writable server, and resume as soon as a look finds the replica's own
- * server. A switch cannot be undone, so it waits until the address has led to the other server for a while.
+ * server. A switch cannot be undone, so it happens only after the address has led to the other server for a while.
  */
 export class PrimaryServer implements ServerGate {
   /** Incremented each time the replica leaves a server. Starts at 1, because a pool without a `ServerGate` uses 0. */
@@ -56,7 +59,10 @@ export class PrimaryServer implements ServerGate {
   confirmations = 0;
   private own: OwnPrimary | null = null;
   private isOwnReadOnly = false;
-  /** Since when no address check or commit has reached this replica's database server. Null while checks reach it. */
+  /**
+   * The time since which the replica's own server has been out of reach. A successful commit restarts this period. Null
+   * while checks of the database's address find that server.
+   */
   private missedSinceMs: number | null = null;
   private hasLeft = false;
   private isChanging = false;
@@ -92,7 +98,10 @@ export class PrimaryServer implements ServerGate {
     return this.isPaused || this.stale !== null || !this.missing.isEmpty;
   }
 
-  /** False for Galera and OceanBase. Their nodes agree on every commit, so a connection may lead to any node. */
+  /**
+   * Whether Spool must track the primary. False for Galera and OceanBase: their nodes agree on every commit, so a
+   * connection may lead to any node.
+   */
   private get isFollowed(): boolean {
     const { kind, isClustered } = this.settings.type;
     return kind !== 'oceanbase' && !isClustered;
@@ -131,8 +140,9 @@ export class PrimaryServer implements ServerGate {
     if (!this.isFollowed) return 'current';
     if (access === 'read' && (await this.isOwn(sql))) return 'current';
     const standing = standingOf(this.own, await onPathOfWrites(sql, () => this.readFacts(sql)));
-    // Check the address now, unless writes are paused and the job is already checking often. A failure is ignored here,
-    // because the job repeats the check and logs the error.
+    // This connection leads to another server, so check the database's address now. That is unnecessary while writes
+    // are paused, because the `FollowPrimary` job then checks often. Errors are ignored, as that job repeats the check
+    // and logs them.
     if ((standing === 'new' || standing === 'stale') && !this.isPaused) this.follow().catch(() => undefined);
     return standing;
   }
@@ -177,15 +187,16 @@ export class PrimaryServer implements ServerGate {
     commit = this.lastCommit,
   ): Promise<ServerFacts> {
     const seen = await readServerFacts(sql, commit);
-    // For a private database, use the stored server identity. Such a database has no standby, and MariaDB's identity
-    // would change with each random port.
+    // A private database, which Spool starts itself, has no standby, so treat it as the server on record. Its reported
+    // identity is of no use: MariaDB derives it from the port, which is random at each start.
     return this.settings.isPrivate ? { ...seen, server: seen.stored?.server ?? seen.server } : seen;
   }
 
   private async readAddress(): Promise<ServerFacts> {
     const { server, type } = this.settings;
     const startedAtMs = performance.now();
-    // Capture `lastCommit` before the read, because a later commit might be missing from the read's snapshot.
+    // The read checks whether the server has our last commit. Capture that commit first, because one made during the
+    // read could wrongly appear to be missing.
     const { lastCommit } = this;
     try {
       return await withPlainConnection(server, lookTimeoutMs, (rows) =>
@@ -244,7 +255,7 @@ export class PrimaryServer implements ServerGate {
   /** Writes over a separate connection, because the pools lend no connection for writes during a pause. */
   private write<Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> {
     const { server, commits } = this.settings;
-    // A promoted standby often waits for a semi-synchronous standby of its own, so this commit can hang.
+    // Watch for a hanging commit. A newly promoted server often waits for a semi-synchronous standby to acknowledge it.
     return withDatabase(server, (database) => database.watchCommits(commits).write(work));
   }
 

@@ -17,8 +17,9 @@ import type { MissingCommit } from './missing-commits.js';
 export interface OwnPrimary extends Primary {
   readonly name: string;
   /**
-   * The value to which the id counters were last raised. The replica keeps it in memory, because a new server may have
-   * lost that update, and its clock may be behind.
+   * The value to which the AUTO_INCREMENT counters were raised at the last switch of servers. It is kept in memory as a
+   * lower bound for the next switch. The next server may have lost the stored value, and its clock, from which the new
+   * value is computed, may be behind.
    */
   readonly firstId: bigint;
 }

@@ -16,8 +16,9 @@ const reasons = {
 type Cause = keyof typeof reasons;
 
 /**
- * For this long after a pause begins, writes wait instead of failing. That is enough for the database's address to be
- * wrong for five seconds, plus the next check. Later writes are refused at once.
+ * For this long after a pause begins, writes wait instead of failing. After that, they are refused at once. The time
+ * covers five seconds in which the database's address leads to the wrong server, plus the check that finds it correct
+ * again.
  */
 const longestWaitMs = 6_500;
 /** Each reason is logged at most this often, so that an address flapping between servers cannot flood the log. */
