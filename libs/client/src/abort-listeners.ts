@@ -4,7 +4,10 @@ function callListeners(this: AbortSignal): void {
   for (const listener of listenersBySignal.get(this) ?? []) listener();
 }
 
-/** All calls share one listener on a signal, because Node warns of a leak when a signal has more than ten listeners. */
+/**
+ * Calls `listener` when the signal aborts. All listeners added this way share one real event listener, because Node
+ * warns of a leak when a signal has more than ten.
+ */
 export const addAbortListener = (signal: AbortSignal | undefined, listener: () => void): void => {
   if (!signal) return;
   const listeners = listenersBySignal.get(signal) ?? new Set();

@@ -43,7 +43,10 @@ export const LOGGER = Symbol('Logger');
 
 type Level = 'fatal' | 'error' | 'warn' | 'info' | 'debug' | 'trace';
 
-/** Nest calls `log(message, ...more, context)`, with an error's stack among `more`. */
+/**
+ * Extracts the log fields from the arguments that Nest passes after a message. The last string is the context. If there
+ * are several strings, the first is an error's stack trace.
+ */
 const fieldsOf = (more: readonly unknown[]): Record<string, unknown> => {
   const texts = more.filter((part) => typeof part === 'string');
   const context = texts.at(-1);

@@ -23,8 +23,9 @@ export interface Sample<Label extends string> {
 }
 
 /**
- * The metrics of this replica, except those of queues. A feature adds its own metrics by their names in
- * `declaredMetrics`. No metric here waits for the database.
+ * Holds this replica's metrics, apart from the per-queue metrics. To add a metric, a feature declares it in
+ * `declared-metrics.ts` and passes its name to a method of this class. Reading these metrics never waits for the
+ * database.
  */
 @Injectable()
 export class Metrics implements DatabaseObserver {

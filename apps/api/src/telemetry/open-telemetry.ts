@@ -81,7 +81,10 @@ const providerFor = ({ url, encoding, sampling, batches, limits, version }: Trac
     ],
   });
 
-/** Sends spans by OpenTelemetry, with the attributes of its conventions for messaging. No span contains a payload. */
+/**
+ * Sends spans through OpenTelemetry. Their attributes follow its semantic conventions for messaging systems. No span
+ * contains a task's payload.
+ */
 export class OpenTelemetry implements Tracing {
   readonly isOn = true;
   private readonly provider: TracerProvider;

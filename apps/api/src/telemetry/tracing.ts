@@ -26,7 +26,10 @@ export interface TraceContext {
 const none: readonly TraceContext[] = [];
 const scope = new AsyncLocalStorage<readonly TraceContext[]>();
 
-/** The spans of the current work: several for merged calls, none while tracing is off. */
+/**
+ * Returns the spans that the running code belongs to. There are several if it serves several merged calls, and none if
+ * tracing is off.
+ */
 export const currentTraces = (): readonly TraceContext[] => scope.getStore() ?? none;
 
 /** Runs work with these spans as the current ones. Without spans, it skips the cost of AsyncLocalStorage. */
@@ -86,7 +89,7 @@ export interface TaskStep {
   readonly threadId: string | null;
   readonly attempt: number;
   readonly fromMs: number;
-  /** Null means the current time. */
+  /** When the step ended. Null means now. */
   readonly toMs: number | null;
   /** The outcome of an attempt that ended. */
   readonly outcome?: 'completed' | 'retrying' | 'dead' | 'lapsed' | 'returned';
@@ -96,9 +99,12 @@ export interface TaskStep {
 export interface Tracing {
   readonly isOn: boolean;
   beginCall(call: TracedCall): CallSpan;
-  /** Runs a transaction in its own span, which belongs to the spans of the calls that the transaction serves. */
+  /**
+   * Runs a transaction in its own span. The span is a child of the span of the first call that the transaction serves,
+   * and links to the spans of the other calls.
+   */
   transaction<Result>(purpose: TransactionPurpose, work: () => Promise<Result>): Promise<Result>;
-  /** Records the steps of tasks in a committed transaction. */
+  /** Records a span for each task's wait or outcome, after the transaction has committed. */
   recordSteps(steps: readonly TaskStep[]): void;
   /** Sends the remaining spans, within a time limit. */
   close(): Promise<void>;
@@ -148,7 +154,7 @@ const tracedRoutes = new Map<Route, Pick<TracedCall, 'operation' | 'name'>>([
   [routes.releaseTask, { operation: 'settle', name: 'release' }],
 ]);
 
-/** The members of a request or a response that identify tasks. The contract's schemas have checked them. */
+/** The fields that identify a task in a request or response body. The route's schemas have already validated them. */
 interface TaskReference {
   readonly id?: string;
   readonly threadId?: string | null;

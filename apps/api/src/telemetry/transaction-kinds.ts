@@ -28,8 +28,8 @@ export interface TransactionPurpose {
   /** How many callers the transaction serves. */
   readonly callers?: number;
   /**
-   * Whether each call is retried separately if the transaction fails. If so, a transaction for several callers gives up
-   * after its first lock timeout.
+   * Whether the calls that share this transaction are retried one by one if it fails. If so, a transaction with several
+   * calls is not itself retried after a lock timeout.
    */
   readonly isTriedApart?: boolean;
   /** Whether the transaction is interrupted with `TransactionStalled` instead of waiting long for a row lock. */
@@ -40,7 +40,7 @@ export interface TransactionPurpose {
 export interface DatabaseObserver {
   transactionEnded(purpose: TransactionPurpose, seconds: number): void;
   transactionRetried(kind: DatabaseErrorKind): void;
-  /** A transaction is not retried any more, and its caller gets an error. */
+  /** Called when a failed transaction will not be retried again, so its caller gets an error. */
   transactionGivenUp(kind: DatabaseErrorKind): void;
 }
 

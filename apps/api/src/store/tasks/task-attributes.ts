@@ -1,4 +1,7 @@
-/** A task's optional fields, which are set at enqueue. Each field needs an entry in `table`, or the build fails. */
+/**
+ * A task's optional fields, which are set at enqueue. When you add a field, also describe its column in the constant
+ * `table` further down, or the build fails.
+ */
 import { defaultPriority, derivedIdempotencyKey, type NewTask } from '@spool/contracts';
 import { sqlTimeOrNull } from '../../shared/time.js';
 import { textOrNull } from '../sql/column-values.js';
@@ -24,7 +27,10 @@ export interface TaskAttributes {
   /** For a join's final task, the details of that join as JSON. */
   readonly endedJoin: string | null;
   readonly expiresAtMs: number | null;
-  /** The idempotency key inherited through a restart or forward (R9). Use {@link idempotencyKeyOf} to read a key. */
+  /**
+   * The idempotency key of the task that this one was restarted or forwarded from (R9), if any. To get the key of any
+   * task, use {@link idempotencyKeyOf}.
+   */
   readonly inheritedKey: string | null;
 }
 

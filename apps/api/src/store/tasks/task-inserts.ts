@@ -39,7 +39,10 @@ const optionalColumns = `${attributeColumns.join(', ')}, ready_priority, lane`;
 const insertPlainRows = `INSERT INTO tasks (${usualColumns}) VALUES ?`;
 const insertWholeRows = `INSERT INTO tasks (${usualColumns}, ${optionalColumns}) VALUES ?`;
 
-/** Escaping may double the bytes of a statement, and the smallest usual packet limit is 16 MiB. */
+/**
+ * The maximum size of the task data in one INSERT. Escaping can double the size, which must still fit the database's
+ * packet limit. That limit is usually 16 MiB or more.
+ */
 const statementBytes = 1024 * 1024;
 const statementRows = 1_000;
 
@@ -78,9 +81,11 @@ const batchesOf = (tasks: readonly TaskInsert[]): Iterable<TaskInsert[]> =>
 
 /** The ids of inserted tasks, in order. */
 export interface InsertedIds {
-  /** Null if the ids arrive only with the response to the commit. */
+  /**
+   * The ids, if they are known already. Null if the INSERT was deferred, so that they may not arrive until the commit.
+   */
   readonly known: readonly string[] | null;
-  /** Calling this before the commit may cost an extra round trip. */
+  /** Returns the ids, even if `known` is null. Calling this before the commit may cost an extra round trip. */
   readonly all: () => Promise<readonly string[]>;
 }
 

@@ -38,7 +38,10 @@ export const insertTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
 export const deleteTags = (sql: Sql, tasks: readonly TaggedTask[]): void =>
   deferForEntries(sql, deleteEntries, tasks);
 
-/** Matches a task `t` that has `tag`. The subquery is scalar, so that the optimizer cannot start the join from it. */
+/**
+ * Builds the condition that a task `t` has `tag`. The subquery is scalar, so that the optimizer cannot turn it into a
+ * join that starts from `task_tags`.
+ */
 export const hasTag = (tag: string): Condition => [
   `t.tags IS NOT NULL AND (
     SELECT 1 FROM task_tags g FORCE INDEX (PRIMARY) WHERE g.tag = ? AND g.task_id = t.id) IS NOT NULL`,

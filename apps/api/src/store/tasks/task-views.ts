@@ -43,7 +43,7 @@ export interface TaskRecord extends TaskAttributes {
   /** The attempt that completed the task. */
   readonly completion: { readonly workerId: string; readonly startedAtMs: number } | null;
   readonly successorId: string | null;
-  /** The task's effective priority while it is eligible, which may be inherited from another member (R21). */
+  /** The task's effective priority while it is eligible. It may be inherited from another task in its thread (R21). */
   readonly readyPriority: number;
 }
 
@@ -75,7 +75,7 @@ export interface TaskViewRow {
   ready_priority?: number;
   ready_at?: Date | null;
   possibly_run?: number;
-  /** Whether the lease of the task's thread reserves any members. */
+  /** Whether the worker that is running this task's thread has reserved further tasks in it (lookahead). */
   may_be_reserved?: number | string | null;
   lease_worker?: Buffer | null;
   lease_started_at?: Date | null;
@@ -188,7 +188,7 @@ const toRecord = (row: TaskViewRow, latestError: TaskRecord['error'], isReserved
   };
 };
 
-/** Maps rows of any view to records; a live task gets the error of its latest failed attempt. */
+/** Converts rows from any task table to task records. A live task gets the error of its latest failed attempt. */
 export const toRecords = async (sql: Sql, rows: readonly TaskViewRow[]): Promise<TaskRecord[]> => {
   const retried = rows.filter(({ source, attempt }) => source === 'tasks' && attempt > 0);
   const errors = await readLatestErrors(
@@ -209,8 +209,8 @@ const readFrom = async (sql: Sql, table: TaskTable, id: string): Promise<TaskRec
 };
 
 /**
- * Finds a task in any state, or returns null. Reads the live, dead and finished tables in that order, which is the
- * order in which tasks move.
+ * Finds a task in any state, or returns null. Reads the live, dead and finished tables in that order, so that a task
+ * that dies or finishes between two reads is still found.
  */
 export const readTask = async (sql: Sql, id: string): Promise<TaskRecord | null> =>
   (await readFrom(sql, 'tasks', id)) ??
@@ -267,7 +267,7 @@ const selectFinishedStates = 'SELECT id, state FROM finished_tasks FORCE INDEX (
 
 /**
  * Returns a map from task id to state, without deleted tasks. Reads the live, dead and finished tables in that order,
- * which is the order in which tasks move.
+ * so that a task that dies or finishes between two reads is still found.
  */
 export const readTaskStates = async (sql: Sql, ids: readonly string[]): Promise<Map<string, TaskState>> => {
   const states = new Map<string, TaskState>();
@@ -284,7 +284,7 @@ const selectMembers = `${selectView('tasks', 'tasks_line')}
   WHERE t.thread_key = ? AND t.scheduled_at >= ? AND (t.scheduled_at > ? OR t.id > ?)
   ORDER BY t.scheduled_at, t.id LIMIT ?`;
 
-/** The members of a thread after a position, in running order. */
+/** Lists a page of a thread's live tasks by scheduled time and id, starting after the cursor (`afterMs`, `afterId`). */
 export const selectThreadMembers = async (
   sql: Sql,
   selection: {

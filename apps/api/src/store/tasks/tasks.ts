@@ -55,8 +55,8 @@ export interface LiveTask extends TaskLocation, TaskAttributes {
   /** Whether a caller is waiting for the task's outcome. */
   readonly isAwaited: boolean;
   /**
-   * Whether the task may have run without its worker reporting it. Set when a lease with reservations lapses, for both
-   * the leased task and the reserved tasks (A6).
+   * Whether the task may have run without its worker reporting it. With lookahead, a worker reserves a thread's next
+   * tasks along with the leased one. If that lease lapses, all of these tasks get the flag (A6).
    */
   readonly isPossiblyRun: boolean;
   /** The task's consecutive lapses. Enough of them make it a suspect, which may be crashing its workers (R33). */

@@ -10,7 +10,10 @@ import {
   toRecords,
 } from './task-views.js';
 
-/** The tables in the order in which tasks move, so a task that moves between two reads is found by the second. */
+/**
+ * The task tables in the order to read them. Tasks move through them in this order, so a task that moves between two
+ * reads is found by a later read.
+ */
 const tables: readonly TaskTable[] = ['tasks', 'dead_tasks', 'finished_tasks'];
 
 const selectTexts = (table: TaskTable): string => `

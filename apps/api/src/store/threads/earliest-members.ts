@@ -12,19 +12,19 @@ export interface MemberExclusion {
   readonly threadKey: string;
   readonly excludedIds: readonly string[];
   /**
-   * A lower bound for the members' scheduled times. Set it only if the search is sure to find a member, because finding
-   * a member is what ends the scan.
+   * The scheduled time at which the search starts. No task of the thread may be earlier. Set it only if the thread is
+   * known to have a task that is not excluded, because the index scan relies on a match to stop.
    */
   readonly fromMs?: number;
 }
 
 /**
- * Selects the earliest member of each of several threads. ORDER BY includes the thread key, or MySQL would read and
- * sort the whole thread. The outer LIMIT stops the database from merging the derived table, which would run the
- * subquery three times per thread.
+ * Selects the earliest task in each of several threads. ORDER BY includes the thread key, or MySQL would read and sort
+ * the whole thread. `LIMIT 1000000` stops the database from inlining the derived table `e`, which would run the
+ * innermost subquery three times per thread.
  *
- * `lock` goes on the subquery, because a locking read uses the current index entries. A plain read would look up the
- * old version of every recently deleted entry.
+ * The `lock` clause goes on the innermost subquery, because a locking read sees only the current index entries. A plain
+ * read is slower: it looks up the old version of every recently deleted entry.
  */
 const earliestOfMany = (selected: string, lock: string): string => `
   SELECT ${selected} FROM (
@@ -39,7 +39,10 @@ const earliestOfOne = (selected: string, lock: string): string => `
   SELECT ${selected} FROM tasks t FORCE INDEX (tasks_line) WHERE t.thread_key = ? AND NOT FIND_IN_SET(t.id, ?)
   ORDER BY t.thread_key, t.scheduled_at, t.id LIMIT 1 ${lock}`;
 
-/** Only the outer query locks, because a locking range scan could run on to the next thread's first member. */
+/**
+ * Selects the earliest task in each of `count` threads, starting from a given time in each. The `lock` clause goes on
+ * the outer query, because a locking range scan could also lock the first task of the next thread in the index.
+ */
 const earliestFromTimes = (count: number, selected: string, lock: string): string => `
   SELECT ${selected} FROM (${Array<string>(count).fill(selectEarliestFrom).join(' UNION ALL ')}) e
   STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = e.id ${lock}`;
@@ -108,7 +111,11 @@ export interface LineSearch extends MemberExclusion {
   readonly thread: Pick<ThreadRecord, 'size' | 'lineStartMs'> | undefined;
 }
 
-/** Begins each search at the thread's `lineStartMs`, to avoid the deleted index entries that an old snapshot keeps. */
+/**
+ * Finds each thread's earliest task that is not excluded. The search starts at the thread's `lineStartMs`, a lower
+ * bound for its tasks' scheduled times. This skips the index entries of deleted tasks, which the database has to keep
+ * while an old snapshot is open.
+ */
 export const searchFromLineStarts = async (
   sql: Sql,
   lines: readonly LineSearch[],
@@ -122,7 +129,8 @@ export const searchFromLineStarts = async (
       return fromMs === Infinity ? exclusion : { fromMs, ...exclusion };
     }),
   );
-  // Another program may have moved a member before `lineStartMs`, so a search that found nothing runs again in full.
+  // If a search found nothing, repeat it without the lower bound. A program other than Spool may have rescheduled a
+  // task to a time before `lineStartMs`.
   const missed = filled.filter(({ threadKey }) => found.get(threadKey) === null);
   for (const [key, other] of await search(sql, missed)) found.set(key, other);
   for (const { threadKey } of lines) if (!found.has(threadKey)) found.set(threadKey, null);

@@ -7,20 +7,25 @@ import { joinLease } from '../tasks/task-views.js';
 const columns = 'r.id, r.queue_id, r.thread_key, r.thread_id, r.scheduled_at';
 const startOfTimes = "CAST('1970-01-01' AS DATETIME(3))";
 
-/** Matches a live task `t` that has failed or is a restart. A restart scheduled for the future is left alone. */
+/**
+ * Matches a live task `t` that has failed an attempt, or that is the restart of a dead task. A restart that has not run
+ * yet matches only once it is due.
+ */
 export const hasFailed: Condition = [
   '(t.attempt > 0 OR (t.restarted_from IS NOT NULL AND t.scheduled_at <= NOW(3)))',
 ];
 
 /**
- * Selects the tasks for a "retry now", with each task's new time as `since`. `failed` is a query for ENQUEUED tasks
- * that have failed.
+ * Selects the tasks for a "retry now", with each task's new scheduled time as `since`. `failed` is a query for ENQUEUED
+ * tasks that have failed.
  *
- * A thread's failed members get consecutive milliseconds just before the thread's earliest time, in the order of their
- * first runs. Equal times would not work, because ties are broken by id.
+ * A thread's failed tasks must run before its other tasks, in the order in which they first ran. So they are scheduled
+ * one millisecond apart, just before the thread's earliest task (or before now, if that is earlier). With equal times,
+ * they would run in id order instead.
  *
- * Times cannot be before 1970. If there is not enough room, the times start at 1970, and consecutive members share a
- * time while their ids ascend. They then still run before later arrivals with the same time.
+ * If those times would fall before 1970, which is not allowed, they start at 1970 instead. The time then advances only
+ * where id order would be wrong. Keeping the times this low lets the tasks run before newer tasks that are also
+ * scheduled for the start of 1970.
  */
 export const selectRetried = (
   [failed, failedValues]: Prepared,

@@ -1,4 +1,7 @@
-/** Reads the tasks for a thread's strip in the console: the tasks that ended last, and those that run next. */
+/**
+ * Reads the tasks that the console shows in its overview of a thread (a strip): the tasks that ended most recently, and
+ * those that run next.
+ */
 import type { TaskState } from '@spool/contracts';
 import { compareTaskIds } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -118,7 +121,10 @@ export const readLastEnded = async (
   return sortedByThread(found.flat(), ({ endedAtMs }) => endedAtMs ?? 0);
 };
 
-/** Counts the members scheduled before a given member, excluding `frontId`. The count is capped at `most`. */
+/**
+ * Counts the tasks of a thread that are scheduled before the task `id`, up to `most`. The task at the front of the
+ * thread (`frontId`) is not counted.
+ */
 export const countMembersAhead = async (
   sql: Sql,
   { threadKey, frontId }: { readonly threadKey: string; readonly frontId: string | null },

@@ -1,6 +1,6 @@
 /**
- * Reads the data that shows whether a thread is stuck or running. Also samples likely candidates, so that such threads
- * can be found among many idle threads.
+ * Reads the data that shows whether a thread is stuck or running. To avoid checking every idle thread, this file also
+ * takes samples of the threads most likely to qualify, such as those with a lease or a long-waiting task.
  */
 import { type FrontState, stuckOf, type ThreadState } from '@spool/thread-engine';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -91,8 +91,8 @@ const frontOf = (row: FrontRow, longTaskIds: ReadonlySet<string>): ThreadFront['
       };
 
 /**
- * Reads each thread's state and current member, unsorted. Threads without members are left out. `longTaskIds` has the
- * tasks that have been running unusually long.
+ * Reads each thread's state and its front task (the running task, or else the head), in no particular order. Threads
+ * without live tasks are left out. `longTaskIds` has the tasks that have been running unusually long.
  */
 export const readThreadFronts = async (
   sql: Sql,
@@ -103,7 +103,8 @@ export const readThreadFronts = async (
   const rows: FrontRow[] = [];
   for (const some of batchesWithin(keys, keysAtOnce, () => 1))
     rows.push(...(await sql.rows<FrontRow>(selectFronts, [keyValues(some)])));
-  // Only a pinned task stays in front of tasks that are due earlier.
+  // Find out since when the next task has been due, in the threads whose front task is pinned. Only a pinned task can
+  // stay at the front while another task is due earlier.
   const blocking = rows.filter((row) => row.pinned === 1 && row.size > 1 && row.held_at === null);
   const nextDue = await readTimes(
     sql,
@@ -121,7 +122,8 @@ export const readThreadFronts = async (
     nextDueAtMs: nextDue.get(keyOf(row)) ?? null,
     lastEndedAtMs: null,
   }));
-  // A recent completion can only shorten the computed wait, so look it up only for threads that seem stuck.
+  // A thread's wait counts from its latest completion at the earliest, so a recent completion can only make it look
+  // less stuck. Look up completions only for the threads that seem stuck without them.
   const waiting = threads.filter((thread) => ['ready', 'retry'].includes(stuckOf(thread, nowMs)?.kind ?? ''));
   const lastEnds = await readTimes(
     sql,
@@ -131,7 +133,10 @@ export const readThreadFronts = async (
   return threads.map((thread) => ({ ...thread, lastEndedAtMs: lastEnds.get(thread.key) ?? null }));
 };
 
-/** The sample sizes. They are divided among the queues, so a read does not get slower with more queues. */
+/**
+ * How many rows to sample when looking for threads by lease, by ready task or by id prefix. The first two sizes are
+ * divided among the queues, so that more queues do not mean a much slower read.
+ */
 export const mostSampled = { leases: 2_000, ready: 500, ofPrefix: 200 } as const;
 const fewestOfQueue = 10;
 
@@ -166,11 +171,14 @@ const sampleQueues = async (
   };
 };
 
-/** Samples the keys of leases. The key of a task without a thread is included, but matches no thread. */
+/**
+ * Samples the threads that have a running task, by reading the keys of leases. The sample can include the lease keys of
+ * tasks without a thread, which simply match no thread.
+ */
 export const sampleLeasedThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectLeased, queueIds, mostSampled.leases);
 
-/** The threads of the first ready tasks, which have waited longest. */
+/** Samples the threads of each queue's first ready tasks, which are the tasks that have waited longest. */
 export const sampleReadyThreads = (sql: Sql, queueIds: readonly number[]): Promise<KeySample> =>
   sampleQueues(sql, selectReady, queueIds, mostSampled.ready);
 

@@ -15,7 +15,7 @@ export interface HoldRecord extends ThreadIdentity, Hold {
   readonly queueId: number;
   /** The name of the caller who held the thread. */
   readonly heldBy: string;
-  /** The error group of the task whose death holds the thread (R23). */
+  /** If a task's death caused the hold (R23), the error group of that task. */
   readonly group: string | null;
 }
 
@@ -46,7 +46,10 @@ const upsertHolds = `
   INSERT INTO thread_holds (${columns}) VALUES ?
   ON DUPLICATE KEY UPDATE ${changingColumns.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
 const selectByKey = `SELECT ${columns} FROM thread_holds FORCE INDEX (PRIMARY) WHERE thread_key IN (?)`;
-/** The key breaks ties, so that all replicas cut a backlog into the same batches. */
+/**
+ * Selects the expired holds by expiry time. Ties are sorted by thread key, so that all replicas split a backlog into
+ * the same batches.
+ */
 const selectExpired = (order: 'ASC' | 'DESC'): string => `
   SELECT thread_key, thread_id, scope_queue_id, queue_id FROM thread_holds FORCE INDEX (thread_holds_by_expiry)
   WHERE expires_at <= NOW(3) ORDER BY expires_at ${order}, thread_key ${order} LIMIT ?`;
@@ -101,8 +104,8 @@ export const deleteHolds = (sql: Sql, keys: readonly string[]): void => {
 };
 
 /**
- * Deletes the holds on a queue's own threads, when the queue is deleted or changes its `threadScope`. The queue must
- * have no live tasks.
+ * Deletes the holds on the threads that are private to a queue (`threadScope: 'queue'`). This is for when the queue is
+ * deleted or changes its `threadScope`. The queue must have no live tasks.
  */
 export const deleteHoldsOfScope = async (sql: Sql, queueId: number): Promise<void> => {
   const rows = await sql.rows<Pick<HoldRow, 'thread_key'>>(selectOfScope, [queueId]);
@@ -169,8 +172,9 @@ const pageOfHolds = (where: string): string =>
   `WHERE ${where} AND held_at >= ? AND (held_at > ? OR thread_key > ?) ORDER BY held_at, thread_key LIMIT ?`;
 
 /**
- * The list query for each kind of hold. `deaths` avoids `thread_holds_by_age`, which lacks `dead_task_id`. Using that
- * index would mean reading the row of every older hold to reach a recent death.
+ * The queries that list all holds, the holds that someone set on purpose, and those caused by a task's death. The last
+ * query avoids the index `thread_holds_by_age`, which lacks `dead_task_id`. With that index, it would have to read the
+ * row of every older hold to reach a recent death.
  */
 const selectKinds = {
   all: (where: string) => `SELECT ${columns} ${fromHolds} ${pageOfHolds(where)}`,
@@ -218,7 +222,10 @@ const listDeathsFirst = async (
     : [...dead, ...(await listHolds(sql, rest, 'deliberate'))];
 };
 
-/** Lists a page of holds, oldest first or deaths first. `total` is the number of matches across all pages. */
+/**
+ * Lists a page of holds, oldest first. With `areDeathsFirst`, the holds caused by a task's death come before all
+ * others. `total` is the number of matches across all pages.
+ */
 export const selectHolds = async (
   sql: Sql,
   selection: HoldSelection,

@@ -1,6 +1,6 @@
 /**
- * Finds all keys that a thread id is stored under. When a queue's `threadScope` changes, its ended tasks and holds keep
- * their old keys.
+ * Finds all keys that a thread id is stored under. The key depends on the queue's `threadScope`. When that setting
+ * changes, the queue's ended tasks and holds keep their old keys.
  */
 import type { Sql } from '../../database/pipelined-session.js';
 import { selectHours } from '../search/finished-by-thread.js';
@@ -18,7 +18,10 @@ const selectUsed = `
   WHERE ${hasKey('dead_tasks', 'dead_tasks_by_thread')} OR ${hasKey('thread_holds', 'PRIMARY')}
     OR ${hasKey('failed_attempts', 'failed_attempts_by_thread')}`;
 
-/** Finds the queues that now share threads, but still have rows for this thread id under their former per-queue key. */
+/**
+ * Finds the queues that used to have their own threads but now share threads with other queues, and that still have
+ * rows for `threadId` under the old thread key.
+ */
 const withFormerKeys = async (
   sql: Sql,
   threadId: string,

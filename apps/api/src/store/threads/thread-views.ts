@@ -16,7 +16,10 @@ export interface ThreadView {
   readonly createdAtMs: number;
   readonly inProgress: TaskRecord | null;
   readonly head: TaskRecord | null;
-  /** The current member if it is pinned: first in the thread regardless of its scheduled time (R23, R24). */
+  /**
+   * The running task or head, if it is pinned. A pinned task stays first in the thread regardless of its scheduled time
+   * (R23, R24).
+   */
   readonly pinned: TaskRecord | null;
   readonly hold: HoldRecord | null;
 }
@@ -208,7 +211,10 @@ export interface FoundThreads {
   readonly searchedTo: ThreadPosition | null;
 }
 
-/** Above this many live tasks, the search uses `walkThreads`, because a join would read every task in the queues. */
+/**
+ * The most live tasks that the selected queues may have for their threads to be found with an SQL join, which reads all
+ * of those tasks. Above this number, `walkThreads` checks the threads in batches instead.
+ */
 const maxJoinedTasks = 5_000;
 const maxWalkedThreads = 2_000;
 const threadsPerChunk = 100;
@@ -221,8 +227,8 @@ const walkThreads = async (sql: Sql, selection: ThreadSelection): Promise<FoundT
   const { sort, queueIds, rows } = selection;
   const startedAtMs = performance.now();
   const unread = await selectRows(sql, { ...selection, queueIds: null, rows: maxWalkedThreads });
-  // The query above may have used up the budget (a sort by size, or a common prefix), so allow at least a third of the
-  // budget for the walk.
+  // The query above can use up the whole time budget if it sorts by size or if many threads match the prefix. Leave at
+  // least a third of the budget for the loop below.
   const deadlineMs = Math.max(startedAtMs + searchBudgetMs, performance.now() + searchBudgetMs / 3);
   const reachesEnd = unread.length < maxWalkedThreads;
   const found: ListedRow[] = [];

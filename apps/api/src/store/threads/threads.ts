@@ -32,17 +32,21 @@ export interface ThreadRecord extends ThreadIdentity {
   /** Whether the current member stays first in the thread regardless of its scheduled time (R23, R24). */
   readonly isPinned: boolean;
   readonly isHeld: boolean;
-  /** The task whose death holds the thread (R23). */
+  /** If a task's death has put the thread on hold (R23), the id of that task. */
   readonly deadTaskId: string | null;
   /**
-   * No member is scheduled before this time. Infinity if the thread has no members, and null if the time is unknown.
+   * A lower bound for the scheduled times of the thread's tasks, where the search for its next task can start. Infinity
+   * if the thread has no tasks, and null if the bound is unknown.
    */
   readonly lineStartMs: number | null;
-  /** How many decisions have been stored for the thread, as decimal digits. */
+  /** The row's change counter, as a decimal string. Storing a decision of the thread engine increments it. */
   readonly decisions: string;
 }
 
-/** A thread's new `lineStartMs`, with the `decisions` count of the row that it was computed from. */
+/**
+ * A new lower bound for a thread's scheduled times (`lineStartMs`). `decisions` is the value that the thread's change
+ * counter had when the bound was computed.
+ */
 export type LineStart = Pick<ThreadRecord, 'lineStartMs' | 'decisions'>;
 
 /** Names a thread, whether or not it has members. */
@@ -59,7 +63,7 @@ export interface ThreadUpdate {
   readonly current: { readonly id: string } | { readonly insertedAt: number };
   readonly size: number;
   readonly lastArrivalMs: number | null;
-  /** If this is absent, the thread's `lineStartMs` becomes unknown. */
+  /** The new lower bound for the scheduled times of the thread's tasks. If omitted, the bound becomes unknown. */
   readonly line?: LineStart | undefined;
 }
 
@@ -78,8 +82,9 @@ export interface ThreadRow {
 }
 
 /**
- * Selects `line_start` and `decisions`. `line_start` reads as NULL unless the thread's latest decision wrote it,
- * because replicas of older releases change threads without updating it.
+ * Selects a thread's `line_start` (a lower bound for its tasks' scheduled times) and its change counter `decisions`.
+ * Older Spool versions change threads without updating the bound, so it reads as NULL if the counter has moved since
+ * the bound was written.
  */
 export const lineColumns = (alias: string): string =>
   `IF(${alias}.line_decisions = ${alias}.decisions, ${alias}.line_start, NULL) AS line_start, ${alias}.decisions`;
@@ -102,8 +107,9 @@ const upsertThreads = (count: number): string => `
   VALUES ${Array<string>(count).fill('(?, ?, ?, 0, 0, NOW(3))').join(', ')}
   ON DUPLICATE KEY UPDATE size = size`;
 /**
- * Always increments `decisions`, so that the row really changes. Galera does not share locks between nodes, and detects
- * conflicts only on changed rows. This stops two nodes from committing concurrent decisions about one thread (ADR 34).
+ * Updates threads, and increments the counter `decisions` so that each row changes even if its other values stay the
+ * same. A Galera cluster does not share locks between nodes, and detects conflicts only on changed rows. The increment
+ * therefore stops two nodes from committing concurrent decisions about one thread (ADR 34).
  */
 const updateThreadsByKey = `
   UPDATE /* any order */ ${rowTable({ hex: 'CHAR(32) CHARACTER SET ascii', front: 'BIGINT', place: 'INT', size: 'INT', arrival: 'DATETIME(3)', line: 'DATETIME(3)', seen: 'BIGINT' })} j
@@ -197,7 +203,7 @@ export const lockOrCreateThreads = (sql: Sql, threads: readonly ThreadIdentity[]
   sql.defer(upsertThreads(sorted.length), values);
 };
 
-/** Updates the rows of threads; deleted threads stay deleted. */
+/** Updates the rows of existing threads. A thread that has been deleted is not created again. */
 export const updateThreads = (sql: Sql, updates: readonly ThreadUpdate[]): void => {
   if (updates.length === 0) return;
   const rows = updates
@@ -274,7 +280,8 @@ export const readMembers = async (sql: Sql, ids: readonly string[]): Promise<Map
 };
 
 /**
- * A head inherits its priority from at most this many members, so a decision is cheap in a thread of any size (R21).
+ * How many of a thread's first tasks are checked for a more urgent priority that the head should inherit (R21). The
+ * limit keeps the check cheap in a thread of any size.
  */
 const inheritedMembers = 1_000;
 const selectPriorities = `
