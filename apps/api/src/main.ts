@@ -7,7 +7,10 @@ const print = (text: string): void => {
   process.stdout.write(`${text}\n`);
 };
 
-/** Prints the credentials of the first start, except those that were configured. They are never logged. */
+/**
+ * On the first start, prints the generated admin password and API key. Values that came from the settings are not
+ * printed. Credentials never go through the logger.
+ */
 const printFirstCredentials = async ({ firstCredentials, parts }: SpoolApplication): Promise<void> => {
   if (firstCredentials === null) return;
   const { username, password, apiKey } = firstCredentials;

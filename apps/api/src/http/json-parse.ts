@@ -18,7 +18,10 @@ const decode = (bytes: Buffer, path: string): string => {
   }
 };
 
-/** The parser's own message repeats a part of the text, which may be a payload, so only the position is used. */
+/**
+ * Extracts the position from a `JSON.parse` error. The rest of its message is dropped, because it quotes the input,
+ * which may be a payload.
+ */
 const positionOf = (error: unknown): string => {
   const [, position] = error instanceof Error ? (/at position ([0-9]+)/.exec(error.message) ?? []) : [];
   return position === undefined ? '' : ` (at position ${position})`;
@@ -32,7 +35,7 @@ const countMembers = (value: unknown): number => {
   return members;
 };
 
-/** A slice of a request body. `members` is the number of object keys that the scan counted in it. */
+/** A slice of a request body. `members` is the number of object keys that {@link JsonScan} counted in the slice. */
 interface JsonPart {
   readonly bytes: Buffer;
   readonly members: number;
@@ -51,7 +54,7 @@ const parseText = (text: string, path: string): unknown => {
 
 /**
  * Throws `validation_failed` if an object has a duplicate key. `JSON.parse` drops duplicates silently, so this compares
- * the number of parsed keys with the scan's count.
+ * the number of keys in `value` with the number that was counted in the raw bytes (`members`).
  */
 const checkMembers = ({ bytes, members, path }: JsonPart, value: unknown): void => {
   if (countMembers(value) === members) return;
@@ -69,8 +72,9 @@ const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
 /**
- * Copies the payloads, results and progress with exact numbers from `marked` into `value`. The two differ only in those
- * numbers (see `shared/exact-json.ts`). Strings stay as they are, since a header of a push may be named `result`.
+ * Copies every `payload`, `result` and `progress` field from `marked` into `value`. Both were parsed from the same
+ * text, but `marked` preserves exact numbers (see `shared/exact-json.ts`). A field that is identical in both, such as a
+ * string, is left alone, because it may just be a push header named `result`.
  */
 const takeJsonMembers = (value: unknown, marked: unknown): void => {
   if (!isContainer(value) || !isContainer(marked)) return;
@@ -80,7 +84,10 @@ const takeJsonMembers = (value: unknown, marked: unknown): void => {
   }
 };
 
-/** Restores the exact numbers of `text` in the payloads, results and progress of `value`. Other numbers stay parsed. */
+/**
+ * Makes the payloads, results and progress in `value` keep their numbers exactly as written in `text`. Numbers in other
+ * fields stay ordinary JavaScript numbers.
+ */
 const keepNumbers = (value: unknown, text: string): void => {
   const marked = markNumbers(text);
   if (marked !== text) takeJsonMembers(value, JSON.parse(marked));
@@ -107,7 +114,10 @@ const tryCompact = (
     ? null
     : parseCompact(text, { isBatch, keepsNumbers: keptNumbers !== 'none' });
 
-/** A body up to this size is parsed in one step, because it takes no longer than a single large payload. */
+/**
+ * A body up to this size is parsed without yielding to the event loop. That takes no longer than parsing one payload of
+ * the maximum size.
+ */
 const onePartBytes = limits.payloadBytes;
 /** How long scanning or parsing a body may block the event loop before it yields. */
 export const turnMs = 10;
@@ -134,7 +144,10 @@ class Turns {
   }
 }
 
-/** Parses a body or an item of a batch in steps, so that keepalives are not kept waiting. */
+/**
+ * Parses a body or an item of a batch. It yields to the event loop between steps, so that it does not delay other
+ * requests, such as keepalives.
+ */
 const parseLarge = async (part: JsonPart, turns = new Turns()): Promise<unknown> => {
   const text = decode(part.bytes, part.path);
   const compact = tryCompact(text, part, false);
@@ -202,14 +215,15 @@ export const parseBody = async (bytes: Buffer, scan: JsonScan): Promise<unknown>
 };
 
 /**
- * Whether a non-batch body can skip the scan. It must be large enough for {@link parseUnscanned} to save time, and too
- * small to exceed the bounds that the scan checks.
+ * Whether a non-batch body of this size can skip {@link JsonScan}. It must be large enough for {@link parseUnscanned}
+ * to save time, and too small to exceed the scan's limit on the number of values.
  */
 export const mayStayUnscanned = (bytes: number): boolean =>
   bytes >= compactFromBytes && bytes <= onePartBytes;
 
 /**
- * The same as {@link parseBody} for a body that `scan` has not seen. Only an unusual or invalid body needs the scan.
+ * Like {@link parseBody}, for a body that has not been scanned yet. It tries the fast parser first, and runs `scan`
+ * only if that parser gives up on an unusual or invalid body.
  */
 export const parseUnscanned = async (bytes: Buffer, scan: JsonScan): Promise<unknown> => {
   const compact = isUtf8(bytes) ? tryCompact(bytes.toString('utf8'), scan, false) : null;

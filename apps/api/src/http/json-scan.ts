@@ -43,17 +43,26 @@ export interface ItemSpan {
   end: number;
   /** The item's JSON Pointer. */
   readonly path: string;
-  /** The number of members in all objects of the item. */
+  /** The total number of object keys in the item, at any depth. */
   members: number;
 }
 
 /** A payload in a batch is nested three levels deep: in the body, the list and the item. */
 const levelsAroundPayload = 3;
-/** The payload of a follow-up is two levels deeper. The contract later checks the exact depth of each payload. */
+/**
+ * The maximum nesting depth of a body. The extra 2 allow for a follow-up task, whose payload is nested two levels
+ * deeper. The request's schema later checks the exact depth of each payload.
+ */
 const mostLevels = limits.payloadLevels + levelsAroundPayload + 2;
-/** The maximum number of JSON values in a body or item. Each takes at least two bytes, so any valid payload fits. */
+/**
+ * The maximum number of JSON values in a body or batch item. A value takes at least two bytes with its separator, so no
+ * payload within the size limit can exceed this.
+ */
 export const mostValues = limits.payloadBytes / 2 + 1_000;
-/** Twice the batch limit, because an exchange has both a `complete` and a `fail` list. */
+/**
+ * The maximum number of items in all lists of a body. It is twice the batch limit, because an exchange has both a
+ * `complete` and a `fail` list.
+ */
 const mostItems = 2 * limits.batchItems;
 const shownKeyCharacters = 200;
 
@@ -67,7 +76,7 @@ interface Level {
   keyEnd: number;
   /** Whether the current key is one of {@link jsonMembers}. Computed lazily, and null until then. */
   isJsonMember: boolean | null;
-  /** The keys so far. */
+  /** The object's keys so far. Null unless the scan is looking for duplicate keys. */
   keys: Set<string> | null;
 }
 
@@ -100,7 +109,10 @@ export class JsonScan {
   /** The beginning of a number that continues in the next chunk. */
   private number = '';
 
-  /** With `batch`, the scan finds the items. With `duplicates`, it rejects an object that has a key twice. */
+  /**
+   * `purpose` selects extra work: `batch` records where each batch item is, `duplicates` rejects an object that repeats
+   * a key, and `one` does neither.
+   */
   constructor(
     private readonly purpose: 'one' | 'batch' | 'duplicates',
     readonly keptNumbers: KeptNumbers = 'none',
@@ -181,7 +193,8 @@ export class JsonScan {
 
   private skipNumber(chunk: Buffer, from: number): number {
     let at = from;
-    // A minus sign before a digit from 1 to 9 leaves the number plain, so it needs no closer check.
+    // A short number of only digits and a point (`isPlain`) needs no check for lost precision. Skip a leading minus so
+    // that negative numbers qualify too, unless they start with `-0`.
     if (chunk[at] === minus && (chunk[at + 1] ?? 0) > zero && this.number === '') at += 1;
     let isPlain = this.number === '';
     for (; at < chunk.length; at += 1) {
@@ -191,7 +204,7 @@ export class JsonScan {
       isPlain = false;
     }
     if (at < chunk.length && isPlain && at - from <= exactCharacters) return at;
-    // Keeps slightly more than the longest valid number, so that a longer one is detected.
+    // Keep only slightly more characters than a valid number can have. That is enough to detect one that is too long.
     const text = this.number + chunk.toString('latin1', from, Math.min(at, from + maxNumberCharacters + 1));
     if (at === chunk.length) this.number = text.slice(0, maxNumberCharacters + 1);
     else {

@@ -2,8 +2,8 @@ import { type Route, routes } from '@spool/contracts';
 import type { FastifyRequest } from 'fastify';
 
 /**
- * Each class of request has its own limit. This keeps idle long polls from crowding out producers, and keeps other
- * traffic from crowding out health checks and sign-ins.
+ * The classes of request for load shedding. Each class has its own limit on open requests. This keeps idle long polls
+ * from crowding out producers, and keeps other traffic from crowding out health checks and sign-ins.
  */
 export type LoadClass = 'settling' | 'waiting' | 'public' | 'health' | 'other';
 
@@ -20,7 +20,7 @@ const settlingRoutes = new Set<Route>([
   routes.cancelDequeues,
 ]);
 
-/** Whether a request reads a task with `waitMs`. Its query has not been validated yet. */
+/** Whether a request reads a task with `waitMs`. It checks the raw URL, because the query is not validated yet. */
 export const isWaitingRead = (route: Route | undefined, url: string): boolean =>
   route === routes.getTask && url.includes('waitMs=');
 

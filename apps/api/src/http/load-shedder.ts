@@ -15,7 +15,7 @@ export const defaultLimits: LoadLimits = {
   bodyBytes: 256 * mebibyte,
   publicBodyBytes: 16 * mebibyte,
 };
-/** Settling frees capacity, so its limits are twice as high. */
+/** Requests that settle tasks get limits this many times higher, because they free up capacity. */
 const settlingFactor = 2;
 
 const tooMuchLoad = (): SpoolError =>
@@ -29,8 +29,8 @@ const tooMuchOfOne = (own: number, unit: string): SpoolError =>
   );
 
 /**
- * Shares a capacity fairly. A holder cannot grow beyond the amount that would remain free. A single holder therefore
- * gets at most half, which leaves room for others.
+ * Shares a capacity fairly among holders (callers or IP addresses). A holder may take more only if its new total does
+ * not exceed what is left free. A single holder therefore gets at most half, which leaves room for others.
  */
 class SharedCapacity {
   total = 0;

@@ -4,7 +4,7 @@ import { sessionCookieName, signInCookieName } from '../shared/credentials.js';
 
 declare module 'fastify' {
   interface FastifyInstance {
-    /** False in an installation that browsers reach over HTTPS. */
+    /** Whether cookies may get a non-`Secure` copy for HTTP on loopback. False if the public URL uses HTTPS. */
     allowsLoopbackCookies: boolean;
   }
 }
@@ -16,7 +16,10 @@ declare module 'fastify' {
  */
 const prefix = '__Host-';
 
-/** It is safe to trust these headers from anyone, because a forged header can only disable the loopback copy. */
+/**
+ * Whether the headers suggest that the browser uses HTTPS. They are trusted from any sender, because a forged header
+ * can only turn off the non-`Secure` copy of a cookie.
+ */
 const isBehindHttps = ({ headers }: FastifyRequest): boolean =>
   [headers['x-forwarded-proto'], headers.forwarded, headers.origin].some((value) =>
     /https/i.test(String(value)),
@@ -42,7 +45,10 @@ const withCopiesRenamed = (header: string): string => {
   return pairs.map((pair) => (standsIn(pair) ? `${prefix}${pair}` : pair)).join('; ');
 };
 
-/** Adds an early hook that substitutes a cookie's loopback copy if the original cookie is missing. */
+/**
+ * Adds a request hook for plain HTTP on loopback. If a `__Host-` cookie is missing, the hook uses that cookie's
+ * unprefixed, non-`Secure` copy in its place.
+ */
 export const useLoopbackCookies = (server: FastifyInstance, publicUrl: string | null): void => {
   server.decorate('allowsLoopbackCookies', publicUrl === null || new URL(publicUrl).protocol === 'http:');
   server.addHook('onRequest', (request, _reply, done) => {

@@ -77,7 +77,10 @@ interface Place {
   readonly member: string;
 }
 
-/** Collects the named schemas of a document: every object, and every exported enumeration and union of objects. */
+/**
+ * Collects the schemas that become named components of the OpenAPI document. These are all object schemas, plus the
+ * enums and unions of objects that the contracts export.
+ */
 export class SchemaComponents {
   private readonly byName = new Map<string, JsonSchema>();
   private readonly namesByContent = new Map<string, string>();

@@ -30,8 +30,8 @@ const withMembers = (
 };
 
 /**
- * The schema of a setting in a patch, where no member is required or has a default. Null is allowed if the setting
- * itself allows it. With `isRemovable`, null is also allowed for each optional part, and removes that part.
+ * Derives the PATCH schema of a setting from its full schema, by dropping all `required` lists and defaults. Null stays
+ * allowed wherever it was. With `isRemovable`, every optional field also accepts null, which removes the field.
  */
 const patchOf = (setting: JsonSchema, isRemovable: boolean, isRequired = false): JsonSchema => {
   const { default: _default, required = [], ...value } = withoutNull(setting);
@@ -45,10 +45,10 @@ const withoutAnyNull = (schema: JsonSchema): JsonSchema => withMembers(withoutNu
 
 /**
  * Returns a map from media type to the schema of a PATCH body. If the path also has a PUT, the field types come from
- * the PUT's body (`whole`), because a patch is validated after it is merged.
+ * the PUT's body (`whole`), because a patch is validated only after it is merged into the full configuration.
  *
- * Generators use the first media type, so its schema forbids null. Some generated clients send null for every unset
- * nullable field, which would remove settings such as a queue's limits.
+ * In a patch, null removes a setting. Some generated clients send null for every unset nullable field, and would thus
+ * remove settings such as a queue's limits. Code generators use the first media type, so its schema forbids null.
  */
 export const describePatch = (body: z.ZodType, whole: z.ZodType | undefined): Record<string, JsonSchema> => {
   const { title, ...patch } = describeSchema(body, 'input');

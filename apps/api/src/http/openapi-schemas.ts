@@ -14,7 +14,7 @@ const exportedNames = new Map<unknown, string>(
   Object.entries(contracts).map(([name, value]) => [value, capitalized(name)]),
 );
 
-/** Whether a keyword holds one schema, and not a list or a boolean. */
+/** Whether the value of a JSON Schema keyword, such as `items`, is a single schema rather than a list or a boolean. */
 export const isSchema = (value: unknown): value is JsonSchema =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 

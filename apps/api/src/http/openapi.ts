@@ -66,7 +66,10 @@ const requestHeaders = {
   },
 };
 
-/** `Spool-Numbers` is described in prose. As a parameter, it would add an argument to generated Java methods. */
+/**
+ * Documents the `Spool-Numbers` header in prose. Declaring it as an OpenAPI parameter would add an argument to the
+ * generated Java methods.
+ */
 const exactNumbersNote = `With the header \`Spool-Numbers: ${exactNumbers}\`, each number of a payload, result or progress is stored with the characters that were sent, up to ${limits.numberCharacters} of them.`;
 
 const responseHeaders = {

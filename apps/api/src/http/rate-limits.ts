@@ -15,8 +15,9 @@ interface Bucket {
 const maxSubjects = 50_000;
 
 /**
- * Limits each subject's requests per second with an in-memory token bucket, which holds one second's allowance.
- * Requests that settle tasks free up capacity, so they may overdraw the bucket by another second's allowance.
+ * Limits the requests per second of each subject (an IP address or a caller). Each subject has an in-memory token
+ * bucket that holds one second's allowance. Requests that settle tasks free up capacity, so they may overdraw the
+ * bucket by another second's allowance.
  */
 export class RateLimit {
   private readonly buckets = new Map<string, Bucket>();

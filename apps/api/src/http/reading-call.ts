@@ -10,8 +10,9 @@ interface CallParts {
 const membersOf = (part: unknown): Readonly<Record<string, unknown>> => (isObject(part) ? part : {});
 
 /**
- * Chooses the line in which a long read waits for its turn. Each queue has a line. Calls that name no queue share a
- * line if they have the same `source`, such as their caller and route, and the same kinds of filter.
+ * Chooses the waiting line for a request that may run a long database read, such as a search. Requests for the same
+ * queue share a line. Requests that name no queue share a line if they have the same `source` (such as caller and
+ * route) and the same parameter names.
  */
 export const readingCallOf = (
   source: string,

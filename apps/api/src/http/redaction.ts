@@ -11,7 +11,7 @@ const isContainer = (value: unknown): value is Container => typeof value === 'ob
 const isOwn = (container: Container, name: string): boolean =>
   Object.hasOwn(container, name) && !(Array.isArray(container) && name === 'length');
 
-/** Defines the member instead of assigning it, since it may be named `__proto__`. */
+/** Sets a property. Plain assignment would not work for a property named `__proto__`. */
 const replace = (container: Container, name: string, value: unknown): void => {
   Object.defineProperty(container, name, { value, enumerable: true, configurable: true, writable: true });
 };

@@ -30,7 +30,7 @@ const tooSlow = (): SpoolError =>
 export interface ArrivingBody {
   readonly stream: Readable;
   readonly mostBytes: number;
-  /** Counts bytes that are kept in memory. May throw. */
+  /** Charges received bytes to the memory limit for request bodies. Throws if that limit is exceeded. */
   readonly addBytes: (bytes: number) => void;
   readonly scan: Pick<JsonScan, 'write' | 'end'>;
 }
@@ -89,7 +89,7 @@ export const readBody = ({ stream, mostBytes, addBytes, scan }: ArrivingBody): P
     stream.on('data', take).on('end', end).on('close', endEarly);
   });
 
-/** A body of this size is scanned in one go. */
+/** A body up to this size is read synchronously if it has already arrived in full. */
 const smallBodyBytes = 16 * 1024;
 
 /** Like {@link readBody}, for a body that has arrived whole and so needs no timer and no listeners. */

@@ -81,7 +81,10 @@ const otherContentTypes = new Map<Route, readonly string[]>([
 /** The content types of a route's successful responses. */
 export const contentTypesOf = (route: Route): readonly string[] => otherContentTypes.get(route) ?? [json];
 
-/** Health checks and scrapes ignore `Accept`, because operators cannot always choose the headers of their tools. */
+/**
+ * Whether a route honours the `Accept` header. Routes that do not return JSON ignore it, such as the metrics. So do
+ * health checks, because operators cannot always choose the headers that their tools send.
+ */
 const isNegotiated = (route: Route): boolean =>
   !otherContentTypes.has(route) && !route.path.startsWith('/health/');
 
@@ -108,7 +111,7 @@ const compress = promisify(gzip);
 /** Smaller bodies are not compressed, because they already fit into one packet. */
 const leastCompressedCharacters = 1_024;
 
-/** The tag is weak, because it stands for both the compressed and the plain body. */
+/** Computes a body's `ETag`. The tag is weak, because it stands for both the compressed and the plain body. */
 const entityTagOfBody = (body: string): string =>
   `W/"${createHash('sha256').update(body).digest('base64url')}"`;
 
@@ -130,7 +133,10 @@ const sendRead = async (request: FastifyRequest, reply: FastifyReply, body: unkn
 const memberOf = (source: unknown, name: string): unknown =>
   typeof source === 'object' && source !== null ? Reflect.get(source, name) : undefined;
 
-/** Returns a function that builds a route's `Location` header. The odd entries of `pieces` are parameter names. */
+/**
+ * Returns a function that builds a route's `Location` header. It fills in each `:name` of the path from the request's
+ * parameters or the response body. Splitting the path puts those names at the odd indexes of `pieces`.
+ */
 const locatorOf = ({ method, path, location }: Route): ((params: unknown, body: unknown) => string) => {
   const pieces = (location ?? (method === 'POST' ? `${path}/:id` : path)).split(/:(\w+)/);
   return (params, body) =>

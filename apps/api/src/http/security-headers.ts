@@ -1,7 +1,10 @@
 import type { FastifyInstance } from 'fastify';
 import helmet from 'helmet';
 
-/** Allows only files of this service. Styles may be inline, since the console's components set them on elements. */
+/**
+ * Lets pages load resources only from this service. Inline styles are allowed, because the console's components set
+ * styles directly on elements.
+ */
 const contentSecurityPolicy = {
   useDefaults: false,
   directives: {
@@ -19,8 +22,8 @@ const contentSecurityPolicy = {
 };
 
 /**
- * The smaller set of headers for responses to writes, which are never pages. Helmet's other headers affect only pages,
- * and would add overhead to every call.
+ * The security headers for methods other than GET and HEAD, whose responses are never HTML pages. Helmet's other
+ * headers affect only pages, and would add overhead to every call.
  */
 const headersOfData = {
   'content-security-policy': "default-src 'none';frame-ancestors 'none'",

@@ -16,7 +16,10 @@ import type { Config } from '../config/config.js';
 import { SpoolError, unavailable, validationFailed } from '../shared/spool-error.js';
 import { problemOf, sendProblem } from './problem.js';
 
-/** Longer than any URL that Node accepts, so that the schema rejects a long id and names the reason. */
+/**
+ * The router's length limit for a path parameter. It exceeds any URL that Node accepts, so an overlong id always
+ * reaches schema validation, whose error explains the problem.
+ */
 const maxParamLength = 16_384;
 const keepAliveTimeoutMs = 72_000;
 /** How long a client may take to send one whole request. */
@@ -144,8 +147,8 @@ const tooManyPipelined = (): SpoolError =>
   );
 
 /**
- * A client that closes its sending side within this time, as `nc -N` does, is assumed to still want the response. A
- * later close means that the client has given up.
+ * A client that half-closes its connection within this time of its request, as `nc -N` does, is assumed to still want
+ * the response. A later half-close means that the client has given up.
  */
 const promptHangUpMs = 100;
 
@@ -166,7 +169,7 @@ export class OpenResponse {
     private previous: OpenResponse | undefined,
   ) {}
 
-  /** Fires when the caller leaves before its response is sent, or may have left: see {@link hangUp}. */
+  /** Fires if the caller closes or half-closes (see {@link hangUp}) its connection before the response is sent. */
   get disconnected(): AbortSignal {
     if (this.controller === undefined) {
       this.controller = this.abortedOnClose();
@@ -241,7 +244,8 @@ export class OpenConnections {
 
   /** Begins to watch a server, before anything else handles its requests. */
   watch(server: Server): void {
-    // Without this, Node ends a connection as soon as the caller stops sending. Node has no option for it.
+    // Allow half-closed connections. Otherwise Node ends a connection as soon as the caller stops sending. Node has no
+    // documented option for this.
     Object.assign(server, { httpAllowHalfOpen: true });
     server.prependListener('connection', (socket) => this.add(socket));
     server.prependListener('request', (request, response) => this.addResponse(request, response));
@@ -253,7 +257,8 @@ export class OpenConnections {
     const found = responses.findLast((open) => open.response === response);
     if (found === undefined) throw unavailable('The caller has left.');
     const size = responses.length;
-    // Disconnect a client that keeps pipelining, because each refusal stays in memory until it can be sent.
+    // Disconnect a client that keeps pipelining far past the limit. Each 429 response would stay in memory until the
+    // earlier responses have been sent.
     if (size > 2 * mostPipelined) socket.destroy();
     if (size > mostPipelined) throw tooManyPipelined();
     return found;

@@ -82,7 +82,7 @@ type Sent<Value> = Value extends readonly (infer Item)[]
     ? { readonly [Name in keyof Value]: Sent<Value[Name]> }
     : Value;
 
-/** A handler may return a stream in place of a string. */
+/** The type that a handler returns for a response schema. For a string schema, it may also return a stream. */
 type BodyOf<Schema> = Schema extends z.ZodString
   ? string | Readable
   : Schema extends z.ZodType
@@ -108,7 +108,7 @@ export interface Call<Called extends Route> {
   readonly idempotency: Idempotency | null;
   /** Fires when the client disconnects, or closes its sending side, before the response is written. */
   readonly disconnected: AbortSignal;
-  /** The database for a list, a search or any other read that can take long. */
+  /** Database access for lists, searches and other reads that can take a long time. */
   readonly reads: Reads;
   readonly headers: IncomingHttpHeaders;
   readonly request: FastifyRequest;

@@ -8,8 +8,8 @@ import { LOGGER } from '../telemetry/logger.js';
 const keysPerStatement = 200;
 
 /**
- * Reads API keys from the database. Concurrent lookups share one read, so a flood of invented keys takes only one of
- * the reserved connections.
+ * Reads API keys from the database. Concurrent lookups share one read, so a flood of made-up keys occupies only one of
+ * the connections that are reserved for urgent work.
  */
 @Injectable()
 export class StoredApiKeys {

@@ -52,7 +52,7 @@ const toLeaseResponse = (lease: NonNullable<TaskRecord['lease']>): NonNullable<T
   ...optional('progress', lease.progress === null ? null : new RedactedJson(lease.progress)),
 });
 
-/** Every member is required, so that a forgotten one is a type error. */
+/** The task attributes in a response. Every property is required, so that forgetting one is a type error. */
 type ShownAttributes = { [Name in keyof typeof shownAttributes]: TaskSummary[Name] };
 
 /** The attributes that every response with a task shows. The JSON writer leaves out those that are undefined. */
@@ -208,7 +208,7 @@ export const toHoldResponse = (
   };
 };
 
-/** The task's `traceparent`, if it is valid. A stored value may have ids that are all zeros. */
+/** Returns the task's `traceparent` if it is valid. A stored value can be invalid because its ids are all zeros. */
 const validTraceparentOf = ({ traceparent }: TaskAttributes): string | undefined =>
   traceparent !== null && readTraceparent(traceparent) !== null ? traceparent : undefined;
 
@@ -235,7 +235,7 @@ export const toRunningResponse = (
   };
 };
 
-/** A claimed task for its worker. Only an operator who claims by hand gets the payload redacted. */
+/** Formats a claimed task for its worker. The payload is redacted only if the caller is a signed-in operator. */
 export const toLeasedTaskResponse = (
   task: ClaimedTask,
   call: DequeueCall,

@@ -10,7 +10,9 @@ import { type Config, CONFIG } from '../config/config.js';
 import { SpoolError } from '../shared/spool-error.js';
 
 const ownFolder = fileURLToPath(new URL('./docs-page', import.meta.url));
-/** The `spool` package bundles a copy of Swagger UI here, because it does not depend on `swagger-ui-dist`. */
+/**
+ * The folder where the published `spool` package bundles Swagger UI. That package does not depend on `swagger-ui-dist`.
+ */
 const copiedFolder = path.join(ownFolder, 'swagger-ui');
 const swaggerFolder = existsSync(copiedFolder)
   ? copiedFolder
@@ -97,7 +99,8 @@ export class UnknownRoutes {
     const urlPath = request.url.split('?', 1)[0] ?? '';
     const methods = methodsOf(urlPath);
     if (methods.length === 0 && (await this.sendFile(urlPath, request, reply))) {
-      // If the browser disconnects mid-file, the reply counts as unsent. Hijack it, so that nothing sends it again.
+      // If the browser disconnects mid-file, Fastify regards the reply as unsent. Hijack the reply, so that Fastify
+      // does not try to respond again.
       if (!reply.sent) reply.hijack();
       return;
     }
