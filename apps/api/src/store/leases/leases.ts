@@ -48,11 +48,13 @@ export interface NewLease {
   /** How far a keepalive extends the lease by default. Null if an older release of Spool created the lease. */
   readonly timeoutMs: number | null;
   readonly limitKey: string | null;
-  /** The digest of the dequeue's id, in hexadecimal. Undefined if the dequeue has no id. */
+  /** A hash of the id of the dequeue call that got this lease, in hexadecimal. Undefined if the call had no id. */
   readonly dequeueDigest: string | undefined;
-  /** The time of the dequeue. Unlike `startedAtMs`, this does not change when the lease moves to a reserved member. */
+  /**
+   * The time of the dequeue. Unlike `startedAtMs`, it stays the same when lookahead passes the lease to the next task.
+   */
   readonly dequeuedAtMs: number;
-  /** The next members of the thread that this lease reserves, or null if there are none. */
+  /** The next tasks of the thread that lookahead has reserved for this worker, or null if there are none. */
   readonly reservation: Reservation | null;
 }
 
@@ -139,7 +141,7 @@ export const readLeases = async (sql: Sql, keys: readonly string[]): Promise<Map
 
 /** New leases. The database generates their tokens, which arrive with the response to the commit. */
 export interface InsertedLeases {
-  /** Calling this before the commit may cost an extra round trip. */
+  /** Returns the leases with their tokens, by task id. Calling this before the commit may cost an extra round trip. */
   byTask(): Promise<Map<string, Lease>>;
 }
 
@@ -221,7 +223,7 @@ export const extendLeases = async (sql: Sql, extensions: readonly LeaseExtension
   await deferRows(sql, extendByKey, rows);
 };
 
-/** Moves each lease to the member that its worker has reported as running (A3). */
+/** Passes each lease on to the reserved task that its worker now reports as running (lookahead, A3). */
 export const passLeases = async (
   sql: Sql,
   leases: readonly (Lease & { readonly keepsProgress: boolean })[],
@@ -239,7 +241,9 @@ export const passLeases = async (
   await deferRows(sql, passByKey, rows);
 };
 
-/** Whether a lease reserved this member, in which case its worker may have started the member. */
+/**
+ * Whether lookahead reserved this task under the lease. If so, the lease's worker may already have started the task.
+ */
 export const hasReserved = (lease: Lease | undefined, id: string): boolean =>
   lease?.reservation?.ids.includes(id) === true;
 

@@ -29,7 +29,7 @@ export interface WorkerFacts {
   readonly firstFailureAtMs: number | null;
 }
 
-/** The row limit per queue. For a queue with very many workers, the rows cover only the most recent minutes. */
+/** The maximum number of rows to read per queue. With very many workers, only the most recent minutes fit. */
 const mostRows = 5_000;
 const rowsAtOnce = 1_000;
 const keptFrom = `NOW(3) - INTERVAL ${workerAttemptMinutes} MINUTE`;

@@ -137,7 +137,10 @@ export type RequestedTypes = 'all' | 'none' | ReadonlySet<string | null>;
 const mostWorkers = 2_000;
 const mostTasks = 2_000;
 
-/** Groups the type lists by hash, because the database may compare only a prefix of long strings. */
+/**
+ * Selects the distinct lists of task types that a queue's workers ask for. It groups by a hash of each list, because
+ * GROUP BY may compare only a prefix of long strings.
+ */
 const selectRequestedTypes = `
   SELECT MIN(w.types) AS types, COUNT(*) AS workers FROM (
     SELECT types FROM workers FORCE INDEX (workers_by_queue)
@@ -164,7 +167,7 @@ export const readRequestedTypes = async (sql: Sql, queueId: number): Promise<Req
   if (rows.length === 0) return 'none';
   const workers = rows.reduce((sum, row) => sum + Number(row.workers), 0);
   if (workers >= mostWorkers || rows.some(({ types }) => types === null)) return 'all';
-  // The contract checked the lists when the workers called.
+  // The cast is safe, because the lists were validated in the workers' requests.
   const listed = rows.flatMap(({ types }) => JSON.parse(types ?? '[]') as (string | null)[]);
   const running = await sql.rows<{ type: Buffer | null }>(selectRunningTypes, [queueId, mostTasks]);
   return new Set([...listed, ...running.map(({ type }) => textOrNull(type))]);

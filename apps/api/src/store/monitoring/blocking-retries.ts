@@ -26,8 +26,8 @@ const selectEarliestOther = `(
   SELECT thread_key, scheduled_at, ${waitStart} AS since FROM tasks FORCE INDEX (tasks_line)
   WHERE thread_key = ? AND id <> ? ORDER BY scheduled_at, id LIMIT 1)`;
 /**
- * How many members to read at each end of a range when looking for the longest wait. The first member is not enough,
- * because a member scheduled in the past can sort before members that have waited longer.
+ * How many of a thread's earliest and latest candidate tasks to read when looking for the longest wait. The first task
+ * is not enough: if it was enqueued with a time in the past, it sorts before tasks that have waited longer.
  */
 const membersAtEnd = 500;
 const selectLongestWaits = ['ASC', 'DESC']

@@ -26,8 +26,8 @@ const selectOld = `
 const deletion = deletionById('deploys');
 
 /**
- * Stores a deploy and returns its id. Also deletes deploys older than the eight days of statistics, so the table needs
- * no cleanup job.
+ * Stores a deploy and returns its id. Also deletes deploys older than eight days, which is how long statistics are
+ * kept. The table therefore needs no cleanup job.
  */
 export const insertDeploy = async (
   sql: Sql,

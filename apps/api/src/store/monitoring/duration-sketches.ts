@@ -69,7 +69,9 @@ interface SketchSelection {
   readonly toMs: number;
 }
 
-/** The rows per query. This limits memory use, and how long processing one result delays other calls. */
+/**
+ * The approximate number of rows per query. It bounds memory use, and the time that one result blocks the event loop.
+ */
 const rowsAtOnce = 3_000;
 
 /** Reads the sketches in a period, and merges them per queue id or per bucket time, as `by` says. */

@@ -133,7 +133,7 @@ const periodOf = (buckets: readonly BucketRow[], fromMs: number): AttemptPeriod 
 
 /**
  * Estimates each queue's last completion time as the end of its last statistics bucket with a completion. This is a
- * fallback for queues that have completed nothing under this release.
+ * fallback for completions under older Spool releases, which did not record the exact time.
  */
 const readLastCompletions = async (sql: Sql, queueIds: readonly number[]): Promise<Map<number, number>> => {
   const rows = await selectEach<{ queue_id: number; width_s: number; bucket_at: Date }>(

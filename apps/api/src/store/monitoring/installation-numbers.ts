@@ -35,8 +35,8 @@ export interface QueueNumbers {
   readonly openBreaker: OpenBreaker | null;
   readonly tasks: PhaseCounts;
   /**
-   * The ready tasks that overrides hold back, which `tasks.ready` also counts. Set only if the queue has overrides and
-   * ready tasks.
+   * The ready tasks that an operator has held back by pausing or limiting their limit key. They are included in
+   * `tasks.ready`. Set only if the queue has overrides and ready tasks.
    */
   readonly overridden?: OverriddenTasks | undefined;
   /** How long the oldest ready task has waited, or 0 if no task is ready. Ignores tasks that overrides hold back. */
@@ -84,7 +84,10 @@ const walkQueue = (inLanes: string): string => `
     (SELECT CONCAT(COUNT(*), ':', COALESCE(SUM(takes_all), 0)) FROM (
       SELECT types IS NULL AS takes_all FROM workers FORCE INDEX (workers_by_queue)
       WHERE queue_id = ? AND last_call_at > NOW(3) - INTERVAL 5 MINUTE LIMIT ?) w) AS workers`;
-/** Lease tokens increase over time, so sorting by token puts the oldest leases first. */
+/**
+ * Selects the run time of the oldest leases whose threads have other tasks waiting. Lease tokens increase over time, so
+ * sorting by token puts the oldest leases first.
+ */
 const selectHeldThreads = `
   SELECT l.queue_id, TIMESTAMPDIFF(MICROSECOND, l.started_at, NOW(3)) DIV 1000 AS held_ms
   FROM (SELECT slot, queue_id, started_at FROM leases FORCE INDEX (leases_by_token)
@@ -159,9 +162,11 @@ const walkTwice = async (sql: Sql, queueIds: readonly number[]): Promise<Map<num
 };
 
 /**
- * Derives a queue's task count per phase from its counters and the capped counts in `walk`. If `walk` counted all
- * future tasks, every other eligible task is ready. Otherwise only `walk.ready` tasks count as ready. The rest are
- * split between `scheduled` and `backoff` in the same ratio as in `walk`.
+ * Derives a queue's task count per phase. The counters give only the sum of ready and not-yet-due tasks, so the capped
+ * counts in `walk` are used to split that sum.
+ *
+ * If `walk.future` is below the cap, it is exact, and all other tasks of the sum are ready. Otherwise `walk.ready` is
+ * used. The not-yet-due tasks are divided between `scheduled` and `backoff` in the same ratio as in `walk`.
  */
 export const phasesOf = (
   counters: CounterTotals,
@@ -228,8 +233,8 @@ const withOverrides = async (sql: Sql, numbers: QueueNumbers, queue?: QueueRecor
   const overridden = await readOverriddenTasks(sql, queue, { ready: tasks.ready, hasWorkers });
   if (overridden.count === 0) return { ...numbers, overridden };
   const others = tasks.ready - overridden.count;
-  // The read may have hit its limit before reaching any task without an override. The age of the queue's oldest ready
-  // task is then an upper bound.
+  // The age to report if the capped read found only overridden tasks. If other ready tasks exist and the queue has no
+  // workers, use the age of the queue's oldest ready task, which is an upper bound.
   const unknownAgeMs = others > 0 && !hasWorkers ? numbers.oldestReadyAgeMs : 0;
   const { othersSinceMs, otherTypes } = overridden;
   const requested = await readRequestedTypes(sql, queue.id);

@@ -13,13 +13,13 @@ export interface LeaseFacts {
   /** When the worker last extended the lease, or else when it took the lease. */
   readonly heardAtMs: number;
   /**
-   * Whether the worker has sent no keepalive for longer than `silentMs`, and over half of the requested lease time has
-   * passed.
+   * Whether the worker seems to have stopped sending keepalives: the time since the last one exceeds both the queue's
+   * `silentMs` threshold and half of the requested lease time.
    */
   readonly isSilent: boolean;
   /**
-   * Set if Spool should have ended the lease long ago. The caller sets this, because it depends on the replica's grace
-   * period.
+   * Set if the lease expired so long ago that Spool should have ended it. The caller of `readLongLeases` fills this in,
+   * because it depends on the grace period that the replica gives expired leases.
    */
   readonly isOverdue?: true;
   /** Null for a task without a thread. */
@@ -36,11 +36,14 @@ export interface LeaseBounds {
 export const mostLeases = { oldest: 20_000, long: 1_000 } as const;
 
 /**
- * A worker can ask for a longer lease than the queue's timeout. So it counts as silent only once half of the requested
- * time has passed.
+ * Matches a lease that is more than halfway from its last keepalive to its expiry. Only then does its worker count as
+ * silent, because a worker can ask for a longer lease than the queue's timeout.
  */
 const isPastHalf = 'TIMESTAMPDIFF(SECOND, l.heard_at, NOW(3)) > TIMESTAMPDIFF(SECOND, NOW(3), l.expires_at)';
-/** Sorting by token puts the oldest leases first. Queues with the same thresholds share one OR branch. */
+/**
+ * Selects the leases that exceed their queue's thresholds or expired long ago. Sorting by token puts the oldest leases
+ * first. Queues with the same thresholds share one OR branch.
+ */
 const selectLongLeases = (partCount: number): string => `
   SELECT /* scan: the oldest leases: a lease has no index by the queue whose bound it may exceed */
     l.queue_id, l.task_id, l.worker_id, l.started_at, l.expires_at, l.heard_at, ${isPastHalf} AS is_past_half,

@@ -10,7 +10,9 @@ import { fromParked } from '../claim/lanes.js';
 import { fromMainLane, isDue, ofPriority, positionColumns } from '../claim/ready-index.js';
 import { selectEach } from '../sql/statements.js';
 
-/** How many tasks are read at each end of a range, and at each sample point within it. */
+/**
+ * Read limits for an index range that is too large to scan: the tasks at each end, and at each sample point between.
+ */
 const most = { atEnd: 2_000, atSample: 100 } as const;
 /** The ages of the sample points: from 16 seconds to 48 days, each twice the one before. */
 const sampleAgesMs = Array.from({ length: 19 }, (_, step) => 16 * secondMs * 2 ** step);
@@ -22,7 +24,10 @@ const selectFirsts = `
     FROM (SELECT queue_id, lane, ${positionColumns} FROM lanes FORCE INDEX (lanes_by_position)
       WHERE queue_id = ? AND ready_priority >= ? ORDER BY ${positionColumns} LIMIT 1) n
     LEFT JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = n.id AND t.lane = n.lane AND t.ready_at = n.ready_at)`;
-/** Without the cast, MySQL 8.0.21 returns the minimum of a computed time as text. */
+/**
+ * Counts the ready tasks in the subquery `tasks`, and finds when the longest wait among them began. Without the cast,
+ * MySQL 8.0.21 returns that time as text.
+ */
 const longestWaitOf = (tasks: string): string => `
   (SELECT COUNT(*) AS tasks, CAST(MIN(GREATEST(ready_at, enqueued_at)) AS DATETIME(3)) AS since
     FROM (${tasks}) r WHERE ready_at <= NOW(3))`;

@@ -17,8 +17,8 @@ export interface MemberRow {
 }
 
 /**
- * The comparison with '1000-01-01' never matches, and only steers the query planner. With `IS NULL` alone, the database
- * would sort all waiting tasks instead of following the index.
+ * Matches tasks whose `ready_at` is NULL. The comparison with '1000-01-01' never matches, and only steers the query
+ * planner. With `IS NULL` alone, the database would sort all waiting tasks instead of following the index.
  */
 const isWaiting = "(ready_at IS NULL OR ready_at = '1000-01-01')";
 /** The waiting tasks of a queue. The parameters are the queue's id and, for each priority, the id to begin after. */
@@ -65,8 +65,8 @@ export class WaitingWalk {
   constructor(private readonly tasksPerRead = 20_000) {}
 
   /**
-   * Reads the next page, and rechecks the watched tasks. Returns the members that began to wait before `before` and may
-   * be stalled.
+   * Reads the next page of waiting tasks, and rechecks the tasks passed to {@link watch}. Returns those that have
+   * waited since earlier than `before`, and so may be stalled.
    */
   async next(sql: Sql, queueIds: readonly number[], before: Date): Promise<MemberRow[]> {
     const limit = Math.ceil(this.tasksPerRead / queueIds.length);

@@ -31,8 +31,8 @@ export interface OverriddenTasks {
 }
 
 /**
- * Only claims park tasks (see `claim/lanes.ts`). Without workers, the backlog of a paused key stays in the main lane,
- * so `behindOverridden` must be large enough to read past it.
+ * Row limits. `behindOverridden` is for reading past the tasks of a paused key in the main lane. It must be large,
+ * because in a queue without workers no claim parks those tasks (see `claim/lanes.ts`), so they pile up there.
  */
 const most = { atFront: 1_000, behindOverridden: 250_000, parked: 500_000, idsAtOnce: 1_000 } as const;
 
@@ -82,8 +82,8 @@ const sinceMsOf = ({ since }: WaitRow): number => since?.getTime() ?? Infinity;
 const isRestricted = (row: MainRow): boolean => row.restricted_key !== null;
 
 /**
- * The parameters for `restricts`. A key's limits count only if the queue has workers, because without workers the tasks
- * would wait anyway.
+ * The parameters of the SQL condition {@link restricts}. A key's lowered limits count as holding tasks back only if the
+ * queue has workers, because without workers the tasks would wait anyway.
  */
 const restrictionValues = ({ configuration }: QueueRecord, hasWorkers: boolean): unknown[] => {
   const { maxInProgress = null, rate } = configuration.limits.perKey ?? {};
@@ -115,7 +115,10 @@ const readMainLane = async (sql: Sql, queueId: number, restriction: readonly unk
   return { rows: rows.flat(), isWhole };
 };
 
-/** Splits a queue's ready tasks into overridden and other tasks. Tasks beyond the read limits count as other tasks. */
+/**
+ * Splits a queue's ready tasks into those that overrides hold back and the rest. In a queue too large to read
+ * completely, the unread tasks count as not held back.
+ */
 export const readOverriddenTasks = async (
   sql: Sql,
   queue: QueueRecord,

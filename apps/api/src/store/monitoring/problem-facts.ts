@@ -70,7 +70,7 @@ export interface QueueFacts extends Pick<
   readonly pausedSinceMs: number | null;
   readonly pauseReason: string | null;
   readonly restrictions?: readonly KeyRestriction[] | undefined;
-  /** How long one transaction has been seen holding the lock on the queue's limits. Undefined if none has. */
+  /** How long a single transaction has been observed holding the lock on the queue's limits, if one is holding it. */
   readonly limitsLockedMs?: number | undefined;
   /** Set while a replica refuses the address that the queue pushes to. */
   readonly pushRefusal?: PushRefusal | undefined;
@@ -94,7 +94,7 @@ export interface QueueFacts extends Pick<
 export interface ErrorFacts {
   readonly group: ErrorGroupRecord;
   readonly deathsPerHour: readonly number[];
-  /** The root cause is read only for a group that has a problem. */
+  /** The error's root cause. It is loaded only for groups that are reported as a problem. */
   readonly rootCause?: RootCause | undefined;
 }
 
@@ -117,7 +117,7 @@ export interface ProblemFacts {
   readonly blockedJoins: readonly BlockedJoin[];
   readonly slowQueues: readonly SlowQueue[];
   readonly lostCommits: LostCommits | null;
-  /** The database's oldest open transaction. It is read only while a queue is slow. */
+  /** The database's oldest open transaction, which can slow down claims. Read only if `slowQueues` is not empty. */
   readonly oldestTransaction: OpenTransaction | null;
   /** Whether the read covered every lease, waiting task, late schedule and active error group. */
   readonly isComplete: boolean;
@@ -142,7 +142,10 @@ const selectFlow = `
   SELECT /* scan: every bucket of ten minutes */ queue_id, SUM(enqueued) AS enqueued, SUM(completed) + SUM(died) AS finished,
     SUM(died) AS died, SUM(failed) AS failed, ${sums('wait')} ${ofQueues}`;
 const selectRuns = `SELECT /* scan: every bucket of a day */ queue_id, ${sums('run')} ${ofQueues}`;
-/** One SELECT per queue, because the servers start at an end of an index only if the queue is a constant. */
+/**
+ * Selects each queue's oldest and newest death, and its number of dead tasks in resolved groups. Each queue has its own
+ * SELECT, because the database jumps straight to a queue's first or last index entry only if the id is a constant.
+ */
 const selectDead = (queueCount: number): string =>
   Array.from(
     { length: queueCount },
@@ -347,7 +350,8 @@ const readQueueFacts = async (
 const withRestrictions = async (sql: Sql, queue: QueueFacts, record?: QueueRecord): Promise<QueueFacts> => {
   const restrictions = record === undefined ? [] : await readRestrictions(sql, record, limits.overrides);
   if (restrictions.length === 0) return queue;
-  // A key with lowered limits skews the wait percentile, because the statistics are not kept per key.
+  // Drop the wait percentile if a key has lowered limits. That key's tasks wait on purpose, and cannot be excluded,
+  // because statistics are not kept per key.
   const isSkewed = restrictions.some(({ isPause }) => !isPause);
   return { ...queue, restrictions, flow: isSkewed ? { ...queue.flow, waitP95Ms: null } : queue.flow };
 };
@@ -366,7 +370,9 @@ const withoutPausedKeys = async (
   return retries.filter(({ taskId }) => restrictions.get(taskId)?.isPause !== true);
 };
 
-/** Reads the facts. Each statement reads a bounded number of rows, however many tasks there are. */
+/**
+ * Reads the data for detecting problems. Each statement reads a bounded number of rows, however many tasks there are.
+ */
 export const readProblemFacts = async (
   sql: Sql,
   expected: Expectations,

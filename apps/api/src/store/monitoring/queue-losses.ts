@@ -56,7 +56,9 @@ const isNear = (live: number, maxLive: number): boolean => live * 100 >= maxLive
 
 const timesOf = (rows: readonly SizeRow[]): number[] => rows.map((row) => row.bucket_at.getTime());
 
-/** Finds the queues that are full or nearly full, keyed by queue id. Only those queues are queried. */
+/**
+ * Finds the queues that are at or near their `maxLive` limit, keyed by queue id. Statistics are read only for those.
+ */
 export const readFillings = async (
   sql: Sql,
   queues: readonly QueueNumbers[],

@@ -37,9 +37,10 @@ export const bucketOf = (ms: number): number => {
 export const lowerBoundOf = (ms: number): number => upperBoundsMs[bucketOf(ms) - 1] ?? 0;
 
 /**
- * Estimates a quantile in milliseconds, where `part` is from 0 to 1. Returns null for an empty histogram. Uses `sketch`
- * if it covers all durations. Otherwise interpolates within the histogram's bucket, which is needed because version
- * 0.1.0 stores no sketches.
+ * Estimates a quantile in milliseconds, where `part` is from 0 to 1. Returns null for an empty histogram.
+ *
+ * The finer-grained `sketch` is used if it contains all durations. It may not, because Spool 0.1.0 stored no sketches.
+ * The fallback is to interpolate within a bucket of the histogram.
  */
 export const quantileOf = (
   histogram: readonly number[],
@@ -61,7 +62,10 @@ export const quantileOf = (
   return upperBoundsMs[upperBoundsMs.length - 1] ?? null;
 };
 
-/** `failed` includes lapses and deaths, except deaths by expiry. `refused` counts requests, not tasks. */
+/**
+ * The events counted in the table `statistics`. `failed` includes lapses and deaths, except deaths by expiry. `refused`
+ * counts requests, not tasks.
+ */
 const storedEvents = ['enqueued', 'completed', 'failed', 'died', 'expired', 'refused'] as const;
 const events = [...storedEvents, 'retried', 'lapsed', 'refunded', 'overtook'] as const;
 type TaskEvent = (typeof events)[number];

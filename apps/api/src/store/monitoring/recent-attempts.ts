@@ -81,9 +81,11 @@ interface QueueSummaries {
 }
 
 /**
- * Finds the quotes (copied error and response texts) that must be removed. A quote is removed if its task was
- * explicitly deleted, or if the quote is old and its task no longer exists. Every quote from before an erasure counts
- * as old, because the erasure's filter cannot match tasks that no longer exist.
+ * Summaries quote the error texts of tasks. This finds the quotes that must be removed:
+ * - The task was explicitly deleted.
+ * - The task no longer exists, and the quote is older than `recentMs`.
+ * - The task no longer exists, and the quote predates the queue's last erasure. The erasure's filter cannot be tested
+ *   on a missing task, so the task is assumed to match.
  */
 const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promise<Set<AttemptMark>> => {
   const quotes = queues.flatMap(({ summaries }) => summaries.flatMap(quotesOf));
@@ -100,7 +102,9 @@ const findUnwanted = async (sql: Sql, queues: readonly QueueSummaries[]): Promis
 
 const taskIdsOf = (marks: readonly AttemptMark[]): string[] => marks.map(({ taskId }) => taskId);
 
-/** Rewrites the failures and responses of locked rows. It merges in `added`, and removes unwanted quotes. */
+/**
+ * Updates locked rows: merges in the summaries in `added`, and removes the error texts that {@link findUnwanted} finds.
+ */
 const rewrite = async (
   sql: Sql,
   rows: readonly SummaryRow[],
@@ -126,8 +130,8 @@ const queuesWithUnwanted = async (sql: Sql, rows: readonly SummaryRow[]): Promis
 };
 
 /**
- * Checks the next `limit` queues after `afterId`, and returns those with quotes to remove. `nextId` is the cursor for
- * the next call, or 0 after the last queue.
+ * Checks the next `limit` queues after `afterId`, and returns those whose summaries still quote errors of deleted tasks
+ * (see {@link findUnwanted}). `nextId` is the cursor for the next call, or 0 after the last queue.
  */
 export const findQuotingQueues = async (
   sql: Sql,
@@ -139,8 +143,8 @@ export const findQuotingQueues = async (
 };
 
 /**
- * Removes the quotes that {@link findUnwanted} finds. Locks only the rows that have such quotes, so that concurrent
- * deletions do not wait for each other.
+ * Removes the error texts of deleted tasks from these queues' summaries (see {@link findUnwanted}). Locks only the rows
+ * that contain such texts, so that concurrent deletions do not wait for each other.
  */
 export const dropQuotes = async (sql: Sql, queueIds: readonly number[]): Promise<void> => {
   const quoting = await queuesWithUnwanted(sql, await sql.rows<SummaryRow>(selectByQueues, [queueIds]));
@@ -148,8 +152,8 @@ export const dropQuotes = async (sql: Sql, queueIds: readonly number[]): Promise
 };
 
 /**
- * Records an erasure in these queues (null for all). Also removes the error texts of all tasks that no longer exist,
- * because the erasure's filter cannot match those tasks.
+ * Records an erasure in these queues (null for all). Their summaries of recent attempts may still quote errors of
+ * deleted tasks. The erasure's filter cannot be tested on a deleted task, so all such quotes are removed.
  */
 export const noteErasure = async (sql: Sql, queueIds: readonly number[] | null): Promise<void> => {
   const ids = queueIds ?? (await listQueues(sql)).map(({ id }) => id);

@@ -13,11 +13,11 @@ import { keyValues } from '../sql/key-lists.js';
 import { selectEach } from '../sql/statements.js';
 import { threadKeyOf } from '../threads/threads.js';
 
-/** What a stalled thread waits for: its hold, or else its current member. */
+/** What blocks a stalled thread: its hold if it has one, and otherwise its running task or its head. */
 export interface Blocker {
-  /** 0 for a hold that is listed under no queue. */
+  /** The queue of the blocking task or hold. 0 for a hold that belongs to no queue. */
   readonly queueId: number;
-  /** Null if the caller may not see the blocker's queue. */
+  /** The blocker's queue name and task id. Null if there is no such queue, or the caller may not see it. */
   readonly named: { readonly queue: string; readonly taskId: string; readonly key?: KeyRestriction } | null;
   readonly state:
     | 'held'
@@ -56,11 +56,13 @@ interface Known {
   readonly nowMs: number;
 }
 
-/** Read limits: waiting tasks per queue, threads per source in {@link readKnownStuck}, and members per thread. */
+/**
+ * Read limits: waiting tasks per queue, stuck threads per cause (such as holds or long leases), and tasks per thread.
+ */
 const most = { waiting: 1_000, threads: 50, members: 50 } as const;
 /**
- * The total sample size for all queues with more than `most.waiting` waiting tasks. `WaitingWalk` finds the stalls
- * outside the sample.
+ * How many waiting tasks to sample in total from crowded queues, which have more than `most.waiting` of them.
+ * `WaitingWalk` finds the stalls outside the sample, by paging through those queues over successive reads.
  */
 const crowdedSample = 3_000;
 const keysAtOnce = 1_000;

@@ -92,8 +92,9 @@ const readHeld = async (sql: Sql, queueId: number): Promise<HeldSuspect[]> => {
 };
 
 /**
- * Which kinds of suspect the queue's workers may still receive. If some workers hold suspects, the other workers are
- * ignored. They must be busy or down, or they would have taken a suspect too.
+ * Returns which suspects a queue's workers may still receive, given the suspects that they are running (`held`). If any
+ * worker runs a suspect, workers without one are ignored: they must be busy or down, or they would have taken the
+ * waiting suspect.
  */
 const roomOfWorkers = (held: readonly HeldSuspect[]): SuspectRoom => {
   if (held.length === 0) return 'any';

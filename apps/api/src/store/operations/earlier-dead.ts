@@ -1,6 +1,6 @@
 /**
- * Finds the dead tasks that a restart or a retry would overtake. These tasks stay dead, although they first ran before
- * a selected task in the same thread.
+ * Finds the dead tasks that a bulk restart or retry would overtake. A dead task is overtaken if the operation leaves it
+ * dead, but runs a task of the same thread that originally ran after it.
  */
 import { limits, type OperationPreview } from '@spool/contracts';
 import type { Sql } from '../../database/pipelined-session.js';
@@ -31,10 +31,11 @@ const selectOneBeyond =
   'SELECT /* scan: until the offset */ id FROM dead_tasks FORCE INDEX (dead_tasks_by_death) LIMIT 1 OFFSET ?';
 
 /**
- * Finds the selected threads in which some dead task would not be restarted. The result may also include threads
- * outside the selection. Most threads are restarted completely, and this filter saves reading their attempts.
+ * Finds the threads that the restart would split, by restarting some of their dead tasks but not all. Most threads are
+ * restarted completely, so the caller saves reading their attempts.
  *
- * If most dead tasks are selected, scans the table once, which is cheaper than a lookup per thread.
+ * If most dead tasks are selected, one scan of the table is cheaper than a lookup per thread. The result can then also
+ * include threads without any selected task.
  */
 const findSplitThreads = async (
   sql: Sql,
