@@ -122,8 +122,8 @@ export class CloseJoins implements Job {
 }
 
 /**
- * Closes a join whose tasks have all ended. The counts are read after the join is locked, so they include every restart
- * that saw the join open.
+ * Closes a join whose tasks have all ended, and returns whether it enqueued the final task. Restarting a dead task of
+ * the join takes the same row lock, so counts read under that lock cannot miss a restart.
  */
 const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: number): Promise<boolean> => {
   const { sql } = transaction;
@@ -133,7 +133,8 @@ const closeIn = async (transaction: TaskTransaction, id: string, finalQueueId: n
     readJoinTotals(sql, [id]).then((found) => found.get(id)),
   ]);
   if (totals === undefined) return false;
-  // The join is already closed or deleted. Deleting one of its dead tasks still writes count rows, so clean them up.
+  // The join is already closed or deleted, so only remove its leftover count rows. Such rows appear when one of its
+  // dead tasks is deleted later.
   if (join?.closedAtMs !== null) {
     deleteJoinCounts(sql, id);
     return false;
@@ -157,8 +158,8 @@ const enqueueFinalTask = async (
   if (queue === undefined)
     throw new Error(`The queue of the final task of join ${id} is gone: delete the join.`);
   const arrival = arrivalOf(queue, { ...finalTask, payload: await readFinalPayload(transaction.sql, id) });
-  // Store the join's creation time on the final task. An erasure filters by that time, even after the join has been
-  // deleted (R32).
+  // Copy the join's creation time to the final task. An erasure by time also selects final tasks by when their join was
+  // created, and the join itself may be gone by then (R32).
   const attributes = { ...arrival.attributes, endedJoin: JSON.stringify({ ...ended, createdAtMs }) };
   const placement = await placeTasks(transaction, [{ ...arrival, attributes }]);
   const [taskId = ''] = await (await insertPlaced(transaction, placement, { needsIds: true })).all();

@@ -27,7 +27,7 @@ const joinNotFound = (id: string): SpoolError =>
     `There is no join ${id}: it never existed, was deleted, or its retention ended.`,
   );
 
-/** Reads, explains and deletes joins. A caller sees a join only with access to the queue of the join's batch. */
+/** Reads, explains and deletes joins. To see a join, a caller needs access to the queue in which it was created. */
 @Injectable()
 export class JoinsService {
   constructor(

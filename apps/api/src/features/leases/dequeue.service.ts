@@ -51,8 +51,8 @@ export class DequeueService {
     const { disconnected, isStillKnown } = claimant;
     const startedAtMs = performance.now();
     const wanted = claimRequestOf(request, claimant);
-    // Yielding briefly leaves a free slot to other task types (L9). A caller with a short `waitMs` never yields,
-    // because it could time out empty-handed even though tasks could start.
+    // Yielding means leaving the last free slot of a limit to other task types for a moment (L9). A caller with a short
+    // `waitMs` never yields, because it could time out empty-handed even though tasks could start.
     const mayYield = wanted.types !== undefined && request.waitMs > yieldMs.longest;
     const waiter = new Waiter(mayYield ? { mayYield, ...wanted } : wanted, request.waitMs, disconnected);
     const tasks = await this.longPolls.waitIn(queueName, waiter);

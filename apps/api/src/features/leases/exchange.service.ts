@@ -58,8 +58,9 @@ export class ExchangeService {
     if (request.dequeue === undefined || wanted === null || tasks.length > 0) return { ...exchanged, tasks };
     if (!hasSettled)
       return { ...exchanged, tasks: await this.dequeues.dequeue(queueName, request.dequeue, claimant) };
-    // A claim can be postponed because it yielded to other task types (L9) or the queue's limits were locked. Spool's
-    // libraries then long-poll. Other clients might conclude that the queue is empty, so the claim is retried for them.
+    // The claim may have returned nothing only because it yielded to other task types (L9), or because the queue's
+    // limits were locked. Spool's client libraries (`isExchanging`) follow up with a long poll. Other clients might
+    // conclude that the queue is empty, so retry the claim for them.
     const isPutOff = claim?.remainder === 'yielded' || claim?.remainder === 'locked';
     if (!isPutOff || isExchanging(wanted) || named.length > 0) return { ...exchanged, tasks };
     await pause(Math.min(claim.retryInMs ?? 0, yieldMs.longest));

@@ -81,15 +81,16 @@ export class ExpireLeases implements Job {
       for await (const page of pages) {
         const due = page.filter((lease) => !this.grace.covers(lease, lease.foundAtMs));
         if (due.length === 0) continue;
-        // Check that commits work first. If they had just begun to hang, a lease would be expired now, and that
-        // decision would take effect after the outage.
+        // First check that the database still commits. If an outage had just begun, our transaction would hang and
+        // commit afterwards, expiring leases that their workers had no chance to extend.
         await this.grace.requireCommitWithin(0);
         const count = await this.batches.run(due);
         expired += count;
       }
     };
     await Promise.all(Array.from({ length: transactionsAtOnce }, sweep));
-    // Only lapses make `suspect_holders` grow beyond one row for each queue, so it is pruned only after lapses.
+    // `suspect_holders` records which workers were given a task that keeps lapsing. Without lapses, the table has at
+    // most one row per queue, so prune it only after a lapse.
     if (expired > 0) await this.database.write((sql) => pruneHolders(sql, holdersPerPruning));
     return expired;
   }

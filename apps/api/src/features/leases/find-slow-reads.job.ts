@@ -11,14 +11,15 @@ import { LOGGER } from '../../telemetry/logger.js';
 import { Metrics } from '../../telemetry/metrics.js';
 
 /**
- * A queue gets a bookmark when reading its ready index from the start takes this long. The bookmark is removed when
- * that read takes less than half as long.
+ * The threshold for a slow read of a queue's ready tasks. A queue with slow reads gets a bookmark: an index position at
+ * which reads start, to skip deleted rows. The bookmark is removed once a read without it takes less than half this
+ * time.
  */
 const slowReadMs = 2;
 /**
  * How many consecutive measurements must be slow to add a bookmark, or quick to remove it. A single measurement can
- * mislead. A healthy server purges deleted rows about once a second, so a read just before a purge is slow. Under an
- * old snapshot, a read can be quick by chance if it stops at a newly arrived task.
+ * mislead either way. Even on a healthy server, a read is slow just before deleted rows are purged, which happens about
+ * once a second. And while an old snapshot blocks purging, a read can still be quick if it stops early at a new task.
  */
 const timingsInRow = { slow: 6, quick: 4 } as const;
 /** If a read takes this long, two slow measurements are enough to add a bookmark. */
@@ -26,12 +27,15 @@ const certainMs = 100;
 /** A queue's read time is measured only after the replica has spent this much time working on the queue. */
 const usedForMs = 100;
 const queuesPerRun = 2;
-/** Deliberately not a multiple of the server's purge interval, so that measurements hit different points of it. */
+/**
+ * The minimum pause between measurements of a queue. The server purges deleted rows about once a second, so this is
+ * deliberately not a whole number of seconds. Measurements then fall at different points of the purge cycle.
+ */
 const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
 /**
- * The pause between measurements while no queue has a bookmark. An old snapshot slows all queues, so measuring one
- * queue is enough to notice it.
+ * The pause between measurements while no queue is known to be slow. Only one queue is measured at a time then. That is
+ * enough, because an old database snapshot slows down all queues.
  */
 const calmPauseMs = 1_000;
 

@@ -6,7 +6,10 @@ import { findLapsed, type LapsedLease, type LeasePosition } from '../../store/le
 import { withLapseStopper } from '../../store/leases/stoppers.js';
 import { type Timed, timed } from '../../store/claim/timed-reads.js';
 
-/** A busy server can make any single search slow, so searches count as slow only after several slow ones in a row. */
+/**
+ * Searching counts as slow once `searches` searches in a row have each taken at least `ms`. One is not enough, because
+ * a busy server can delay any search.
+ */
 const slow = { searches: 3, ms: 5 } as const;
 /** After a quick search, searches are not timed for this long, because timing costs two extra statements. */
 const untimedMs = 2_000;
@@ -17,9 +20,9 @@ const untimedMs = 2_000;
 const openCommitMs = 1_000;
 
 /**
- * Finds lapsed leases. While an old snapshot is open, the index keeps an entry for every lease that has ended, which
- * makes searches slow. Most searches then begin where the previous search ended, and a search from the start follows
- * within five seconds.
+ * Finds lapsed leases. While an old database snapshot is open, the expiry index keeps an entry for every lease that has
+ * ended, which makes a full search slow. In that case, most searches are incremental: they begin where the previous one
+ * ended. A full search still runs at least every five seconds.
  */
 export class LapseSearch {
   private slowSearches = 0;

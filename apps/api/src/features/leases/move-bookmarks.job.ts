@@ -8,11 +8,17 @@ import { findFirstDue } from '../../store/claim/bookmarked-reads.js';
 import { type Bookmark, indexStart } from '../../store/claim/ready-index.js';
 
 const intervalMs = 100;
-/** A bookmark is advanced when a read that starts at the bookmark takes this long. */
+/**
+ * A bookmark is the index position at which claims start to read a queue. It is moved forward, past deleted rows, when
+ * a read from it takes this long.
+ */
 const slowLookMs = 0.7;
 const longestLookPauseMs = 1_600;
 const shortestSweepPauseMs = 1_000;
-/** A safety margin, so that even a sweep that starts late finishes within `maxDelayMs` of the previous sweep. */
+/**
+ * A safety margin that shortens the pause between sweeps, which are reads from the start of the index. Even a sweep
+ * that starts late must finish in time to find a skipped task within `maxDelayMs`.
+ */
 const reserveMs = 1_000;
 
 /** When the next reads of a queue are due, by `performance.now()`. */

@@ -17,13 +17,16 @@ export const dequeueDigestOf = (queueName: string, dequeueId: string): string =>
   hash('sha256', `${queueName} ${dequeueId}`, 'hex').slice(0, 16);
 
 /**
- * How long to watch for late leases after a dequeue is cancelled. This is twice the longest long poll, to allow for
- * network delays and the claim itself.
+ * A cancelled dequeue may still be running elsewhere and get leases. This is how long the replica watches for such
+ * leases. It is twice the longest long poll, to allow for network delays and the claim itself.
  */
 const watchMs = 2 * limits.waitMs;
 /** How often to check for the leases of cancelled dequeues: twice within the shortest possible lease. */
 const sweepEveryMs = limits.minKeepaliveTimeoutMs / 2;
-/** The pause after a sweep is this many times its duration, which limits the load when queues have many leases. */
+/**
+ * After each check for those leases, the replica pauses for the check's duration times this factor. That limits the
+ * load when queues have many leases.
+ */
 const restFactor = 10;
 const maxWatched = 5_000;
 
@@ -42,8 +45,8 @@ interface Watched {
 /**
  * Cancels dequeues and exchanges by their id (R11). If the call is running on this replica, cancelling waits for the
  * call to end and then releases its leases. A call on another replica, or one delayed in the network, may still claim
- * tasks later, so this replica watches for its leases for a while. Checking for cancellations inside the claim would
- * cost every dequeue a statement.
+ * tasks later. So this replica watches for its leases for a while, and releases them. The alternative, checking for a
+ * cancellation inside the claim, would add a statement to every dequeue.
  */
 export class NamedDequeues {
   private readonly running = new Map<string, RunningCall>();
@@ -102,7 +105,7 @@ export class NamedDequeues {
       released.push(
         ...(await undoClaim(this.transactions, leases.slice(from, from + limits.batchItems), audit)),
       );
-    // Stop watching these calls. A call claims only once, so they cannot get more leases.
+    // Stop watching the calls whose leases were just released. A call claims only once, so they will get no more.
     for (const { digest } of leases) this.watched.delete(digest);
     return released;
   }

@@ -18,7 +18,9 @@ export const ofQueue = (
   taskId: null,
 });
 
-/** Whether a queue is neither paused nor stopped by its breaker. Either state explains a backlog by itself. */
+/**
+ * Whether a queue is neither paused nor stopped by its breaker. In a paused or stopped queue, a backlog is expected.
+ */
 export const isFlowing = ({ pausedSinceMs, openBreaker }: QueueFacts): boolean =>
   pausedSinceMs === null && openBreaker === null;
 

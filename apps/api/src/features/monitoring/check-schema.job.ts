@@ -8,8 +8,8 @@ import { Shutdown } from '../../shared/shutdown.js';
 import { LOGGER } from '../../telemetry/logger.js';
 
 /**
- * Retires this replica when the database requires a newer release (the schema's floor). A failing readiness check is
- * not enough, because it stops neither jobs nor direct callers.
+ * Takes this replica out of service when the database requires a newer release of Spool. Failing the readiness check
+ * would not be enough: it stops neither background jobs nor callers that bypass the load balancer.
  */
 @Injectable()
 export class CheckSchema implements Job {

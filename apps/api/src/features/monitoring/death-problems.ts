@@ -15,8 +15,8 @@ const risingFactor = 2;
 const leastOutageDeaths = 5;
 const outageDeathPart = 0.9;
 /**
- * An outage is over once a task has completed and none has died for this long, even though the deaths stay in the
- * statistics for ten minutes.
+ * An outage counts as over once a task has completed after the last death, and that death is this old. Otherwise the
+ * outage would be reported for the full ten minutes that the deaths stay in the statistics.
  */
 const recoveredAfterMs = minuteMs;
 

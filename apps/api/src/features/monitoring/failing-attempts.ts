@@ -11,13 +11,13 @@ const leastFailures = 5;
 /** Failures are a problem only after this time, because retries get over a shorter outage by themselves. */
 const leastOutageMs = 30 * secondMs;
 /**
- * A single failing task may just be a bad task, so it is reported only after this time, unless other tasks may wait
- * behind it.
+ * How long a single task must keep failing before it is reported, since it may just be one bad task. It can be reported
+ * sooner if other tasks may be waiting behind it in a thread.
  */
 const loneTaskMs = 5 * minuteMs;
 /**
- * The share of attempts that must fail. It is above half, because a queue whose tasks all succeed at the second attempt
- * is healthy.
+ * The failure rate from which "most attempts fail" is reported. It is above 50%, because a healthy queue reaches 50% if
+ * every task succeeds on its second attempt.
  */
 const mostPart = 0.6;
 const leastAttempts = 10;
@@ -36,8 +36,9 @@ const hasFailedSince = ({ lastAtMs }: FailingTask, { lastCompletedAtMs }: Failin
   lastAtMs > (lastCompletedAtMs ?? -Infinity);
 
 /**
- * Counts the failed attempts since the queue last completed a task. Besides the recorded failures, this checks the task
- * rows, because an older release or a killed replica may not have recorded its failures.
+ * Counts the failed attempts since the queue last completed a task. It uses the larger of two counts, one from the
+ * queue's summary of recent attempts and one from the failing tasks themselves. The summary can be incomplete, because
+ * an older release or a killed replica may not have updated it.
  */
 const longestStreakOf = (queue: QueueFacts, work: FailingWork, tasks: readonly FailingTask[]): Streak => {
   const recorded = streakOf(queue.attempts.failures, work.lastCompletedAtMs);

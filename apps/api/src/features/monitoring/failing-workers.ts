@@ -9,8 +9,8 @@ const leastAttempts = 10;
 const leastShare = 0.2;
 const factor = 3;
 /**
- * Every worker is tested every few seconds, so the usual threshold of two standard errors would cause many false
- * alarms.
+ * By how many standard errors a worker's failure rate must exceed that of the other workers. Every worker is tested
+ * every few seconds, so the customary threshold of two would cause many false alarms.
  */
 const leastStandardErrors = 4;
 const stoppedMs = 5 * minuteMs;
@@ -36,9 +36,12 @@ const isBeyondChance = (own: AttemptCounts, others: AttemptCounts): boolean => {
 };
 
 /**
- * Sums the attempts of the healthy workers, meaning those that fail far less often than this worker. Comparing with all
- * other workers would let two broken workers hide each other. Workers with few attempts are pooled as one worker.
- * Returns null if the healthy workers did less than half of the others' work, or the difference could be chance.
+ * Sums the attempts of the healthy workers among `others`: those whose failure rate is far below that of `own`. Only
+ * they serve as the baseline, because two broken workers would otherwise hide each other. Workers with few attempts are
+ * pooled as one worker.
+ *
+ * Returns null if the healthy workers account for less than half of the completions in `others`, or if the difference
+ * in failure rates could be chance.
  */
 const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): AttemptCounts | null => {
   const peers = [
@@ -53,7 +56,7 @@ const betterThan = (own: AttemptCounts, others: readonly AttemptCounts[]): Attem
 const compare = (worker: WorkerFacts, all: readonly WorkerFacts[], period: Period) => {
   const own = worker[period];
   if (!failsOften(own)) return null;
-  // Workers that stopped before the failures began are left out, because they might have failed too.
+  // Ignore workers that stopped before this worker began to fail. Had they kept running, they might have failed too.
   const others = all.filter((one) => one !== worker && one.lastAtMs >= (worker.firstFailureAtMs ?? 0));
   const lately = totalOf(others.map(({ recent }) => recent));
   if (lately.failed > 0 && lately.completed === 0) return null;

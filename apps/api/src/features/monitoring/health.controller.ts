@@ -67,8 +67,8 @@ export class Readiness {
     if (this.shutdown.draining.aborted) return { status: 'unavailable', checks: { service: 'is stopping' } };
     try {
       const { status, checks } = reportOf(await withDeadline(this.inspect(), databaseTimeoutMs));
-      // The replica stays ready when writes are blocked. That affects all replicas at once, so a load balancer would
-      // otherwise cut off reads and the console too.
+      // Report blocked writes, but stay ready. Writes are blocked on all replicas at once, so a load balancer would
+      // take them all out of service, and cut off reads and the console too.
       return { status, checks: { ...checks, ...this.obstacleToWrites() } };
     } catch (error) {
       return { status: 'unavailable', checks: { database: reasonOf(error) } };
@@ -82,8 +82,8 @@ export class Readiness {
   }
 
   /**
-   * Concurrent checks share one read. The endpoint is public, and it uses the connections that are reserved for
-   * authentication and keepalives.
+   * Inspects the database. Concurrent checks share one read, because anyone can call this endpoint, and the read takes
+   * one of the connections that are reserved for authentication and keepalives.
    */
   private inspect(): Promise<Schema> {
     this.reading ??= this.read().finally(() => {

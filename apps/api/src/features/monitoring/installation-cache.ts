@@ -13,7 +13,7 @@ import { ProblemsService } from './problems.service.js';
 
 /** The database is read at most this often, for any number of scrapes. */
 const freshMs = 5_000;
-/** While a scrape waits for its numbers, it probes the database at this interval and with this timeout. */
+/** While a scrape waits for fresh metrics, it checks that the database responds, with this interval and timeout. */
 const probe = { everyMs: 50, timeoutMs: 400 } as const;
 /** Cached numbers older than this are left out of a scrape. */
 const longestAgeMs = 60_000;

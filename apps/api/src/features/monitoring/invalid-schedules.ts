@@ -4,11 +4,14 @@ import type { InvalidSchedule } from '../../store/monitoring/problem-facts.js';
 import { readSpecsAfter } from '../../store/schedules/schedules.js';
 
 const pageSize = 200;
-/** The search reads every schedule, so its result is cached for the search's duration times this factor. */
+/**
+ * Finding invalid schedules means reading all of them, so the result is cached. It is kept for the time that the search
+ * took, multiplied by this factor.
+ */
 const freshFactor = 100;
 const maxFreshMs = 60_000;
 
-/** Finds the stored schedules whose specs would be refused for a new schedule. */
+/** Finds stored schedules whose timing rules (`specs`) no longer pass validation. */
 export class InvalidSchedules {
   private found: readonly InvalidSchedule[] = [];
   private freshUntilMs = 0;

@@ -21,12 +21,12 @@ const silentPartOfTimeout = 0.5;
 const shortestSilenceMs = minuteMs;
 const boundStepMs = 5 * secondMs;
 
-/** Rounds a threshold up, so that many queues share the same thresholds. */
+/** Rounds a threshold up to `boundStepMs`. The leases of queues with equal thresholds can then be read together. */
 const roundBound = (ms: number): number => Math.ceil(ms / boundStepMs) * boundStepMs;
 
 /**
  * Returns a queue's thresholds for a long lease and for a silent worker. Push deliveries send no keepalives, so in a
- * push queue both thresholds allow for a whole delivery.
+ * push queue both thresholds are at least as long as one delivery may take.
  */
 export const leaseBoundsOf = (
   runP95Ms: number | null,
@@ -57,8 +57,8 @@ const leasesWithQueues = ({ leases, queues }: ProblemFacts) => {
 };
 
 /**
- * Leaves out overdue leases, which have expired but which Spool has not ended. They are a separate problem, because the
- * worker is not what blocks the thread.
+ * The leases that workers still hold. This leaves out overdue leases, which have expired but which Spool has not ended
+ * yet. Those are reported separately, because the worker is not to blame.
  */
 const heldLeases = (facts: ProblemFacts) => leasesWithQueues(facts).filter(({ lease }) => !lease.isOverdue);
 
@@ -172,8 +172,8 @@ export const findOverdueLeases: Check = (facts) =>
       {
         ...ofQueue(queue, {
           kind: 'long-lease',
-          // Only a warning, because a replica that starts after a long downtime also finds expired leases while the
-          // workers' results are still on their way.
+          // Only a warning, because this is normal right after a long downtime. Leases have then expired, but their
+          // workers' results may still be on the way.
           severity: 'warning',
           since: isoTime(lease.expiresAtMs),
           message:

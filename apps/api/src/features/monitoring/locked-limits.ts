@@ -4,7 +4,7 @@ import { findBusyLimits } from '../../store/claim/limit-locks.js';
 import type { QueueFacts } from '../../store/monitoring/problem-facts.js';
 import { isLimited, type QueueRecord } from '../../store/queues/queues.js';
 
-/** A lock is a problem once one transaction has kept it for this long. Claims keep it for milliseconds. */
+/** A queue's limits count as stuck once one transaction has locked them for this long. A claim takes milliseconds. */
 const stuckMs = 2_000;
 const firstPauseMs = 20;
 

@@ -53,8 +53,8 @@ const noteOf = (queue: QueueFacts, nowMs: number): HealthProblem[] => {
 };
 
 /**
- * One problem covers all keys of a queue. It reuses the kind `paused-queue`, because programs written for earlier
- * releases would not know a new kind.
+ * Reports a queue's paused and limited keys together, as one problem. It reuses the kind `paused-queue`, because
+ * programs written for earlier releases would not know a new kind.
  */
 export const findRestrictedKeys: Check = ({ queues, nowMs }) =>
   queues.flatMap((queue) => noteOf(queue, nowMs));

@@ -118,7 +118,10 @@ const isFolded = ({ group, folded }: HealthProblem): boolean => group !== undefi
 
 const deathsOf = ({ numbers }: HealthProblem): number => numbers['recentDeaths'] ?? 0;
 
-/** Sorts problems of the same severity and kind by recent deaths, most first. The order of urgency is kept. */
+/**
+ * Among problems of the same severity and kind, puts those with the most recent deaths (by count) first. The order
+ * between different severities and kinds is unchanged.
+ */
 const worstFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
   [...groupBy(problems, ({ severity, kind }) => `${severity} ${kind}`).values()].flatMap((alike) =>
     alike.toSorted((left, right) => deathsOf(right) - deathsOf(left)),

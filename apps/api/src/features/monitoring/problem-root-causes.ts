@@ -32,7 +32,10 @@ const nameFailures = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts
   return new Map([...facts.failing].map(([queueId, work]) => [queueId, { ...work, errors }]));
 };
 
-/** Adds root causes only to the errors that a problem mentions, because that means reading large stack traces. */
+/**
+ * Adds root causes from stack traces to the errors in `facts`. Stack traces are large, so this covers only the errors
+ * that a problem will mention.
+ */
 export const withRootCauses = async (sql: Sql, facts: ProblemFacts): Promise<ProblemFacts> => ({
   ...facts,
   errors: await nameGroups(sql, facts),

@@ -98,7 +98,8 @@ export class ProblemFactsCache implements ProblemFactsSource {
     const nowMs = performance.now();
     const ids = new Set(records.map(({ id }) => id));
     for (const id of this.usualRuns.keys()) if (!ids.has(id)) this.usualRuns.delete(id);
-    // Do not cache an unknown p95 for a queue with running tasks, which may have enough samples at any moment.
+    // If a queue had too few runs for a p95 but has tasks running now, drop its cache entry. It may have enough samples
+    // at any moment.
     for (const { id, tasks, runP95Ms } of this.latest?.facts.queues ?? [])
       if (runP95Ms === null && tasks.in_progress > 0) this.usualRuns.delete(id);
     const stale = [...ids].filter((id) => (this.usualRuns.get(id)?.freshUntilMs ?? 0) <= nowMs);
@@ -147,7 +148,8 @@ const writesRefusedOf = ({ sinceMs, reason }: WriteRefusal): HealthProblems['wri
 type ProblemsOfQueues = Omit<HealthProblems, 'commitStall' | 'writesRefused'>;
 
 /**
- * While this replica cannot write, a request for problems waits this long for the facts, then responds without them.
+ * How long a request for the list of problems waits for its data while this replica cannot write. After that, the
+ * response only explains why writes fail.
  */
 const factsWaitMs = 3_000;
 
