@@ -34,7 +34,7 @@ const queuesPerRun = 2;
 const shortestPauseMs = 2_200;
 const reportEveryMs = 5_000;
 /**
- * The pause between measurements while no queue is known to be slow. Only one queue is measured at a time then. That is
+ * The pause between measurements while no queue is known to be slow. Only one queue is picked after each pause. That is
  * enough, because an old database snapshot slows down all queues.
  */
 const calmPauseMs = 1_000;

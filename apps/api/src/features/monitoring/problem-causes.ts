@@ -119,7 +119,7 @@ const isFolded = ({ group, folded }: HealthProblem): boolean => group !== undefi
 const deathsOf = ({ numbers }: HealthProblem): number => numbers['recentDeaths'] ?? 0;
 
 /**
- * Among problems of the same severity and kind, puts those with the most recent deaths (by count) first. The order
+ * Among problems of the same severity and kind, puts those with the highest `recentDeaths` count first. The order
  * between different severities and kinds is unchanged.
  */
 const worstFirst = (problems: readonly HealthProblem[]): HealthProblem[] =>
