@@ -74,8 +74,8 @@ const signatureOf = (error: ErrorTraits, chain: CauseChain, printedCodes: readon
   const [frame] = frames;
   if (frame === undefined) return [type, codes, wordingOf(root.message), thrower?.name];
 
-  // If the application threw the error itself, the throwing function identifies it, whoever the caller was. If a
-  // library threw it, more of the application's frames are needed to tell which call failed.
+  // An error that the application throws itself is identified by the throwing function alone. If a library threw the
+  // error, or it has a code such as an HTTP status, the callers are needed too, to tell which call failed.
   const isOwn = frame === thrower;
   const functions = innermostFunctions(frames, isOwn && codes.length === 0 ? 1 : callerCount);
   const isTextInSource = isOwn && literalRaise.test(frame.source) && !passedReason.test(frame.source);

@@ -21,13 +21,13 @@ const cached = (write: (ms: number) => string): ((ms: number) => string) => {
 /** A time as the API writes it: ISO 8601 in UTC with milliseconds. */
 export const isoTime = cached((ms) => new Date(ms).toISOString());
 
-/** The same for a time that may be absent. */
+/** Like {@link isoTime}, but passes null through. */
 export const isoTimeOrNull = (ms: number | null): string | null => (ms === null ? null : isoTime(ms));
 
 /** A time as the text of a DATETIME(3) in UTC. */
 export const sqlTime = cached((ms) => new Date(ms).toISOString().replace('T', ' ').slice(0, 23));
 
-/** The same for a time that may be absent. */
+/** Like {@link sqlTime}, but passes null through. */
 export const sqlTimeOrNull = (ms: number | null): string | null => (ms === null ? null : sqlTime(ms));
 
 /** Awaits `work`, but rejects after `timeoutMs`. The work itself is not cancelled. */
