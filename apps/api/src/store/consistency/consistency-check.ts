@@ -158,10 +158,10 @@ const leaseChecks: readonly string[] = [
   `SELECT CONCAT('The lease of ', ${task('t.id')}, ' names queue ', l.queue_id, ', but the task is in queue ', t.queue_id, '.')
      AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND l.queue_id <> t.queue_id`,
-  // L5
+  // L5: a lease has the same limit key as its task.
   `SELECT CONCAT('The lease counts for another limit key than that of ', ${task('t.id')}, '.') AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND NOT l.limit_key <=> t.limit_key`,
-  // R11
+  // R11: a leased task has begun at least one attempt.
   `SELECT CONCAT('In progress without an attempt: ', ${task('t.id')}, '.') AS sentence
    FROM leases l JOIN tasks t ON t.id = l.task_id WHERE ${withinPage('l.slot')} AND t.attempt = 0`,
   // R1, R2: no member is eligible while one is in progress.
@@ -210,7 +210,7 @@ const memberChecks: readonly string[] = [
   `SELECT CONCAT('Offered for dequeue, but ', ${thread('t.thread_key')}, ' is held: ', ${task('t.id')}, '.') AS sentence
    FROM thread_holds o JOIN tasks t ON t.thread_key = o.thread_key
    WHERE ${withinPage('o.thread_key')} AND t.ready_at IS NOT NULL`,
-  // R10
+  // R10: a thread with live tasks has a row in `threads`.
   `SELECT CONCAT('Without a row, but with members: ', ${thread('s.thread_key')}, '.') AS sentence
    FROM ${sizes} s WHERE NOT EXISTS (SELECT 1 FROM threads h WHERE h.thread_key = s.thread_key)`,
   `SELECT CONCAT('The front of ', ${thread('h.thread_key')}, ' is ', ${task('f.id')}, ', but its row names ', h.front_task_id, '.')
@@ -222,7 +222,7 @@ const memberChecks: readonly string[] = [
 
 /** Checks for each row of `threads`, paged by thread key. */
 const threadChecks: readonly string[] = [
-  // R10
+  // R10: a thread has a row only while it has live tasks.
   `SELECT CONCAT('Without a member: ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
    WHERE ${withinPage('h.thread_key')} AND NOT EXISTS (SELECT 1 FROM tasks t WHERE t.thread_key = h.thread_key)`,
   `SELECT CONCAT('A member is before the start of the line of ', ${thread('h.thread_key')}, '.') AS sentence FROM threads h
@@ -344,10 +344,10 @@ const taskChecks: readonly string[] = [
   `SELECT CONCAT('With an expiry that nothing checks: ', ${task('t.id')}, '.') AS sentence FROM tasks t
    WHERE ${withinPage('t.id')} AND t.expiry IS NOT NULL
    AND NOT EXISTS (SELECT 1 FROM expiry_checks c WHERE c.task_id = t.id)`,
-  // L5
+  // L5: claims can find every parked task through its row in `lanes`.
   `SELECT CONCAT('Parked where no dequeue finds it: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND ${isOutsideItsLane}`,
-  // R11
+  // R11: a task gets no more attempts than its limit.
   `SELECT CONCAT('More attempts than allowed: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t WHERE ${withinPage('t.id')} AND t.attempt > t.max_attempts`,
   `SELECT CONCAT('Enqueued, with no attempt left: ', ${task('t.id')}, '.') AS sentence
@@ -355,7 +355,7 @@ const taskChecks: readonly string[] = [
    WHERE ${withinPage('t.id')} AND t.attempt = t.max_attempts AND l.task_id IS NULL`,
   `SELECT CONCAT('Of a queue that does not exist: ', ${task('t.id')}, '.') AS sentence FROM tasks t
    WHERE ${withinPage('t.id')} AND NOT EXISTS (SELECT 1 FROM queues q WHERE q.id = t.queue_id)`,
-  // R13
+  // R13: a task is in only one of the three task tables.
   `SELECT CONCAT('Both live and dead: ', ${task('t.id')}, '.') AS sentence
    FROM tasks t JOIN dead_tasks d ON d.id = t.id WHERE ${withinPage('t.id')}`,
   `SELECT CONCAT('Both live and finished: ', ${task('t.id')}, '.') AS sentence
@@ -364,7 +364,7 @@ const taskChecks: readonly string[] = [
 
 /** Checks for each dead task, paged by id. */
 const deadTaskChecks: readonly string[] = [
-  // R13
+  // R13: a task is in only one of the three task tables.
   `SELECT CONCAT('Both dead and finished: ', ${task('d.id')}, '.') AS sentence
    FROM dead_tasks d JOIN finished_tasks f ON f.id = d.id WHERE ${withinPage('d.id')}`,
 ];
