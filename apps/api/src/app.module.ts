@@ -113,7 +113,7 @@ const poolModules = ({ config }: ApplicationParts, opened: OpenedDataSources): D
   const server = databaseServerOf(config);
   const connect = (poolSize: number) => async () => ({
     ...(await readDataSourceOptions({ ...server, poolSize })),
-    // The database has just been prepared, so Nest need not retry the connection.
+    // Startup has just connected to the database to prepare its schema, so Nest need not retry the connection.
     toRetry: () => false,
   });
   const dataSourceFactory = opened.open.bind(opened);
@@ -154,7 +154,10 @@ const alertsProvider = ({ config, logger }: ApplicationParts): Provider => ({
     }),
 });
 
-/** The root module. It imports the features, and provides the scheduler and the two jobs that span two features. */
+/**
+ * The root module. It imports the features and provides the scheduler. It also provides the push and alert jobs, each
+ * of which needs services from two features.
+ */
 @Module({})
 export class AppModule {
   static with(parts: ApplicationParts, dataSources: OpenedDataSources): DynamicModule {
@@ -167,8 +170,8 @@ export class AppModule {
         CoreModule,
         ...features,
       ],
-      // Pushes and alerts must stop while the scheduler is waiting for its jobs to end. They are therefore in the same
-      // module as the scheduler, because Nest stops the providers of one module concurrently.
+      // At shutdown the scheduler waits for its jobs to end, so the push and alert jobs must be told to stop during
+      // that wait. Nest stops the providers of one module concurrently, so these jobs share the scheduler's module.
       providers: [pushProvider(parts), alertsProvider(parts), jobsProvider, JobScheduler],
     };
   }

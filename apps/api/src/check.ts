@@ -14,7 +14,10 @@ import { checkConsistency } from './store/consistency/consistency-check.js';
  */
 const exitCodes = { consistent: 0, inconsistent: 1, failed: 2 } as const;
 
-/** The inconsistencies, and the number of checked rows of each kind. `--json` prints these names. */
+/**
+ * The result of the check: the inconsistencies, and how many rows of each kind were checked (`lookedAt`). `--json`
+ * prints this object, so its field names are part of the output.
+ */
 interface Findings {
   readonly contradictions: readonly string[];
   readonly lookedAt: Readonly<Record<string, number>>;

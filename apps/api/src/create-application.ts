@@ -150,7 +150,7 @@ const prepare = async (config: Config, wait: DatabaseWait, log: Logger): Promise
     log,
     migrates: config.migrations === 'auto',
     afterMigrations: async (database: Database) => {
-      // Keep the credentials that an earlier, failed attempt may have created.
+      // This step is retried if it fails. Keep the credentials if an earlier try has already created them.
       firstCredentials = (await makeFirstCredentials(database, config)) ?? firstCredentials;
     },
   };
@@ -186,8 +186,8 @@ const startParts = async (config: Config, logger: Logger): Promise<StartedParts>
 };
 
 /**
- * Prepares the database and builds a replica that is ready to serve. Waits while the database does not work yet. Throws
- * when it cannot start: a ConfigError if an operator can fix the cause.
+ * Prepares the database and builds a replica that is ready to serve. If the database is not up yet, this waits for it.
+ * Throws if the replica cannot start. The error is a ConfigError if an operator can fix the cause.
  */
 export const createApplication = async (config: Config): Promise<SpoolApplication> => {
   const logger = createLogger(config.logLevel);

@@ -102,7 +102,7 @@ export const readDatabaseConfig = (variables: Variables): Config => {
   return config;
 };
 
-/** Reads `SPOOL_ENCRYPTION_KEY` for a program that uses {@link readDatabaseConfig}. Throws like {@link readConfig}. */
+/** Reads `SPOOL_ENCRYPTION_KEY`, which {@link readDatabaseConfig} leaves out. Throws like {@link readConfig}. */
 export const readEncryptionKeys = (variables: Variables): readonly string[] => {
   const isRead = (name: string): boolean =>
     connectionVariables.test(name) || name.startsWith('SPOOL_ENCRYPTION_KEY');

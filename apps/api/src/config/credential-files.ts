@@ -13,7 +13,7 @@ type Log = Record<'info' | 'warn', (sentence: string) => void>;
 
 const addressParts = ['host', 'port', 'socketPath', 'database'] as const;
 
-/** A pipe gives its text once, and a second read could block the process for ever. */
+/** Whether it is safe to read this path again. It is not safe for a pipe, where a second read could block forever. */
 const canBeReadAgain = (file: string): boolean =>
   file !== '' && statSync(file, { throwIfNoEntry: false })?.isFile() !== false;
 
@@ -32,8 +32,8 @@ export class CredentialFiles {
   }
 
   /**
-   * Returns null if no variable names a file that can be read again. `values` are the settings that the start
-   * validated.
+   * Returns the credential files named by the `_FILE` variables, or null if there is none that can be read again.
+   * `values` holds the initial settings, as validated at startup.
    */
   static of(variables: Variables, values: Values): CredentialFiles | null {
     const files = settings
@@ -42,12 +42,15 @@ export class CredentialFiles {
     return files.length === 0 ? null : new CredentialFiles(files, values);
   }
 
-  /** Sets the log, to which each change and each problem is written once. */
+  /** Sets the log for changed credentials and unusable files. Each change or problem is logged only once. */
   reportTo(log: Log): void {
     this.log = log;
   }
 
-  /** Never throws. If a file is unusable, its last value is kept, because the file may be only half written. */
+  /**
+   * Rereads the files and returns the current user and password. Never throws: an unusable file may be only half
+   * written, so its last good value is used instead.
+   */
   read(): DatabaseCredentials {
     const last = this.parse();
     for (const [setting, file] of this.files) {
@@ -83,7 +86,7 @@ export class CredentialFiles {
 
   private requireUsable(url: string): void {
     const [last, next] = [this.parse(), this.parse(url)];
-    // The credentials of another server must not be sent to this one.
+    // Spool keeps connecting to the original address, which must not be sent credentials meant for another server.
     if (addressParts.some((part) => next[part] !== last[part]))
       throw new DatabaseUrlError('names another server or database, which needs a restart');
     // A JDBC URL has its credentials at the end, so a half-written file can hold a valid URL without them.

@@ -7,7 +7,7 @@ import { strictest, type TlsMode, verifiesCertificate } from '@spool/contracts/d
 import { type DatabaseUrl, DatabaseUrlError } from './database-url.js';
 import { readTlsParameters, type TlsRequest } from './tls-parameters.js';
 
-/** `SPOOL_DATABASE_TLS` and the content of its files. */
+/** The TLS mode (`SPOOL_DATABASE_TLS`), and the contents of the CA, certificate and key files from the settings. */
 export interface TlsSettings {
   readonly databaseTls: TlsMode;
   readonly databaseTlsCa: string | null;
@@ -15,7 +15,7 @@ export interface TlsSettings {
   readonly databaseTlsKey: string | null;
 }
 
-/** How every connection is protected. `ca`, `cert` and `key` are PEM. */
+/** The TLS options for all database connections. `ca`, `cert` and `key` hold PEM text, not paths. */
 export type DatabaseTls = TlsRequest;
 
 const noSettings: TlsSettings = {

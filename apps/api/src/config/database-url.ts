@@ -38,15 +38,18 @@ const form = 'mysql://user:password@host:port/name';
 const defaultPort = 3_306;
 
 const schemes = new Set(['mysql', 'mysql2', 'mariadb', 'oceanbase']);
-/** A driver's name, as in `mysql+pymysql`, has no effect. So a name that asks for TLS or SRV records is refused. */
+/**
+ * Matches driver names that ask for TLS or SRV records. Spool ignores the driver in a scheme such as `mysql+pymysql`,
+ * so it refuses these names rather than silently ignore what they ask for.
+ */
 const refusedDriver = /ssl|tls|srv/i;
 const socketKeys = new Set(['socket', 'socketpath', 'unixsocket', 'localsocket']);
 const aboutTls = /ssl|tls|cert|encrypt|(?<!in)secure|truststore|keystore|checkhostname|rejectunauthorized/i;
 
-/** Returns the text unchanged if it has an invalid `%` escape, because such a text was never encoded. */
+/** Decodes `%` escapes. Text with an invalid escape was never encoded, so it is returned unchanged. */
 const decode = (text: string): string => decodeEscapes(text) ?? text;
 
-/** `docker run --env-file` and many web forms keep the quotes around a value. */
+/** Strips the quotes around a value, which `docker run --env-file` and many web forms leave in place. */
 const unquote = (text: string): string => text.trim().replace(/^(["'])\s*(.*?)\s*\1$/s, '$2');
 
 const parameterOf = (pair: string): UrlParameter => {
@@ -59,7 +62,8 @@ const parameterOf = (pair: string): UrlParameter => {
 };
 
 /**
- * Names a parameter in a message. A malformed parameter is not quoted, because it may be part of a password with `&`.
+ * Describes a parameter for an error or warning. The name of a malformed parameter is left out, because it may really
+ * be part of a password that contains `&`.
  */
 export const describeParameter = ({ name, value }: UrlParameter): string =>
   value !== null && /^[\w.-]{1,64}$/.test(name) ? `the parameter ${name}` : 'a malformed parameter';
@@ -104,8 +108,8 @@ const hidesTls = ({ value }: UrlParameter): boolean =>
   [...(value ?? '').matchAll(/[?;,#&\s]([\w-]+)=/g)].some(([, name = '']) => aboutTls.test(name));
 
 /**
- * Parses a URL as hosting providers and the clients of other languages write it. `givenPassword` is used if the URL has
- * no password before the host. Throws {@link DatabaseUrlError}.
+ * Parses a database URL, in any of the forms that hosting providers and other languages' drivers use. `givenPassword`
+ * is used if the URL has no password before the host. Throws {@link DatabaseUrlError}.
  */
 export const parseDatabaseUrl = (text: string, givenPassword: string | null = null): DatabaseUrl => {
   const { user, password, address, path, parameters } = partsOf(text);

@@ -1,17 +1,17 @@
 import { limits, queuePatterns, role, type Role } from '@spool/contracts';
 import { z } from 'zod';
 
-/** What the members of one group of the identity provider get. */
+/** The role and queues granted to the members of one group at the identity provider. */
 export interface GroupGrant {
   readonly role: Role;
-  /** Null if the entry names no queues. */
+  /** Null if the group's entry in `SPOOL_OIDC_ROLES` names no queues. */
   readonly queuePatterns: readonly string[] | null;
 }
 
 export type GroupRoles = ReadonlyMap<string, GroupGrant>;
 
 const parseEntry = (entry: string): readonly [group: string, grant: GroupGrant] | null => {
-  // Split at the last equals sign, because the names of LDAP groups contain more, as in CN=spool,OU=groups=admin.
+  // Split at the last equals sign, because an LDAP group name contains equals signs too: CN=spool,OU=groups=admin.
   const [, group = '', roleName = '', patterns] = /^(.*)=([^:]*)(?::(.*))?$/s.exec(entry) ?? [];
   const { data } = role.safeParse(roleName.trim());
   if (group.trim() === '' || data === undefined) return null;
@@ -19,7 +19,8 @@ const parseEntry = (entry: string): readonly [group: string, grant: GroupGrant] 
 };
 
 /**
- * Detects a missing semicolon after an entry with queues. That entry would be read as part of the next group's name.
+ * Matches a group name that contains another entry because a semicolon is missing. For example,
+ * `a=operator:mail,b=admin` parses as a single group named `a=operator:mail,b`.
  */
 const swallowedEntry = new RegExp(String.raw`=\s*(${role.options.join('|')})\s*:.*[,\s]`);
 

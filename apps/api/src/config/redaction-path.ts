@@ -1,4 +1,4 @@
-/** One step of a path: a member's name, any one member or element, or any number of levels. */
+/** One step of a redaction path: a named JSON property, any one property or array element, or any number of levels. */
 export type PathStep = { readonly name: string } | 'any' | 'any-depth';
 
 const form = /^(?:\/(?:[^~/]|~[01])*)+$/;

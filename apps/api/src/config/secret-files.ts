@@ -14,7 +14,7 @@ export const secretNames = [
 
 const encodings: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
 
-/** Editors and `echo` end a file with a line break, which is no part of the secret. */
+/** Reads a secret from a file, and strips the trailing line break that editors and `echo` add. */
 export const readSecret = (file: string): string => {
   const bytes = readFileSync(file);
   const decoder = new TextDecoder(encodings[bytes.toString('hex', 0, 2)] ?? 'utf-8', { fatal: true });

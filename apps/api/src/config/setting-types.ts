@@ -25,7 +25,7 @@ export const wholeNumber = (minimum: number, maximum: number, unit = '') => {
 export const oneOf = <const Choice extends string>(...choices: readonly Choice[]) =>
   z.enum(choices, `must be one of ${choices.join(', ')}`).meta({ range: choices.join(', ') });
 
-/** The error never repeats the text, which may be a secret. */
+/** A text setting. Its error describes the allowed values (`range`) and never quotes the value, which may be secret. */
 export const text = (range: string, isValid: (value: string) => boolean = () => true) =>
   z.string().refine(isValid, `must be ${range}`).meta({ range });
 
@@ -109,7 +109,7 @@ export const isAddressRange = (value: string): boolean => {
   );
 };
 
-/** Line breaks separate keys too, so that a file may have one key per line. */
+/** A list of encryption keys, separated by commas or whitespace, so that a file can have one key per line. */
 export const encryptionKeys = z
   .string()
   .transform((value) => value.split(/[\s,]+/).filter((entry) => entry !== ''))

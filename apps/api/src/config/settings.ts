@@ -242,8 +242,8 @@ export const environmentSchema = z
         'How long a replica leaves [expired leases](guarantees.md#r7-lapse) alone after its start or after an outage of the database, so that workers can send their results. 0 turns the grace off.',
       ),
   })
-  // This check runs even if a setting is invalid, so that one message names every issue. Only an absent setting is null
-  // here, not an invalid one.
+  // Check how the settings fit together. This runs even if a setting is invalid, so that one message lists every issue.
+  // In `given`, null always means that a setting is absent, never that it is invalid.
   .superRefine(
     (given, context) => {
       const addIssue: AddIssue = (variable, message) =>
@@ -287,7 +287,7 @@ const checkSignIn = (given: Environment, addIssue: AddIssue): void => {
     );
 };
 
-/** Returns the mode of TLS that the URL asks for; null when the URL is missing or wrong. */
+/** Validates `DATABASE_URL`. Returns the TLS mode that it asks for, or null if the URL is missing or invalid. */
 const checkDatabaseUrl = (given: Environment, addIssue: AddIssue): TlsMode | null => {
   if (typeof given.DATABASE_URL !== 'string') return null;
   try {
@@ -332,7 +332,10 @@ const checkDatabaseTls = (given: Environment, urlMode: TlsMode | null, addIssue:
     addIssue('SPOOL_DATABASE_TLS_KEY', 'is not the key of SPOOL_DATABASE_TLS_CERT');
 };
 
-/** Returns false if a file is invalid, because the check of that file's own setting reports it. */
+/**
+ * Whether the private key does not match the certificate. Returns false if either cannot be parsed, because that error
+ * is reported separately.
+ */
 const isOfAnotherCertificate = (key: string, cert: string): boolean => {
   try {
     return !new X509Certificate(cert).checkPrivateKey(createPrivateKey(key));

@@ -135,8 +135,8 @@ const advice =
 export const readTlsParameters = (parameters: readonly UrlParameter[]): TlsRequest => {
   const hasKey = parameters.some(({ key }) => key === 'sslkey');
   const requests = parameters.map((parameter) => {
-    // In Prisma's URLs, sslcert names the CA. Together with a key it names the client certificate, as ssl-cert always
-    // does.
+    // `sslcert` without a client key names the CA, as in Prisma's URLs. With a key, it names the client certificate.
+    // The spelling `ssl-cert` always names the client certificate.
     const reader = parameter.name === 'sslcert' && !hasKey ? readAuthority : readers.get(parameter.key);
     const request = reader?.(parameter.value ?? 'true');
     if (request !== undefined) return request;

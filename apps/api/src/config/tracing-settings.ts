@@ -5,7 +5,7 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 export interface Sampling {
   /** The fraction (0 to 1) of traces that are recorded when no parent span decides. */
   readonly ratio: number;
-  /** Whether the sampled flag in a caller's `traceparent` decides. */
+  /** Whether to follow the sampled flag in a caller's `traceparent` instead of `ratio`. */
   readonly followsParent: boolean;
 }
 
@@ -59,7 +59,10 @@ class VariableReader {
     );
   }
 
-  /** The warning never repeats the text, which may contain a secret. */
+  /**
+   * Parses a variable. Returns null if it is unset or invalid. The warning about an invalid value does not quote that
+   * value, which may contain a secret.
+   */
   read<Value>(name: string, range: string, parse: (text: string) => Value | null | undefined): Value | null {
     const text = this.variables[name]?.trim() ?? '';
     if (text === '') return null;
@@ -97,7 +100,7 @@ const encodingOf = (reader: VariableReader): TracingSettings['encoding'] => {
 
 const samplers = ['always_on', 'always_off', 'traceidratio'].flatMap((name) => [name, `parentbased_${name}`]);
 
-/** The default sampler, when no ratio is set, behaves like the specification's default `parentbased_always_on`. */
+/** Reads the sampling settings. The defaults behave like OpenTelemetry's default sampler, `parentbased_always_on`. */
 const samplingOf = (reader: VariableReader): Sampling => {
   const sampler = reader.choice('OTEL_TRACES_SAMPLER', samplers) ?? 'parentbased_traceidratio';
   const followsParent = sampler.startsWith('parentbased_');
@@ -129,8 +132,8 @@ const limitsOf = (reader: VariableReader): TracingSettings['limits'] => {
 };
 
 /**
- * Reads the tracing settings, which are null if tracing is off. `warnings` has a sentence for each ignored variable.
- * There is no default collector.
+ * Reads the tracing settings. They are null if tracing is turned off or no collector address is set, since there is no
+ * default address. `warnings` has a sentence for each ignored variable.
  */
 export const readTracingSettings = (
   variables: Variables,

@@ -2,7 +2,10 @@ import { secretNames } from './secret-files.js';
 import { environmentSchema } from './settings.js';
 import type { Variables } from './tracing-settings.js';
 
-/** Variables of the other programs in the repository, and those that Kubernetes sets for a service called spool. */
+/**
+ * `SPOOL_` variables that cause no warning. They belong to other programs in this repository, or are set by Kubernetes
+ * for a service named spool.
+ */
 const foreignVariables =
   /^SPOOL_(URL|PROFILE|MYSQLD|SCREENSHOTS|(TEST|BENCH|PROVE|SERVICE|OUTBOX)_.*|PORT(_.*)?)$/;
 
@@ -20,7 +23,7 @@ const distance = (from: string, to: string): number => {
   return row[to.length] ?? 0;
 };
 
-/** A sentence for each `SPOOL_` variable that is no setting, with the nearest name of a setting. */
+/** Returns a warning for each unknown `SPOOL_` variable, which suggests the most similar setting. */
 export const unknownSettings = (variables: Variables): string[] => {
   const known = [
     ...Object.keys(environmentSchema.shape),
