@@ -32,9 +32,9 @@ export interface AttemptEnd extends Pick<EndedAttempt, 'failure'> {
 }
 
 /**
- * Records ended attempts in their queues' breakers, which may then open or close (B1, B3). Returns a map by id of the
- * tasks whose attempt is refunded, each with its increased `maxAttempts` (B5). `endsOf` is called only if some queue
- * has a breaker.
+ * Records ended attempts in their queues' breakers, which may then open or close (B1, B3). A breaker can refund a
+ * failed attempt by raising the task's `maxAttempts` by one (B5). Returns the refunded tasks by id, with the new value.
+ * `endsOf` is called only if some queue has a breaker.
  */
 export const countInBreakers = async (
   { sql, stats, claimedQueues }: TaskTransaction,

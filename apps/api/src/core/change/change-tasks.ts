@@ -87,15 +87,19 @@ const endedThreadsOf = ({ plans }: ThreadPlans): string[] =>
   [...plans].filter(([, { current }]) => current?.kind !== 'member').map(([key]) => key);
 
 /**
- * Whether this change deletes a task whose error text may appear in a summary. Normally only a task with a counted
- * attempt can have an error. Push queues are the exception: they deliver reserved members before counting the attempt.
+ * Whether this change deletes a task whose error may be quoted in a queue's summary of recent attempts. A task with
+ * `attempt` 0 normally has no error. In a push queue it can, because tasks reserved by lookahead are delivered before
+ * their attempt is counted.
  */
 const deletesQuotedTask = (change: Change): boolean =>
   change.kind === 'deleted' &&
   !isCancellation(change) &&
   (change.task.attempt > 0 || change.queue.configuration.push !== null);
 
-/** Plans each thread. If a lease passes to a reserved member, that member runs next and no new head is chosen (A3). */
+/**
+ * Decides which task runs next in each thread. For a thread in `advances`, that is the reserved task that takes over
+ * the thread's lease (A3). The other threads choose a head as usual.
+ */
 const planWithAdvances = async (
   transaction: TaskTransaction,
   locked: LockedTasks,
@@ -112,7 +116,10 @@ const planWithAdvances = async (
   return { plans, members: elected.members };
 };
 
-/** Chooses each locked thread's head after its hold has changed (R22). The current members must be locked as well. */
+/**
+ * Chooses the head of each locked thread after the thread was held or released (R22). The caller must also have locked
+ * each thread's current member, which is its running task or else its head.
+ */
 export const electHeads = async (
   transaction: TaskTransaction,
   locked: LockedTasks,

@@ -12,9 +12,12 @@ export type ChangeTo<Kind extends Outcome['kind']> = Extract<Change, { kind: Kin
 export type FinalChange = ChangeTo<'completed' | 'dead' | 'deleted'>;
 
 export interface ChangeOptions {
-  /** Holds to store with the outcomes. These threads stop instead of promoting their next member. */
+  /** Thread holds to store with the outcomes. A held thread stops instead of promoting its next task. */
   readonly newHolds?: readonly HoldRecord[];
-  /** Maps a thread key to the reserved member that takes over the thread's lease after earlier members complete. */
+  /**
+   * Maps a thread key to the task that takes over the thread's lease. The worker reserved that task with lookahead, and
+   * has now completed the tasks before it.
+   */
   readonly advances?: ReadonlyMap<string, LockedTask>;
 }
 
@@ -26,7 +29,7 @@ export interface Work {
   readonly threadPlans: ThreadPlans;
 }
 
-/** A waiting member that became its thread's current member. It can be in another queue than the changed tasks. */
+/** A waiting task that is now next to run in its thread. Its queue may differ from that of the changed tasks. */
 export interface Promotion {
   readonly threadKey: string;
   readonly member: PlannedMember;

@@ -36,7 +36,10 @@ export const noteLimits = ({ transaction: { freedQueueIds, lanes }, changes }: W
   }
 };
 
-/** Whether a task dies and either bypasses the DLQ, or leaves it while the alert about its death is still active. */
+/**
+ * Whether a task dies and alerts cannot rely on finding it in the DLQ. Either the task never enters the DLQ, or it is
+ * kept there for less time than the alert about its death lasts (`dyingMs`).
+ */
 const isUnkeptDeath = (locked: LockedTasks, change: Change): boolean =>
   change.kind === 'dead' &&
   (routeOf(locked, change) !== 'retain' || change.queue.configuration.retention.deadMs < dyingMs);
@@ -80,8 +83,8 @@ export const recordStats = ({
 };
 
 /**
- * Whether a task ran before a member of its thread that arrived earlier. The next member's `restartedFrom` is not read,
- * so overtaking a restarted task does not count.
+ * Whether a task overtook the next task of its thread, that is, ran first although it was enqueued later. If the next
+ * task was restarted, it counts as enqueued at its restart, because its original id has not been read.
  */
 const ranBeforeEarlierArrival = (
   { earliestOthers }: LockedTasks,

@@ -23,7 +23,7 @@ import type { TaskInsert } from '../../store/tasks/task-inserts.js';
 import { updatePayloads } from '../../store/tasks/tasks.js';
 import { lockOrCreateThreads } from '../../store/threads/threads.js';
 
-/** A task of a request, with the id of the row that it has created or replaced. */
+/** A task from an enqueue request, with the id of the row that it created or replaced. */
 export interface StoredTask extends Pick<TaskInsert, 'enqueuedAtMs' | 'scheduledAtMs'> {
   readonly id: string;
   readonly task: NewTask;
@@ -88,7 +88,10 @@ export const applyDedupKeys = async (
   return { ...sortByKeys(tasks, known), replaced };
 };
 
-/** Opens a dedup window for each stored task. For a replaceable task, the window is extended by the task's delay. */
+/**
+ * Starts each stored task's dedup window, the period in which tasks with the same dedup key count as duplicates. If the
+ * task's `dedupMode` allows replacing, the window is extended by the task's delay.
+ */
 export const openWindows = (sql: Sql, stored: readonly StoredTask[]): void => {
   const windows = stored.flatMap(({ id, task, queue, enqueuedAtMs, scheduledAtMs }) => {
     const dedup = toDedupRequest(task);
@@ -137,7 +140,8 @@ const sortByKeys = (
 };
 
 /**
- * Applies replacements within a batch: all tasks that share a dedup key become the last replacing task with that key.
+ * Resolves replacements within one batch. For each dedup key, the last task whose `dedupMode` asks to replace is
+ * substituted for every task with that key. The list keeps its length.
  */
 export const withLastReplacements = (tasks: readonly NewTask[]): NewTask[] => {
   const lastOfKey = new Map(tasks.filter(isReplacing).map((task) => [keyOf(task), task]));

@@ -39,7 +39,8 @@ export const lockDeletable = async (
   const locked = await loadLockedTasks(transaction, liveIds, { areLeased: false });
   const seenFinished = await readFinished(sql, ids);
   const finished = await lockFinished(sql, [...seenFinished.keys()]);
-  // The reads above can all miss a task that died or was restored between them, so look for missing tasks again.
+  // A task that moves to another table between the reads above can be missed by all of them. That happens if it dies or
+  // is restored, so look for the missing tasks again.
   const missing = ids.filter((id) => !dead.has(id) && !locked.tasks.has(id) && !finished.has(id));
   const hasMoved =
     dead.size < seenDead.size ||

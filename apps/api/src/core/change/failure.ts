@@ -11,13 +11,14 @@ export interface FailedTask {
   readonly retryable: boolean;
   /** A delay to use instead of the backoff; null to use the backoff. */
   readonly retryAfterMs: number | null;
-  /** What the failure says about the process that ran the task (R33). */
+  /** Whether the failure suggests that the process running the task has crashed (R33). */
   readonly sign: ProcessSign;
 }
 
 /**
- * Decides whether a reported failure suggests a crash (R33). A worker that can report is alive, whatever the error.
- * Spool reports failed pushes itself, so for a push the error type decides.
+ * Decides whether a reported failure suggests that the task crashed its process (R33). A worker that reports a failure
+ * is clearly alive. A failed push is reported by Spool rather than by the endpoint, so there the answer depends on the
+ * error type.
  */
 export const reportedSignOf = (locked: LockedTasks, task: LockedTask, { type }: Failure): ProcessSign =>
   type !== null &&

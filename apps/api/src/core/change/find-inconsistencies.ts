@@ -24,7 +24,7 @@ interface InconsistentCounters {
   readonly queueId: number;
 }
 
-/** A lane with a parked task that claims cannot find through the lane's row. */
+/** A lane whose row in the `lanes` table is missing or wrong, so that claims cannot find one of its parked tasks. */
 interface InconsistentLane {
   readonly kind: 'lane';
   readonly queueId: number;

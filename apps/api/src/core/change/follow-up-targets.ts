@@ -1,6 +1,7 @@
 /**
- * Locks the queues, dedup keys and threads of follow-ups, before the completed tasks are locked. It also finds the
- * completions whose follow-ups are refused (F3).
+ * Follow-ups are tasks that a worker enqueues as part of completing a task. This file locks their queues, dedup keys
+ * and threads, which happens before the completed tasks are locked. It also finds the completions that must be refused
+ * because their follow-ups cannot be enqueued (F3).
  */
 import type { FollowUp, ItemRefusal } from '@spool/contracts';
 import { type DedupRequest, deduplicate, type KnownTask } from '@spool/thread-engine';
@@ -28,12 +29,12 @@ import type { SettleItem } from './settle.js';
 export interface TargetedTask {
   readonly task: FollowUp;
   readonly queue: QueueRecord;
-  /** The key here includes the queue, so that the follow-ups of all queues can be deduplicated together. */
+  /** Its dedup key is prefixed with the queue id, so that follow-ups for all queues can be deduplicated together. */
   readonly dedup: DedupRequest | null;
 }
 
 export interface FollowUpTargets {
-  /** The follow-ups of each item whose task is live, or why the caller may not enqueue them. */
+  /** Maps each completion of a live task to its follow-ups, or to the error that prevents enqueuing them. */
   readonly byItem: ReadonlyMap<SettleItem, readonly TargetedTask[] | SpoolError>;
   /** Maps each dedup key with an open window to the task that first used it. */
   readonly known: ReadonlyMap<string, KnownTask>;
@@ -44,7 +45,10 @@ export const followUpsOf = (item: SettleItem): readonly FollowUp[] =>
 
 const keyIn = (queue: Pick<QueueRecord, 'id'>, dedupKey: string): string => `${queue.id} ${dedupKey}`;
 
-/** Locks the follow-ups' queues, dedup keys and threads. The threads in `locations` are locked with any new threads. */
+/**
+ * Locks the follow-ups' queues, dedup keys and threads. `locations` describes the tasks being settled. If a follow-up
+ * goes to another thread than those tasks, one statement locks both sets of threads, to keep the lock order.
+ */
 export const lockFollowUpTargets = async (
   transaction: TaskTransaction,
   items: readonly SettleItem[],
@@ -125,8 +129,9 @@ const lockKeys = async (sql: Sql, targeted: readonly TargetedTask[]): Promise<Ma
 };
 
 /**
- * One statement locks all threads in the order of their keys, and creates those that are missing. The new rows are
- * deleted again at once, because a completion may be refused (R10). The transaction keeps their locks.
+ * Locks the threads of the follow-ups and of the settled tasks in one statement, in key order. A missing thread is
+ * locked by inserting its row. That row is deleted again at once, because the follow-up may still be refused and an
+ * empty thread must not exist (R10). The lock outlasts the deletion.
  */
 const lockThreadsWith = async (
   sql: Sql,

@@ -50,7 +50,7 @@ import { inheritPriorities } from './priorities.js';
 export interface Arrival extends Pick<TaskInsert, 'type' | 'maxAttempts' | 'payloadBytes' | 'attributes'> {
   readonly queue: QueueRecord;
   readonly thread: ThreadIdentity | null;
-  /** The dead task that this arrival restarts (R9). If that task's death holds the thread, the hold ends (R23). */
+  /** The dead task that is being restarted (R9). If its death put the thread on hold, the hold ends (R23). */
   readonly dead?: Member;
   /** The requested `scheduledAt`. If both this and `delayMs` are null, the time of the enqueue is used (R4). */
   readonly requestedAtMs: number | null;
@@ -74,15 +74,19 @@ export interface Placement<Given extends Arrival> {
   readonly schedule: Schedule;
 }
 
-/** Resolves a thread id within the queue's thread scope. Returns null for a task without a thread. */
+/**
+ * Identifies the thread that `threadId` refers to in this queue. Depending on `threadScope`, the thread is private to
+ * the queue or shared between queues. Returns null for a task without a thread.
+ */
 export const threadIn = (queue: QueueRecord, threadId: string | null = null): ThreadIdentity | null => {
   const scopeQueueId = threadScopeOf(queue);
   return threadId === null ? null : { key: threadKeyOf(scopeQueueId, threadId), threadId, scopeQueueId };
 };
 
 /**
- * Whether a task sets its own expiry. The first such task must raise the schema floor, so that older replicas stop
- * serving. If the expiry comes from the queue's configuration, the floor has already been raised.
+ * Whether a task sets its own expiry. The first use of expiry must be recorded in `schema_floor`, which stops replicas
+ * that are too old to support it. An expiry in the queue's configuration does not count, as that use is already
+ * recorded.
  */
 export const hasOwnExpiry = ({ expiresAt, ttlMs }: Pick<NewTask, 'expiresAt' | 'ttlMs'>): boolean =>
   (expiresAt ?? ttlMs) !== undefined;
@@ -274,9 +278,12 @@ const rowOf = (
 };
 
 /**
- * Parks the new ready tasks that would exceed their key's limit even if nothing else were running, so that claims need
- * not scan past a large batch for one key (L3; see `claim/key-lanes.ts`). Other tasks stay in the main lane, which is
- * cheaper to read. Nothing is parked if a frozen replica may have locked the lanes, as that would block the enqueue.
+ * Parks the new ready tasks that would exceed their key's limit even if nothing else were running. Claims then need not
+ * scan past a large batch for one key (L3; see `claim/key-lanes.ts`). Other tasks stay in the main lane, which is
+ * cheaper to read.
+ *
+ * Nothing is parked while a hung replica may hold locks on the queue's lanes, because the enqueue would have to wait
+ * for those locks.
  */
 const withExcessParked = <Given extends Arrival>(
   { limitWaits }: TaskTransaction,

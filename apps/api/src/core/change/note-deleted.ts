@@ -5,8 +5,8 @@ import { readQueuesOfFailures } from '../../store/tasks/failed-attempts.js';
 import type { TaskTransaction } from '../transaction/task-transactions.js';
 
 /**
- * Notes that locked tasks are deleted, so that their errors are removed from the summaries that quote them (R8). Call
- * it before their history is deleted.
+ * Records that these locked tasks are being deleted, so that their errors are also removed from the queues' summaries
+ * of recent attempts (R8). Call it before deleting the tasks' failed attempts, which it reads.
  */
 export const noteDeleted = async (
   { sql, quotingQueueIds }: TaskTransaction,

@@ -89,13 +89,16 @@ export const repairReady = async (
   return [];
 };
 
-/** The locked rows of one lease key, and the engine's decision about them. */
+/** The locked rows of one thread (or of one task without a thread), and the engine's plan to repair them. */
 interface DecidedRepair {
   readonly leaseKey: string;
   readonly lease: Lease | null;
   /** The thread's row; null for a task without a thread. */
   readonly row: ThreadRecord | null;
-  /** The members that the repair needs: the current member, the earliest, and any that are eligible or leased. */
+  /**
+   * The thread's tasks that the repair needs: the task that the thread's row points to, the earliest task, and any that
+   * are eligible or leased.
+   */
   readonly members: readonly LiveTask[];
   readonly plan: RepairPlan;
 }
@@ -171,7 +174,7 @@ const createMissingThreads = async (sql: Sql, keys: readonly string[]): Promise<
   return new Set(missing.map(({ key }) => key));
 };
 
-/** Reconstructs the identity of a thread whose row is missing from its first member. Null if it has no members. */
+/** Derives a thread's id and scope from its first task, for a thread that has lost its row. Null if it has no tasks. */
 const identityOf = async (sql: Sql, key: string): Promise<ThreadIdentity | null> => {
   const member = await readFirstMember(sql, key);
   if (member === null) return null;
@@ -245,7 +248,7 @@ const writeThreadRows = (sql: Sql, repairs: readonly DecidedRepair[]): void => {
   );
 };
 
-/** Updates the members that the repairs promote, demote, or give an attempt back to. */
+/** Writes the repairs to the task rows: which tasks are eligible to run, and any corrected attempt counts. */
 const writeTaskRows = async (
   { sql, ready }: TaskTransaction,
   repairs: readonly DecidedRepair[],
@@ -276,7 +279,10 @@ const writeTaskRows = async (
     ready.add(queueId, type, rankOf(priority, scheduledAtMs));
 };
 
-/** A repair recounts a queue with at most this many live tasks. A larger queue waits for the consistency check. */
+/**
+ * After a repair, a queue's counters are recomputed only if it has at most this many live tasks. Larger queues are left
+ * to the consistency check.
+ */
 const recountedTasks = 50_000;
 
 /**

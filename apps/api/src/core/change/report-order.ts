@@ -1,6 +1,6 @@
 /**
- * A lease can reserve the next members of its thread. This file checks that workers report those members in order, and
- * finds which member each lease passes to (A3).
+ * With lookahead, a lease also reserves the next tasks (members) of its thread. This file checks that a worker reports
+ * those tasks in order, and finds the task that takes over each lease (A3).
  */
 import type { ItemRefusal, RunningItem } from '@spool/contracts';
 import { decideReport, type LeaseLine, type ReportDecision } from '@spool/thread-engine';
@@ -17,7 +17,7 @@ export type NamedMember = RunningItem & { readonly kind: 'running'; readonly aud
 
 type Item = SettleItem | NamedMember;
 
-/** A lease after the accepted reports. */
+/** The state of a lease after its worker's accepted reports have been applied. */
 export interface ReportedLease {
   readonly lease: Lease;
   /** The member in progress and the reserved members behind it; empty if the lease ends. */
@@ -36,7 +36,7 @@ export interface OrderedReports {
 /** Checks the follow-ups in one call's settle items, and returns the items that must be refused (F3). */
 export type Admission = (items: readonly SettleItem[]) => ReadonlyMap<SettleItem, ItemRefusal>;
 
-/** The items of one call for one lease. */
+/** What one call reports about the tasks of one lease, and whether that report is accepted. */
 interface Report {
   readonly reported: ReportedLease;
   readonly items: readonly Item[];
@@ -77,7 +77,10 @@ export const orderReports = async (
   return { leases, refusals };
 };
 
-/** Returns the first item that settles each task, in call order. The token check refuses repeated items later. */
+/**
+ * Returns the items that settle a task, in call order. If a task is listed twice, only its first item is returned. The
+ * duplicate is refused later, when its lease token is checked.
+ */
 const settlingItemsOf = (ofCall: readonly Item[], reports: readonly Report[]): SettleItem[] => {
   const settling = new Set(
     reports.flatMap(({ items, decision }) => {
@@ -89,8 +92,9 @@ const settlingItemsOf = (ofCall: readonly Item[], reports: readonly Report[]): S
 };
 
 /**
- * Cuts a report off before an item whose follow-ups are refused, and refuses the later items too. The refused member
- * becomes the running member. Otherwise the earlier items would end the lease, and the member would run again (F3).
+ * If an item's follow-ups were refused, keeps only the items before it, and refuses the items after it too. The refused
+ * item's task is then treated as running, so the worker keeps its lease. Otherwise settling the earlier items would end
+ * the lease, and the task would run again (F3).
  */
 const endAtRefusal = (report: Report, refusals: Map<Item, ItemRefusal>): Report => {
   const { items, line } = report;
@@ -121,8 +125,8 @@ const covers = ({ queues }: LockedTasks, caller: Caller, queueId: number): boole
 };
 
 /**
- * Finds the members of leases that have left their threads, up to the last member that a report names. Named members
- * are already locked, so only the members that a report skips need a read.
+ * Returns the ids of leased or reserved tasks that are no longer in their thread. Each lease is checked only up to the
+ * last task that its worker reported. Reported tasks are already loaded, so only skipped tasks need a query.
  */
 const findGone = async (
   sql: Sql,
@@ -147,7 +151,10 @@ const findGone = async (
   return new Set(idsOf(doubtful.filter(({ id, key }) => !hasKey(locations.get(id), key))));
 };
 
-/** Returns a lease's members as the caller sees them. A member moved to a queue it cannot access counts as gone. */
+/**
+ * Returns a lease's running and reserved tasks as the caller sees them. A task counts as gone if it was moved to a
+ * queue that the caller may not access.
+ */
 const lineFor = (
   locked: LockedTasks,
   { lease, ids }: ReportedLease,
@@ -178,8 +185,8 @@ const accept = (
 type Refused = Exclude<ReportDecision, { kind: 'accepted' }>;
 
 /**
- * Whether an item gets the same error as its refused report. If the item's task no longer belongs to the lease, the
- * item fails the token check instead.
+ * When a whole report is refused, decides whether the item for task `id` gets the report's error. It does not if the
+ * task no longer belongs to the lease. That item gets its own error later, when its lease token is checked.
  */
 const isRefusedWith = (decision: Refused, { ids, goneIds }: LeaseLine, id: string): boolean =>
   ids.includes(id) && !goneIds.has(id) && (decision.kind === 'out_of_order' || decision.id !== id);

@@ -20,13 +20,16 @@ import { type Admission, type NamedMember, orderReports, type ReportedLease } fr
 import { endedLeaseOf, type SettleItem, settleLocked, type SettleResult } from './settle.js';
 import { refusalOf, withTokenStates } from './token-states.js';
 
-/** What workers report: the tasks that they settle, and the members that they are running (A3). */
+/** What workers report: the tasks that they settle and, with lookahead, the tasks that they are now running (A3). */
 export interface Reports {
   readonly items: readonly SettleItem[];
   readonly running: readonly NamedMember[];
 }
 
-/** The response to a `running` item. `confirmedAtMs` is a `performance.now()` time. */
+/**
+ * The response to a worker that reports a task as running. `confirmedAtMs` is when the lease's remaining reservations
+ * were checked, by `performance.now()`.
+ */
 export type Confirmation = RunningResult & { readonly confirmedAtMs: number };
 
 /** The results of the reported items, in the same order as the items. */
@@ -39,7 +42,7 @@ const idsOfReports = ({ items, running }: Reports): string[] => [...idsOf(items)
 
 const hasFollowUps = ({ items }: Reports): boolean => items.some((item) => followUpsOf(item).length > 0);
 
-/** The size of items in a batch: each item and each follow-up counts as one. */
+/** How much these items count towards a batch's size limit: one for each item, and one for each follow-up. */
 export const sizeOfItems = (items: readonly SettleItem[]): number =>
   items.reduce((size, item) => size + 1 + followUpsOf(item).length, 0);
 
@@ -53,7 +56,7 @@ const bytesOfItem = (item: SettleItem): number => {
   return followUpsOf(item).reduce((bytes, { payload }) => bytes + payload.length, item.result?.length ?? 0);
 };
 
-/** Locks the tasks of reports, settles them, and passes each lease to the member that its worker is running. */
+/** Locks and settles the reported tasks. If a worker has moved on to a reserved task, its lease passes to that task. */
 export const applyReports = async (
   transaction: TaskTransaction,
   reports: Reports,
@@ -79,8 +82,8 @@ const applyWithFollowUps = async (transaction: TaskTransaction, reports: Reports
 interface Settling {
   readonly admit?: Admission;
   /**
-   * Enqueues the follow-ups of the accepted items. This must run after each lease has passed to its running member.
-   * Otherwise that member would look like a head without a lease, and a follow-up could displace it (R3).
+   * Enqueues the follow-ups of the accepted items. Call it only after each lease has passed to the task that its worker
+   * is now running. Until then that task looks like a head without a lease, so a follow-up could displace it (R3).
    */
   readonly follow?: (items: readonly SettleItem[], results: SettleResult[]) => Promise<SettleResult[]>;
 }
@@ -124,7 +127,10 @@ const hasReservation = ({ leases }: LockedTasks): boolean => {
   return false;
 };
 
-/** Builds the error for a `running` item whose task has left the lease, perhaps because this transaction settled it. */
+/**
+ * Builds the error for a task that is reported as running but no longer belongs to the lease. This same transaction may
+ * have settled the task, so `results` is taken into account.
+ */
 const refusalOfStale = (
   locked: LockedTasks,
   { id, leaseToken, state }: NamedMember & { readonly state: TokenState },
@@ -138,14 +144,18 @@ const refusalOfStale = (
   return refusalOf(id, check.kind === 'current' ? { kind: 'lease_lost' } : check);
 };
 
-/** Starts an attempt for each reserved member that a worker reported, and sets `lease` on its locked task in place. */
+/**
+ * Counts an attempt for each reserved task that a worker reports as settled or running. The locked task is modified in
+ * place to give it a `lease`, as if it had been claimed.
+ */
 const beginMembers = (
   { sql, counters, stats }: TaskTransaction,
   { tasks, nowMs }: LockedTasks,
   leases: readonly ReportedLease[],
   items: readonly SettleItem[],
 ): void => {
-  // Completed members need no update: their live rows are deleted, and their finished records count the attempt.
+  // Completed tasks need no update of `attempt`: their rows are about to be deleted, and the attempt is counted in
+  // `finished_tasks`.
   const unfinishedIds = new Set(idsOf(items.filter(({ kind }) => kind !== 'complete')));
   const countedIds: string[] = [];
   for (const { lease, ids, settledIds } of leases) {
@@ -174,7 +184,7 @@ const advancesOf = ({ tasks }: LockedTasks, leases: readonly ReportedLease[]): M
 
 type ConfirmedLease = ReportedLease & { readonly after: Lease };
 
-/** Passes each lease that continues to the member that its worker is running. */
+/** For each task that is reported as running, transfers the worker's lease to that task and extends the lease. */
 const passNamedLeases = async (
   { sql }: TaskTransaction,
   locked: LockedTasks,

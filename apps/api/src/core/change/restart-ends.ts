@@ -36,7 +36,8 @@ export const recordRestartEnds = async ({ transaction, changes }: Work): Promise
     transaction.sql,
     ended.flatMap(({ task }) => task.restartedFrom ?? []),
   );
-  // An older Spool version may have grouped the same error differently, so recompute the old group if they differ.
+  // If a restarted task died in a different error group, recompute the group of its earlier death. An older Spool
+  // version may have grouped the same error differently.
   const differing = ended.flatMap((change) => {
     const covered = restarted.get(change.id);
     return change.kind === 'dead' && covered !== undefined && covered.group !== change.failure.group

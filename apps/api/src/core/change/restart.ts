@@ -53,14 +53,14 @@ export const lockForRestart = async (sql: Sql, ids: readonly string[]): Promise<
   const dead = new Map<string, RestartableTask>();
   for (const [id, task] of await lockDead(sql, [...seen.keys()]))
     dead.set(id, { firstToken: firstTokens.get(id) ?? null, ...task });
-  // Joins come before threads in the lock order, and the caller may lock threads before it restarts the tasks.
+  // Lock the joins now: they come before threads in the lock order, and the caller may lock threads next.
   await keepJoinsOpen(sql, [...dead.values()]);
   return { dead, queues };
 };
 
 /**
- * Reads the finished records of tasks that were not found in the DLQ. Throws {@link TransactionConflict} if an undo has
- * meanwhile put one of the tasks back into the DLQ.
+ * Reads the finished records of tasks that were not found in the DLQ. Throws {@link TransactionConflict} if one of the
+ * tasks is back in the DLQ, which happens when its restart is undone.
  */
 export const readDeparted = async (
   sql: Sql,
@@ -89,9 +89,9 @@ export interface RestartedTask {
 }
 
 /**
- * Restarts locked dead tasks in the given order (R9). Each leaves the DLQ and becomes a new task, with a new id and no
- * attempts, that is due now or later. If a task's death holds its thread, the task returns to the front of that thread,
- * and the hold ends (R23).
+ * Restarts locked dead tasks in the given order (R9). Each leaves the DLQ and becomes a new task with a new id and no
+ * attempts. The new task is due now or later. If a task's death put its thread on hold, the task returns to the front
+ * of that thread and the hold ends (R23).
  */
 export const restartDead = async (
   transaction: TaskTransaction,
@@ -159,7 +159,7 @@ const arrivalOfDead = (
 const hasNotStarted = (task: LockedTask | undefined): boolean =>
   task !== undefined && task.attempt === 0 && task.lease === null;
 
-/** Undoing a restart that ended a hold puts that hold back on the thread (R23). */
+/** Returns the hold to put back on a thread when a restart is undone. Null if the restart ended no hold (R23). */
 const holdAfterUndo = (
   locked: LockedTasks,
   { taskId, newId, group }: CoveredTask & { readonly newId: string },
@@ -207,7 +207,7 @@ export const undoRestarts = async (
   storeUndone(sql, returning);
   for (const task of returning.flatMap(({ newId }) => locked.tasks.get(newId) ?? [])) {
     counters.add(task.queueId, 'dead', 1);
-    // Deleting the new task below adds 1 to the join's `removed`, which this cancels.
+    // Deleting the new task below adds 1 to the join's `removed` count. The -1 here offsets that.
     transaction.joins.add(task, { removed: -1, dead: 1, inDlq: 1 });
   }
   const newHolds = returning.flatMap(

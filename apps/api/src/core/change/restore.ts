@@ -50,7 +50,7 @@ export const restoreCancelled = async (
       takesFront: pinnedIds.has(id),
     })),
   );
-  // Finished tasks come after live ones in the lock order.
+  // Lock the CANCELLED records only now, because `finished_tasks` comes after `tasks` in the lock order.
   const finished = await lockFinished(sql, ids);
   if (ids.some((id) => !locked.tasks.has(id) || finished.get(id)?.state !== 'CANCELLED'))
     throw new TransactionConflict('A task to be restored moved meanwhile.');
@@ -60,7 +60,8 @@ export const restoreCancelled = async (
 };
 
 /**
- * Reinserts cancelled tasks as waiting, and returns their ids. Their threads follow the queue's current thread scope.
+ * Reinserts cancelled tasks as not yet eligible, and returns their ids. Their thread keys are recomputed from the
+ * queue's current `threadScope`.
  */
 const insertAsWaiting = async (
   { sql }: TaskTransaction,

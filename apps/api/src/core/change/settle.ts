@@ -66,7 +66,10 @@ export const settleLocked = async (
 
 type PresentedItem = SettleItem & { readonly state: TokenState };
 
-/** The attempts that these items complete or fail. For each task, the first item with its current token counts. */
+/**
+ * Returns the attempts that these items complete or fail. If several items have a valid lease token for the same task,
+ * only the first counts.
+ */
 const attemptEndsOf = ({ tasks }: LockedTasks, items: readonly PresentedItem[]): AttemptEnd[] => {
   const current = items.filter(({ state, leaseToken }) => checkToken(state, leaseToken).kind === 'current');
   return [...groupBy(current, ({ id }) => tasks.get(id))].flatMap(([task, [item]]): AttemptEnd[] => {

@@ -32,9 +32,9 @@ interface TouchedJoin {
   readonly id: string;
   readonly count: number;
   readonly isOpen: boolean;
-  /** The queue of the batch that created the join. It decides who may see the join. */
+  /** The queue of the batch that created the join. Only callers with access to that queue may see the join. */
   readonly queueId: number;
-  /** How many tasks the join stops waiting for. */
+  /** How many fewer tasks the join waits for after the change. */
   readonly lost: number;
   readonly closes: boolean;
 }
@@ -93,7 +93,7 @@ interface Change {
   readonly scheduledAt?: number | undefined;
   /** The queues that the caller may access, or null for all. Joins and follow-ups in other queues are not listed. */
   readonly coveredQueueIds: readonly number[] | null;
-  /** The joins whose final tasks an erasure deletes. */
+  /** For `erase`: the joins whose final task (the task that a join enqueues when it ends) is erased too. */
   readonly deletedJoinIds?: readonly string[];
 }
 

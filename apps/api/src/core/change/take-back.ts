@@ -15,7 +15,7 @@ import type { TaskTransaction } from '../transaction/task-transactions.js';
 import { changeTasks, promotedFor } from './change-tasks.js';
 import { failedOutcome } from './failure.js';
 
-/** The failure of an attempt that an operator ended. No worker reported it, so the token is treated as lapsed. */
+/** The failure recorded when an operator takes a task back. No worker reported it, so it counts as a lapse. */
 const takenBack: Failure = {
   type: 'TAKEN_BACK',
   message: 'An operator took the task back from its worker.',
@@ -84,9 +84,9 @@ const recordTakeBack = (
 };
 
 /**
- * Ends the leases of tasks, either as a lapse does (R7) or without counting the attempts (R11). Each thread then
- * chooses its next head. The worker's next call is refused, because its token is stale (R12). Returns a result for each
- * item, in order.
+ * Takes tasks back from their workers by ending their leases. With `countsAttempt`, the attempt fails as if the lease
+ * had lapsed (R7). Otherwise it is not counted (R11). Each thread then chooses its next head, and the worker's next
+ * call is refused because its token is stale (R12). Returns a result for each item, in order.
  */
 export const takeBack = async (
   transaction: TaskTransaction,

@@ -22,10 +22,11 @@ export interface HoldChange {
 }
 
 /**
- * Holds or releases threads, including threads without members (R22). A held thread's head waits, and a released
- * thread's head becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order.
+ * Holds or releases threads, including empty threads (R22). A held thread's head waits, and a released thread's head
+ * becomes eligible. `threads` must have no duplicates. Returns one change per thread, in order.
  *
- * Releasing a hold that a death caused skips the dead task. To run that task first, use `restartDead` instead.
+ * If a thread is held because a task died, releasing it continues without the dead task. To run that task first, use
+ * `restartDead` instead.
  */
 export const changeHolds = async <Thread extends ThreadIdentity>(
   transaction: TaskTransaction,
@@ -54,8 +55,8 @@ export const changeHolds = async <Thread extends ThreadIdentity>(
 };
 
 /**
- * Locks threads and their current members. An empty thread gets a temporary row to lock, so that concurrent enqueues
- * wait. Leases are read after the heads are locked, because no claim can lease a head from then on.
+ * Locks threads, each with its running task or head. An empty thread gets a temporary row to lock, so that concurrent
+ * enqueues wait. The leases are read last: once a head is locked no claim can lease it, so no new lease can be missed.
  */
 const lockWithCurrentMembers = async (
   { sql }: TaskTransaction,

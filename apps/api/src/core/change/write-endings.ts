@@ -33,7 +33,7 @@ import {
 } from './changes.js';
 import { insertCopies, type TaskCopy } from './task-copies.js';
 
-/** The token with which a worker failed the last attempt; null after a lapse. */
+/** The lease token with which a worker reported the fatal failure. Null if the lease lapsed or there was none. */
 const settledTokenOf = ({ failure, task }: ChangeTo<'dead'>): string | null =>
   failure.lapsed ? null : (task.lease?.token ?? null);
 
@@ -59,7 +59,10 @@ export const insertDeaths = async (work: Work): Promise<void> => {
   );
 };
 
-/** Enqueues dead tasks into the forward targets of their queues, and keeps them as FORWARDED (R6, R13). */
+/**
+ * Enqueues a copy of each dead task into the queue named by `deadLetter.queue`. The original is kept as FORWARDED (R6,
+ * R13).
+ */
 const forwardDead = async (
   { transaction, locked }: Work,
   deaths: readonly ChangeTo<'dead'>[],
@@ -135,7 +138,7 @@ const finishedInsertOf = (
   errorMessage: null,
 });
 
-/** Keeps completed tasks until their retention ends. */
+/** Stores completed tasks in `finished_tasks`, if their queue retains them. */
 export const insertCompletions = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const { sql } = transaction;
   const retained = changes.filter((change) => change.kind === 'completed').filter(isRetained);
@@ -155,7 +158,10 @@ export const insertCompletions = async ({ transaction, locked, changes }: Work):
   );
 };
 
-/** Stores the outcome of each awaited task whose queue may not retain it. Other tasks cause no query. */
+/**
+ * Stores the outcome of each task that a caller awaits, if the queue might delete the task before the caller reads it.
+ * Sends no query if there is no such task.
+ */
 export const keepAwaited = async ({ transaction, locked, changes }: Work): Promise<void> => {
   const awaited = changes
     .filter(({ task, queue }) => task.isAwaited && mayLoseOutcomes(queue))
@@ -171,7 +177,10 @@ export const keepAwaited = async ({ transaction, locked, changes }: Work): Promi
   if (awaited.length > 0) await insertAwaitedOutcomes(transaction.sql, awaited);
 };
 
-/** Deletes the expiry checks of ended tasks. A task that leaves no record also loses its failed attempts and tags. */
+/**
+ * Deletes the scheduled expiry checks of tasks that have ended. If no record of a task is kept, this also deletes its
+ * failed attempts and tags.
+ */
 export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   const ended = changes.filter(isFinal);
   const ids = idsOf(ended);
@@ -186,7 +195,7 @@ export const deleteEnded = ({ transaction, locked, changes }: Work): void => {
   );
 };
 
-/** Inserts failed attempts, except those of tasks that leave no record. */
+/** Records failed attempts in the tasks' histories, except for dead tasks that their queue discards. */
 export const insertFailures = ({ transaction, locked, changes }: Work): void => {
   const failures = changes
     .filter((change) => change.kind === 'retrying' || change.kind === 'dead')

@@ -41,8 +41,8 @@ export const writeThreads = async (work: Work): Promise<Promotions> => {
 };
 
 /**
- * Schedules another expiry check for tasks that have expired. The first check may have skipped a task because it was
- * running, or was not its thread's head (E2, E4).
+ * Schedules a new expiry check for returned or promoted tasks that are past their expiry time. The check at that time
+ * may have skipped a task because it was running, or was not its thread's head (E2, E4).
  */
 const checkExpired = ({ transaction, locked, changes }: Work, promotions: Promotions): void => {
   const tasks = [
@@ -103,7 +103,10 @@ const promotionsOf = (
 
 type Lines = ReadonlyMap<string, LineStart>;
 
-/** Computes each thread's new line start. A promoted member is known to be the earliest, unless it is pinned. */
+/**
+ * Computes each thread's new line start, the scheduled time at which searches for its tasks begin. A promoted task is
+ * known to be the thread's earliest, unless it is pinned (kept at the front whatever its time).
+ */
 const linesAfter = ({ batches, threadPlans }: Work, promotions: Promotions): Lines =>
   new Map(
     batches.map((batch) => {
