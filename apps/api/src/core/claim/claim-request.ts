@@ -15,11 +15,12 @@ export interface ClaimRequest {
   readonly types?: TypeFilter;
   /** How many further tasks of a thread the caller wants to reserve with each task (A2). */
   readonly lookahead?: number;
-  /** A digest that identifies the call, if the caller sent an id. */
+  /** A hash that identifies this call. Set only if the caller sent an id for the call. */
   readonly dequeueDigest?: string;
   /**
-   * Set for an exchange in a queue that is known to be empty. The exchange then claims only if its own transaction made
-   * tasks ready, so newly enqueued tasks go to the callers that are already waiting.
+   * If set, the exchange claims only if its own transaction made tasks ready, such as the next task of a thread. It is
+   * set when the queue is empty and other callers are already waiting, so that newly enqueued tasks go to those
+   * callers.
    */
   readonly wantsOnlySuccessors?: true;
   /** Set if the caller can be delayed briefly, to leave a slot or token to workers for other task types (L9). */
@@ -38,16 +39,16 @@ export interface ClaimGroup {
 }
 
 /**
- * Whether a caller gets a thread's next task through an exchange, and long-polls only for other tasks. That is true of
- * push slots and of the client libraries, which are recognized by their call ids. Other callers may complete a task on
- * one replica and dequeue on another, and must then get the thread's next task at once.
+ * Whether the caller uses exchanges, and so gets a thread's next task in the call that settles the previous one. Pushes
+ * do (they set `leaseMsOf`), and so do the client libraries (they set `dequeueDigest`). Any other caller may complete a
+ * task on one replica and dequeue on another, and that dequeue must find the thread's next task at once.
  */
 export const isExchanging = ({ dequeueDigest, leaseMsOf }: ClaimRequest): boolean =>
   dequeueDigest !== undefined || leaseMsOf !== undefined;
 
 /**
- * Whether a request may reserve tasks. Reservations expire quickly (A4), so such a request must not wait for work on
- * other queues.
+ * Whether a request may reserve further tasks of a thread (lookahead). Reservations expire quickly (A4), so such a
+ * request must not be delayed by sharing a transaction with other queues.
  */
 export const mayReserve = ({ configuration }: QueueRecord, { lookahead = 0 }: ClaimRequest): boolean =>
   configuration.lookahead > 0 && lookahead > 0;

@@ -1,13 +1,14 @@
 /**
- * The claim: how a ready task gets its lease. Dequeues, exchanges, pushes and the enqueues for which a caller waits all
- * call `claimTasks`, once per transaction and for all of its queues. A group is the callers that want the same task
- * types from one queue. Numbers such as R1 name the rules in docs/reference/guarantees.md.
+ * The claim: how a ready task gets its lease. `claimTasks` serves dequeues, exchanges and pushes, and also enqueues
+ * that hand tasks to waiting workers. It runs once per transaction, for all of that transaction's queues. A group is
+ * the callers that want the same task types from one queue. Numbers such as R1 name the rules in
+ * docs/reference/guarantees.md.
  *
- * A call of the store without `await` queues its statement, which runs before the next one.
+ * A store function that is called without `await` only queues its statement. Statements still run in order.
  *
  * A claim locks no thread. Only a thread's head is in the ready index, and a head leaves the index when it is claimed,
- * so two tasks of a thread cannot be found there. If they were, the lease's primary key, which is the thread, would
- * refuse the second lease (R1).
+ * so the index never has two tasks of one thread. Even if it did, the database would refuse the second lease, because a
+ * lease's primary key is its thread (R1).
  */
 import { isExpiredAt, type SuspectRoom } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
@@ -30,18 +31,19 @@ import { Suspects } from './suspects.js';
 import { lockYielding } from './yielding.js';
 
 /**
- * What a claim has left in its queue for the same callers:
- * - `ready`: perhaps further tasks, so the callers that got none should claim again.
- * - `empty`: no ready task.
- * - `blocked`: perhaps tasks that a limit, the breaker or a pause holds back. A group that did not claim gets this too.
- * - `suspects`: only tasks that are suspected of crashing workers, and that none of these workers may get (R33).
- * - `yielded`: tasks whose slot or token is left to other types for a moment (L9).
- * - `locked`: not known, because another transaction holds the lock of the queue's limits.
+ * What is left in the queue for a group of callers after their claim:
+ * - `ready`: there may be more tasks, so the callers that got none should claim again.
+ * - `empty`: no task is ready.
+ * - `blocked`: a limit, the breaker or a pause may be holding tasks back. Also used if the group's claim was skipped.
+ * - `suspects`: only suspects are left, and none of these workers may take them (R33).
+ * - `yielded`: there are tasks, but the last slot or token is briefly left to workers for other task types (L9).
+ * - `locked`: unknown, because another transaction has locked the queue's limits.
  */
 export type Remainder = 'ready' | 'empty' | 'blocked' | 'suspects' | 'yielded' | 'locked';
 
 /**
- * The result of a claim for one group. Call `shares` after the commit, because the insert generates the lease tokens.
+ * The result of a claim for one group. `shares` returns each request's tasks with their lease tokens. Call it after the
+ * commit, because the database generates the tokens when it inserts the leases.
  */
 export interface Claim {
   /** Null if there is no such queue. */
@@ -60,10 +62,11 @@ interface GroupClaim extends Selection {
 type Decision = Omit<Claim, 'shares'> & { readonly chosen?: Chosen };
 
 /**
- * Leases the first ready tasks of each group's queue to its requests (R2, R20), and returns a result for each group.
- * `isShared` says that the transaction also serves other queues or types. A queue that would keep those waiting then
- * throws {@link QueueSeparated}, and the caller repeats its calls in a transaction of their own. Without
- * `mayWait`, the claim leaves out the queues whose limits another transaction has locked.
+ * Leases the first ready tasks of each group's queue to the group's requests (R2, R20). Returns one result per group.
+ *
+ * `isShared` means that the transaction serves several queues or sets of types. In that case this throws {@link
+ * QueueSeparated} for a queue that would delay the others, and the caller retries that queue in its own transaction. If
+ * `mayWait` is false, queues whose limits are locked by another transaction are skipped.
  */
 export const claimTasks = async (
   transaction: TaskTransaction,
@@ -101,7 +104,8 @@ export const claimTasks = async (
   for (const round of roundsOf(claims)) {
     // 2. Lock the first ready tasks. The reader merges the statements of all queues of the round.
     const found = await Promise.all(round.map(async (claim) => ({ claim, locked: await lockFirst(claim) })));
-    // 3. Choose among them. The groups take turns, because one worker may ask in several queues (R33).
+    // 3. Choose among the locked tasks, one group at a time. A worker may be in several groups, and a suspect that it
+    // gets in one group restricts what it may get in the next (R33).
     for (const { claim, locked } of found) {
       decisions.set(claim.group, await choose(claim, locked));
       claim.room.leftFree.clear();
@@ -110,7 +114,7 @@ export const claimTasks = async (
     markClaimed(sql, idsOf(round.flatMap(({ group }) => decisions.get(group)?.chosen?.shares.flat() ?? [])));
   }
 
-  // 4. Write what the rates and breakers have allowed, and insert all leases. The commit releases every lock.
+  // 4. Store the rate tokens and probes that were used, and insert all leases. The commit releases every lock.
   storeRooms(sql, rooms);
   const sharesOf = await insertLeasesOf(
     transaction,
@@ -160,12 +164,16 @@ const lockRooms = async (
   return rooms;
 };
 
-/** Rounds are limited because each costs at least one round trip, which delays every queue in the transaction. */
+/**
+ * The maximum number of rounds in a claim (see `roundsOf`). Each costs at least one round trip, which delays every
+ * queue in the transaction.
+ */
 const maxRounds = 3;
 
 /**
- * Splits the groups into rounds. Two groups in the same queue need separate rounds if they share limits or parked
- * tasks, or could take the same task. SKIP LOCKED does not help here, as it only skips other transactions' locks.
+ * Splits the groups into rounds. The groups in one round lock their tasks at the same time. Two groups in the same
+ * queue need separate rounds if they share limits or parked tasks, or could take the same task. SKIP LOCKED does not
+ * keep them apart, as it only skips other transactions' locks.
  */
 const roundsOf = (claims: readonly GroupClaim[]): GroupClaim[][] => {
   const rounds: GroupClaim[][] = [];
@@ -233,7 +241,8 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   );
   const tasks = shares.flat();
 
-  // Deduct these tasks now. Their leases are not inserted yet, so the queue's next group could reuse their slots.
+  // Deduct these tasks from the room now. Their leases are not inserted yet, so the queue's next group would otherwise
+  // see their slots as free.
   room.take(tasks, nowMs);
   if (room.yields.all.length > 0) room.yields.noteTaken(claim.types?.digest ?? 0, tasks);
   // These tasks are now taken, so the commit need not wake waiting callers for them.
@@ -255,7 +264,7 @@ const choose = async (claim: GroupClaim, first: LockedReady): Promise<Decision> 
   };
 };
 
-/** Checks the locked tasks against their keys again, because a key's override has changed during the claim (L10). */
+/** Checks again which locked tasks their limit keys allow, after an override has changed during the claim (L10). */
 const admitAgain = (claim: GroupClaim, tasks: readonly ReadyTask[]): Promise<readonly ReadyTask[]> => {
   claim.room.forgetOverrides();
   return admit(claim, tasks);

@@ -29,7 +29,10 @@ export class DirectClaims {
     private readonly limitWaits: LimitWaits,
   ) {}
 
-  /** Takes over the callers that wait for these tasks, and returns whether there are any. */
+  /**
+   * Finds long-polling callers that could run these new tasks, and takes them over so that `claim` serves them. Returns
+   * whether there are any.
+   */
   takeCallersFor(tasks: readonly PlacedTask<Arrival>[]): boolean {
     if (this.longPolls.size === 0) return false;
     this.hasOtherQueues = new Set(tasks.map(({ row }) => row.queueId)).size > 1;
@@ -48,7 +51,7 @@ export class DirectClaims {
       // In a blocked queue, the claim would get nothing.
       if (wanted === undefined || longPoll.length === 0 || longPoll.state === 'blocked') continue;
       if (longPoll.requests.some((request) => mayReserve(wanted.arrival.queue, request))) continue;
-      // One group per queue is enough: the commit wakes the others if tasks are left.
+      // Serve only one long poll per queue. If tasks are left, the commit wakes the queue's other long polls.
       byQueue.delete(wanted.row.queueId);
       const queueName = wanted.arrival.queue.name;
       longPoll.serveBy(
@@ -58,13 +61,13 @@ export class DirectClaims {
     return this.groups.length > 0;
   }
 
-  /** Claims tasks for the callers that were taken over. This must be the transaction's last step. */
+  /** Claims tasks for the callers that `takeCallersFor` found. This must be the transaction's last step. */
   async claim(transaction: TaskTransaction): Promise<void> {
     if (this.groups.length > 0)
       this.found = await claimTasks(transaction, this.groups, {
         isShared: this.hasOtherQueues || this.groups.length > 1,
-        // A producer must not wait for the lock on a queue's limits. If a queue is skipped, the commit wakes its
-        // callers.
+        // The enqueue must not wait for the lock on a queue's limits. If that lock is busy, the claim skips the queue,
+        // and the commit wakes its waiting callers instead.
         mayWait: false,
       });
   }
@@ -82,7 +85,7 @@ export class DirectClaims {
       group.respond(this.calls.resultOf(group, this.found[index]));
   }
 
-  /** After a rollback, runs an ordinary dequeue for the callers that were taken over. */
+  /** After the enqueue has rolled back, serves its waiting callers with an ordinary dequeue instead. */
   giveBack(): void {
     for (const { queueName, requests, respond } of this.groups.splice(0))
       respond(this.calls.dequeue(queueName, requests));

@@ -14,21 +14,24 @@ import {
 import type { QueueWait } from '../../store/claim/ready-index.js';
 
 /**
- * How long a scan's result is reused if nothing is committed. The result must expire, because the clock can jump and
- * manual changes to the database leave no commit marker.
+ * How long the list of idle queues is reused if no replica commits anything. It must expire even then, because the
+ * clock can jump, and manual changes to the database are not detected as commits.
  */
 const trustedForMs = 1_000;
-/** After this many consecutive polls have seen new commits, polls scan for one second without checking for commits. */
+/**
+ * If this many polls in a row find new commits, the database counts as busy. For the next second, polls skip the check
+ * for commits and always scan the queues.
+ */
 const busyFrom = 4;
 /** How far ahead a scan looks for due tasks: {@link trustedForMs}, plus a margin until the next poll. */
 const aheadMs = trustedForMs + 200;
-/** A queue with this many tasks is read separately, because reading its first entry costs less than a scan. */
+/** A queue with at least this many tasks is left out of the shared scan. Reading just its first task is cheaper. */
 const largeFrom = 100;
 const spareEntries = 2_000;
 const recountAfterMs = { overflow: 1_000, usual: 60_000 } as const;
 
 export interface DueQueues {
-  /** The revisions of idle queues, by id. */
+  /** Maps the id of each idle queue to its revision, which changes with the queue's settings and overrides. */
   readonly idle: ReadonlyMap<number, number>;
   /** Maps the id of a non-idle queue to the time until its next task is due, if a fresh scan found that time. */
   readonly waits: ReadonlyMap<number, QueueWait>;
@@ -66,7 +69,8 @@ export class IdleQueues {
   async find(watchedIds: () => readonly number[]): Promise<DueQueues> {
     const nowMs = performance.now();
     if (nowMs < this.busyUntilMs) return await this.findIdle(watchedIds());
-    // A bookmark says where the reads of a queue begin (ADR 49). Moving it back uncovers tasks without a commit.
+    // Include the bookmarks, the positions at which reads of each queue begin (ADR 49). A bookmark that moves back can
+    // reveal tasks even though nothing was committed.
     const places = [...this.bookmarks.byQueue.values()].map((bookmark) => bookmark.at(nowMs));
     const signature = `${await this.database.read(readCommitsDigest)} ${places.join()}`;
     const hasChanged = signature !== this.last.signature;
@@ -103,8 +107,8 @@ export class IdleQueues {
     const { digest, waitsMs: scanned } = await this.scan(queueIds.filter((id) => !isApart(id)));
     if (scanned === null) await this.recount(queueIds, recountAfterMs.overflow);
     const read = await this.findDueInEach(scanned === null ? queueIds : queueIds.filter(isApart));
-    // Queues that were read separately get no wait time. That read stops at the most urgent task that is due soon, so
-    // it can miss a less urgent task that is due now.
+    // The time until the next task is unknown (null) for the queues in `read`. `findDueInEach` stops at the most urgent
+    // task that is due soon, so it can miss a less urgent task that is due now.
     return { digest, waitsMs: new Map([...(scanned ?? []), ...read.map((id) => [id, null] as const)]) };
   }
 

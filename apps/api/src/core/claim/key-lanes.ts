@@ -29,7 +29,10 @@ import { findFirstLanes, findParkedOfTypes, lanesPerPage, openLanes, type Ranked
 import { lockUnrefused, requireOwnTransaction } from './parking.js';
 import { admit } from './rooms.js';
 
-/** A queue that needs more pages of lanes, or more rounds of locking, gets a transaction of its own. */
+/**
+ * How many pages of lanes a claim may read in a shared transaction, and how often it may retry locking. A queue that
+ * needs more gets its own transaction.
+ */
 const maxSharedSteps = 2;
 const depthGrowth = 4;
 
@@ -46,7 +49,8 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
   for (let round = 0; ; round += 1) {
     requireOwnTransaction(selection, round > maxSharedSteps);
     const merge = new LaneMerge(selection, main.tasks, skippedIds);
-    // The rows of `lanes` are written at the commit, so they do not show what this transaction has parked.
+    // Also read the lanes that this transaction has changed. The `lanes` table does not show those changes yet, because
+    // it is written just before the commit.
     const changedLanes = changedKeys.map((limitKey) => ({ limitKey }));
     await merge.read(await admit(selection, changedLanes));
     for await (const lanes of openLanes(selection, firstLanes, wanted, (...page) =>
@@ -61,7 +65,8 @@ export const lockInAllLanes = async (selection: Selection): Promise<LockedReady>
       return { tasks: [...chosen.filter(isLocked), ...locked].sort(comparePositions), end: 'stopped' };
     for (const { id } of missed) skippedIds.add(id);
     if (round === 0) continue;
-    // A lane may begin with thousands of locked or expired tasks, so each further round tries twice as many.
+    // Look further ahead for tasks that cannot be locked. A lane may begin with thousands of locked or expired tasks,
+    // so read twice as many tasks as have been skipped so far.
     const lanes = [...new Set(missed.map(({ limitKey }) => limitKey))];
     const reads = lanes.map((limitKey) => ({ limitKey, depth: 2 * skippedIds.size }));
     const behind = await findParked(selection.transaction.sql, queue.id, reads, filterOf(selection));
@@ -81,8 +86,9 @@ const notePage = (selection: Selection, lanes: readonly Lane[], page: number): v
 };
 
 /**
- * Clears expired wait times from lanes once there are many, because every read of the lanes has to sort those rows.
- * They pile up after a rate changes or the queue stops for a long time.
+ * A lane can store a time until which claims skip it. This clears the times that have passed once there are many,
+ * because every read of the lanes has to sort those rows. They pile up after a rate limit changes or the queue stops
+ * for a long time.
  */
 const clearManyEndedWaits = async (
   { transaction, queue }: Selection,
@@ -148,7 +154,8 @@ class LaneMerge {
     const { sql, cache, lanes } = transaction;
     const filter = filterOf(this.selection);
     if (filter === undefined) {
-      // Mark these lanes, so the commit deletes any that are empty. A filtered read cannot tell that a lane is empty.
+      // Mark these lanes, so that any empty ones are deleted at the commit. This is done only without a filter, because
+      // a filtered read cannot tell whether a lane is empty.
       for (const { limitKey } of reads) lanes.add(queue.id, limitKey);
       return await findParked(sql, queue.id, reads);
     }

@@ -47,7 +47,10 @@ export interface ClaimedTask extends Pick<ReadyTask, ShownToWorker> {
 /** The claimed tasks for each request, in the same order as the requests. */
 export type ClaimShares = readonly (readonly ClaimedTask[])[];
 
-/** The tasks chosen for a group, and the members that they reserve. `shares[i]` has the tasks for `requests[i]`. */
+/**
+ * The tasks chosen for a group of requests, and the further tasks reserved with them (lookahead). `shares[i]` has the
+ * tasks for `requests[i]`.
+ */
 export interface Chosen {
   readonly queueNow: QueueNow;
   readonly requests: readonly ClaimRequest[];
@@ -68,7 +71,8 @@ export const insertLeasesOf = async (
   );
   const inserted = await insertLeases(sql, leases);
   for (const chosen of all) recordClaims(transaction, chosen);
-  // If the commit succeeds after the callers got an error, undo the claim so that the tasks lose no attempt (R11).
+  // A hanging commit can still succeed after the callers have been sent an error. In that case, undo the claim so that
+  // the tasks lose no attempt (R11).
   if (leases.length > 0)
     transaction.afterLateCommit.push(async (transactions) => {
       const given = [...(await inserted.byTask())].map(([id, { token }]) => ({ id, leaseToken: token }));

@@ -11,15 +11,15 @@ import type { ClaimResult } from './worker-calls.js';
 type ClaimForAll = (requests: readonly ClaimRequest[]) => Promise<ClaimResult>;
 
 /**
- * What this replica knows about the tasks that these callers could get:
- * - `unknown`: no claim has answered that yet, or one is running.
- * - `ready`: there may be such tasks, so a claim starts as soon as a caller waits and no other claim is running.
+ * What this replica knows about the tasks available to a long poll's callers:
+ * - `unknown`: no claim has run yet, or one is running now.
+ * - `ready`: there may be tasks, so a claim starts as soon as a caller waits and no other claim is running.
  * - `empty`: there are none until a task becomes ready.
- * - `blocked`: there are none until a slot frees, or until a time.
+ * - `blocked`: none can start until a slot is freed or some time has passed.
  */
 export type LongPollState = 'unknown' | 'ready' | 'empty' | 'blocked';
 
-/** How long the state is kept after the last caller leaves. Workers call again as soon as they have a response. */
+/** How long an `empty` state is remembered after the last caller leaves, since workers call again right away. */
 const keptMs = 250;
 /** A caller that waits less than this always triggers a claim, because its wait could end before the next poll. */
 const shortestUnclaimedWaitMs = 1_000;
@@ -27,16 +27,20 @@ const shortestUnclaimedWaitMs = 1_000;
  * After a claim empties the queue, the next claim asks for twice as many tasks as were found, but at least this many.
  */
 const fewTasks = 8;
-/** The poller leaves a blocked queue alone for a multiple of the time that the last read of the queue took. */
+/**
+ * How long the poller skips a blocked queue: `factor` times the duration of the queue's last read, up to `longestMs`.
+ * If only suspects are left in the queue, the pause is `besideSuspectsMs`.
+ */
 const rest = { factor: 5, longestMs: 5_000, besideSuspectsMs: 250 } as const;
 /**
- * After this many consecutive freed slots have gone to other callers, a freed slot no longer wakes these callers. The
- * poller still wakes them.
+ * A freed slot normally wakes a long poll. That stops after this many wake-ups in a row have brought it no task. The
+ * poller can still wake it.
  */
 const maxFruitlessSlots = 3;
 /**
- * While another transaction has locked the queue's limits, the claim is retried with backoff. Empty responses are held
- * back for up to `keptMs`, even for callers that asked not to wait.
+ * The backoff for retrying a claim while another transaction has locked the queue's limits. For the first
+ * `whileLocked.keptMs`, callers wait for these retries instead of getting an empty response, even if they asked not to
+ * wait.
  */
 const whileLocked = { firstRetryMs: 10, longestRetryMs: 200, keptMs: 3_000 } as const;
 
@@ -54,8 +58,9 @@ export class LongPollQueue {
   /** The callers that the running claim serves; null if no claim is running. */
   private batch: ReadonlySet<Waiter> | null = null;
   /**
-   * The number of tasks that the last claim got, if it emptied the queue. This bounds the next claim: hundreds of push
-   * slots may wait, and a claim for all of them would be too large to share a transaction.
+   * The number of tasks that the last claim got, or Infinity if it did not empty the queue. This bounds the size of the
+   * next claim. A push queue can have hundreds of waiting callers, and a claim for all of them would be too large to
+   * share a transaction.
    */
   private expectedTasks = Infinity;
   /** The last worker that got an empty response. Its next call only renews its wait, and may need no claim. */
@@ -93,7 +98,7 @@ export class LongPollQueue {
     return this.state === 'empty' || (this.state === 'blocked' && performance.now() >= this.restsUntilMs);
   }
 
-  /** Whether the replica may forget this state. */
+  /** Whether this long poll can be discarded, because it has no callers and its state is no longer useful. */
   get isAbandoned(): boolean {
     if (this.waiters.size > 0 || this.batch !== null) return false;
     return this.state !== 'empty' || performance.now() >= this.keptUntilMs;
@@ -118,7 +123,7 @@ export class LongPollQueue {
   }
 
   noteSlotFreed(): void {
-    // Wake the callers even during a claim, because that claim may have counted the slot as taken.
+    // Wake the callers even if a claim is running, because that claim may have counted the freed slot as taken.
     if (this.state === 'empty' || this.fruitlessSlots === maxFruitlessSlots) return;
     this.fruitlessSlots += 1;
     this.noteReady();
@@ -175,8 +180,8 @@ export class LongPollQueue {
     for (let claim = firstClaim; this.state === 'ready' && this.waiters.size > 0; claim = this.claim) {
       // If tasks become ready during the claim, `noteReady` sets `ready` again, and another claim follows.
       this.state = 'unknown';
-      // Size the claim by the expected tasks, not by the callers, since hundreds may renew their waits at once. If the
-      // claim is too small, another follows.
+      // Size the claim by the number of tasks expected, not the number of callers, since hundreds of callers may start
+      // a new long poll at once. If the claim is too small, another follows.
       const wanted = Math.min(limits.dequeueTasks, Math.max(fewTasks, 2 * this.expectedTasks));
       const [batch = []] = batchesWithin(this.waiters, wanted, ({ request }) => request.max);
       const present = new Set([...batch, ...this.unserved]);

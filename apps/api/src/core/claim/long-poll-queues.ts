@@ -105,7 +105,7 @@ export class LongPollQueues implements OnApplicationShutdown {
       if (callers.needsPoll) polled.push(callers);
       else if (callers.isAbandoned) this.byKey.delete(key);
     const nextMs = await this.poller.poll(polled).catch(() => {
-      // In the `blocked` state the next caller runs a claim, and so sees the error itself.
+      // The poll failed. Mark the long polls as `blocked`, so that the next caller runs a claim and sees the error.
       for (const callers of polled) callers.notePolled('blocked');
       return afterFailureMs;
     });

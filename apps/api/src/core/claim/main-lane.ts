@@ -147,7 +147,7 @@ class LockedPages {
 
   private add(tasks: readonly ReadyTask[]): void {
     for (const task of tasks) {
-      // A task that moved back in the index between its read and its lock is found again on a later page.
+      // Skip duplicates. A task can be found again on a later page if it moved between being read and being locked.
       if (this.missing === 0 || this.tasks.has(task.id)) continue;
       this.tasks.set(task.id, task);
       this.bytesLeft -= sizeOf(task);
@@ -200,7 +200,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
   const { reader, queue } = locks.selection;
   const { filter } = scan;
   let after = scan.position;
-  // Most callers take every type of their queue, so the first page is all that they need.
+  // Try to lock the first page directly. Most filters accept every type in their queue, so that is usually enough.
   if (after === firstPosition && locks.tasks.size === 0 && reader.locksAsItReads(queue.id)) {
     const next = await locks.lockPage(after, locks.missing, filter);
     if (typeof next === 'string') return next;
@@ -208,8 +208,8 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
   }
   locks.selection.passedLanes?.add('');
   let entries = Math.max(locks.missing, stepEntries.first);
-  // The cached position never moves past a task that another transaction has locked. In that case the next scan would
-  // get no further than this scan, so ignore `mostPassed`.
+  // Stop after `mostPassed` tasks only if the next claim can resume from here. It cannot if the cached `scan.position`
+  // is stuck at a task that another transaction has locked. Stopping then would make every scan cover the same range.
   for (let passed = 0; passed < mostPassed || scan.position !== after;) {
     const startedAtMs = performance.now();
     const limit = locks.missing;
@@ -228,7 +228,7 @@ const scanAndLock = async (locks: LockedPages, scan: TypeScan): Promise<End> => 
     }
     if (end === null) return 'empty';
     passed += entries;
-    // After passing this many tasks, return what was found rather than keep the callers waiting for more.
+    // After skipping this many tasks, return what was found rather than keep the callers waiting for more.
     if (locks.tasks.size > 0 && passed > exactTasks) return 'stopped';
     entries = Math.min(entries * stepEntries.growth, stepEntries.most);
     after = end;

@@ -16,10 +16,10 @@ import { exactTasks, type ScanFilter } from '../transaction/type-scans.js';
 import { admit, type QueueRoom } from './rooms.js';
 
 export const lanesPerPage = { first: 50, later: 1_000 } as const;
-/** `LaneScans` remembers a read only if it took at least this long. */
+/** The result of a search through lanes is cached only if the search took at least this long. */
 const slowReadMs = 5;
 
-/** Reads the first page of a queue's lanes, skipping lanes whose stored wait time has not passed. */
+/** Reads the first page of a queue's lanes. Skips the lanes that are marked as blocked until a later time. */
 export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Promise<Lane[]> =>
   reader.findLanes({
     queueId: queue.id,
@@ -29,8 +29,9 @@ export const findFirstLanes = ({ reader, queue }: QueueRoom, wanted: number): Pr
   });
 
 /**
- * Yields the lanes whose keys have room, in order. The first portion has `wanted` lanes, and each further portion
- * doubles. `onPage` gets all lanes of each page, after the limits of their keys were read.
+ * Iterates in order over the lanes whose limit keys have room, in batches. The first batch has up to `wanted` lanes,
+ * and the size then doubles. `onPage` is called with every page read from the database, including lanes without room,
+ * once their keys' limits are loaded.
  */
 export const openLanes = async function* (
   queueRoom: QueueRoom,
@@ -58,7 +59,10 @@ export interface ParkedSearch {
   readonly filter: ScanFilter;
 }
 
-/** A request to read a lane, with its first task's position. That is omitted if this transaction changed the lane. */
+/**
+ * A request to read a lane. It includes the position of the lane's first task, unless this transaction has changed the
+ * lane.
+ */
 export type RankedRead = LaneRead & Partial<ReadyPosition>;
 
 /**
@@ -86,7 +90,8 @@ export const findParkedOfTypes = async (
     .filter((read) => read.rank !== undefined && hasPassed(read))
     .map((read): [string, LaneScan] => [read.limitKey, { laneRank: read.rank ?? 0, first: firstOf(read) }]);
   const spentMs = nowMs - startedAtMs;
-  // A cached scan can miss new tasks. With few parked tasks, keep the order exact by not caching even a slow read.
+  // Cache a slow search only if the queue has many parked tasks. A cached result can miss new tasks, which would then
+  // run out of order.
   if (scans.length > 0 && spentMs >= slowReadMs && (await hasMoreParked(sql, queueId, exactTasks)))
     laneScans.keep(search, scans, { nowMs, spentMs });
   return { found, passedKeys: reads.filter(hasPassed).map(({ limitKey }) => limitKey) };

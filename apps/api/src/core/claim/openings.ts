@@ -12,9 +12,9 @@ import { admit, type Asking, type QueueRoom, readRooms, unlimitedRoom } from './
 /**
  * What a claim could do in a queue. Lanes and parked tasks are explained in `key-lanes.ts`.
  * - `none`: the queue's limits or its breaker let no task start.
- * - `claim`: a claim has something to do, even if no task of the main lane is due.
- * - `main-lane`: a claim can take only tasks of the main lane.
- * - `main-lane-beside-lanes`: the same, but the queue has parked tasks that a free slot may release.
+ * - `claim`: a claim is worth running even if no task in the main lane is due, for example to take a parked task.
+ * - `main-lane`: a claim can take only tasks from the main lane.
+ * - `main-lane-beside-lanes`: like `main-lane`, but there are also parked tasks that may start once a slot is freed.
  */
 export type Opening = 'none' | 'claim' | 'main-lane' | 'main-lane-beside-lanes';
 
@@ -39,7 +39,10 @@ export const readOpenings = async <Callers extends Asking>(
   return new Map((await Promise.all(byQueue.map(ofQueue))).flat());
 };
 
-/** Reads the queue's lanes once for all callers. Returns a function that finds the opening for a set of types. */
+/**
+ * Reads the queue's lanes once for all callers. Returns a function that tells what a claim for the given task types
+ * could do.
+ */
 const readOpening = async (
   { sql, laneScans }: { readonly sql: Sql; readonly laneScans: LaneScans },
   queueRoom: QueueRoom,
@@ -48,9 +51,11 @@ const readOpening = async (
   if (room.ofQueue === 0) return () => Promise.resolve('none');
   const lanes = await findFirstLanes(queueRoom, 1);
   await admit(queueRoom, lanes);
-  // Polls can skip a long-blocked lane once its wait time is stored. Only a claim stores that time, so request a claim.
+  // If a key is blocked for a long time, ask for a claim. Only a claim stores the end of that wait on the key's lane,
+  // which lets later polls skip the lane.
   const lacksWait = lanes.some(({ limitKey }) => room.longWaitUntilMsOf(limitKey) !== null);
-  // During a yield, wake the callers for other types directly. `TypePoll` pauses between scans, and could miss it.
+  // During a yield, wake the callers that want other task types at once. The regular scan for ready types (`TypePoll`)
+  // takes breaks, so it might not wake them before the yield ends.
   const yielded = room.yields.current.find(({ limitKey }) => limitKey === wholeQueue);
   return async (types) => {
     if (lacksWait || (yielded !== undefined && yielded.types !== types?.digest)) return 'claim';

@@ -1,6 +1,6 @@
 /**
- * Finds the first tasks of the main lane that their limit keys let start (L3). Refused tasks in front of them are
- * parked, which moves them into the lanes of their keys (see `key-lanes.ts`).
+ * Finds the first tasks in the main lane whose limit keys have room (L3). A task whose key has no room is called
+ * refused. Refused tasks at the front are parked, which moves them into the lanes of their keys (see `key-lanes.ts`).
  */
 import type { Keyed } from '@spool/thread-engine';
 import { idsOf } from '../../shared/collections.js';
@@ -10,14 +10,17 @@ import { QueueSeparated } from '../transaction/batch-errors.js';
 import { type LockedReady, lockInMainLane, type Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** Tasks are parked in steps. Each number is how many index entries a step checks after the locked tasks. */
+/** Tasks are parked in steps. Each number is how many index entries one step looks ahead for more tasks to park. */
 const firstSteps = [100, 400];
 /**
  * How many index entries the last parking step checks. The number is bounded because the queue's other claims are
  * waiting. It is lower if there are many keys, because writing a lane's row costs more than parking a task.
  */
 const lastStep = { fewKeys: 10, ofFewKeys: 4_000, ofManyKeys: 1_000 } as const;
-/** If a claim fails to scan past a backlog, later claims only park tasks for that scan's duration times this factor. */
+/**
+ * If a backlog of refused tasks is too long to scan past, claims stop trying for a while and only park tasks. That
+ * pause is this multiple of the failed scan's duration.
+ */
 const restFactor = 10;
 /** Bounds the scan past refused tasks: the number of rounds, and the entries checked for full keys in each round. */
 const passing = { rounds: 5, entries: 1_000 } as const;
@@ -53,7 +56,8 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
       longBacklogs.add(queue.name, restFactor * (performance.now() - startedAtMs));
     allowed = behind.tasks;
   }
-  // Skip parking after a partial result. The worker will ask again and find nothing, and that claim can do the parking.
+  // Skip parking if the claim found some tasks but fewer than it wanted. The worker will ask again and find nothing,
+  // and that claim can do the parking.
   if (allowed.length === 0 || allowed.length === wanted) {
     for (const { limitKey } of front.tasks) if (limitKey !== null) seenKeys.add(limitKey);
     await park(
@@ -65,7 +69,10 @@ export const lockUnrefused = async (selection: Selection): Promise<LockedReady> 
   return { tasks: allowed, end: allowed.length > 0 ? 'stopped' : 'unfinished' };
 };
 
-/** Parks the refused tasks in `first` and in the next `entries` index entries. Returns the parked tasks' limit keys. */
+/**
+ * Parks the tasks whose limit keys have no room, among `first` and the `entries` index entries after them. Returns the
+ * parked tasks' limit keys.
+ */
 const park = async (
   selection: Selection,
   first: readonly ReadyTask[],

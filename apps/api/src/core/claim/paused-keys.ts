@@ -32,8 +32,9 @@ const readPausedKeys = async ({ sql, cache }: TaskTransaction, queue: QueueRecor
 };
 
 /**
- * Builds the room for a queue that has paused keys but no limits. If the cached keys are stale, the claim notices when
- * it rereads the queue's row after locking. A pause with an end time is always read again, together with the clock.
+ * Builds the room for a queue that has paused keys but no limits. The paused keys come from a cache. If that is stale,
+ * the claim notices when it rereads the queue's row after locking. A pause with an end time is always reread, because
+ * it must be compared with the database's clock.
  */
 export const roomWithPauses = async (
   transaction: TaskTransaction,

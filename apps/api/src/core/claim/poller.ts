@@ -14,7 +14,7 @@ import { TypePoll } from './type-poll.js';
 export const pollEveryMs = 50;
 /** With fewer long polls than this, reading every queue costs no more than finding the idle queues first. */
 const findsIdleFrom = 3;
-/** The time that a poll may spend on finding task types. The next poll continues with the next queue. */
+/** How long one poll may spend finding which task types are ready. The next poll continues where it stopped. */
 const typePollMs = 25;
 
 /** A long poll on a queue that is not paused. `waitMs` is the time until the next task in the main lane is due. */
@@ -39,7 +39,10 @@ export class Poller {
     this.idleQueues = new IdleQueues(database, cache.bookmarks);
   }
 
-  /** Updates the states of these callers. Returns the time until the next poll, which is short if a task falls due. */
+  /**
+   * Updates the state of each long poll. Returns the delay until the next poll: the usual interval, or less if a task
+   * becomes due before then.
+   */
   async poll(all: readonly LongPollQueue[]): Promise<number> {
     const { idle, waits: known } =
       all.length < findsIdleFrom ? noneIdle : await this.idleQueues.find(() => queueIdsOf(all));

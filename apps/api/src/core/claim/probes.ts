@@ -18,9 +18,7 @@ import { lockInAllLanes } from './key-lanes.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/**
- * How long a due probe is held back for workers of other task types. Other replicas poll several times in this time.
- */
+/** How long a due probe is held back for workers of other task types. It spans several polls by other replicas. */
 const yieldMs = 250;
 const entriesSearchedForTypes = 1_000;
 
@@ -33,7 +31,8 @@ export const lockProbe = async (
   const candidates = await lockInAllLanes({ ...selection, wanted: probeCandidates(breaker) });
   const probe = chooseProbe(breaker, candidates.tasks);
   if (probe === undefined) return candidates;
-  // Another task type may have a task that was not probed recently. Give that type's workers time to claim it.
+  // If this task was already a recent probe, a task of another type may be a better choice. Give that type's workers
+  // time to claim it.
   const mayYield = selection.types !== undefined && dueForMs < yieldMs && wasProbed(breaker, probe.id);
   if (mayYield && (await hasUnprobed(selection, breaker)))
     return { tasks: [], end: 'stopped', retryInMs: yieldMs - dueForMs };

@@ -24,7 +24,10 @@ interface Shares {
 export interface Reservations {
   /** The reserved members by the key of their thread. */
   readonly members: ReadonlyMap<string | null, readonly ReservedMember[]>;
-  /** A `performance.now()` time. The reservations reflect every command that was acknowledged before then (A4). */
+  /**
+   * When the reservations were checked, by `performance.now()`. They reflect every change, such as a pause or a
+   * deletion, that Spool acknowledged before then (A4).
+   */
   readonly confirmedAtMs: number;
 }
 
@@ -37,8 +40,9 @@ interface Wish {
 }
 
 /**
- * Reserves the next members of each claimed task's thread for the same worker (A2, A7). Like the claim, this locks no
- * thread and waits for no row. It locks the members, so that an enqueue which replaces a member sees the lease.
+ * Reserves the next tasks of each claimed task's thread for the same worker (A2, A7). Like the claim, this locks no
+ * thread and waits for no row. It does lock the reserved tasks, so that an enqueue that wants to replace one of them
+ * (`dedupMode`) sees the reservation.
  */
 export const reserveMembers = async (
   { sql, cache }: TaskTransaction,
@@ -50,7 +54,8 @@ export const reserveMembers = async (
   const wishes = requests.flatMap((request, index) => wishesOf(request, shares[index] ?? [], queueNow));
   if (wishes.length === 0 || !room.mayReserve) return noReservations;
   const { id } = queueNow.queue;
-  // This read flushes the exchange's queued writes, so that they do not use up the reservations' short validity.
+  // This read only serves to flush the transaction's queued writes. Reservations are valid for a short time from
+  // `confirmedAtMs`, and the writes should not use up that time.
   if (wishes.length > 1) await readClock(sql);
   const confirmedAtMs = performance.now();
   const [found, queues] = await Promise.all([
@@ -85,8 +90,9 @@ const wishesOf = (
 };
 
 /**
- * Finds the members that each claimed task could reserve. The search normally starts at the claimed task's time. If
- * that task is pinned, other members may have earlier times, so its thread is searched from the beginning.
+ * Finds the tasks that could be reserved behind each claimed task. The search normally starts at the claimed task's
+ * scheduled time. A pinned task is the head even if other tasks have earlier times, so its thread is searched from the
+ * beginning.
  */
 const findReservable = async (
   sql: Sql,

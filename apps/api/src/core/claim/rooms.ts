@@ -65,7 +65,7 @@ export const readRooms = async (
 export const readRoom = async (sql: Sql, queue: QueueRecord): Promise<StoredRoom> =>
   (await readRooms(sql, [queue])).rooms.get(queue.id) ?? unlimitedRoom(queue);
 
-/** Writes the tokens, probes and yields of a claim. Slots need no write, because each lease is a slot. */
+/** Stores the rate tokens, probes and yields of a claim. Slots need no write, as they are counted from the leases. */
 export const storeRooms = (sql: Sql, rooms: ReadonlyMap<number, Room>): void => {
   const all = [...rooms];
   storeBreakers(

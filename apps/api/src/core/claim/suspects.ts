@@ -16,8 +16,9 @@ export class Suspects {
   private readonly rooms = new Map<string, SuspectRoom>();
 
   /**
-   * `given` maps a holder (a worker, or a queue's push endpoint) to the suspects that it may still take. It covers the
-   * holders that got a suspect in this transaction, because their new leases are not in the database yet.
+   * `given` is shared by all claims in the transaction. It lists each holder (a worker, or a queue's push endpoint)
+   * that has just got a suspect, with the kind of suspects that it may still take. The database cannot tell that yet,
+   * because the new leases have not been inserted.
    */
   constructor(
     queueId: number,
@@ -46,8 +47,8 @@ export class Suspects {
   }
 
   /**
-   * Divides the tasks among the requests, and stores which holder gets a suspect. A task can become a suspect between
-   * its read and its lock. Such a task is left out unless a holder may take it.
+   * Divides the tasks among the requests, and records which worker or push endpoint gets a suspect. A task can become a
+   * suspect between being read and being locked. It is then left out, unless one of the callers may take it.
    */
   share(sql: Sql, tasks: readonly ReadyTask[]): ReadyTask[][] {
     const shares = shareOut(tasks, this.requests, this.rooms);

@@ -9,7 +9,7 @@ export type Share = readonly ClaimedTask[] | null;
 export class Waiter {
   readonly traces = currentTraces();
   readonly response: Promise<Share>;
-  /** Whether a transaction has found nothing for this caller. */
+  /** Whether this caller has already found no task available, and so may be sent an empty response. */
   hasFoundNothing = false;
   private mayWait: boolean;
   private timer: NodeJS.Timeout | undefined;
@@ -39,7 +39,7 @@ export class Waiter {
     return this.mayWait && !this.hasLeft;
   }
 
-  /** Calls back once, when the wait ends or the caller disconnects. */
+  /** Calls `callback` when the wait times out, and when the caller disconnects. */
   onWaitEnd(callback: () => void): void {
     const end = (): void => {
       this.endWait();

@@ -56,9 +56,9 @@ const askedOf = ({ requests }: ClaimGroup): number => requests.reduce((sum, { ma
 const reportedOf = ({ items, running }: Reports): number => sizeOfItems(items) + running.length;
 
 /**
- * A worker with many free slots asks for many tasks, even if its queue has only a few. If such claims counted as large,
- * no queue of such workers would share a transaction. So after a claim has found at most `fewTasks`, the next claims
- * are expected to find no more.
+ * If a claim finds at most this many tasks, the group's next claims are expected to be small too, however many tasks
+ * they ask for. Workers with many free slots always ask for many tasks. Without this estimate, their claims would all
+ * count as too large to share a transaction.
  */
 const fewTasks = maxSharedWeight / 4;
 const fewTasksForMs = 1_000;
@@ -133,9 +133,11 @@ export class WorkerCalls {
   }
 
   /**
-   * Returns the queue name to batch a settle call under. The call names no queue, and the cache knows the queue only if
-   * this replica handed out the first task. Otherwise a small call uses that task's id as the name, so that it can
-   * still get a separate transaction. All large calls share one name.
+   * Returns the queue name under which a settle call is batched. The call itself names no queue, so this looks up its
+   * first task in the cache, which has only tasks that this replica handed out.
+   *
+   * On a cache miss, the name is a placeholder. A small call gets a name of its own, so that it can still be moved to a
+   * separate transaction. All large calls share one name.
    */
   private queueOf(items: readonly SettleItem[]): string {
     const { cache } = this.transactions;

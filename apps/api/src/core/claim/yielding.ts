@@ -10,10 +10,13 @@ import type { TypeFilter } from '../transaction/type-scans.js';
 import type { LockedReady, Selection } from './main-lane.js';
 import { admit } from './rooms.js';
 
-/** Bounds the search for skipped tasks: the lanes to read, and the entries to read in addition to the claimed tasks. */
+/**
+ * Bounds the search for tasks of other types that a claim has skipped: how many lanes it reads, and how many index
+ * entries beyond the number of claimed tasks.
+ */
 const searched = { lanes: 20, entries: 100 } as const;
 
-/** Locks tasks with `lock`, but leaves the last slot or token of a limit free while that limit is yielded. */
+/** Locks tasks with `lock`, but leaves a limit's last slot or token free during a yield. May also start a yield. */
 export const lockYielding = async (
   selection: Selection,
   types: TypeFilter,
@@ -35,8 +38,9 @@ export const lockYielding = async (
 };
 
 /**
- * Starts a yield for each limit whose last slot or token would go to a task that overtakes a skipped task. A skipped
- * task counts only if its own limit key would let it start.
+ * Starts a yield for each limit whose last slot or token this claim would take while an earlier task of another type is
+ * waiting. That earlier task counts only if its own limit key has room. `lastTasks` maps each limit to the task that
+ * would use it up.
  */
 const startYields = async (
   selection: Selection & { readonly types: TypeFilter; readonly passedLanes: ReadonlySet<string> },
@@ -45,7 +49,8 @@ const startYields = async (
 ): Promise<void> => {
   const { transaction, queue, room, types, passedLanes } = selection;
   const mayYield = (key: string): boolean => lastTasks.has(key) && room.yields.mayStart(key);
-  // Tasks of a full key are parked, so to decide on yielding a key's limit it is enough to search that key's lane.
+  // Choose the lanes to search. The queue's limit concerns all lanes. A key's limit concerns only that key's lane,
+  // because the tasks of a full key are parked there.
   const lanes = [...passedLanes]
     .filter((lane) => mayYield(wholeQueue) || mayYield(lane))
     .slice(0, searched.lanes);
@@ -53,7 +58,7 @@ const startYields = async (
   if (lanes.length === 0 || last === undefined) return;
   const search = { queueId: queue.id, lanes, last, entries: tasks.length + searched.entries };
   const found = await findPassed(transaction.sql, search, types);
-  // If the search hit its bound, assume that the next unread task could start.
+  // If the search was cut off, there may be more skipped tasks. Assume that one of them could start.
   const unseen = found
     .slice(searched.entries - 1, searched.entries)
     .map((task) => ({ ...task, limitKey: null }));
