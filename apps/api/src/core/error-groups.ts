@@ -134,8 +134,9 @@ const findMisquoted = async (sql: Sql, groups: readonly ErrorGroup[]): Promise<U
 };
 
 /**
- * Applies up to `limit` journal entries to the error groups, and returns how many it applied. A lock allows only one
- * such fold at a time across all replicas, so each fold sees everything committed before it got the lock.
+ * Applies (folds) up to `limit` entries from the journal of DLQ changes to the error groups, and returns how many it
+ * applied. A lock allows only one fold at a time across all replicas, so each fold sees everything committed before it
+ * got the lock.
  */
 const foldErrorGroups = async (sql: Sql, limit: number): Promise<number> => {
   await holdGroupFold(sql);

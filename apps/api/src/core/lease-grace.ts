@@ -20,8 +20,8 @@ interface LeaseTimes {
 }
 
 /**
- * After an outage, expired leases get a grace in which their workers can renew them (R7). This class detects outages by
- * the gaps between this replica's commits.
+ * After an outage, expired leases get a grace period in which their workers can still renew them (R7). This class
+ * treats a long gap between this replica's commits as an outage.
  */
 @Injectable()
 export class LeaseGrace implements OnApplicationBootstrap {
@@ -49,7 +49,7 @@ export class LeaseGrace implements OnApplicationBootstrap {
     return isInGrace(this.grace, nowMs - startedAtMs, performance.now(), nowMs - expiresAtMs);
   }
 
-  /** Whether a lease expired so long ago that it is a problem, even if the grace covers it. */
+  /** Whether a lease expired so long ago that operators must be told, even if the grace period still protects it. */
   isOverdue({ expiresAtMs }: LeaseTimes, nowMs: number): boolean {
     return isOverdueLease(this.grace, nowMs - expiresAtMs, performance.now());
   }

@@ -34,9 +34,7 @@ export const toTermsResponse = ({ reason, setBy, sinceMs, untilMs }: StoredTerms
   until: untilMs === Infinity ? null : isoTime(untilMs),
 });
 
-/**
- * Returns the `override` field for a cause if the limit comes from the key's override, and otherwise an empty object.
- */
+/** Returns `{ override }` if this limit was set by an override for the key, and otherwise `{}`. */
 const ownLimitOf = (room: StoredRoom, key: string, limit: keyof Limit): Pick<Cause, 'override'> => {
   const own = room.overrideOf(key).limits;
   return own?.[limit] === undefined ? {} : { override: toTermsResponse(own) };
@@ -94,7 +92,10 @@ export const explainLimits = async (
   return causes;
 };
 
-/** Replaces a thread's `ready` step with a waiting step if the head's limit key is paused (L10). */
+/**
+ * Corrects `step`, the forecast of when a thread continues. If it says `ready` but the head's limit key is paused, the
+ * result says that the thread waits for the pause to end (L10).
+ */
 export const unlessKeyPaused = async (
   sql: Sql,
   step: NextStep,

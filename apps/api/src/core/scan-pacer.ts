@@ -27,8 +27,8 @@ export class ScanPacer {
   }
 
   /**
-   * Awaits a page of search results, then pauses if the search ran out of time. The pause holds no connection. First
-   * pages, last pages and full pages are never delayed.
+   * Awaits a page of search results. If the search ran out of time before filling the page, this pauses before
+   * returning it, without holding a connection. First pages, last pages and full pages are never delayed.
    */
   async pace<Found extends Page<unknown>>(
     { cursor, limit }: { readonly cursor?: string | undefined; readonly limit: number },

@@ -1,6 +1,6 @@
 import { DatabaseUnavailable } from '../../database/database-error.js';
 
-/** How long a transaction may wait for one of these connections. It matches the pool's own timeout. */
+/** How long a transaction may wait for its turn in {@link BlockedConnections}. It matches the pool's own timeout. */
 export const maxWaitMs = 10_000;
 
 interface Waiting {
@@ -22,7 +22,7 @@ export class BlockedConnections {
     this.max = Math.max(1, Math.floor(poolSize / 2));
   }
 
-  /** Throws `unavailable` if no connection becomes free in time. */
+  /** Runs `work` once the queue may use a connection. Throws `unavailable` if none becomes free in time. */
   async use<Result>(queueName: string, work: () => Promise<Result>): Promise<Result> {
     await new Promise<void>((resolve, reject) => {
       const timer = setTimeout(() => {

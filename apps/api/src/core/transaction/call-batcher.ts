@@ -10,7 +10,8 @@ interface CallBatcherOptions<Call> {
   readonly batchSize: number;
   readonly batchesAtOnce: number;
   /**
-   * Used instead of `batchesAtOnce` once the pending calls fill a quarter of a batch, as more merging gains nothing.
+   * The limit on concurrent batches once the pending calls fill a quarter of a batch. It replaces `batchesAtOnce` then,
+   * because waiting to merge more calls would gain nothing.
    */
   readonly largeBatchesAtOnce: number;
   /** Whether a batch that failed with this error did nothing, so that its calls may run again one by one. */
@@ -37,8 +38,8 @@ const maxGatherMs = 20;
 
 /**
  * Merges concurrent calls into batches, in arrival order. If no batch is running, a call starts at once. Much of a
- * batch's cost is fixed, so a further batch waits until it has as many calls as the running batches. If a batch fails
- * without any effect, its calls are retried one by one, so that only the faulty call gets the error.
+ * batch's cost is fixed, so an additional batch waits briefly until as many calls are pending as are running. If a
+ * batch fails without any effect, its calls are retried one by one, so that only the faulty call gets the error.
  */
 export class CallBatcher<Call, Result> {
   private readonly pending: PendingCall<Call, Result>[] = [];

@@ -1,8 +1,9 @@
 import { blockCount, shardsPerBlock } from '../../store/queues/shard-blocks.js';
 
 /**
- * Gives each running transaction of this replica its own shard of the counters, so that transactions wait for each
- * other's counter rows only when two replicas use the same block of shards.
+ * Each queue's counters are spread over several rows, called shards. A replica uses one block of shards, and this class
+ * gives each running transaction its own shard from that block. Transactions then contend for counter rows only if two
+ * replicas use the same block.
  */
 export class CounterShards {
   /**

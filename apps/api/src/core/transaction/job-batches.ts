@@ -12,7 +12,10 @@ export interface JobWork<Item> {
   readonly onFailure: (item: Item, error: unknown) => unknown;
 }
 
-/** The queue name that all jobs share in `BlockedConnections`. The space keeps it distinct from real queue names. */
+/**
+ * `BlockedConnections` limits connections per queue, and all jobs count as one queue with this name. The space keeps it
+ * distinct from real queue names.
+ */
 const allJobs = 'the jobs';
 /** Backlogs below this size skip `findUntaken`, because they are usually finished before another replica finds them. */
 const smallestBacklog = 50;
@@ -35,7 +38,10 @@ export class JobBatches<Item> {
     return items.filter((item) => !this.waitingKeys.has(this.work.keyOf(item)));
   }
 
-  /** Returns how much was done. `backlogSize` also counts items beyond this batch. Throws when the database is down. */
+  /**
+   * Processes the due items, and returns how much work was done. `backlogSize` is the total number of due items,
+   * including those outside this batch. Throws if the database is down.
+   */
   async run(due: readonly Item[], backlogSize = due.length): Promise<number> {
     const items = this.withoutWaiting(backlogSize < smallestBacklog ? due : await this.withoutTaken(due));
     const [first] = items;

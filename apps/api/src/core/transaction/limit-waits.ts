@@ -1,4 +1,7 @@
-/** How long claims avoid waiting for locks. This outlasts the 20 seconds for which a frozen replica keeps its locks. */
+/**
+ * How long claims avoid waiting for locks after one such wait has failed. It exceeds the 20 seconds for which a frozen
+ * replica keeps its locks.
+ */
 const cautiousForMs = 30_000;
 
 /**
@@ -17,7 +20,7 @@ export class LimitWaits {
   /** At most `maxWaiting` transactions may wait at once. This protects the pool until a frozen replica is detected. */
   constructor(private readonly maxWaiting = Infinity) {}
 
-  /** Whether a frozen transaction may hold the limits or the lanes of a queue. */
+  /** Whether a frozen replica may be holding the locks on this queue's limits or lanes. */
   mayBeFrozen(queueId: number): boolean {
     return (
       this.cautiousUntilMs > 0 && !this.movingIds.has(queueId) && performance.now() < this.cautiousUntilMs

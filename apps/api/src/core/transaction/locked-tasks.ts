@@ -18,12 +18,13 @@ import type { TaskTransaction } from './task-transactions.js';
  * same goes for the rows inserted when a task moves to `dead_tasks` or `finished_tasks`.
  *
  * There are three exceptions:
- * - A dequeue skips locked rows in `tasks`, so it never waits there. It may therefore lock tasks after the leases that
- *   an exchange ends, and after rows in `breakers`, `rate_buckets` and `suspect_holders`.
- * - Choosing a thread's head may lock another member of the locked thread after the leases. Only a claim can hold that
- *   row, and a claim never waits for a thread.
- * - A transaction knows only at its end whether it stored an exact number, so it raises `schema_floor` last for that
- *   feature. This can deadlock with the installation's first use of another feature, and is then retried.
+ * - A claim may lock `tasks` after `leases` (in an exchange), `breakers`, `rate_buckets` and `suspect_holders`. That is
+ *   safe, because it skips locked tasks instead of waiting for them.
+ * - Choosing a thread's head may lock another task of the locked thread after `leases`. Only a claim can hold that
+ *   task's lock, and a claim never waits for a thread.
+ * - The first use of exact numbers in a payload or result is recorded in `schema_floor` last, because it is known only
+ *   at the end of the transaction. This can deadlock with the installation's first use of another feature, and is then
+ *   retried.
  */
 export const lockOrder = [
   'primary_server',
@@ -90,7 +91,7 @@ export type Outcome =
       readonly id: string;
       readonly scheduledAtMs: number;
       readonly attempt: number;
-      /** A restored task takes the front of its thread again (R26). */
+      /** Set if a cancelled task is restored to the front of its thread, where it was before (R26). */
       readonly takesFront?: boolean;
     }
   | {
@@ -100,10 +101,10 @@ export type Outcome =
       readonly isCancelled?: true;
     };
 
-/** A locked live task with its lease, or null if it is not running. */
+/** A locked live task. `lease` is null if the task is not running. */
 export interface LockedTask extends LiveTask {
   readonly lease: Lease | null;
-  /** If a worker reports several members at once, this is each member's equal share of the total run time (A3). */
+  /** If a worker settles several tasks of one lease at once, this is their total run time divided equally (A3). */
   readonly sharedRunMs?: number;
 }
 
@@ -139,11 +140,17 @@ export const loadLockedTasks = async (
 /** Live tasks whose queues and threads are known, so that all their rows can be locked in one round trip. */
 export interface LocatedTasks {
   readonly locations: readonly TaskLocation[];
-  /** Null if no task is expected to end. Then neither forward targets nor the threads' next members are read. */
+  /**
+   * The queues that dead tasks are forwarded to. Null if no task is expected to end, in which case the next task of
+   * each thread is not read either.
+   */
   readonly forwardTargets: ForwardTargets | null;
 }
 
-/** The first step of {@link loadLockedTasks} for leased tasks. It usually sends no statement. */
+/**
+ * The first step of {@link loadLockedTasks} for leased tasks. It finds their queues and threads, and locks any queues
+ * that they would be forwarded to on death. Thanks to the cache, it usually sends no statement.
+ */
 export const locateLeased = async (
   transaction: TaskTransaction,
   ids: readonly string[],
@@ -203,8 +210,8 @@ const lockRows = async (
 };
 
 /**
- * Locks the rows, then reads each thread's next member in a second round trip. The search can then start at the time
- * stored in the thread's row, and skip deleted index entries that the database has not purged yet.
+ * Locks the rows, then finds each thread's next task in a second round trip. By then the thread's `line_start` is
+ * known, so the search can begin there and skip deleted index entries that the database has not purged yet.
  */
 const lockRowsThenOthers = async (
   sql: Sql,
@@ -227,7 +234,7 @@ const exclusionsOf = (locations: readonly TaskLocation[]): MemberExclusion[] => 
   return exclusions;
 };
 
-/** Sets `lease` on each task. The tasks are modified in place, because copying them costs more than reading them. */
+/** Sets `lease` on each task, in place. Copying the tasks would cost more than it took to read them. */
 export const withLeases = (
   tasks: ReadonlyMap<string, LiveTask>,
   leases: ReadonlyMap<string, Lease>,

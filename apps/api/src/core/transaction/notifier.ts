@@ -29,7 +29,7 @@ export class Notifier {
     for (const listener of this.slotListeners) listener(queueId);
   }
 
-  /** Calls `listener` when an operation has a next step. */
+  /** Calls `listener` when a bulk operation has work to do. */
   onOperation(listener: Listener<[]>): void {
     this.operationListeners.add(listener);
   }
@@ -38,7 +38,7 @@ export class Notifier {
     for (const listener of this.operationListeners) listener();
   }
 
-  /** Calls `listener` when this replica changes or comes across a push queue. */
+  /** Calls `listener` when this replica changes a push queue, or discovers that one exists. */
   onPush(listener: Listener<[]>): void {
     this.pushListeners.add(listener);
   }

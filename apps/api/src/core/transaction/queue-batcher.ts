@@ -9,9 +9,11 @@ import { Marks } from './marks.js';
 import { separatedMs, type SeparatedQueues } from './separated-queues.js';
 
 /**
- * Which other calls may share a transaction with a call. Calls for queues that this replica has not read yet are
- * batched separately. In a flood of such calls most of the queues do not exist, and each refusal would otherwise roll
- * back the calls for known queues.
+ * Which calls may share a transaction with a given call:
+ * - `all-queues`: calls for any known queue.
+ * - `unknown-queues`: calls for queues that this replica has not read yet. In a flood of such calls most of the queues
+ *   do not exist, and each refusal rolls back the transaction, so they are kept apart from known queues.
+ * - `own-queue`: only calls for the same queue.
  */
 export type Sharing = 'all-queues' | 'unknown-queues' | 'own-queue';
 
@@ -21,7 +23,10 @@ export interface QueueBatcherOptions<Call> {
   readonly keyOf?: (call: Call) => string;
   /** The most tasks that a call can handle. This bounds the size of a transaction. */
   readonly sizeOf: (call: Call) => number;
-  /** How many tasks a call will probably handle. This decides whether the call is shared, and defaults to `sizeOf`. */
+  /**
+   * How many tasks a call will probably handle, which decides whether it is small enough to share a transaction.
+   * Defaults to `sizeOf`.
+   */
   readonly expectedSizeOf?: (call: Call) => number;
   readonly bytesOf: (call: Call) => number;
   readonly sharingOf: (call: Call) => Sharing;
@@ -44,8 +49,8 @@ export const bytesPerWeight = 2_048;
 /** After a shared transaction fails, each of its queues runs alone for this time, so only the faulty queue fails. */
 const afterFailureMs = 1_000;
 /**
- * A queue with many small calls runs alone for this time. Otherwise its calls would be split between shared
- * transactions and its own, which doubles the transactions.
+ * How long a queue gets its own transactions after many small calls have together exceeded `maxSharedWeight`. Otherwise
+ * its calls would be split between shared and separate transactions, doubling their number.
  */
 const whenBusyMs = 500;
 /** The most tasks that the transactions of one queue handle at once on a replica (L8). */
@@ -106,7 +111,8 @@ export class QueueBatcher<Call extends object, Result> {
     const open = this.openByQueue.get(queueName) ?? { weight: 0, shared: new Set() };
     this.openByQueue.set(queueName, open);
     open.weight += weight;
-    // Only small calls mark the queue as busy. A large call runs separately anyway, and predicts nothing about others.
+    // If small calls have piled up, separate the queue for a while. A single large call does not trigger this: it runs
+    // separately anyway, and says nothing about the calls that follow.
     if (weight <= maxSharedWeight && open.weight > maxSharedWeight) this.separated.add(queueName, whenBusyMs);
     try {
       const sharing = open.weight > maxSharedWeight || this.isApart(entry) ? 'own-queue' : sharingOf(call);
@@ -175,17 +181,18 @@ export class QueueBatcher<Call extends object, Result> {
   }
 
   /**
-   * Runs calls of one queue. If the stall watch interrupts their wait for a lock, they run again on one of the
-   * connections that may block (`BlockedConnections`).
+   * Runs one queue's calls in their own transaction. If that is interrupted while waiting for a lock, it is retried
+   * through `BlockedConnections`, where it is allowed to wait.
    */
   private async runOwn(entries: readonly Entry<Call>[]): Promise<ReadonlyMap<Entry<Call>, Result>> {
     const first = required(entries[0]);
     const open = required(this.openByQueue.get(first.queueName));
-    // Let the queue's calls in shared transactions finish first, or a full queue could overshoot its limit further
-    // (L8).
+    // With this many tasks pending, let the queue's shared transactions finish first. Otherwise concurrent enqueues
+    // could exceed the queue's `maxLive` by more than L8 allows.
     if (open.weight > maxSizeAtOnce) await Promise.allSettled(open.shared);
     if (!this.blocked.has(first.queueName) || this.options.skipsLocks?.(first.call) === true) {
-      // Only small batches are watched, because a statement of a large batch can take long without any lock.
+      // Only small batches are interrupted when they seem blocked. A large batch can be slow without waiting for a
+      // lock.
       const isSmall = entries.reduce((sum, { weight }) => sum + weight, 0) <= maxSharedWeight;
       const isWatched = isSmall && this.transactions.spansQueues;
       try {
@@ -217,7 +224,10 @@ export class QueueBatcher<Call extends object, Result> {
     return isBlocked(error);
   }
 
-  /** Records the refused calls' errors. A refusal rolls back the other calls too, so its queue is separated. */
+  /**
+   * Records the refused calls' errors. A refusal rolls back the other calls too, so the refused call's queue gets its
+   * own transactions for a while, if that queue exists.
+   */
   private refuse(
     entries: readonly Entry<Call>[],
     refused: CallsRefused,

@@ -35,16 +35,16 @@ export interface PausedKeys {
 export class RowCache {
   readonly typeScans = new TypeScans();
   readonly laneScans = new LaneScans();
-  /** The queues in which so many tasks of full limit keys are at the front that a claim cannot scan past them. */
+  /** The queues whose front has more blocked tasks (their limit keys are full) than a claim can scan past. */
   readonly longBacklogs = new Marks();
   readonly bookmarks = new Bookmarks();
-  /** The features that this replica has recorded in `schema_floor`, which keeps older replicas from serving. */
+  /** The features that this replica has recorded as in use in `schema_floor`. Replicas that lack them stop serving. */
   readonly features = new Set<Feature>();
   private readonly queuesById = new Map<number, NotedQueue>();
   private readonly queuesByName = new Map<string, NotedQueue>();
   private readonly locations = new Map<string, TaskLocation & Noted>();
   private readonly pausedKeys = new Map<number, PausedKeys & Noted>();
-  /** New entries get this time instead of the current time, which saves a read of the clock for each task. */
+  /** When `prune` last ran. New entries are stamped with this time, which saves reading the clock for each task. */
   private prunedAtMs = performance.now();
 
   /** Evicts old entries. This is needed because replicas are not told when others end a task or delete a queue. */

@@ -15,7 +15,10 @@ import { addWorkerAttempts, type WorkerCounts } from '../../store/leases/worker-
 import { UnwrittenAttempts } from './unwritten-attempts.js';
 import { WorkerTally } from './worker-tally.js';
 
-/** The current time in whole seconds. Chart intervals start on whole seconds, and each needs a row to show a depth. */
+/**
+ * The current time in whole seconds, used to flush again in each new second. A chart interval starts on a whole second,
+ * and shows a queue's depth only if a row was written during that interval.
+ */
 const secondOfNow = (): number => Math.floor(Date.now() / 1_000);
 const empty: Depths = { depth: 0, inProgress: 0, dead: 0 };
 
@@ -63,7 +66,7 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
     if (!isWritten || secondOfNow() !== this.flushedInSecond) await this.flush();
   }
 
-  /** Writes what was recorded, and the present depths; concurrent calls share a flush. */
+  /** Writes the buffered statistics and each queue's current task counts. Concurrent calls share one flush. */
   async flush(): Promise<void> {
     this.flushing ??= this.write().finally(() => {
       this.flushing = null;
@@ -91,7 +94,7 @@ export class QueueStatsRecorder implements OnApplicationShutdown {
       });
       this.flushedInSecond = second;
     } catch (error) {
-      // The commit may have succeeded, and keeping these numbers would then count them twice.
+      // Keep the statistics for the next flush, unless the commit may have succeeded, as they would then count twice.
       if (error instanceof CommitOpen) throw error;
       this.unwritten.addAll(taken);
       this.attempts.addAll(attempts);

@@ -34,7 +34,7 @@ export class TaskTransaction {
   readonly stats = new QueueStats();
   readonly attempts = new UnwrittenAttempts();
   readonly workerCounts: WorkerCounts[] = [];
-  /** Steps of tasks that belong to a trace. */
+  /** What happened to traced tasks, such as a wait or a completion. These steps become spans after the commit. */
   readonly steps: TaskStep[] = [];
   readonly ready = new ReadyNotices();
   /** The limited queues in which the transaction has ended a lease. */
@@ -48,7 +48,7 @@ export class TaskTransaction {
   followUps = 0;
   readonly newFeatures: Feature[] = [];
   storesFirstExactNumber = false;
-  /** What to do if the transaction commits after a stall, when its callers have already got an error. */
+  /** Cleanup to run if the commit hangs, and then succeeds after the callers have been sent an error. */
   readonly afterLateCommit: ((transactions: TaskTransactions) => Promise<unknown>)[] = [];
 
   constructor(
@@ -74,8 +74,8 @@ export class TaskTransaction {
   }
 
   /**
-   * Checks a stored payload or result for exact numbers. Older replicas would alter such numbers, so the first use must
-   * raise the schema floor (N6).
+   * Checks a payload or result for numbers that only `Spool-Numbers: exact` preserves. Older replicas would alter such
+   * numbers, so the first use is recorded in `schema_floor`, which stops those replicas from serving (N6).
    */
   noteStored(json: string | null): void {
     if (json === null || this.storesFirstExactNumber || this.cache.features.has('exactNumbers')) return;
@@ -84,9 +84,9 @@ export class TaskTransaction {
 }
 
 /**
- * Whether a user would miss the transaction's changes if a failover lost its commit. The counters usually tell, with
- * two exceptions. An enqueue or a reschedule can change a task without moving a counter. Pruning and repairs do not
- * count, because their jobs repeat any work that is lost.
+ * Whether a user would miss the transaction's changes if a failover lost its commit. That is usually so if it changed a
+ * task counter. Enqueues and reschedules always count, because they can change a task without changing a counter.
+ * Pruning and repairs never count, because their jobs redo any lost work.
  */
 const changesTasks = ({ kind }: TransactionPurpose, { counters }: TaskTransaction): boolean =>
   kind === 'enqueue' || kind === 'reschedule' || (counters.hasMoves && kind !== 'prune' && kind !== 'repair');
@@ -111,16 +111,16 @@ export class TaskTransactions {
   }
 
   /**
-   * Whether the calls of different queues share transactions. On OceanBase such a transaction would span partitions,
-   * and in a Galera cluster it would collide with those of other nodes more often.
+   * Whether calls for different queues may share a transaction. False on OceanBase, where such a transaction would span
+   * partitions, and in a Galera cluster, where it would conflict with other nodes more often.
    */
   get spansQueues(): boolean {
     return this.database.isPipelined;
   }
 
   /**
-   * Runs `work` in a transaction, then notifies and records what it did. `work` may run several times, each time
-   * with a new transaction; see {@link Database.write}.
+   * Runs `work` in a transaction. After the commit, it notifies listeners and records statistics. `work` may run
+   * several times, each time with a new transaction; see {@link Database.write}.
    */
   async run<Result>(
     purpose: TransactionPurpose,
@@ -142,7 +142,8 @@ export class TaskTransactions {
       }, purpose),
     );
     const { transaction, result } = await writing.catch((error: unknown) => {
-      // If this cleanup fails too, the leases simply lapse, as they do after any commit with an unknown outcome.
+      // If the commit hangs, clean up in case it succeeds later. Should the cleanup fail, any leases that the
+      // transaction created simply lapse, as they do after any commit with an unknown outcome.
       if (error instanceof CommitOpen)
         this.finishLate(error, latest?.afterLateCommit ?? []).catch(() => undefined);
       throw error;

@@ -40,7 +40,7 @@ export interface LockedMembers {
   readonly leases: ReadonlyMap<string, Lease>;
   /** Maps a thread key to its earliest member outside `tasks`, or to null if it has none. Unread threads are absent. */
   readonly earliestOthers: ReadonlyMap<string, ThreadMember | null>;
-  /** The threads' current members that are not in `tasks`. Set this only if all of them have been read. */
+  /** Each thread's running task or head, unless it is in `tasks`. Set this only if it covers every thread. */
   readonly currentMembers?: ReadonlyMap<string, PlannedMember>;
 }
 
@@ -57,9 +57,9 @@ export interface ThreadPlans {
 }
 
 /**
- * Asks the engine what the changes do to each locked thread. A claim takes no thread lock, so it may be leasing a
- * current member that this transaction has not locked. If a plan would displace such a member, this locks the member,
- * reads its lease, and decides the thread again. A task that has just been claimed is therefore never displaced.
+ * Asks the engine what the changes do to each locked thread. Claims take no thread lock, so a concurrent claim may be
+ * leasing a thread's head. If a plan would displace a head that is not locked yet, this locks the head, reads its
+ * lease, and plans that thread again. A task that has just been claimed is therefore never displaced.
  */
 export const planThreads = async (
   transaction: TaskTransaction,
@@ -141,7 +141,10 @@ export const lineAfter = (
   decisions: thread.decisions,
 });
 
-/** Writes the pins that the plans change. Threads without a pinned member cost no statement. */
+/**
+ * Stores whether each thread's head is pinned, that is, kept at the front whatever its scheduled time. Sends no
+ * statement if no pin has changed.
+ */
 export const writePins = (
   sql: Sql,
   { plans }: ThreadPlans,
@@ -170,7 +173,10 @@ const currentOf = (
     : { inProgress: null, head: current };
 };
 
-/** Builds a search for the earliest unchanged member, for each thread whose plan needs that member. */
+/**
+ * Lists the threads for which the engine needs the earliest task that the batch does not change. Each entry has the ids
+ * of the changed tasks, which the search must exclude.
+ */
 const exclusionsOf = (
   batches: readonly ThreadBatch[],
   members: ReadonlyMap<string, Member>,
@@ -198,7 +204,7 @@ const loadEarliestOthers = async (
 };
 
 /**
- * Returns the next members that were prefetched with the locks and can be reused. The prefetch excluded the locked
+ * Reuses each thread's next task if it was prefetched when the rows were locked. The prefetch excluded the locked
  * tasks, so its result is valid only for a search that excludes exactly the same tasks.
  */
 const readAheadOf = (needed: readonly MemberExclusion[], locked: LockedMembers): EarliestOthers => {

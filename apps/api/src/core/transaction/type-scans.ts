@@ -58,7 +58,7 @@ export const withoutKeys = (filter: ScanFilter | undefined, refusedKeys: readonl
 export const includesFor = (ready: ReadyTypes, filter: TypeFilter | undefined): boolean =>
   filter === undefined || [...ready.keys()].some((type) => type === undefined || filter.has(type));
 
-/** Returns the lowest rank among the ready types that match the filter, or Infinity if no type matches. */
+/** Returns the earliest queue position (rank) among the ready types that match the filter, or Infinity if none does. */
 const earliestFor = (ready: ReadyTypes, filter: ScanFilter): number => {
   let firstRank = Infinity;
   for (const [type, rank] of ready)

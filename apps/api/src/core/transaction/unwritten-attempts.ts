@@ -27,7 +27,10 @@ const briefCauseOf = (error: ErrorTraits): RootCause | undefined => {
 
 /** Buffers the outcomes of attempts in memory, either for one transaction or for a replica between flushes. */
 export class UnwrittenAttempts {
-  /** Kept apart from the summaries, so that noting a completion costs only one assignment. */
+  /**
+   * The time of the last completion, by queue id. It is kept outside `summaries`, so that recording a completion costs
+   * only one assignment.
+   */
   private readonly completedAtMs = new Map<number, number>();
   private readonly summaries = new Map<number, AttemptSummary[]>();
 

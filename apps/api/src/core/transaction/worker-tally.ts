@@ -1,7 +1,10 @@
 import { minuteMs } from '../../shared/time.js';
 import { type AttemptCounts, otherWorkers, type WorkerCounts } from '../../store/leases/worker-attempts.js';
 
-/** The most workers that are counted by name, per queue and minute. Some callers send a new id with every call. */
+/**
+ * The maximum number of workers that are counted individually, per queue and minute. The limit is needed because some
+ * callers send a new worker id with every call.
+ */
 const mostWorkers = 1_000;
 
 type Counts = Record<keyof AttemptCounts, number>;
