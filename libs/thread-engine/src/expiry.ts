@@ -24,7 +24,9 @@ export const isExpiredAt = (
 /** A live task whose expiry has come. */
 export interface ExpiredTask {
   readonly isRunning: boolean;
-  /** Whether the task is reserved by the lease of its thread, so that a worker may have started it. */
+  /**
+   * Whether the lease of an earlier task in the thread has reserved this task, so that a worker may have started it.
+   */
   readonly isListed: boolean;
   /** Whether the task has no thread, or is the head of a thread that is not held and has no running member. */
   readonly isEligible: boolean;
@@ -36,7 +38,8 @@ export interface ExpiryPolicy {
 }
 
 /**
- * Decides what happens to an expired task (E1 to E4). If its death would hold the thread, the task waits for its turn.
+ * Decides what happens to an expired task (E1 to E4). If its death would put its thread on hold, the task dies only
+ * once it is next to run.
  */
 export const decideExpiry = (
   { isRunning, isListed, isEligible }: ExpiredTask,

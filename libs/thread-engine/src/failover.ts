@@ -1,7 +1,8 @@
 /** Which database server a replica writes to, and what a change of that server requires (ADR 54). */
 
 /**
- * The server that Spool writes to. The term grows with each change of server, so the higher term is the later primary.
+ * The database server that Spool writes to. `term` is a counter that grows with each change of server, so the primary
+ * with the higher term is the more recent one.
  */
 export interface Primary {
   readonly server: string;
@@ -19,10 +20,11 @@ export interface SeenServer {
 }
 
 /**
+ * How a Spool replica must treat the database server that it has reached:
  * - `current`: the replica may go on writing there.
  * - `read-only`: the replica may only read there.
- * - `stale`: a former primary that has not replicated from its successor.
- * - `new`: the replica must change to this server before it writes there.
+ * - `stale`: the server is a former primary that has not replicated from its successor.
+ * - `new`: the replica must adopt this server as its primary before it writes there.
  */
 export type ServerStanding = 'current' | 'read-only' | 'stale' | 'new';
 
@@ -44,15 +46,15 @@ export const standingOf = (own: Primary | null, seen: SeenServer): ServerStandin
 };
 
 /**
- * How long a replica waits before it changes to a new server. This outlasts a brief misrouting by a load balancer.
- * Together with the interval between two checks, a failover waits at most 10 seconds.
+ * How long a Spool replica waits before it switches to a new database server, in case a load balancer has only
+ * misrouted briefly. This wait plus the interval between server checks delays a failover by at most 10 seconds.
  */
 export const changeAfterMs = 9_000;
 
 /**
- * Whether a replica must wait before it changes to a `new` server. A write to a standby cannot be undone, and the
- * address may lead there only for a moment. No wait is needed if the replica's own server has been fenced, or if
- * another replica has made the change.
+ * Whether the database address may lead to a `new` server only for a moment. If so, the Spool replica must wait before
+ * it switches, because a write to a standby cannot be undone. No wait is needed if the replica's current server has
+ * been fenced (made read-only), or if another replica has already switched.
  */
 export const mayBeBlip = (own: Primary | null, seen: SeenServer, isOwnReadOnly: boolean): boolean => {
   if (namesItself(seen)) return false;
@@ -77,8 +79,8 @@ export const changeTo = (own: Primary | null, seen: SeenServer): ServerChange =>
 };
 
 /**
- * More ids per millisecond than any installation issues. Multiplying the current time by this number gives a 15-digit
- * id, which a double still represents exactly.
+ * An upper bound on the ids that any installation issues per millisecond. Multiplying the current time by this number
+ * gives a 15-digit id, which a double still represents exactly.
  */
 const idsPerMs = 100n;
 const marginAboveClock = 1_000_000_000_000n;

@@ -8,7 +8,9 @@ export interface BackoffPolicy {
   readonly jitter: number;
 }
 
-/** The delay after attempt number `attempt`, in whole milliseconds. `random` (0 to 1) fills the jitter. */
+/**
+ * The delay after attempt number `attempt`, in whole milliseconds. `random` (0 to 1) scales the delay's random part.
+ */
 export const backoffDelayMs = (policy: BackoffPolicy, attempt: number, random: number): number => {
   const grown =
     policy.type === 'fixed' ? policy.initialMs : policy.initialMs * policy.factor ** Math.max(0, attempt - 1);
@@ -55,7 +57,8 @@ export type DeadRoute = DeadLetterPolicy['mode'];
 
 /**
  * Decides where a dead task goes under its queue's policy (R6). With a retention of 0, `retain` discards the task. If
- * the queue to forward to is missing, the task is retained even then, because it has nowhere else to go (R13).
+ * the target queue of `forward` is missing, the task is retained whatever the retention, because it has nowhere else to
+ * go (R13).
  */
 export const decideDeadRoute = ({ mode, retentionMs, hasTarget }: DeadLetterPolicy): DeadRoute => {
   switch (mode) {

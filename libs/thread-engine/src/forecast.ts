@@ -15,7 +15,10 @@ import {
   type ThreadChange,
 } from './thread.js';
 
-/** A partial copy of a thread: the current member, the members to be changed, and the earliest remaining members. */
+/**
+ * A partial copy of a thread's live tasks (`members`): the running task or head, the tasks to be changed, and the
+ * earliest of the rest.
+ */
 export interface ThreadCopy {
   readonly members: readonly Member[];
   readonly currentId: string | null;
@@ -26,7 +29,7 @@ export interface ThreadCopy {
   readonly deadTaskId: string | null;
 }
 
-/** A change to simulate on a copy of a thread. The tasks of a restart are in the order in which they return (R29). */
+/** A change to simulate on a copy of a thread. For a restart, list the tasks in the order of their first runs (R29). */
 export type Proposal =
   | { readonly kind: 'hold' | 'release' | 'nothing' }
   | { readonly kind: 'delete'; readonly tasks: readonly Member[] }
@@ -41,8 +44,8 @@ export interface ThreadForecast {
   readonly after: string[];
   readonly isHeld: boolean;
   /**
-   * Each task that overtakes others, with the tasks it overtakes. A task also overtakes a restarted task if it was
-   * enqueued later but runs first.
+   * Each task that overtakes others, with the tasks that it overtakes. A restarted task counts as overtaken by any task
+   * that was enqueued after the dead original, but now runs first.
    */
   readonly overtakes: { readonly taskId: string; readonly passes: string[] }[];
 }

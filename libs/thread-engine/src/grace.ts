@@ -1,18 +1,22 @@
 /** A healthy replica commits at least every two seconds. A gap longer than this counts as an outage. */
 export const longestCommitGapMs = 5_000;
-/** Renewals are limited, so that a database which keeps failing cannot keep the lease of a dead worker for ever. */
+/**
+ * How many times consecutive outages may restart the grace period for expired leases. Without a limit, a database that
+ * keeps failing would keep the lease of a dead worker for ever.
+ */
 export const mostGraceRenewals = 2;
 /**
- * Workers keep a result for five minutes after the end of its lease, so no grace needs to cover an older lease. Without
- * this bound, a replica that keeps restarting would never end a lease.
+ * A lease that expired longer ago than this gets no grace period, because workers stop trying to report five minutes
+ * after the expiry. Each start of a replica begins a grace period, so without this bound a replica that keeps
+ * restarting would never end a lease.
  */
 export const longestGraceAfterExpiryMs = 360_000;
 /** A lease that still exists this long after its expiry is reported as a problem. */
 export const overdueAfterExpiryMs = 90_000;
 
 /**
- * The grace is the time after a replica's start or outage in which the replica ends no expired lease, so that workers
- * can still report (R7). All times are by the replica's own clock.
+ * A replica's grace period. For a while after its start or an outage, the replica ends no expired lease, so that
+ * workers can still report (R7). All times are by the replica's own clock.
  */
 export interface Grace {
   /** The length of the grace; 0 for no grace. */
@@ -41,8 +45,9 @@ const isInOutage = ({ committedAtMs }: Grace, nowMs: number): boolean =>
   nowMs - committedAtMs > longestCommitGapMs;
 
 /**
- * Restarts the grace period after an outage. Outages count as consecutive until the replica has run normally for a
- * while after a grace period, because only then has it had a chance to end expired leases.
+ * Restarts the grace period after an outage, at most `mostGraceRenewals` times for consecutive outages. That count
+ * resets once the replica has run normally for a while after a grace period, and so has had a chance to end expired
+ * leases.
  */
 const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
   const freeFromMs = Math.max(grace.startedAtMs + grace.lengthMs, grace.recoveredAtMs);
@@ -60,13 +65,16 @@ const graceAfterOutage = (grace: Grace, nowMs: number): Grace => {
     : recovered;
 };
 
-/** Only a commit ends an outage, because a database that is read-only or cannot commit still answers reads. */
+/**
+ * Records a successful commit, which ends any outage. A successful read would not be enough, because a database that is
+ * read-only or cannot commit still answers reads.
+ */
 export const graceAfterCommit = (grace: Grace, nowMs: number): Grace =>
   isInOutage(grace, nowMs) ? graceAfterOutage(grace, nowMs) : { ...grace, committedAtMs: nowMs };
 
 /**
- * Renews the grace after a failover. If the failover also leaves a gap between commits, the two count as one outage,
- * whichever the replica notices first.
+ * Restarts the grace period after a failover. A failover often also shows as a long gap between commits. The period
+ * then restarts only once, whether the replica notices the failover or the gap first.
  */
 export const graceAfterFailover = (grace: Grace, nowMs: number): Grace =>
   isInOutage(grace, nowMs) || nowMs - grace.startedAtMs <= longestCommitGapMs

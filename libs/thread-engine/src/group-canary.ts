@@ -7,11 +7,15 @@
 export interface CanaryTask {
   readonly threadKey: string | null;
   readonly outcome: 'restarted' | 'passed' | 'failed_again' | 'removed' | 'undone';
-  /** Whether the task died again, and the task or its latest restart is in the DLQ. */
+  /**
+   * Whether the task died again in the trial, and is in the DLQ. If it was restarted since, its latest restart counts.
+   */
   readonly isDead: boolean;
-  /** Set if somebody restarted the task after it died again, and that restart is live or has completed. */
+  /** Set if the task died in its trial, somebody restarted it once more, and that restart is live or has completed. */
   readonly restart?: 'running' | 'completed' | undefined;
-  /** Set if a task from an earlier trial also counts in the current trial, with the outcome of its latest restart. */
+  /**
+   * True if this task of an earlier trial also takes part in the current trial. Its latest restart gives its outcome.
+   */
   readonly isRetried?: boolean;
 }
 
@@ -39,7 +43,10 @@ const isLatest = (group: CanaryGroup, task: CanaryTask, index: number): boolean 
 
 const outcomeOfRestart = { running: 'restarted', completed: 'passed' } as const;
 
-/** The tasks of a group's latest canary. A retried task has the outcome of its latest restart. */
+/**
+ * The canary tasks of a group's current trial. A task carried over from an earlier trial (`isRetried`) gets the outcome
+ * of its latest restart.
+ */
 export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>): readonly Task[] =>
   group.canaries
     .filter((task, index) => isLatest(group, task, index))
@@ -52,7 +59,10 @@ export const latestCanaries = <Task extends CanaryTask>(group: CanaryGroup<Task>
 const countLatest = (group: CanaryGroup, outcome: CanaryTask['outcome']): number =>
   latestCanaries(group).filter((task) => task.outcome === outcome).length;
 
-/** A group passes when `size` canary tasks have completed. If no task is pending, one completion is enough. */
+/**
+ * The state of an error group's trial. The group passes when `size` canary tasks have completed. If it has no dead
+ * tasks left to restart (`hasPending` is false), one completion is enough.
+ */
 export const groupStateOf = (group: CanaryGroup, size: number, hasPending: boolean): GroupState => {
   if (group.isForced) return 'forced';
   if (countLatest(group, 'failed_again') > 0) return 'stopped';
@@ -74,8 +84,9 @@ export const awaitsCanary = (groups: readonly CanaryGroup[]): boolean =>
   groups.some(({ canaries }) => canaries.some(isRunning));
 
 /**
- * Returns the canary tasks that died again, and so block further restarts in their threads. A task that was forwarded
- * or discarded instead of entering the DLQ blocks its thread only while its group is stopped.
+ * Returns the canary tasks that died again, and so block further restarts in their threads. If such a task is not in
+ * the DLQ, for example because it was forwarded or discarded, it blocks its thread only until its group begins a new
+ * trial.
  */
 export const deathsOf = <Task extends CanaryTask>(group: CanaryGroup<Task>): Task[] =>
   group.isForced
@@ -108,7 +119,8 @@ export interface PickOptions {
   readonly size: number;
   readonly limit: number;
   /**
-   * Whether to pick canary tasks in held threads. They cannot run, so this is set only when nothing else is left to do.
+   * Whether to pick canary tasks from threads that are on hold. Such a task cannot run until the hold ends, so the
+   * caller sets this only when nothing else is left to do.
    */
   readonly triesHeld: boolean;
 }
@@ -131,7 +143,8 @@ export const pickRestarts = <Task extends PendingRestart>(
     const { group, threadKey, hold } = task;
     const allowance = allowances.get(group) ?? 0;
     const isCanary = allowance !== Infinity;
-    // A task whose death holds its thread is never blocked. It returns to the front (R23), and nothing runs without it.
+    // Earlier tasks never block a task whose death has put its thread on hold. Its restart goes to the front of the
+    // thread (R23), and no task of the thread can run before that.
     const isEligible = threadKey === null || hold === 'own' || !closed.has(threadKey);
     const isPicked = isEligible && allowance > 0 && (!isCanary || hold !== 'other' || triesHeld);
     if (isPicked) {
@@ -144,8 +157,9 @@ export const pickRestarts = <Task extends PendingRestart>(
 };
 
 /**
- * Finds the pending tasks that are blocked by an earlier task in their thread: a dead canary task, or a task in a
- * stopped group. For each blocked task, returns its own group and the blocking group (`behind`).
+ * Finds the pending tasks that are blocked by an earlier task in their thread: a dead canary task, or a task whose
+ * error group has failed its trial (`stopped`). For each blocked task, returns its own group and the blocking group
+ * (`behind`).
  */
 export const findBlocked = (
   pending: readonly PendingRestart[],
@@ -167,7 +181,9 @@ export const findBlocked = (
   });
 };
 
-/** Whether {@link findBlocked} or {@link findTriable} can find any task. */
+/**
+ * Whether any canary task has died and still matters. If not, {@link findBlocked} and {@link findTriable} find nothing.
+ */
 export const hasDeaths = (groups: readonly CanaryGroup[]): boolean =>
   groups.some((group) => deathsOf(group).length > 0 || countLatest(group, 'failed_again') > 0);
 
@@ -191,7 +207,10 @@ export const retryGroup = <Group extends CanaryGroup>(group: Group, size: number
   return supersede(group, (task) => task.isDead || isRunning(task));
 };
 
-/** Applies an operator's command to a group; null if the command is refused. Repeating a command is no error. */
+/**
+ * Resumes an error group on an operator's command. `rest` restarts its remaining tasks without a trial, and `canary`
+ * gives a stopped group a new trial. Returns null if the command is refused. Repeating a command is not an error.
+ */
 export const resumeGroup = <Group extends CanaryGroup>(
   group: Group,
   size: number,
@@ -204,8 +223,9 @@ export const resumeGroup = <Group extends CanaryGroup>(
 };
 
 /**
- * Returns the tasks that would be restarted if every stopped group began a new trial now. One pass covers all groups: a
- * task in a stopped group blocks its thread whether or not it is picked, so the groups cannot affect each other.
+ * Returns the tasks that would be restarted if every stopped group began a new trial now. All groups can be simulated
+ * together, because they cannot affect each other: a task of a stopped group blocks the rest of its thread whether or
+ * not it is picked.
  */
 export const findTriable = (
   pending: readonly PendingRestart[],

@@ -36,19 +36,22 @@ export const decideDeathHold = (
   return { reason, heldAtMs: nowMs, untilMs: null, deadTaskId: id };
 };
 
-/** Whether the present hold is the one that an operation selected. An operation ends no other hold (R28). */
+/** Whether a thread still has the hold that a bulk operation selected. The operation must end no other hold (R28). */
 export const isSelectedHold = (
   present: Hold | null,
   selected: Pick<Hold, 'heldAtMs' | 'deadTaskId'>,
 ): boolean => present?.heldAtMs === selected.heldAtMs && present.deadTaskId === selected.deadTaskId;
 
-/** Undoes a bulk hold, and returns the thread's remaining hold. Only the hold that the operation `made` ends (R28). */
+/**
+ * Undoes a bulk hold, and returns the thread's remaining hold (R28). The `present` hold ends only if it is the one that
+ * the operation created (`made`).
+ */
 export const undoHold = <Held extends Hold>(present: Held | null, made: Hold | undefined): Held | null =>
   present?.heldAtMs === made?.heldAtMs && present?.reason === made?.reason ? null : present;
 
 /**
- * Undoes a bulk release, and returns the thread's resulting hold (R28). The `ended` hold is restored, unless it has
- * expired, its dead task was restarted, or the thread has a new hold.
+ * Undoes a bulk release, and returns the thread's resulting hold (R28). `ended` is the hold that the operation
+ * released. It is restored, unless it has expired, its dead task was restarted, or the thread has a new hold.
  */
 export const undoRelease = <Held extends Hold>(
   present: Held | null,

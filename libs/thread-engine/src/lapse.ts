@@ -1,9 +1,12 @@
 /**
- * A task with this many lapses in a row is a suspect: it may be what crashes its workers (R33). One lapse proves
- * nothing, because every task of a crashed worker gets one.
+ * A task whose lease has lapsed this many times in a row is a suspect: it may be what crashes its workers (R33). One
+ * lapse proves nothing, because a crash makes all leases of that worker lapse.
  */
 export const suspectLapses = 2;
-/** A suspect with this many lapses in a row is isolated, even if it has attempts to spare. See {@link isIsolated}. */
+/**
+ * After this many lapses in a row, a suspect shares its worker with no other suspect, even before its last attempt. See
+ * {@link isIsolated}.
+ */
 export const isolatedLapses = 4;
 
 interface Lapsing {
@@ -37,10 +40,13 @@ export const lapseMessage = (
     ? `The worker crashed, or the attempt took longer than the maxRunMs of its queue, ${maxRunMs} ms.`
     : 'The keepalive timeout passed without a word from the worker.';
 
-/** What the end of an attempt says about the process that ran it. */
+/** What the end of an attempt says about the process that ran it. `lost` means that the process may have crashed. */
 export type ProcessSign = 'lost' | 'alive' | 'unknown';
 
-/** These push errors say nothing about one task: an endpoint or gateway that is down or slow fails every task alike. */
+/**
+ * The push errors that do not show whether a task has crashed the endpoint. An endpoint or gateway that is down or slow
+ * fails every task with these errors.
+ */
 const unansweredDeliveries = /^(?:CONNECTION_FAILED|TIMEOUT|HTTP_50[234]|HTTP_52[0-4]|HTTP_59[89])$/;
 
 /** What the error type of a failed push says about the endpoint's process. */
@@ -88,9 +94,12 @@ export const waitingSuspects = <Task extends Waiting>(
 };
 
 /**
- * Divides tasks among requests, and keeps their order within each share. A request stops taking suspects at the first
- * one that its worker (`holder`) may not get. Otherwise later suspects could keep an isolated suspect waiting for ever
- * (R33). A worker that is not in `rooms` gets no suspect. Tasks that no request can take are left out.
+ * Divides tasks among dequeue requests, and keeps their order within each share. Tasks that no request can take are
+ * left out.
+ *
+ * `rooms` says which suspects each worker (`holder`) may get, and a worker that is not listed gets none. Once a request
+ * has to skip a suspect, it takes no later suspect either. Otherwise those could keep an isolated suspect waiting for
+ * ever (R33).
  */
 export const shareOut = <Task extends Waiting>(
   tasks: readonly Task[],

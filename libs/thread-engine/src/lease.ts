@@ -35,11 +35,14 @@ export interface TokenRecord {
   readonly currentToken: string | null;
   /** How the task ended, and the token that settled it; null for a live task. The token is null after a lapse. */
   readonly ended: { readonly token: string | null; readonly outcome: 'completed' | 'dead' } | null;
-  /** Whether the presented token failed an attempt of the task. */
+  /** Whether a worker has already reported a failed attempt with the token that is being checked. */
   readonly hasFailedAttempt: boolean;
 }
 
-/** Derives a task's state for the caller that presents `token` (R12). `record` is null if the caller cannot see it. */
+/**
+ * Derives a task's state for the caller that presents `token` (R12). `record` is null if the task does not exist, or if
+ * the caller may not see it.
+ */
 export const tokenStateOf = (record: TokenRecord | null, token: string): TokenState => {
   if (record === null) return { exists: false, currentToken: null, settledOutcome: null };
   const { currentToken, ended, hasFailedAttempt } = record;
@@ -105,7 +108,7 @@ export interface TakeBack {
 
 /**
  * The result of a take-back: the attempt `fails` (R7), or the task `returns` without using an attempt (R11). If the
- * task has another lease than the operator meant, the result is `lease_lost` and that lease stays.
+ * task's lease is not the one that the operator meant to end, the result is `lease_lost` and nothing changes.
  */
 export type TakeBackDecision = 'task_not_in_progress' | 'lease_lost' | 'fails' | 'returns';
 

@@ -15,8 +15,9 @@ export interface Limit {
 }
 
 /**
- * The token bucket of a rate. A dequeue takes one token. `missingTokens` is how far the bucket was below its capacity
- * at `atMs`, and is negative while the bucket has a credit (see {@link bucketShapeOf}).
+ * The token bucket of a rate limit. Each dequeued task takes one token. `missingTokens` is how far the bucket was below
+ * its capacity at `atMs`. It can be negative, because some buckets hold a fraction of a token beyond their capacity
+ * (see {@link bucketShapeOf}).
  */
 export interface Bucket {
   readonly missingTokens: number;
@@ -35,17 +36,18 @@ export const isLimiting = (limit: Limit | undefined): boolean =>
   limit?.maxInProgress !== undefined || limit?.rate !== undefined;
 
 /**
- * A bucket holds enough tokens that a claim can be this late without wasting any. This allowance is capped at a tenth
- * of the rate's window.
+ * A full bucket gains no tokens, so a claim that comes late loses throughput. To avoid that, a bucket has room for the
+ * tokens that accrue in this time, or in a tenth of the rate's window if that is shorter.
  */
 const latenessMs = 50;
 
 /**
- * Bounds for the credit: the extra fraction of a token that lets a one-token bucket make up for late claims. Credit
- * slows the refill, which costs a rate with few `tasks` a larger share of its throughput, so such a rate gets less.
+ * The credit is a fraction of a token that a one-token bucket may hold in addition, to make up for late claims. It
+ * covers a delay of `latenessMs`, but is at most `mostTokens`, and at most `shareOfRefill` of the rate's `tasks`. A
+ * rate with fewer than `fullFromTasks` tasks gets only a part of that credit.
  */
 const credited = { latenessMs: 35, fullFromTasks: 11, mostTokens: 0.7, shareOfRefill: 0.035 } as const;
-/** A credit is a multiple of a power of two, so that sums of tokens stay exact. */
+/** A credit is rounded down to a multiple of this power of two, so that floating-point sums of tokens stay exact. */
 const creditUnit = 2 ** -10;
 
 const creditOf = ({ tasks, perMs }: Rate): number => {
@@ -68,11 +70,12 @@ interface BucketShape {
 }
 
 /**
- * Sizes the bucket of a rate. Any window has fewer dequeues than capacity + credit + refill (L2).
+ * Sizes the token bucket of a rate limit. Any window of `perMs` has fewer dequeues than capacity + credit + refill
+ * (L2).
  *
- * A full bucket gains nothing, so a bucket of one token would lose the time by which each claim is late. A fast rate
- * therefore gets a larger bucket. A slow rate gets a credit, which is a fraction of a token and never lets two tasks
- * start at once. In both cases the refill is reduced to keep the sum within the limit.
+ * A full bucket gains no tokens, so a bucket of one token would lose throughput whenever a claim comes late. A fast
+ * rate therefore gets a larger bucket. A slow rate gets a credit, which is a fraction of a token and never lets two
+ * tasks start at once. The refill is reduced as far as needed to keep the sum within the limit.
  */
 const bucketShapeOf = (rate: Rate): BucketShape => {
   const { tasks, perMs, burst } = rate;

@@ -1,13 +1,14 @@
 /**
- * A thread's line is its members, ordered by scheduled time. The line's start is a lower bound for those times. A
- * search for the next member begins at that bound, so it skips the index entries of members that have left.
+ * A thread's line is the list of its live tasks (members), ordered by scheduled time. The line's start is a lower bound
+ * for those times. The database query for the next task begins at that bound, so it skips the index entries left behind
+ * by tasks that have ended.
  */
 
 /** How a change to a thread affects the start of its line. */
 export interface LineChange {
   /** The line's start before the change. Infinity if the thread had no members; null if the start is unknown. */
   readonly startMs: number | null;
-  /** The times of the members that arrived or returned. */
+  /** The scheduled times of the tasks that joined the thread or got a new place in it. */
   readonly enteredAtMs: readonly number[];
   /** The scheduled time of the thread's earliest member, if that member is known. */
   readonly earliestAtMs?: number | undefined;

@@ -5,8 +5,8 @@ import { referTo, type ThreadPlan } from './thread.js';
 /** A reservation ends this long after its dequeue (A2). */
 export const reservationMs = 1_000;
 /**
- * How long after the dequeue a reserved member can still start. A worker may start a member up to 100 ms after Spool
- * last confirmed the reservation (A4).
+ * How long after the dequeue a reserved task can still start. A worker may start it up to 100 ms after Spool last
+ * confirmed the reservation (A4).
  */
 const lastStartMs = reservationMs + 100;
 
@@ -25,7 +25,10 @@ const prefixWhile = <Item>(items: readonly Item[], holds: (item: Item, place: nu
   return end === -1 ? [...items] : items.slice(0, end);
 };
 
-/** How many members each dequeued task may reserve. The `tasks` in one response share a budget of `total` (A2). */
+/**
+ * How many further tasks of its thread each dequeued task may reserve (A2). `tasks` is the number of dequeued tasks in
+ * the response, and `total` is how many they may reserve together.
+ */
 export const reservationSize = (
   lookahead: { readonly ofQueue: number; readonly ofRequest: number },
   { tasks, total }: { readonly tasks: number; readonly total: number },
@@ -58,7 +61,7 @@ export const decideReservation = <Other extends ReservableMember>(
       !isExpiredAt(member, nowMs + lastStartMs),
   );
 
-/** The members that a lease has reserved behind its task, and that are not yet settled or handed back. */
+/** The later tasks of a thread that a lease has reserved, and that are not yet settled or handed back. */
 export interface Reservation {
   readonly ids: readonly string[];
   readonly untilMs: number;
@@ -74,7 +77,7 @@ export interface ReservationState {
   readonly others: readonly Pick<ReservableMember, 'id' | 'scheduledAtMs' | 'queueId'>[];
 }
 
-/** The members of a reservation that its worker may still start (A5). */
+/** The ids of the reserved tasks that the worker may still start (A5). */
 export const standingIds = (
   { ids, untilMs }: Reservation,
   { nowMs, queueId, isStopped, others }: ReservationState,
@@ -106,7 +109,7 @@ export type ReportDecision =
   | {
       readonly kind: 'accepted';
       readonly settledIds: readonly string[];
-      /** The members of the lease after the report; empty if the lease ends. */
+      /** The tasks that the lease covers after the report; empty if the lease ends. */
       readonly ids: readonly string[];
     };
 
@@ -137,7 +140,10 @@ export const decideReport = (
   return { kind: 'accepted', settledIds: [...settledIds], ids: last === null ? ids : rest };
 };
 
-/** Plans a thread after `completed` members have finished and the lease has passed to the `running` member (A3). */
+/**
+ * Returns a thread's new state after its lease has passed to the reserved task `running` (A3). `completed` is the
+ * number of tasks that finished before that task.
+ */
 export const decideAdvance = (size: number, completed: number, running: Member): ThreadPlan => ({
   size: size - completed,
   current: referTo(running),
@@ -147,8 +153,8 @@ export const decideAdvance = (size: number, completed: number, running: Member):
 });
 
 /**
- * Returns the tasks to mark as possibly run when a lease lapses: the leased task and its reserved members, or nothing
- * if no member is reserved. A lapse that marks tasks does not use up an attempt (A6).
+ * Returns the tasks to mark as possibly run when a lease lapses: the leased task and the tasks that it reserved. Such a
+ * lapse does not use up an attempt (A6). Returns nothing if no task is reserved.
  */
 export const possiblyRunIds = (taskId: string, reservation: Reservation | null): string[] =>
   reservation === null || reservation.ids.length === 0 ? [] : [taskId, ...reservation.ids];

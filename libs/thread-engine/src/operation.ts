@@ -1,7 +1,10 @@
 /** The state of a bulk operation. */
 export type OperationState = 'running' | 'paused' | 'canary' | 'completed' | 'cancelled' | 'failed';
 
-/** A limit on tasks per second. The allowance is used up until `usedUntilUs`, in microseconds. */
+/**
+ * A limit on tasks per second. Each processed task moves the timestamp `usedUntilUs` (in microseconds) forward by `1 /
+ * perSecond` seconds. The time from then until now determines how many more tasks are allowed.
+ */
 export interface RateLimit {
   readonly perSecond: number;
   readonly usedUntilUs: number;
@@ -23,8 +26,9 @@ export interface OperationSnapshot {
   readonly canary: number | null;
   readonly isPastCanary: boolean;
   /**
-   * Set only if each error group has its own canary. When the operation finds nothing to restart, it stores the number
-   * of ended tasks minus `runningAgain` here. It then waits until that number changes.
+   * Lets a waiting operation notice that a restarted task has ended. When the operation finds nothing to restart, it
+   * stores the number of ended tasks minus `runningAgain` here, and waits until that number changes. Set only if each
+   * error group has its own canary (trial) tasks.
    */
   readonly endsSeen?: number | undefined;
   /** How many canary tasks have died and are running again. The operation also waits for these tasks to end. */
@@ -66,7 +70,7 @@ export const consumeRate = (rateLimit: RateLimit, nowUs: number, tasks: number):
   return { ...rateLimit, usedUntilUs: fromUs + Math.ceil((tasks * secondUs) / rateLimit.perSecond) };
 };
 
-/** A rate limit that starts now and allows one task at once. */
+/** A new rate limit, which allows its first task immediately. */
 export const newRateLimit = (perSecond: number, nowUs: number): RateLimit => ({
   perSecond,
   usedUntilUs: nowUs - Math.ceil(secondUs / perSecond),

@@ -18,7 +18,7 @@ export const compareMembers = (left: Member, right: Member): number =>
     ? compareTaskIds(left.id, right.id)
     : left.scheduledAtMs - right.scheduledAtMs;
 
-/** A task that is about to join a thread, or a queue without a thread. */
+/** A task that is about to be enqueued, with or without a thread. */
 export interface Arrival {
   /** The requested time; null for the time of arrival. */
   readonly requestedAtMs: number | null;
@@ -50,9 +50,9 @@ export const scheduleRestart = (requestedAtMs: number | null, nowMs: number): nu
   Math.max(requestedAtMs ?? nowMs, nowMs);
 
 /**
- * Chooses the scheduled time for restarting a task whose death holds its thread (R23). The task is due at once, unless
- * a future time is requested. The dead task's time is reused but capped at now, because a task that expired before it
- * was due can still have a future time.
+ * Chooses the scheduled time for restarting a task whose death has put its thread on hold (R23). Unless a future time
+ * is requested, the task keeps its old time, so that it is due at once. That old time is capped at now, because it can
+ * lie in the future if the task expired before it was due.
  */
 export const scheduleRetryInFront = (requestedAtMs: number | null, dead: Member, nowMs: number): number =>
   requestedAtMs !== null && requestedAtMs > nowMs ? requestedAtMs : Math.min(dead.scheduledAtMs, nowMs);
@@ -67,7 +67,10 @@ export type Ordering = 'scheduled' | 'fair';
 export const decideEligibleAtMs = (ordering: Ordering, scheduledAtMs: number, nowMs: number): number =>
   ordering === 'fair' ? Math.max(scheduledAtMs, nowMs) : scheduledAtMs;
 
-/** Larger than any time in milliseconds (the year 10889). Ten times this number is still exact in a double. */
+/**
+ * The multiplier of the priority in a task's sort key. It exceeds any timestamp in milliseconds (until the year 10889),
+ * so priority always outweighs time. With all ten priorities, the key is still exact in a double.
+ */
 const ranksPerPriority = 2 ** 48;
 
 /** Combines priority and time into a task's sort key in its queue. Lower ranks are dequeued first (R20). */
@@ -82,7 +85,7 @@ export const splitRank = (rank: number): { priority: number; eligibleAtMs: numbe
 
 /** The place of an eligible task in its queue. */
 export interface ReadyPosition {
-  /** See {@link rankOf}. */
+  /** The sort key, which combines priority and time. See {@link rankOf}. */
   readonly rank: number;
   readonly id: string;
 }
@@ -146,13 +149,16 @@ export interface Overtake {
 const compareArrivals = (left: Turn, right: Turn): number =>
   compareTaskIds(left.restartedFrom ?? left.taskId, right.restartedFrom ?? right.taskId);
 
-/** Returns the turn whose task was enqueued first. Of all turns that run after `turn`, `later` was enqueued first. */
+/**
+ * Of two turns, returns the one whose task was enqueued first. A caller that walks a thread's turns from newest to
+ * oldest uses this to update the `later` argument of {@link overtakeOf}.
+ */
 export const earliestArrival = (later: Turn | null, turn: Turn): Turn =>
   later === null || compareArrivals(turn, later) <= 0 ? turn : later;
 
 /**
- * Returns the task that `turn` overtook, or null. Of all turns that run after `turn`, `later` must be the turn that was
- * enqueued first. A restarted task never counts as overtaking.
+ * Returns the task that `turn` overtook, or null. To get `later`, take all turns that run after `turn`, and choose the
+ * one whose task was enqueued first. A restarted task never counts as overtaking.
  */
 export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   if (later === null || turn.restartedFrom !== null || compareArrivals(turn, later) <= 0) return null;
@@ -160,7 +166,10 @@ export const overtakeOf = (turn: Turn, later: Turn | null): Overtake | null => {
   return { taskId: later.taskId, reason: later.attempt > 1 ? 'backoff' : 'scheduled_at' };
 };
 
-/** A task with the fields that give its original order in its thread. Retries and restarts change `scheduledAtMs`. */
+/**
+ * A task with the fields that give its original order in its thread. `scheduledAtMs` alone is not enough, because
+ * retries and restarts change it.
+ */
 export interface PlacedTask extends Member {
   /**
    * The lease token of the task's first attempt; null unless that attempt failed. A restarted task has the token of the
@@ -171,8 +180,8 @@ export interface PlacedTask extends Member {
 }
 
 /**
- * Whether a task comes after a dead task of the same thread. The order of their first runs decides, as it does for
- * restarts (R29). The task must be live, or have completed after the death.
+ * Whether `task` comes after `dead` in their thread. The order of their first runs decides, as it does for restarts
+ * (R29). `task` must be live, or have completed after `dead` died.
  */
 export const isLaterTask = (dead: PlacedTask, task: PlacedTask): boolean => {
   const { firstToken: deadToken = null, restartedFrom: deadOrigin = null } = dead;

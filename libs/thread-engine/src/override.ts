@@ -16,7 +16,10 @@ export interface Override<
 
 export const noOverride = { pause: null, limits: null } as const;
 
-/** Which kinds of override a queue has. `limits` requires a claim to lock the queue's limits, and `pauses` does not. */
+/**
+ * Which kinds of override a queue has: none, only paused keys, or also keys with their own limits. Keys with their own
+ * limits require a claim to lock the queue's limits, and paused keys do not.
+ */
 export type Overridden = 'none' | 'pauses' | 'limits';
 
 /** An override without the parts that have ended. */
@@ -35,8 +38,8 @@ export const limitOfKey = (perKey: Limit, own: Limit | null): Limit =>
     : { maxInProgress: own.maxInProgress ?? perKey.maxInProgress, rate: own.rate ?? perKey.rate };
 
 /**
- * The pause that applies after a new one is requested. The later end wins, so that a handler which pauses its customer
- * for a few seconds does not end the pause of an operator.
+ * The pause that applies after a new one is requested. The one that ends later wins, so that a handler that pauses a
+ * limit key for a few seconds does not cut short an operator's pause.
  */
 export const longerPause = <Pause extends OverridePart>(present: Pause | null, requested: Pause): Pause =>
   present !== null && present.untilMs > requested.untilMs ? present : requested;

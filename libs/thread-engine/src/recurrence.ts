@@ -31,7 +31,8 @@ const hashOf = (text: string): number => {
   for (let index = 0; index < text.length; index += 1) {
     hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193) >>> 0;
   }
-  // Consecutive times differ only in their last characters, so this step spreads those into the high bits.
+  // Mix the bits once more. The texts for consecutive due times differ only in their last characters, which must also
+  // affect the high bits of the hash.
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b) >>> 0;
   return (hash ^ (hash >>> 13)) >>> 0;
 };
@@ -78,7 +79,10 @@ export const collectDue = (
   return { dueAtMs, nextAtMs, hasMore: isDue(nextAtMs) };
 };
 
-/** Bounds the search of {@link firstTimeAfterChange}, in case the old and new times are frequent and never coincide. */
+/**
+ * The most due times that {@link firstTimeAfterChange} compares. The search could otherwise be very long, if a
+ * schedule's old and new times are frequent and never coincide.
+ */
 const maxComparedTimes = 1_000;
 
 /**
@@ -159,8 +163,8 @@ const outcomeOf = (overlap: Overlap, live: number): RunOutcome => {
 };
 
 /**
- * The thread of a schedule's tasks. `bufferOne` and `queue` run tasks one at a time, so they get a default thread
- * (R17).
+ * The thread id for a schedule's tasks. The overlap policies `bufferOne` and `queue` must run tasks one at a time, so
+ * they use a thread named after the schedule if `threadId` is null (R17).
  */
 export const scheduledThreadId = (
   { name, overlap }: Pick<Recurrence, 'name' | 'overlap'>,

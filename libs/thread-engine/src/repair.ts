@@ -14,14 +14,14 @@ export const repairKinds = [
   'stalled_thread',
   /** A task without a thread is neither leased nor eligible. */
   'stalled_task',
-  /** A thread's row names the wrong current member. */
+  /** A thread's row names the wrong task as its running task or head. */
   'wrong_front',
   'wrong_size',
   /** A thread has no member (R10). */
   'empty_thread',
   /** A thread has members, but no row. */
   'missing_thread',
-  /** A lease names a task that is not live, or that has another lease key. */
+  /** A lease names a task that is not live, or the lease's key (normally the thread) does not match that task. */
   'stray_lease',
   'wrong_counters',
   /** A task is parked because its limit key was full, but claims cannot find it through the `lanes` table (L5). */
@@ -79,8 +79,8 @@ const holderOf = ({ leasedTaskId, members }: RepairSnapshot): StoredMember | nul
   members.find(({ id }) => id === leasedTaskId) ?? null;
 
 /**
- * Gives an attempt back to each member that has no lease and no attempt left. Its lease was lost before the worker
- * reported anything, so its dequeue counts as undone (R11).
+ * Gives an attempt back to each live task that has neither a lease nor an attempt left. Such a task lost its lease
+ * before its worker reported anything, so its last dequeue does not count (R11).
  */
 const undoneAttempts = (
   members: readonly StoredMember[],
@@ -117,8 +117,9 @@ const correctTask = (members: readonly StoredMember[], holder: StoredMember | nu
 };
 
 /**
- * Chooses the thread's current member. If no task is running and the pinned (or else earliest) member is not the head,
- * that member is passed to `decideThread` as a `returns` change, so that it competes for the front.
+ * Chooses the thread's current member, which is its running task or else its head. The correct head is the member that
+ * is pinned to the front, or else the earliest member. If that member is not the head now and no task is running, it is
+ * passed to `decideThread` as a `returns` change, so that it competes for the front.
  */
 const elect = (
   members: readonly StoredMember[],
@@ -189,7 +190,8 @@ const correctThread = (
 };
 
 /**
- * Decides how to make the rows of a thread, or of a task without a thread, consistent. Empty `kinds` means no fault.
+ * Plans the repair of a thread, or of a task without a thread. The plan's `kinds` is empty if the rows are already
+ * consistent.
  */
 export const decideRepair = (snapshot: RepairSnapshot): RepairPlan => {
   const { leasedTaskId, members, thread } = snapshot;

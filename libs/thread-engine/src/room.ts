@@ -39,8 +39,9 @@ export interface QueueUsage {
 const noUsage: QueueUsage = { inProgress: new Map(), buckets: new Map(), breaker: null, nowMs: 0 };
 
 /**
- * A limit key's wait counts as long if it lasts at least this time. Few keys can have a shorter wait at any moment,
- * because each such key must have just started a task.
+ * If a limit key is blocked for at least this long, the end of its wait is stored, so that claims can skip its lane.
+ * Shorter waits are not stored. Few keys have a short wait at any moment, because each such key must have just started
+ * a task.
  */
 const longWaitMs = 2_000;
 
@@ -60,7 +61,7 @@ export class Room<KeyOverride extends Override = Override> {
   readonly changedBuckets = new Map<string, ReturnType<typeof takeTokens>>();
   hasStartedProbe = false;
   readonly yields: Yields;
-  /** The keys of the limits in which the current caller must leave one slot or token free for other task types (L9). */
+  /** The limit keys for which the current caller must leave one slot or token free for other task types (L9). */
   readonly leftFree = new Set<string>();
   private readonly buckets: Map<string, Bucket | null>;
   /** The overrides that were read, and the time of each read. */
@@ -96,7 +97,8 @@ export class Room<KeyOverride extends Override = Override> {
   ofKey(key: string): number {
     if (this.overrideOf(key).pause !== null) return 0;
     const ofLimit = allowanceOf(this.limitOf(key), this.usageOf(key), this.nowMs);
-    // An open breaker starts only one probe anyway, so a key with any room may offer all of its tasks as candidates.
+    // With an open breaker, the queue starts only one task anyway. So if the key allows even one task, any of its tasks
+    // may be chosen as that probe.
     return this.probe !== null && ofLimit > 0 ? Infinity : this.afterYield(key, ofLimit);
   }
 
@@ -137,7 +139,7 @@ export class Room<KeyOverride extends Override = Override> {
     this.overrides.set(key, read);
   }
 
-  /** Records all keys that have an override, so that no other key needs a read. */
+  /** Records the complete set of keys that have an override, so that the overrides of other keys need not be read. */
   addOverriddenKeys(keys: ReadonlySet<string>): void {
     this.overriddenKeys = keys;
   }
@@ -152,7 +154,8 @@ export class Room<KeyOverride extends Override = Override> {
     const read = this.overrides.get(key) ?? null;
     if (read === null) return noOverride;
     const { pause, limits } = read.stored;
-    // Ignore custom limits if the claim expected only pauses. It may not hold the lock that taking tokens requires.
+    // Ignore the key's own limits if the queue was thought to have only paused keys. The claim may then not have locked
+    // the queue's limits, which it must do before it takes tokens.
     return overrideAt(
       { pause: pause ?? null, limits: this.overridden === 'limits' ? (limits ?? null) : null },
       read.atMs,
@@ -160,8 +163,9 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /**
-   * Returns the time until which a pause or a rate blocks this key, or null if the wait is short. The result is valid
-   * until `perKey` or the key's override changes. A rate from an override blocks only until that override ends.
+   * Returns the time until which a pause or a rate limit blocks this key, or null if the wait is shorter than
+   * `longWaitMs`. The result is valid until the queue's `perKey` limits or the key's override change. A rate from an
+   * override blocks only until that override ends.
    */
   longWaitUntilMsOf(key: string): number | null {
     const { pause, limits } = this.overrideOf(key);
@@ -187,13 +191,17 @@ export class Room<KeyOverride extends Override = Override> {
   }
 
   /**
-   * Whether the claimed tasks may reserve members: the breaker is not open, and the queue's rate has tokens left (A7).
+   * Whether the claimed tasks may reserve further tasks of their threads: the breaker is not open, and the queue's rate
+   * limit has tokens left (A7).
    */
   get mayReserve(): boolean {
     return this.probe === null && this.tokensOf(wholeQueue) > 0;
   }
 
-  /** Takes tokens for the reserved members that the rates allow, and returns those members. They need no slots (A7). */
+  /**
+   * Takes a token for each task to reserve, as far as the rate limits allow, and returns the tasks that got one.
+   * Reserved tasks need no slots (A7).
+   */
   takeReserved<Member extends Keyed>(members: readonly Member[], atMs: number): Member[] {
     const admitted = admitByKey(members, (key) => this.tokensOf(key)).slice(0, this.tokensOf(wholeQueue));
     this.takeTokens(countsOf(admitted), atMs);

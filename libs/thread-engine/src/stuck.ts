@@ -1,13 +1,13 @@
-/** Decides whether a thread is stuck. The checks for problems use the same thresholds. */
+/** Decides whether a thread is stuck. The service's monitoring uses the same thresholds to report problems. */
 
 /** A task that waits longer than this is a problem. */
 export const longWaitMs = 5 * 60_000;
 /** A pause or a hold is deliberate, so it is a problem only after this time. */
 export const longPauseMs = 3_600_000;
-/** Workers may take this long to start. */
+/** How long a task may be ready before Spool reports that it has no worker. Workers may take this long to start. */
 export const noWorkersAfterMs = 30_000;
 
-/** The current member of a thread. */
+/** The member at the front of a thread: the running task, or else the head. */
 export interface FrontState {
   /** Null unless the member is running. */
   readonly startedAtMs: number | null;
@@ -43,7 +43,8 @@ export const stuckOf = (thread: ThreadState, nowMs: number): Stuck | null => {
   const isDue = front.readyAtMs <= nowMs;
   const dueAtMs = isDue ? Math.max(front.readyAtMs, front.enqueuedAtMs) : nextDueAtMs;
   if (dueAtMs === null) return null;
-  // Count from when the last task ended, if that is later. A thread with a backlog has overdue tasks but is not stuck.
+  // Count the wait from the end of the thread's last task, if that is after the due time. A thread that is working
+  // through a backlog has overdue tasks, but is not stuck.
   const sinceMs = Math.max(dueAtMs, lastEndedAtMs ?? 0);
   const isLong = nowMs - sinceMs > (front.isQueuePaused ? longPauseMs : longWaitMs);
   return isLong ? { kind: isDue ? 'ready' : 'retry', sinceMs } : null;

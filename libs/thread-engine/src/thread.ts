@@ -17,13 +17,15 @@ export interface ThreadSnapshot {
   readonly size: number;
   /** Whether the thread is on hold (R22). */
   readonly isHeld?: boolean;
-  /** Whether the current member stays in front, whatever its time (R23, R24). */
+  /** Whether the current member (`inProgress` or `head`) stays in front, whatever its scheduled time (R23, R24). */
   readonly isPinned?: boolean;
 }
 
 /**
- * A change to a thread. Arrivals are numbered in the order in which they get their ids. `isPinned: true` pins the
- * member to the front, `false` unpins it, and undefined leaves the pin as it is.
+ * A change to a thread: a new task `arrives`, a member `returns` to a new place (after a failure, release or
+ * reschedule), or a member `leaves`. New tasks have no ids yet, so `arrival` numbers them in the order in which they
+ * will get ids. `isPinned: true` pins the member to the front, `false` unpins it, and undefined leaves the pin as it
+ * is.
  */
 export type ThreadChange =
   | {
@@ -55,7 +57,7 @@ export interface ThreadPlan {
   readonly promoted: MemberReference | null;
   /** The head that is no longer eligible: it is displaced (R3) or held (R22). */
   readonly demotedId: string | null;
-  /** Whether the current member is pinned. */
+  /** Whether the current member is pinned: it stays in front, whatever its scheduled time. */
   readonly isPinned: boolean;
 }
 
@@ -68,8 +70,9 @@ export class ImpossibleSnapshot extends Error {
 export type ReturnCause = 'failure' | 'release' | 'reschedule';
 
 /**
- * The change for a member that gets a new place in its thread. With `block`, a member that comes back from a worker is
- * pinned (R24). With `compete`, a failed member loses any pin, and is ordered by its time like the others (R5).
+ * The change for a member that gets a new place in its thread. If `retryOrder` is `block`, a member that failed or was
+ * released is pinned to the front (R24). If it is `compete`, a failed member loses any pin, and is ordered by its time
+ * like the others (R5).
  */
 export const decideReturn = (
   { id, scheduledAtMs }: Member,
@@ -166,9 +169,9 @@ const demotedBy = (
 const growth = { arrives: 1, returns: 0, leaves: -1 } as const;
 
 /**
- * Applies a batch of changes to a thread: decides its current member, which member becomes eligible and which no
- * longer is (R1, R2, R3, R5, R6, R8, R10, R22 to R24). A member that is IN_PROGRESS is never interrupted.
- * At most one change may name a task. `isHeld` says whether the thread is on hold after the changes.
+ * Applies a batch of changes to a thread. Decides its current member, and which members gain or lose their eligibility
+ * (R1, R2, R3, R5, R6, R8, R10, R22 to R24). A member that is IN_PROGRESS is never interrupted. Each task may appear in
+ * at most one change. `isHeld` says whether the thread is on hold after the changes.
  */
 export const decideThread = (
   snapshot: ThreadSnapshot,
@@ -204,7 +207,8 @@ export const decideThread = (
 };
 
 /**
- * A task in a thread that has a plan. `eligibleAtMs` is the value from before the plan; null if the task was waiting.
+ * A task to which a {@link ThreadPlan} is applied. `eligibleAtMs` is the value from before the plan; null if the task
+ * was not eligible.
  */
 export type PlannedTask = MemberReference & { readonly eligibleAtMs: number | null };
 
@@ -216,7 +220,8 @@ const isSame = (left: MemberReference | null, right: MemberReference): boolean =
 
 /**
  * The time from which an arriving or returning task may be dequeued under its thread's plan; null if it must wait. A
- * head that stays the head keeps its time. A task without a thread has no plan and never waits.
+ * head that the plan leaves unchanged keeps its old `eligibleAtMs`. A task without a thread has no plan, and never
+ * waits for another task.
  */
 export const eligibleAtMsAfter = (
   plan: ThreadPlan | null,

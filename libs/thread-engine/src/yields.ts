@@ -13,7 +13,10 @@ export interface Yield {
   readonly limitKey: string;
   /** A digest of the task types that the yielding workers handle. */
   readonly types: number;
-  /** The position of the task that the yielding workers gave up. Only earlier tasks may use the free slot or token. */
+  /**
+   * The queue position of the task that the yielding workers would have taken. Only tasks ahead of that position may
+   * use the free slot or token.
+   */
   readonly position: ReadyPosition;
   readonly fromMs: number;
   /** When the yield ends, or when another worker took the free slot or token. */
@@ -21,13 +24,16 @@ export interface Yield {
 }
 
 /**
- * How long a yield lasts. A waiting worker at another replica learns of the free slot within 50 ms. The first yield of
- * each minute lasts longer, for slower replicas.
+ * How long a yield lasts. It must outlast the 50 ms in which a waiting worker at another replica learns of the free
+ * slot. The first yield of each minute lasts longer, to give slower replicas a chance.
  */
 export const yieldMs = { usual: 75, longest: 150 } as const;
 const pause = { factor: 13, longestMs: 975 } as const;
 const minuteMs = 60_000;
-/** The most keys of one queue that can be in a yield, or in the pause after it. This bounds the stored list. */
+/**
+ * The maximum number of limit keys in one queue that can be yielding, or pausing after a yield. This keeps the stored
+ * list of yields short.
+ */
 const maxYields = 20;
 
 const pauseEndMs = ({ fromMs, untilMs }: Yield): number =>
@@ -42,7 +48,7 @@ export class Yields {
     stored: readonly Yield[],
     private readonly nowMs: number,
   ) {
-    // A yield begins in the future only if the clock has stepped back.
+    // Drop yields that begin in the future, which happens only if the clock has stepped back.
     this.latest = stored.filter(({ fromMs }) => fromMs <= nowMs);
   }
 
@@ -70,7 +76,8 @@ export class Yields {
   }
 
   /**
-   * Ends each yield whose free slot or token these tasks have taken. A shorter yield is followed by a shorter pause.
+   * Ends a yield early if one of `tasks` took the slot or token that it left free. The pause before the next yield
+   * depends on how long this one lasted.
    */
   noteTaken(types: number, tasks: readonly (ReadyPosition & { readonly limitKey: string | null })[]): void {
     for (const one of this.current) {
