@@ -40,7 +40,8 @@ export class BorrowedConnection implements Connection {
     const { circuitBreaker } = this.liveness;
     try {
       const sent = this.send(statement, parameters);
-      // A session has no id until it is prepared. Preparing is always quick, so the liveness probe need not find it.
+      // The session id is unknown while a new connection is being set up. A dummy id is enough: the setup is quick, and
+      // the liveness probe uses the id only to look up slow statements.
       const id = sessionIds.get(this.connection) ?? { id: '0', server: '', kind: this.serverKind };
       const response = await this.liveness.waitFor(id, this.watch?.waitFor(id, sent) ?? sent);
       circuitBreaker.noteResponse(this.connection);
@@ -100,7 +101,8 @@ export class BorrowedConnection implements Connection {
     const session = sessionIds.get(this.connection);
     if (session === undefined || this.unanswered === 0) return resetConnection(this.connection);
     void this.liveness.abandon(session, true).finally(() => {
-      // A pool that is closing waits for this connection, and only a socket error tells the pool that it has ended.
+      // If the statement is still unanswered, force a socket error. Nothing else tells the pool that the connection has
+      // ended, so a pool that is closing would keep waiting for it.
       if (this.unanswered > 0) resetSocket(this.connection);
       else resetConnection(this.connection);
     });

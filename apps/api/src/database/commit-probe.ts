@@ -34,8 +34,8 @@ const commitMarker = async (connection: BorrowedConnection, signal: AbortSignal)
 };
 
 /**
- * Whether a probe failure is inconclusive. For example, a proxy may have cut the waiting connection, or the stall may
- * have used up the server's connections.
+ * Whether the test commit's error says nothing about whether commits work. For example, a proxy may have cut the
+ * waiting connection, or hanging commits may have used up the server's connections.
  */
 const isUnclear = (error: unknown): boolean => {
   const kind = errorKindOf(error);

@@ -5,17 +5,17 @@ import { CommitsStalled } from './database-error.js';
 import type { Sql } from './pipelined-session.js';
 
 /**
- * The interval of the checks. The watch counts checks instead of time, so that a process that was paused does not
- * mistake its pause for a stall.
+ * How often {@link CommitWatch} checks for hanging writes. It measures waits in checks rather than by the clock, so
+ * that a suspended process does not mistake its own pause for a stalled database.
  */
 export const checkMs = 500;
 /**
- * How long a write waits before the probe starts. This is shorter than the lock timeout, because the write may be
- * waiting for a row that is locked by another replica's hanging commit.
+ * How many checks a write may hang before the watch tries a test commit (the probe). This is shorter than the lock
+ * timeout, because the write may be waiting for a row that another replica's hanging commit has locked.
  */
 const checksUntilProbe = 4;
 /**
- * How long the probe may hang before the watch declares a stall. This is longer than `liveness.ts` needs to notice a
+ * How many checks the probe may hang before the watch declares a stall. This gives `liveness.ts` time to first detect a
  * server that does not respond at all, which is a different kind of outage.
  */
 const checksUntilStall = 18;
@@ -103,9 +103,7 @@ export class CommitWatch {
     } satisfies PacketWatch;
   }
 
-  /**
-   * Waits for a write whose only purpose is to make the next read more recent. Stops waiting if commits seem to hang.
-   */
+  /** Waits for a write that only serves to give the next read fresher data. Stops waiting if commits seem to hang. */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
     let goOn!: () => void;
     const givenUp = new Promise<void>((resolve) => (goOn = resolve));
@@ -118,7 +116,10 @@ export class CommitWatch {
     }
   }
 
-  /** The last writes of a stopping replica may still hang, so the watch keeps running until it has aborted them. */
+  /**
+   * Stops the watch if the database is already stalled. Otherwise the watch keeps running, so that it can abort the
+   * replica's last writes if they hang.
+   */
   onApplicationShutdown(): void {
     this.isClosed = true;
     if (this.sinceMs !== null) this.stopped.abort();
@@ -167,8 +168,8 @@ export class CommitWatch {
   }
 
   /**
-   * Only one probe runs at a time, because the server keeps a thread for each hanging commit even after its client has
-   * left.
+   * Runs a test commit. Only one runs at a time, because each hanging commit ties up a server thread even after its
+   * client has disconnected.
    */
   private async runProbe(): Promise<void> {
     this.isProbing = true;

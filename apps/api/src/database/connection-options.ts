@@ -79,8 +79,8 @@ export const connectionOptionsOf = (server: DatabaseServer) => {
 export const connectSocket = ({ host = 'localhost', port = 3306, socketPath }: ConnectionOptions): Socket => {
   if (socketPath === undefined) return connect({ host, port, noDelay: true, keepAlive: true });
   return connect({ path: socketPath }).once('error', (error: NodeJS.ErrnoException) => {
-    // A stopped server has removed its socket file, and a busy server accepts no more connections. Both errors are
-    // transient, so they are reported like a closed port.
+    // ENOENT means that the server has stopped and removed its socket file, and EAGAIN that it is too busy to accept
+    // connections. Both are transient, so report them like a closed port.
     if (error.code === 'ENOENT' || error.code === 'EAGAIN') error.code = 'ECONNREFUSED';
   });
 };

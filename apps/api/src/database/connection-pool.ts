@@ -16,7 +16,10 @@ const borrowTimeoutMs = 10_000;
 
 const limitDelayMs = 50;
 
-/** How long a write waits for the replica to switch to a new database server, and how many connections it tries. */
+/**
+ * How long a write waits for the replica to switch to a new database server. The write tries at most `maxServerChecks`
+ * connections.
+ */
 const changeTimeoutMs = 5_000;
 const maxServerChecks = 3;
 
@@ -67,14 +70,17 @@ export class ConnectionPool {
   /** The open connections that have been borrowed before, so that their sessions are already prepared. */
   private readonly known = new Set<PoolConnection>();
   /**
-   * A map from connection to the epoch (see {@link ServerGate}) in which the connection was verified to reach the right
-   * server. A check for writes also counts for reads.
+   * When each connection was last verified to reach the right server, as a {@link ServerGate} epoch. The epoch changes
+   * when the replica leaves a server, which forces a new check. A check for writes also counts for reads.
    */
   private readonly checkedIn = {
     read: new WeakMap<PoolConnection, number>(),
     write: new WeakMap<PoolConnection, number>(),
   };
-  /** Connections that reached the wrong server, mapped to the value of `gate.confirmations` at that time. */
+  /**
+   * Connections that reached the wrong server, each with `gate.confirmations` at that time. Once that count has grown,
+   * the address has pointed to the right server again, and the connection is dropped.
+   */
   private readonly strays = new WeakMap<PoolConnection, number>();
   private gate: ServerGate | null = null;
   private inUse = 0;
@@ -85,7 +91,7 @@ export class ConnectionPool {
     private readonly liveness: LivenessProbe,
   ) {}
 
-  /** Makes the pool lend a connection for a write only if the connection leads to the replica's server. */
+  /** Restricts writes to connections that lead to the database server which the gate allows. */
   guardWith(gate: ServerGate): void {
     this.gate = gate;
     gate.on('leave', () => {
@@ -103,8 +109,8 @@ export class ConnectionPool {
   }
 
   /**
-   * Runs work over a connection of the pool, and throws `unavailable` if it gets no connection. `watch` is called
-   * before the connection's server is checked, so that it can watch that check too.
+   * Runs work over a pooled connection, and throws `unavailable` if it gets none. The pool first verifies that the
+   * connection reaches the right server. `watch` gets the connection before that, so it can monitor that query too.
    */
   async use<Result>(
     work: (connection: BorrowedConnection) => Promise<Result>,
@@ -158,7 +164,7 @@ export class ConnectionPool {
     }
   }
 
-  /** If the server allows no further connection, the caller waits until an open connection of the pool is free. */
+  /** Gets a connection. If the server refuses new connections because of a limit, waits for an open one to be free. */
   private async connectWithinLimits(): Promise<PoolConnection> {
     for (const untilMs = performance.now() + borrowTimeoutMs; ;) {
       try {
@@ -215,8 +221,8 @@ export class ConnectionPool {
     try {
       watch?.(borrowed);
       standing = await this.examine(connection, borrowed, access);
-      // Reads may use a new server before the replica has switched to it and raised its AUTO_INCREMENT counters. This
-      // keeps the console working even if the switch cannot commit.
+      // After a failover, writes wait until the replica has switched to the new server and raised its AUTO_INCREMENT
+      // counters. Reads may use that server at once, so the console works even if the switch cannot commit.
       isLent =
         access === 'read' ? standing !== 'stale' : standing === 'current' && this.gate?.isPaused !== true;
       if (isLent) return borrowed;

@@ -175,7 +175,8 @@ export const withPlainConnection = async <Result>(
 const sockets = new WeakMap<object, Socket>();
 
 /**
- * Returns mysql2's `stream` option, which opens a connection's socket. mysql2 does not expose sockets that it opens.
+ * Returns mysql2's `stream` option, a function that opens a connection's socket. Spool needs access to the socket, and
+ * mysql2 does not expose the sockets that it opens itself.
  */
 const socketOpenerOf =
   ({ credentialFiles }: DatabaseServer) =>
@@ -211,7 +212,7 @@ const declaredEntities = () => getMetadataArgsStorage().tables.map(({ target }) 
 
 type SpoolOptions = DataSourceOptions & { readonly serverType: ServerType; readonly server: DatabaseServer };
 
-/** TypeORM calls the user `username`. */
+/** The connection options for TypeORM, which expects `username` instead of `user`. */
 const credentialsOf = (server: DatabaseServer) => {
   const { user, ...options } = connectionOptionsOf(server);
   return { ...options, username: user };
@@ -233,7 +234,8 @@ export const dataSourceOptions = (
   charset: 'utf8mb4',
   supportBigNumbers: true,
   bigNumberStrings: true,
-  // After an aborted statement, a Galera node runs the rest of the packet outside any transaction (ADR 34).
+  // Off in a Galera cluster: if a statement is aborted, the node runs the packet's remaining statements outside any
+  // transaction (ADR 34).
   multipleStatements: !isClustered,
   connectTimeout: connectTimeoutMs,
   synchronize: false,

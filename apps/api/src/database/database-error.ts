@@ -29,7 +29,8 @@ export class DatabaseUnavailable extends SpoolError {
 }
 
 /**
- * The explanation of a stall for operators. It has no details of the installation, because `/health/ready` is public.
+ * Tells operators why the database may have stopped committing. The text has no details of the installation, because it
+ * appears in the public `/health/ready`.
  */
 export const stallCauses =
   'It may be waiting for a standby, for room on a disk, or for the lock of a backup.';
@@ -69,7 +70,10 @@ export class UnsuitableServer extends Error {
   override readonly name = 'UnsuitableServer';
 }
 
-/** 3101: group replication chose another transaction. 1206: the buffer pool has no room for another lock. */
+/**
+ * Errors that are retried like a deadlock. They include 3101 (lost a conflict in group replication) and 1206 (the
+ * buffer pool has no room for another lock).
+ */
 const deadlocks = [1213, 1020, 3101, 1206];
 /** The statement was killed, or exceeded the server's time limit. */
 const interruptions = [1028, 1317, 1969, 3024];
@@ -104,7 +108,7 @@ const kindByNumber: ReadonlyMap<unknown, DatabaseErrorKind> = new Map([
   ...transientErrorsOfOceanBase,
 ]);
 
-/** OceanBase reports 1133 on the open connections of a removed user. */
+/** The user lacks a privilege. OceanBase reports 1133 if the user of an open connection has been dropped. */
 const missingPrivileges = [1133, 1142, 1143, 1227, 1370];
 
 /** The advice for permanent errors. It names no table, user or value, since callers of the API read it. */
@@ -196,7 +200,8 @@ export const errorKindOf = (error: unknown): DatabaseErrorKind => {
 };
 
 /**
- * Errors that ordinary statements fail with. If a COMMIT ever fails with one of these, it has rolled everything back.
+ * Errors that prove that nothing was committed. They normally come from a statement before the COMMIT. If the COMMIT
+ * itself fails with one of them, it has rolled everything back.
  */
 const errorsOfStatements = new Set<number | null>([
   1015, 1036, 1038, 1054, 1064, 1104, 1114, 1142, 1143, 1146, 1175, 1227, 1264, 1286, 1290, 1366, 1370, 1406,
@@ -247,7 +252,7 @@ export const lacksPrivilege = (error: unknown): boolean =>
 /** Whether the driver or the server reported the error, as opposed to a fault of the service. */
 export const isDriverError = (error: unknown): boolean => {
   if (error instanceof QueryFailedError || error instanceof DatabaseUnavailable) return true;
-  // Errors of the file system have a `code` too, but only they have a `path`.
+  // Exclude Spool's own errors and file system errors, which have a `code` too. The latter also have a `path`.
   const isOther = error instanceof SpoolError || (error instanceof Error && 'path' in error);
   return !isOther && driverPropertyOf(error, 'code') !== undefined;
 };

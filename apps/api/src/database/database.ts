@@ -94,7 +94,7 @@ class UnknownOutcome extends SpoolError {
 
 /** A write was given up while its commit hung. Such a commit usually takes effect when the stall ends. */
 export class CommitOpen extends UnknownOutcome {
-  /** `wasCommitted` waits until the stall ends, and throws if the outcome is still unknown then. */
+  /** `wasCommitted` waits until the database commits again, and throws if the outcome is still unknown then. */
   constructor(
     cause: CommitsStalled,
     readonly wasCommitted: () => Promise<boolean>,
@@ -196,7 +196,7 @@ export class Database {
     this.pool = new ConnectionPool(dataSource, liveness);
   }
 
-  /** Restricts writes to the server that the gate allows. */
+  /** Restricts writes to the database server that the gate allows. That server changes after a failover. */
   guardWith(gate: ServerGate): void {
     this.gate = gate;
     this.pool.guardWith(gate);
@@ -244,8 +244,8 @@ export class Database {
   }
 
   /**
-   * Waits for a write whose only purpose is to make the next read more recent. While commits hang or writes are
-   * refused, the read goes ahead without the write, so that the console can show the cause.
+   * Waits for a write that only serves to give the next read fresher data. If commits hang or writes are refused, this
+   * returns without the write, so that the console can still load and show the cause.
    */
   async beforeRead(writing: Promise<unknown>): Promise<void> {
     await this.unlessHeldUp(writing).catch((error: unknown) => {
@@ -348,7 +348,8 @@ export class Database {
     callersWatch?: PacketWatch,
   ): Promise<Result> {
     const policy = isWatched || (isTriedApart && (callers ?? 1) > 1) ? new RetryPolicy(1) : new RetryPolicy();
-    // Only batched calls have an idle limit. Other work, such as a restore, may wait for its input.
+    // Abort an idle transaction only if it serves batched calls, which set `callers`. Other work, such as a restore,
+    // may have to wait for its input.
     const bounded =
       callers === undefined ? work : (session: PipelinedSession) => unlessIdle(session, work(session));
     for (;;) {
@@ -385,8 +386,8 @@ export class Database {
   }
 
   /**
-   * Borrows a connection for a write. The commit watch also covers the check of the connection's server, because that
-   * check reads the commit markers and can hang like a commit.
+   * Borrows a connection for a write, and watches it for hanging commits. Watching starts before the pool verifies the
+   * connection's server, because that check reads the commit markers and can hang like a commit.
    */
   private useForWrite<Result>(
     work: (connection: BorrowedConnection) => Promise<Result>,
@@ -440,7 +441,7 @@ export class Database {
 
 /**
  * A second, small pool to the same database, for credentials, health checks and keepalives. Slow batches may hold every
- * connection of the main pool, and no lease may expire because of that.
+ * connection of the main pool, and that must not delay keepalives until their leases expire.
  */
 export class UrgentDatabase extends Database {}
 

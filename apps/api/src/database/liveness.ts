@@ -39,7 +39,8 @@ export class CircuitBreaker {
   }
 
   /**
-   * Distrusts all open connections after one was lost or became read-only, because they may lead to the same server.
+   * Marks all open connections as untrusted, so that the pool replaces them. Call it when a connection is lost or turns
+   * out to be read-only, because the others may lead to the same server.
    */
   distrustConnections(): void {
     this.distrustedAtMs = this.readClockMs();

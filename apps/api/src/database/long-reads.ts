@@ -17,7 +17,7 @@ export interface Reads {
 }
 
 export interface ReadingCall extends Pick<ReadRequest, 'line' | 'queue'> {
-  /** Fires when the caller has left, or has closed its sending side. */
+  /** Fires when the caller disconnects or half-closes its connection. */
   readonly left: AbortSignal;
 }
 
@@ -88,8 +88,8 @@ export class LongReads {
   }
 
   /**
-   * Runs an admitted read. A short read finishes even if the caller seems to have left, because a caller that has only
-   * closed its sending side may still want the response.
+   * Runs a read whose turn has come. Only a long read is aborted when `left` fires. A short read always finishes,
+   * because a caller that has merely half-closed its connection may still want the response.
    */
   private async runInTurn<Result>(
     request: ReadRequest,

@@ -19,13 +19,16 @@ import {
 export interface Restored {
   readonly createdAt: string;
   readonly rows: number;
-  /** Tables of the backup that are not Spool's. */
+  /** Tables in the backup that were not restored, because they are not part of Spool's schema. */
   readonly skippedTables: readonly string[];
 }
 
 const insertCharacters = 500_000;
 
-/** Each step opens its own connection, because the server would close a connection that idles during the migrations. */
+/**
+ * Runs one step of the restore on a new connection. A single connection would sit idle during the migrations, and the
+ * server would close it.
+ */
 const onTables = async <Result>(server: DatabaseServer, work: (tables: WholeTables) => Promise<Result>) =>
   await withWholeTables(await openConnection(server), work);
 
@@ -44,7 +47,7 @@ const begin = async (tables: WholeTables): Promise<void> => {
   for (const name of names) if (name !== restoreMark) await tables.drop(name);
 };
 
-/** Runs the migrations that the backup had. That creates the backup's schema in the dialect of this server. */
+/** Recreates the backup's schema in this server's dialect, by running the migrations listed in the backup's header. */
 const createSchema = async (server: DatabaseServer, head: BackupHead): Promise<void> => {
   const applied = migrations.filter((migration) => head.migrations.includes(new migration().name));
   const dataSource = await connectDataSource({ ...server, poolSize: 2 }, applied);

@@ -35,7 +35,8 @@ const taskColumns = `
   dead_letter    TEXT NULL`;
 
 /**
- * `ready_at` is set exactly for eligible tasks: tasks without a thread, and heads of threads with no task IN_PROGRESS.
+ * `ready_at` is set if and only if a task is eligible: it has no thread, or is the head of a thread with no task
+ * IN_PROGRESS.
  */
 const createTasks = `
 CREATE TABLE IF NOT EXISTS tasks (

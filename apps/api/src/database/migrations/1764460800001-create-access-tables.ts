@@ -26,7 +26,7 @@ CREATE TABLE IF NOT EXISTS operators (
   PRIMARY KEY (username)
 ) ${tableOptions}`;
 
-/** `expires_at` is the latest end of a session. A session also ends when it has not been used for a while. */
+/** A session ends at `expires_at`, or earlier if it has not been used for a while. */
 const createSessions = `
 CREATE TABLE IF NOT EXISTS sessions (
   token_hash   BINARY(32) NOT NULL,

@@ -23,7 +23,10 @@ ALTER TABLE finished_tasks
 const forgetThreadOfAttempts = `
 ALTER TABLE failed_attempts DROP KEY failed_attempts_by_thread, DROP COLUMN thread_key, DROP COLUMN queue_id`;
 
-/** Keeps the worker and the times of each run in a thread. */
+/**
+ * Makes a thread's past runs searchable. It adds the queue and the thread key to `failed_attempts`, and the thread key
+ * to an index of `finished_tasks`.
+ */
 export class KeepWhoRanInThreads1764482000000 implements MigrationInterface {
   readonly name = 'KeepWhoRanInThreads1764482000000';
 
