@@ -59,7 +59,7 @@ const providers: Provider[] = [
  * rollback. The query runner is `PipelinedSession`, which can send several statements in one network packet.
  * TypeORM also owns the pool and the migrations. Tables with plain reads and writes, such as queues, keys,
  * operators, saved views and silences, have entities and use the transaction's manager. Tasks, threads,
- * leases and their sums use named SQL, because they need forced indexes, `SKIP LOCKED` and one statement for
+ * leases and counters use named SQL, because they need forced indexes, `SKIP LOCKED` and one statement for
  * a whole batch. One transaction can use both entities and named SQL.
  *
  * ## Database failures
@@ -73,17 +73,17 @@ const providers: Provider[] = [
  * an error (`database/idle-watch.ts`). A fault in such a transaction therefore cannot stop a batcher.
  *
  * `database/commit-watch.ts` notices commits that hang. A probe on its own connection tells such a stall from
- * a wait for a row, and writes get 503 until the probe commits. `core/lease-grace.ts` takes a gap between a
- * replica's commits for an outage, and then keeps expired leases for a while (R7).
+ * a wait for a row, and writes get 503 until the probe commits. `core/lease-grace.ts` treats a gap between a
+ * replica's commits as an outage, and then keeps expired leases for a while (R7).
  *
- * MySQL keeps the thread of a client that has left while that thread waits for a table. So a connection that is
- * given up or cut is also ended on the server, over `database/side-connection.ts`.
+ * While a session waits for a table lock, MySQL does not notice that its client has gone. So when a connection is
+ * abandoned or cut, Spool also kills its session, using `database/side-connection.ts`.
  *
  * ## Long reads
  *
  * A handler whose work grows with the stored data reads through `call.reads` (`database/long-reads.ts`). Such
  * reads share half of the pool, and a queue has one long read at a time. A long read is interrupted if it
- * exceeds these limits, or if its caller leaves. The creation of a restart or a deletion selects its tasks
+ * exceeds these limits, or if its caller leaves. A new bulk restart or bulk deletion selects its tasks
  * without a lock, and starts over if another operation has taken some of them
  * (`store/operations/rival-operations.ts`).
  *
