@@ -39,7 +39,7 @@ export interface ThreadRecord extends ThreadIdentity {
    * if the thread has no tasks, and null if the bound is unknown.
    */
   readonly lineStartMs: number | null;
-  /** The row's change counter, as a decimal string. Storing a decision of the thread engine increments it. */
+  /** The row's change counter, as a decimal string. {@link updateThreads} increments it. */
   readonly decisions: string;
 }
 
