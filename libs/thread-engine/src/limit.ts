@@ -45,6 +45,7 @@ const latenessMs = 50;
  * The credit is a fraction of a token that a one-token bucket may hold in addition, to make up for late claims. It
  * covers a delay of `latenessMs`, but is at most `mostTokens`, and at most `shareOfRefill` of the rate's `tasks`. A
  * rate with fewer than `fullFromTasks` tasks gets only a part of that credit.
+ * The reason is that a credit can slow the refill, which costs such a rate a larger share of its throughput.
  */
 const credited = { latenessMs: 35, fullFromTasks: 11, mostTokens: 0.7, shareOfRefill: 0.035 } as const;
 /** A credit is rounded down to a multiple of this power of two, so that floating-point sums of tokens stay exact. */
