@@ -19,7 +19,7 @@ export class Alerts {
     return this.transport.call(routes.putAlertChannel, { params: { name }, body: channel }, options);
   }
 
-  /** Deletes a channel, and the message that it has not delivered yet. */
+  /** Deletes a channel. If a message is still waiting to be delivered to it, the message is dropped. */
   deleteChannel(name: string, options?: CallOptions) {
     return this.transport.call(routes.deleteAlertChannel, { params: { name } }, options);
   }

@@ -31,8 +31,9 @@ const openTelemetryKey = Symbol.for('opentelemetry.js.api.1');
 const spanKey = Symbol.for('OpenTelemetry Context Key SPAN');
 
 /**
- * Like {@link captureContext}, but without OpenTelemetry's current span. A loop that outlives that span must not add
- * its requests to the span's trace. The other stores stay, because a client's middleware may read them.
+ * Like {@link captureContext}, but leaves out OpenTelemetry's current span. This is for long-running loops, whose
+ * requests do not belong in the trace of the code that started them. All other `AsyncLocalStorage` stores are kept,
+ * because a client's middleware may read them.
  */
 export const captureContextWithoutSpan = (): InContext => {
   const { context } = (Reflect.get(globalThis, openTelemetryKey) ?? {}) as OpenTelemetry;

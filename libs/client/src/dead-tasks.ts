@@ -39,7 +39,8 @@ export class DeadTasks {
       options.signal?.throwIfAborted();
       throw error;
     }
-    // Every export ends with a newline. This check is needed because a proxy may hide a broken connection.
+    // A complete export ends with a newline. Check for it, because a proxy may make a broken connection look like the
+    // normal end of the response.
     if (last !== '\n') throw new SpoolConnectionError('The export broke off before its end.');
   }
 
@@ -114,7 +115,7 @@ export class Operations {
     return this.transport.call(routes.getOperation, { params: { id } }, options);
   }
 
-  /** Lists the tasks of an operation with their outcomes, in their order. */
+  /** Lists the tasks of an operation with their outcomes, in the order in which the operation processes them. */
   tasks(id: string, query: QueryOf<typeof routes.listOperationTasks> = {}, options?: CallOptions) {
     return this.transport.call(routes.listOperationTasks, { params: { id }, query }, options);
   }
@@ -130,8 +131,9 @@ export class Operations {
   }
 
   /**
-   * Resumes an error group that was stopped because its trial tasks (the canary) failed. You can try more tasks, or
-   * restart the rest of the group anyway. With `deadFirst`, the trial tasks that died again go first.
+   * Resumes the bulk restart of an error group that was stopped because its trial tasks (the canary) failed. You can
+   * run another trial, or restart the rest of the group anyway. With `deadFirst`, the trial tasks that died again are
+   * restarted before the others.
    */
   resumeGroup(
     id: string,

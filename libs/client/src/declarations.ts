@@ -40,7 +40,8 @@ const apply = async <Settings>(
   settings: Settings,
   options: CallOptions,
 ): Promise<boolean> => {
-  // Both `get` and `put` are always called, so that a missing scope shows at once and not at a later deploy.
+  // Always call both `get` and `put`. If the API key lacks the scope for either call, the first deploy then fails,
+  // rather than some later one.
   const found = await calls.get(name, options).catch((error: unknown) => {
     if (hasCode(error, 'queue_not_found', 'schedule_not_found')) return null;
     throw error;
@@ -49,13 +50,15 @@ const apply = async <Settings>(
     await calls.put(name, settings, { ...options, condition: { onlyCreate: true } });
     return false;
   } catch (error) {
-    // Some settings, such as the burst of a rate, are valid only together with the stored ones.
+    // `precondition_failed` means that the queue or schedule exists, so go on to update it. Do the same if it exists
+    // and validation failed: some settings, such as a rate's `burst`, are valid only when merged with the stored ones.
     const mayBePartial = found !== null && hasCode(error, 'validation_failed');
     if (!mayBePartial && !hasCode(error, 'precondition_failed')) throw error;
   }
   const changed = differences(settings, found ?? (await calls.get(name, options)));
   if (changed.length === 0) return false;
-  // Responses hide secrets and redact payloads, so Spool is asked whether those values have changed.
+  // Responses hide secrets and redact payloads, so those values can look different when they are not. Ask Spool which
+  // of them are unchanged.
   const same = await calls.check(name, { configuration: settings }, options).then(
     ({ unchangedSecrets }) => unchangedSecrets.map((pointer) => pointer.toLowerCase()),
     (error: unknown): string[] => {

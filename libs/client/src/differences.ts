@@ -3,7 +3,10 @@ import { scheduleSpecs } from '@spool/contracts';
 import { isRecord, sendableBody } from './json.js';
 import { parseKeepingPayloads, serialize } from './json-text.js';
 
-/** Fills in the default time zone and anchor. A spec that omits them means the defaults, and not the stored values. */
+/**
+ * Fills in the default time zone and anchor in a schedule's `specs`. Omitting these fields resets them to their
+ * defaults, so the comparison with the stored specs must use the defaults too.
+ */
 const withDefaults = (specs: unknown): unknown => scheduleSpecs.safeParse(specs).data ?? specs;
 
 /** Converts a setting to a normalised string, so that equivalent values compare as equal. */
@@ -11,7 +14,7 @@ const textOf = (pointer: string, value: unknown): string => {
   if (pointer === '/task/payload') return serialize({ payload: value }).text;
   if (pointer === '/specs') return JSON.stringify(withDefaults(value));
   if (/^\/\w+At$/.test(pointer) && typeof value === 'string') return String(Date.parse(value));
-  // Responses leave out an empty list.
+  // Treat an empty list like a missing value, because Spool's responses leave out empty lists.
   return JSON.stringify(Array.isArray(value) && value.length === 0 ? null : (value ?? null));
 };
 

@@ -1,15 +1,15 @@
 export const shown = (value: unknown): string =>
   typeof value === 'string' ? `the text "${value}"` : String(value);
 
-/** Returns a duration that may be 0, a fraction or Infinity. Throws a RangeError for anything else. */
+/** Checks that `value` is a number from 0 to Infinity, and returns it. Throws a RangeError otherwise. */
 export const duration = (name: string, value: unknown): number => {
   if (typeof value === 'number' && value >= 0) return value;
   throw new RangeError(`"${name}" must be a number of milliseconds from 0 to Infinity, not ${shown(value)}.`);
 };
 
 /**
- * Converts a string of digits to a number. Programs often pass an environment variable without parsing it, because that
- * works with `setTimeout`.
+ * Converts a string of digits to a number, and returns any other value unchanged. Programs often pass an environment
+ * variable as a duration without parsing it, because `setTimeout` accepts such strings.
  */
 export const fromDigits = <Value>(value: Value): Value | number =>
   typeof value === 'string' && /^\d+$/.test(value) ? Number(value) : value;

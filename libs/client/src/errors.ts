@@ -9,8 +9,8 @@ import {
 import { z } from 'zod';
 
 /**
- * Makes `instanceof` recognise the instances of every copy of this package: another version, a bundle, or the CommonJS
- * entry beside the ES module. Subclasses keep the usual test.
+ * Makes `instanceof` on this class also accept instances from another copy of this package, such as another version, a
+ * bundled copy, or the CommonJS build loaded next to the ES module. For subclasses, `instanceof` works as usual.
  */
 export const brand = (branded: { readonly prototype: object }, name: string): void => {
   const mark = Symbol.for(`@spool/client/${name}`);
@@ -173,7 +173,7 @@ export const unexpectedAnswer = (response: ResponseHead): SpoolProblem => {
   });
 };
 
-/** Whether the response came from something other than Spool, such as a proxy. If so, the task's state is unknown. */
+/** Whether the response came from something other than Spool, such as a proxy. If so, the call's effect is unknown. */
 export const isUnexpectedAnswer = (error: unknown): error is SpoolProblem =>
   error instanceof SpoolProblem && error.code === 'unexpected_answer';
 

@@ -52,7 +52,10 @@ export type NewJob<Definitions> = {
   };
 }[TypeOf<Definitions>];
 
-/** A follow-up or final task. If the jobs define its type, the payload must match. Otherwise it needs a `queue`. */
+/**
+ * A follow-up, or a join's final task. If its type is in `Definitions`, its payload must match that definition. A task
+ * of any other type must name its `queue`.
+ */
 type NextJob<Definitions, Type> = {
   readonly type?: Type;
   readonly payload: unknown;
@@ -64,7 +67,10 @@ type AnyType = string | null | undefined;
 
 /** A task as the handler of a job sees it. */
 export interface JobTask<Definitions, Payload> extends WorkerTask<Payload> {
-  /** Adds a follow-up. If these jobs define its type, the payload is validated. Any other type needs a `queue`. */
+  /**
+   * Adds a follow-up task. If its type is in `Definitions`, its payload is validated. A task of any other type must
+   * name its `queue`.
+   */
   followUp<const Type extends AnyType = undefined>(
     this: void,
     task: Omit<FollowUp, 'type' | 'payload'> & NextJob<Definitions, Type>,
@@ -83,8 +89,9 @@ export type JobHandlers<Definitions> = {
 };
 
 /**
- * `followUp` is optional here, so that a test can call a handler with a hand-made task that lacks it. The type is
- * declared as a method because method parameters are bivariant, which keeps any `Handler` assignable to it.
+ * A handler that has been wrapped with validation. Its task need not have `followUp`, so that a test can pass a
+ * hand-made task. The type is written as a method because TypeScript checks method parameters loosely (bivariantly), so
+ * an ordinary `Handler`, which requires `followUp`, is still assignable to it.
  */
 type ValidatingHandler = {
   handle(task: Omit<WorkerTask, 'followUp'> & Partial<Pick<WorkerTask, 'followUp'>>): unknown;
@@ -218,7 +225,10 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     return job;
   }
 
-  /** Validates a task that may be for another queue, as `followUp` does. Rejects with a JobValidationError. */
+  /**
+   * Validates a follow-up or a join's final task. A task of an unknown type is accepted only if it names its `queue`.
+   * Rejects with a JobValidationError if the payload is invalid.
+   */
   async validate(task: FinalTask): Promise<void> {
     if (this.#validatesInProducer && isRecord(task)) await this.#checkNext(task);
   }
@@ -250,13 +260,14 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
       );
     return async (task) => {
       if (hasResult) declareResultNeed(task, needsResult);
-      // The task is changed in place. A copy would read `signal`, which makes the worker check the lease for no reason.
+      // Replace the payload in place. Copying the task would call its `signal` getter, which makes the worker check the
+      // lease for no reason.
       const returned = await handle(
         Object.assign(task, { payload: await this.#parse(type, 'payload', task.payload) }),
       );
       if (!hasResult) return returned;
-      // An Observable is awaited here only if the schema requires a result. Otherwise the Observable is passed on to
-      // the middleware and the worker.
+      // If the handler returned an Observable and the schema requires a result, wait for the Observable's last value,
+      // so that it can be validated. Otherwise leave the Observable for the middleware and the worker to handle.
       const isAwaited = isObservable(returned) && (await needsResult());
       const result = isAwaited ? await lastValueOf(returned, task.signal) : returned;
       await this.#validateResult(type, result);
@@ -285,7 +296,10 @@ export class Jobs<Definitions extends JobDefinitions = JobDefinitions> {
     };
   }
 
-  /** Validates a task that may be for another queue. Returns a promise only if the schema is asynchronous. */
+  /**
+   * Validates a follow-up or a join's final task. A task of an unknown type is accepted only if it names its `queue`.
+   * Returns a promise only if the schema is asynchronous.
+   */
   #checkNext({ type, payload, queue }: FollowUp): Promise<unknown> | undefined {
     const isDefined = typeof type === 'string' && Object.hasOwn(this.definitions, type);
     if (!isDefined && queue !== undefined) return undefined;
@@ -370,7 +384,10 @@ export class JobQueue<Definitions extends JobDefinitions = JobDefinitions> {
     return this.client.tasks.enqueueBatch(this.name, tasks, options);
   }
 
-  /** Enqueues 1 to 1,000 jobs as a join. The final task needs a `queue` unless these jobs define its type. */
+  /**
+   * Enqueues 1 to 1,000 jobs as a join, whose final task is enqueued once they have all ended. The final task must name
+   * its `queue`, unless its type is in `Definitions`.
+   */
   async enqueueJoin<const Type extends AnyType = undefined>(
     jobs: readonly NewJob<Definitions>[],
     join: NewJoin<Omit<FinalTask, 'type' | 'payload'> & NextJob<Definitions, Type>>,

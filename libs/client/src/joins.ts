@@ -13,7 +13,7 @@ export class Joins {
     return this.transport.call(routes.getJoin, { params: { id } }, options);
   }
 
-  /** Counts the tasks that an open join waits for, by cause and queue. */
+  /** Counts the tasks that an open join is still waiting for, grouped by queue and by why they have not ended. */
   explain(id: string, options?: CallOptions) {
     return this.transport.call(routes.explainJoin, { params: { id } }, options);
   }

@@ -12,14 +12,17 @@ import {
 } from './json-tokens.js';
 
 /**
- * A substitute for `JSON.rawJSON`, which Node 20 lacks. While {@link serialize} runs, each JsonText passes its text to
- * this hook and is written as a placeholder. The hook is global, so that it also works for a JsonText from another copy
- * of this package.
+ * The key of a global callback that stands in for `JSON.rawJSON`, which Node 20 lacks. While {@link serialize} runs,
+ * each JsonText passes its text to the callback and gets a placeholder, which is replaced with that text afterwards.
+ * The callback is global so that it also works for a JsonText from another copy of this package.
  */
 const hook = Symbol.for('@spool/client/placeholderOf');
 const shared: typeof globalThis & { [hook]?: ((text: string) => string) | undefined } = globalThis;
 
-/** A random text that no input contains. It avoids `randomUUID`, which browsers offer only with HTTPS. */
+/**
+ * Returns a random placeholder that will not occur in real data. It avoids `randomUUID`, which browsers offer only with
+ * HTTPS.
+ */
 const randomMark = (): string => globalThis.crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /**
@@ -90,8 +93,8 @@ export interface Serialized {
   /** Whether a JsonText in the value needs the header `Spool-Numbers: exact`. */
   readonly isExact: boolean;
   /**
-   * An error message if a number outside any JsonText may have been rounded. The client must report this itself,
-   * because Spool accepts such a number when the request has `Spool-Numbers: exact`.
+   * An error message if the value has exact numbers, but also an ordinary number that JavaScript may have rounded.
+   * Spool normally refuses such a number, but not with the header `Spool-Numbers: exact`, so the client must refuse it.
    */
   readonly roundedIssue: string | null;
 }

@@ -33,7 +33,10 @@ export const countKeys = (text: string): number =>
 const zero = /^-?[0.]+(?:e|$)/i;
 const exceedsDouble = (number: string): boolean => findNumberTextIssue(number) !== null && !zero.test(number);
 
-/** The character class is repeated, because V8 then scans a text several times as fast as with `{16}`. */
+/**
+ * Matches a number with at least 16 digits, counting the decimal point. The character class is written out 16 times,
+ * because V8 then scans a text several times as fast as with `{16}`.
+ */
 const manyDigits = new RegExp(`${'[\\d.]'.repeat(16)}[\\d.eE+-]*`, 'g');
 const longExponent = /[eE][\d+-]\d\d+(?![^\s,\]}])/;
 
@@ -80,7 +83,7 @@ export const replaceData = (text: string, replace: (value: string) => string): s
   return replaced + text.slice(end);
 };
 
-/** Sets the white space as `JSON.stringify` does. */
+/** Reformats a JSON text with the same white space that `JSON.stringify` would produce for `indent`. */
 export const layOut = (text: string, indent: number): string => {
   let depth = 0;
   const newLine = (change: number): string => {

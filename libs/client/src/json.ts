@@ -100,9 +100,9 @@ const taskDurations = new Set(
 );
 
 /**
- * Whether a time or duration is invalid or infinite. JSON writes such a value as null, which Spool reads as "not set".
- * That is correct for an infinite limit, but wrong for a delay. It is also wrong for a task's `ttlMs`, because the task
- * would inherit the queue's `ttlMs`.
+ * Whether a time or duration would lose its meaning in JSON. JSON writes NaN, Infinity and invalid Dates as null, which
+ * Spool reads as "not set". For an infinite limit that is fine, because "not set" means no limit. But an infinite delay
+ * would become no delay, and a task's infinite `ttlMs` would become the queue's `ttlMs`.
  */
 const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean => {
   if (typeof value === 'number' && (name === 'delayMs' || (isOfTask && taskDurations.has(name))))
@@ -115,8 +115,8 @@ const isLostTime = (name: string, value: unknown, isOfTask: boolean): boolean =>
 const optionalLimits: ReadonlySet<string> = new Set(['ttlMs', 'maxRunMs', 'maxInProgress']);
 
 /**
- * Whether JSON turns a number into null, so that Spool uses the default. The client only warns about this, because
- * existing programs may rely on it.
+ * Whether a number is NaN or infinite, so that JSON sends null and Spool uses the field's default instead. The client
+ * warns rather than throws, because existing programs may rely on this behaviour.
  */
 const becomesDefault = (name: string, value: unknown): boolean =>
   typeof value === 'number' && !Number.isFinite(value) && !(value > 0 && optionalLimits.has(name));
@@ -124,9 +124,12 @@ const becomesDefault = (name: string, value: unknown): boolean =>
 const warnProcess = warningsTo(undefined);
 
 /**
- * Checks that a request body survives conversion to JSON. Every payload, result and progress must pass
- * {@link assertSerializable}. A time or duration that would wrongly become null throws a RangeError, and any other such
- * number causes a warning. Returns the body, or a copy with infinite durations replaced by Spool's maximums.
+ * Checks that a request body survives conversion to JSON. Every payload, result and progress must pass {@link
+ * assertSerializable}.
+ *
+ * JSON turns NaN, Infinity and invalid Dates into null. Where that would change a field's meaning, this throws a
+ * RangeError for a time or duration, and warns for other numbers. An infinite duration is replaced by Spool's maximum
+ * where that is known. Returns the body, or a copy if anything was replaced.
  */
 export function sendableBody<Body>(body: Body, needsPayload: boolean, path?: string, warn?: Warn): Body;
 export function sendableBody(body: unknown, needsPayload: boolean, path = '', warn = warnProcess): unknown {

@@ -38,7 +38,8 @@ export type SpoolEvent =
 
 const reconnectDelays = { initialMs: 500, maxMs: 10_000 };
 
-// A newer service may send further kinds and reasons. The client accepts them, as it does for every enum.
+// A newer Spool version may send new kinds of changes, or new reasons for ending the stream. These schemas accept such
+// unknown values, as the client does for every enum.
 const changeOfAnyKind = changeEvent.shape.changes.element.extend({
   kind: z.custom<ChangeKind>((kind) => typeof kind === 'string'),
 });
@@ -84,8 +85,8 @@ export class Events {
         }
       } catch (error) {
         if (isOver()) return;
-        // Once the stream has connected, a page that is not from Spool, such as a maintenance page, counts as an
-        // outage.
+        // If the stream has connected before, treat a successful response that is not from Spool, such as a maintenance
+        // page, as a temporary outage and reconnect.
         const isPage = hasConnected && isUnexpectedAnswer(error) && error.status < 300;
         if (!(hasConnected ? isOutage(error) : isTransient(error)) && !isPage) throw error;
       }

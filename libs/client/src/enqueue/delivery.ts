@@ -7,13 +7,14 @@ import type { Transport } from '../transport.js';
 import type { PendingCall } from './pending-call.js';
 
 /**
- * After this many failures that a single task may have caused, a batch is split into separate calls. This applies only
- * to batches with dedup keys, which are safe to resend.
+ * How often a batch may fail before its tasks are sent one by one. Only errors that a single task could have caused
+ * count. This applies only to batches with dedup keys, which are safe to resend.
  */
 const failuresBeforeSplit = 3;
 
 /**
- * Whether one task may have caused the error. `unavailable` is excluded, because splitting would only add to the load.
+ * Whether a single task may have caused a batch's error, so that splitting the batch could help. False for
+ * `unavailable`, because more requests would only add to Spool's load.
  */
 const mayConcernOneTask = (error: unknown): boolean =>
   mayConcernBody(error) && !(error instanceof SpoolProblem && error.code === 'unavailable');
@@ -53,12 +54,14 @@ const afterRefusal = (
   refusal: SpoolProblem,
   doubt: unknown,
 ): readonly PendingCall[] => {
-  // Sending the calls separately cannot help, because a full queue accepts only duplicates. No earlier attempt has
-  // stored the batch either, because Spool would then have replayed its first response.
+  // A full queue accepts only duplicates of existing tasks, so without dedup keys, separate calls would fail too. The
+  // refusal also shows that no earlier attempt stored the batch: Spool would have recognised the idempotency key and
+  // repeated its first response.
   if (refusal.code === 'queue_full' && !calls.some(({ task }) => task.hasDedupKey))
     return rejectAll(calls, refusal);
-  // Sending again is safe if every task has a dedup key. It is also safe if a task is invalid, because then no earlier
-  // attempt can have stored the batch.
+  // Resending the calls separately must not create duplicates. It is safe if no earlier attempt can have stored the
+  // batch, or if every task has a dedup key. It is also safe if a task is invalid, because Spool then refused every
+  // attempt.
   const isSafe = doubt === null || calls.every(({ task }) => task.hasDedupKey) || calls.some(isInvalid);
   if (!isSafe) {
     const isAboutAll = refusal.code === 'forbidden' || refusal.code === 'queue_not_found';
@@ -82,8 +85,9 @@ const deliverBatch = async (
     rejectAll(late, error);
     if (hasDedupKey && mayConcernOneTask(error)) failures += 1;
     if (failures === failuresBeforeSplit) separate(calls);
-    // A call that was rejected as having no effect must not be stored later, so the batch is rebuilt without it. But if
-    // an attempt may have had an effect, the retry must keep the same body for its idempotency key.
+    // Retry the same batch if no call ran out of time. Also do so if an attempt may have stored the batch, because the
+    // idempotency key requires the same body. Otherwise rebuild the batch without the `late` calls: their errors say
+    // that nothing was stored, so their tasks must not be stored later.
     else if (late.length === 0 || doubt !== null) return true;
     pause = wait(delayMs, undefined);
     return false;
@@ -97,7 +101,7 @@ const deliverBatch = async (
   } catch (error) {
     if (pause !== undefined) return await pause.then(() => calls);
     if (error instanceof SpoolProblem && isRefusal(error)) return afterRefusal(calls, error, doubt);
-    // A batch with a `Retry-After` is not split, because the separate calls would be sent without that delay.
+    // Do not split the batch if the error has a `Retry-After`, because the separate calls would ignore that delay.
     const isSplit =
       hasDedupKey && error instanceof SpoolProblem && mayConcernOneTask(error) && error.retryAfterMs === null;
     return isSplit ? separate(calls) : rejectAll(calls, error);
@@ -105,7 +109,8 @@ const deliverBatch = async (
 };
 
 /**
- * Sends calls as one request with retries, and settles them. Returns the calls that must be sent again. Never rejects.
+ * Sends enqueue calls as one request, with retries, and resolves or rejects each call. Returns any calls that must be
+ * sent again instead. The returned promise never rejects.
  */
 export const deliver = async (
   transport: Transport,

@@ -1,7 +1,9 @@
 import { afterThisTurn } from '../turns.js';
 import type { PendingCall } from './pending-call.js';
 
-/** With two requests in flight, the client prepares one while Spool works on the other. */
+/**
+ * The usual limit on concurrent requests per queue. With two, the client prepares one while Spool works on the other.
+ */
 const requestsAtOnce = 2;
 /**
  * A request that takes longer than this stops counting towards `requestsAtOnce`. A slow request therefore delays only
@@ -16,13 +18,16 @@ const batchCalls = 100;
 /** The most bytes in a batch, well below the 1 MB that gateways accept by default. */
 const batchBytes = 256 * 1024;
 
-/** Up to this many calls are not divided between requests, because a second request would cost more than it gains. */
+/**
+ * Calls are spread over concurrent requests only if there are more than this many. For fewer calls, a second request
+ * would cost more time than it saves.
+ */
 const minShareCalls = 16;
 
-/** Sends calls as one request, and settles them. Returns the calls that must be sent again. */
+/** Sends calls as one request, and resolves or rejects each. Returns any calls that must be sent again instead. */
 export type Deliver = (calls: readonly PendingCall[]) => Promise<readonly PendingCall[]>;
 
-/** Counts the calls that have each order key (a thread or a dedup key). */
+/** Tracks which thread ids and dedup keys a set of calls uses. Calls that share either must be sent in order. */
 class HeldKeys {
   readonly #counts = new Map<string, number>();
 
@@ -41,8 +46,8 @@ class HeldKeys {
 
 /**
  * Batches one client's enqueues for one queue. While enough requests are in flight, new calls wait, and then share the
- * next request. To keep calls in order, concurrent requests never share a thread or a dedup key. The exception is two
- * unmergeable calls, which may be in flight together (ADR 48).
+ * next request. To keep calls in order, concurrent requests never share a thread or a dedup key. The exception is calls
+ * that are never batched, such as those with their own timeout: they do not wait for each other (ADR 48).
  */
 export class EnqueueLine {
   #waiting = new Set<PendingCall>();
@@ -75,8 +80,8 @@ export class EnqueueLine {
   }
 
   /**
-   * Sends at the end of this turn of the event loop. By then, the callers of a finished batch have made their next
-   * calls.
+   * Sends the waiting calls at the end of this turn of the event loop. The delay lets callers whose batch has just
+   * finished make their next calls in time to share a request.
    */
   #schedule(): void {
     if (this.#isScheduled) return;
@@ -101,8 +106,9 @@ export class EnqueueLine {
   }
 
   /**
-   * Chooses the calls of the next request, all from one group. A request takes about half of all calls, so that both
-   * requests in flight have equal work. `isFull` means that waiting for more calls would gain nothing.
+   * Chooses the waiting calls for the next request. Only calls with the same `task.group` can share a request. A
+   * request takes about half of all pending calls, so that two concurrent requests have equal work. `isFull` means that
+   * the request should be sent now, because waiting for more calls would gain nothing.
    */
   #nextRequest(): { readonly calls: PendingCall[]; readonly isFull: boolean } {
     const share = Math.max(minShareCalls, (this.#callsInFlight + this.#waiting.size) / requestsAtOnce);
@@ -113,7 +119,8 @@ export class EnqueueLine {
     for (const call of this.#waiting) {
       const { group } = call.task;
       if (passedOver.hasAnyOf(call) || this.#followsRequest(call)) passedOver.add(call);
-      // A call that must be sent alone ignores `requestsAtOnce`. So do the calls that must be sent before it.
+      // This call must be sent alone, so it goes at once, however many requests are in flight. If it shares a thread or
+      // a dedup key with the calls chosen so far, those calls go at once instead, and it follows later.
       else if (group === null || call.isSeparated)
         return { calls: taken.hasAnyOf(call) ? calls : [call], isFull: true };
       else if (group !== (calls[0]?.task.group ?? group) || (calls.length >= share && !taken.hasAnyOf(call)))

@@ -13,10 +13,11 @@ export interface TaskSnapshot {
   /** The task's thread and dedup key. Calls that share either are stored in the order in which they were made. */
   readonly orderKeys: readonly string[];
   /**
-   * Only calls of the same group share a request; null for a call that is never merged. Groups differ in three ways:
-   * - A dedup key, because only such tasks are safe to retry.
-   * - A thread, because an API key may lack the right to use threads.
-   * - Exact numbers, because their header would make Spool accept a rounded number of another call.
+   * Only calls with the same `group` can share a request. Null for a call that is always sent alone. The group says:
+   * - Whether the task has a dedup key, because only such tasks are safe to retry.
+   * - Whether it has a thread, because the API key may not be allowed to use threads.
+   * - Whether it needs the header `Spool-Numbers: exact`. The header applies to the whole request, so Spool would also
+   *   accept another task's number that has been rounded.
    */
   readonly group: string | null;
 }

@@ -5,8 +5,8 @@ import { isNodeFetch } from './dispatcher.js';
 const noStore = { cache: 'no-store' } as const;
 
 /**
- * Whether `fetch` supports `cache: 'no-store'`. Older Cloudflare Workers throw for the option. React Native adds a
- * query parameter instead, which Spool would refuse.
+ * Whether `fetch` supports `cache: 'no-store'`. Older Cloudflare Workers throw if the option is set. React Native
+ * emulates it by adding a query parameter, which Spool would refuse.
  */
 const isNoStoreSupported = (): boolean => {
   const url = 'https://spool.invalid/';
@@ -25,9 +25,9 @@ const uncached = (fetcher: typeof fetch): typeof fetch =>
   isNoStoreSupported() ? (url, init) => fetcher(url, { ...init, ...noStore }) : fetcher;
 
 /**
- * Returns the given or the global `fetch`, with its cache turned off. Node's own `fetch` has no cache. If Next.js
- * replaces the global `fetch` later, the client switches to the replacement. Otherwise Next.js would treat the page as
- * static.
+ * Returns the given or the global `fetch`, with caching turned off. Node's own `fetch` has no cache, so it is used as
+ * is. If none is given and Next.js later replaces the global `fetch`, the returned function uses the replacement.
+ * Next.js has to see the uncached requests, or it would render the page statically.
  */
 export const uncachedFetch = (given: typeof fetch | undefined): typeof fetch => {
   if (given !== undefined) return isNodeFetch(given) ? given : uncached(given);

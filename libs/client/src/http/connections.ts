@@ -1,7 +1,10 @@
 import { afterThisTurn } from '../turns.js';
 import { agentLike, defaultDispatcher, type Dispatcher } from './dispatcher.js';
 
-/** Connections that were idle for less than this are assumed to be open. Servers and gateways time out later. */
+/**
+ * After this much idle time, the client lets the event loop notice closed sockets before it sends. After a shorter
+ * pause, connections are assumed to be open, because servers and gateways have longer idle timeouts.
+ */
 const pauseMs = 1_000;
 /** Connections that were idle this long are replaced. Spool closes them after 72 s, and many gateways after 60 s. */
 const maxIdleMs = 55_000;
@@ -13,7 +16,8 @@ const maxIdleMs = 55_000;
  */
 export class Connections {
   static readonly #byUrl = new Map<string, Connections>();
-  // Both clocks are kept: the monotonic clock stops in a suspended machine, and the wall clock can be set back.
+  // The time of the last use, by two clocks. Neither is reliable alone: the monotonic clock stops while the machine is
+  // suspended, and the wall clock can be set back.
   #usedAtWallMs = Number.POSITIVE_INFINITY;
   #usedAtMs = Number.POSITIVE_INFINITY;
   #catchingUp: Promise<void> | null = null;
@@ -26,7 +30,7 @@ export class Connections {
     return connections;
   }
 
-  /** The dispatcher to send with; undefined if the program has configured the dispatcher of `fetch`. */
+  /** The undici connection pool to send with. Undefined if the program has customised the one that `fetch` uses. */
   get dispatcher(): Dispatcher | undefined {
     const shared = defaultDispatcher();
     return this.#own !== null && this.#own.inPlaceOf === shared ? this.#own.agent : shared;
@@ -50,8 +54,8 @@ export class Connections {
   }
 
   /**
-   * Switches to a new pool, because a frozen machine may never learn that its connections were closed. The old
-   * connections end at their own idle timeout.
+   * Switches to a new connection pool after a long idle period. If the machine was suspended, it may never learn that
+   * the server closed the old connections. Those are left to close at their own idle timeout.
    */
   #replace(): void {
     const shared = defaultDispatcher();

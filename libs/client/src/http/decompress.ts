@@ -13,7 +13,8 @@ const decoderOf = (coding: string): Decoder | undefined => {
     case 'x-gzip':
       return (bytes, done) => zlib.gunzip(bytes, lenient, done);
     case 'deflate':
-      // Some servers leave out the zlib header, whose first byte names method 8.
+      // Some servers send raw deflate data without the zlib header. If the header is there, the low four bits of its
+      // first byte are 8.
       return (bytes, done) =>
         ((bytes[0] ?? 0) % 16 === 8 ? zlib.inflate : zlib.inflateRaw)(bytes, lenient, done);
     case 'br':

@@ -29,7 +29,10 @@ const firstKey = Symbol.for('undici.globalDispatcher.1');
 /** Undici 8 keeps its dispatcher under this key, and a wrapper of the dispatcher under `firstKey`. */
 const secondKey = Symbol.for('undici.globalDispatcher.2');
 
-/** Whether this is Node's own `fetch`. The source is checked, because wrappers copy the name and the properties. */
+/**
+ * Whether this is Node's own `fetch`. It inspects the function's source text, because a wrapper can copy the original's
+ * name and properties.
+ */
 export const isNodeFetch = (candidate: unknown): boolean =>
   typeof candidate === 'function' &&
   typeof process === 'object' &&
@@ -41,13 +44,17 @@ const hiddenMemberOf = (agent: Dispatcher, name: string): unknown => {
   return key === undefined ? undefined : Reflect.get(agent, key);
 };
 
-/** Creates an unconfigured agent with its own connections. Undici stores `factory` apart from the other options. */
+/**
+ * Creates a new undici agent of the same class as `agent`, with default options and its own connections. It copies only
+ * `factory`, which undici stores apart from the other options, so even an agent without options may have a custom one.
+ */
 export const agentLike = (agent: Dispatcher): Dispatcher =>
   Reflect.construct(agent.constructor, [{ factory: hiddenMemberOf(agent, 'factory') }]) as Dispatcher;
 
 const isUnconfiguredAgent = (dispatcher: Dispatcher): boolean => {
   if (dispatcher.constructor.name !== 'Agent') return false;
-  // Undici's `compose` adds interceptors through a proxy of the agent, which differs only in `dispatch`.
+  // Detect interceptors. Undici's `compose` adds them by wrapping the agent in a proxy, which can be told from a plain
+  // agent only by its `dispatch` method.
   if (dispatcher.dispatch !== (Object.getPrototypeOf(dispatcher) as Dispatcher).dispatch) return false;
   const options = hiddenMemberOf(dispatcher, 'options');
   if (typeof options !== 'object' || options === null) return false;
@@ -60,7 +67,7 @@ let checked: { readonly dispatcher: Dispatcher; readonly isDefault: boolean } | 
  * Returns the global dispatcher. Returns undefined if the program has customised it, such as with a proxy or a mock.
  */
 export const defaultDispatcher = (): Dispatcher | undefined => {
-  // Node loads undici, which installs the dispatcher, at the first use of one of its classes.
+  // Access `Headers` to make Node load undici, which it does lazily. Loading undici installs the global dispatcher.
   if (globals[firstKey] === undefined) Reflect.get(globalThis, 'Headers');
   const first = globals[firstKey];
   const dispatcher = first?.constructor.name === 'Dispatcher1Wrapper' ? globals[secondKey] : first;

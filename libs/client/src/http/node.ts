@@ -59,8 +59,9 @@ const textOf = (bytes: Uint8Array): string => {
 };
 
 /**
- * Hands requests straight to the dispatcher under Node's `fetch`. That avoids the cost of web streams and objects, but
- * keeps the connections, timeouts, errors and diagnostics of `fetch`. Any unusual request goes to `viaFetch` (ADR 46).
+ * Sends requests directly through undici's dispatcher, the connection pool behind Node's `fetch`. That avoids the cost
+ * of web streams and `Request` and `Response` objects, but keeps the connections, timeouts, errors and diagnostics of
+ * `fetch`. Any unusual request falls back to `viaFetch` (ADR 46).
  */
 export const sendOnNode =
   (viaFetch: Send, connections: Connections): Send =>
@@ -74,13 +75,13 @@ export const sendOnNode =
     const { method, body } = request;
     const options = { origin: url.origin, path: url.pathname + url.search, method, headers, body };
     const first = await dispatch(dispatcher, options, deadline);
-    // `fetch` repeats a misdirected request once.
+    // Like `fetch`, retry once after status 421 (Misdirected Request).
     const { status, statusText, header, chunks } =
       first.status === 421 && !deadline.aborted ? await dispatch(dispatcher, options, deadline) : first;
 
     const location = redirectStatuses.has(status) ? header('location') : null;
     if (location !== null) return followRedirect(request, { status, location }, viaFetch, deadline);
-    // `fetch` also treats a proxy's demand for credentials as a network error.
+    // Like `fetch`, treat status 407 (Proxy Authentication Required) as a network error.
     if (status === 407) throw fetchFailed(new Error('A proxy asks for credentials.'));
 
     const bytes = (chunks.length === 1 ? chunks[0] : undefined) ?? Buffer.concat(chunks);

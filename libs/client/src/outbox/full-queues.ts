@@ -1,12 +1,12 @@
 /**
- * The longest time that a relay skips a full queue. Workers keep draining the queue, so a longer pause would leave them
- * idle.
+ * The longest time that a relay stops sending to a full queue. Workers keep draining the queue meanwhile, so with a
+ * longer pause they could run out of tasks.
  */
 const longestPauseMs = 1_000;
 
 /**
- * Tracks full queues, so that a relay can briefly skip all their rows. Marking each row as refused instead would delay
- * the other queues.
+ * Tracks which queues are full, so that a relay can briefly skip all outbox rows for those queues. Sending each row and
+ * marking it as refused would hold up the rows for other queues.
  */
 export class FullQueues {
   readonly #byName = new Map<string, { readonly retryAtMs: number; readonly quietUntilMs: number }>();

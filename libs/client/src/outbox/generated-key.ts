@@ -1,5 +1,6 @@
 /**
- * The prefix of the dedup keys that the libraries generate. Such a key is never reused, so its window does not matter.
+ * The prefix of the dedup keys that Spool's libraries generate for outbox tasks without a key. No other task ever has
+ * the same key, so a longer deduplication window cannot cause a task to be dropped.
  */
 export const generatedKeyPrefix = 'outbox-';
 

@@ -17,9 +17,9 @@ export interface OutboxOptions {
   /** The name of the outbox table in your database. The default is `spool_outbox`. */
   readonly table?: string;
   /**
-   * How long Spool remembers the `dedupKey` of each task, from one minute to 30 days. The default is 30 days,
-   * whatever the queue's setting is. If a relay crashes and none runs within this time, its last batch can be
-   * enqueued twice.
+   * How long Spool remembers the `dedupKey` of each task, from one minute to 30 days. The default is 30 days, whatever
+   * the queue's setting is. If a relay crashes and no relay runs again within this time, the last batch that it sent
+   * can be enqueued twice.
    */
   readonly dedupWindowMs?: number;
 }
@@ -100,7 +100,10 @@ export class Outbox<Transaction> {
     return this.#table.readStatus();
   }
 
-  /** The threads that wait behind refused rows, for a health check or a metric. The query reads only refused rows. */
+  /**
+   * Reports the threads that are blocked because one of their outbox rows was refused, for a health check or a metric.
+   * The query reads only the refused rows.
+   */
   blocked(): Promise<BlockedThreads> {
     return this.#table.readBlocked();
   }

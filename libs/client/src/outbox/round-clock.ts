@@ -1,7 +1,8 @@
 /**
- * The clock that decides when refused rows are due for a retry within one relay round. It normally follows real time,
- * so that rows are retried even during a long round. But retried rows come first in each page, and could starve the
- * other rows. The clock therefore stops while retries account for more than half of the relay's time.
+ * The clock that decides when refused outbox rows are due for a retry during one round (one pass of the relay over the
+ * outbox). It normally follows real time, so that rows are retried even during a long round. But rows that are due for
+ * a retry are read first, and could starve newer rows. The clock therefore stops while retries take more than half of
+ * the relay's time, so that no further retries become due.
  */
 export class RoundClock {
   #nowMs: number;
