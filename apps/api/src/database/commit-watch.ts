@@ -68,7 +68,10 @@ export class CommitWatch {
     return this;
   }
 
-  /** Sets the check that the probe runs before it writes, because its new connection may lead to a standby. */
+  /**
+   * Sets the guard that decides whether the probe may write. The probe opens a new connection, which might reach a
+   * standby server.
+   */
   guardWith(mayWrite: WriteGuard): void {
     this.mayWrite = mayWrite;
   }

@@ -103,7 +103,8 @@ export class LongReads {
         left?.addEventListener('abort', end);
       else end();
     };
-    // The timer starts with the first packet, because a wait for a connection does not make a read long.
+    // The timer starts when the read sends its first packet to the database, so time spent waiting for a connection
+    // does not count towards `shortReadMs`.
     const watch = new ReadWatch(
       (work) => this.urgent.read(work),
       () => (timer ??= setTimeout(becomeLong, request.isLong ? 0 : limits.shortReadMs)),

@@ -47,8 +47,8 @@ const isTask = (members: Members | null): members is Members & NewTask =>
 const countMembers = (json: string): number => json.replace(/\\./g, '').replace(/"[^"]*"|[^:"]+/g, '').length;
 
 /**
- * Finds faults that Spool could no longer see after the relay has parsed the task, such as a field that appears twice.
- * The payload is skipped, because Spool gets it as unchanged text.
+ * Finds faults that would be hidden from Spool once the relay parses the task and serialises it again, such as a
+ * duplicate field. The payload is skipped, because Spool gets it as unchanged text.
  */
 const findHiddenIssue = (text: string): string | null => {
   const frame = replaceData(text, () => '0');

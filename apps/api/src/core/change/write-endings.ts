@@ -37,7 +37,10 @@ import { insertCopies, type TaskCopy } from './task-copies.js';
 const settledTokenOf = ({ failure, task }: ChangeTo<'dead'>): string | null =>
   failure.lapsed ? null : (task.lease?.token ?? null);
 
-/** Moves dead tasks as their queues' policies say (R6): into the DLQ, into another queue, or nowhere. */
+/**
+ * Applies each queue's dead-letter policy (R6): a dead task is stored in the DLQ, forwarded to another queue, or
+ * discarded.
+ */
 export const insertDeaths = async (work: Work): Promise<void> => {
   const { transaction, locked, changes } = work;
   const byRoute = groupBy(

@@ -59,7 +59,8 @@ export interface Chosen {
 }
 
 /**
- * Inserts the leases of all queues with one statement. Returns a function that reads a group's tasks with their tokens.
+ * Inserts the leases of all queues with one statement. Returns a function that takes one entry of `all`, and returns
+ * that entry's tasks with their lease tokens.
  */
 export const insertLeasesOf = async (
   transaction: TaskTransaction,

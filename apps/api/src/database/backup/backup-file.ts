@@ -60,7 +60,10 @@ async function* textLinesOf(file: string): AsyncGenerator<string> {
   }
 }
 
-/** Yields the lines of a backup file. Throws if the file is damaged, at the latest after the last line. */
+/**
+ * Yields the lines of a backup file, and throws if the file is damaged. Some damage, such as a missing end, is found
+ * only after all lines have been yielded.
+ */
 export async function* readBackupFile(file: string): AsyncGenerator<BackupLine> {
   let hasEnded = false;
   for await (const text of textLinesOf(file)) {

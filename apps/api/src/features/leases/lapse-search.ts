@@ -11,7 +11,10 @@ import { type Timed, timed } from '../../store/claim/timed-reads.js';
  * a busy server can delay any search.
  */
 const slow = { searches: 3, ms: 5 } as const;
-/** After a quick search, searches are not timed for this long, because timing costs two extra statements. */
+/**
+ * How long to skip measuring searches after one took less than `slow.ms`. Measuring a search costs two extra
+ * statements.
+ */
 const untimedMs = 2_000;
 /**
  * An incremental search overlaps the previous search by this much, because a lease can lapse before the transaction

@@ -56,7 +56,7 @@ const isSmallName = (place: Place): boolean => {
   if (token.gap === '' && beforeSmallCause.test(textOf(before))) return false;
   if (/^\p{Lo}/u.test(token.text)) return !beginsSentence(place);
   if (legalForms.has(token.text) || (before.length === 0 && gapAfter === ']')) return true;
-  // Go wraps an error as "action name: cause".
+  // Go errors look like "load acme: timeout", so a word before a colon counts as a name unless it begins the sentence.
   if (gapAfter === ':' && !beginsSentence(place)) return true;
   const isSubject = gapAfter === '' && !/^(?:to|of|in|with|by)$/.test(before.at(-1)?.text ?? '');
   return isBold && !token.text.includes('_') && !(isSubject && saidOfCause.test(textOf(after)));

@@ -70,7 +70,7 @@ const storedEvents = ['enqueued', 'completed', 'failed', 'died', 'expired', 'ref
 const events = [...storedEvents, 'retried', 'lapsed', 'refunded', 'overtook'] as const;
 type TaskEvent = (typeof events)[number];
 
-/** The events and durations of a queue. */
+/** One queue's statistics: how often each event occurred, and how long tasks waited and ran. */
 export interface StatsOfQueue {
   readonly counts: Record<TaskEvent, number>;
   readonly wait: Histogram;
