@@ -85,3 +85,24 @@ it('logs the start of an outage, a reminder each minute, and the end', async () 
     ),
   );
 });
+
+it.each([5_000, '5000'])('logs a full queue again after a refusedRetryMs of %p', async (refusedRetryMs) => {
+  const now = jest.spyOn(Date, 'now');
+  const { client } = new MemorySpool({ queues: { q: { limits: { maxLive: 1 } } } });
+  await client.tasks.enqueue('q', { payload: 0 });
+  const row = { id: '1', queue: 'q', threadHex: null, bytes: Buffer.from('{"dedupKey":"1","payload":1}') };
+  const due = [];
+  const table = { readDue: async () => due.splice(0), markRefused: jest.fn(), delete: jest.fn() };
+  const logger = { ...silentLogger, error: jest.fn() };
+  const relay = new OutboxRelay(table, { client, refusedRetryMs, logger });
+  for (const [nowMs, lines] of [
+    [1_000, 1],
+    [3_000, 1],
+    [6_000, 2],
+  ]) {
+    now.mockReturnValue(nowMs);
+    due.push(row);
+    await relay.flush();
+    expect(logger.error).toHaveBeenCalledTimes(lines);
+  }
+});

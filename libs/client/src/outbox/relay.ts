@@ -88,7 +88,6 @@ export class OutboxRelay {
     private readonly dedupWindowMs: number = limits.dedupWindowMs,
   ) {
     this.#sender = new BatchSender(client, this.#stopping.signal);
-    this.#fullQueues = new FullQueues(refusedRetryMs);
     this.#warn = warningsTo(logger);
     this.#options = {
       client,
@@ -96,6 +95,7 @@ export class OutboxRelay {
       pollMs: positiveDuration('pollMs', pollMs),
       refusedRetryMs: positiveDuration('refusedRetryMs', refusedRetryMs),
     };
+    this.#fullQueues = new FullQueues(this.#options.refusedRetryMs);
   }
 
   /** What this relay has done so far, for a health check or a metric. */
