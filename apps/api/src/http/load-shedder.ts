@@ -24,7 +24,7 @@ const tooMuchLoad = (): SpoolError =>
 const tooMuchOfOne = (own: number, unit: string): SpoolError =>
   new SpoolError(
     'rate_limited',
-    `This caller has ${own} ${unit} open at this replica, and one caller may use at most half of the capacity that others leave: wait for responses before you send more.`,
+    `This caller has ${own} ${unit} at this replica, and one caller may use at most half of the capacity that others leave: wait for responses before you send more.`,
     { retryAfterSeconds: 1 },
   );
 

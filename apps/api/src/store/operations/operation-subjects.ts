@@ -405,7 +405,7 @@ const isRetriedSoon = `t.attempt > 0 AND t.scheduled_at <= NOW(3) + INTERVAL ${l
 /**
  * Counts, by queue, the ENQUEUED tasks that match the selection now, plus the tasks that may match it soon. A task that
  * keeps failing cycles through running, backoff and ready, so it matches only part of the time. One statement counts
- * both kinds, so a task that changes phase meanwhile is counted once.
+ * both the present and the possible matches, so a task that changes phase meanwhile is counted once.
  */
 export const countWithReturning = (sql: Sql, selection: OperationSelection): Promise<SelectedOfQueue[]> => {
   const { action, phase } = selection;
