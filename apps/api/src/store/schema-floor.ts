@@ -7,7 +7,7 @@ import { recordAudit } from './access/audit-log.js';
  * know. Once a feature is in use, replicas on older Spool versions must stop serving, because they would break its
  * rules.
  */
-const floors = {
+export const floors = {
   lookahead: 1_764_770_000_000,
   push: 1_764_771_000_000,
   encryption: 1_764_782_000_000,

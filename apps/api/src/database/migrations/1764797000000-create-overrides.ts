@@ -29,6 +29,8 @@ const columns = [
   ['lanes', 'wait_until_ms', 'BIGINT NOT NULL DEFAULT 0'],
 ] as const;
 
+const lowerFloor = 'UPDATE schema_floor SET floor = 1764789000000 WHERE floor = 1764797000000';
+
 const selectWaitIndex = `
   SELECT 1 FROM information_schema.statistics
   WHERE table_schema = DATABASE() AND table_name = 'lanes' AND index_name = 'lanes_by_wait'`;
@@ -61,5 +63,6 @@ export class CreateOverrides1764797000000 implements MigrationInterface {
       if (await runner.hasColumn(table, column))
         await runner.query(`ALTER TABLE ${table} DROP COLUMN ${column}`);
     await runner.query('DROP TABLE IF EXISTS overrides');
+    await runner.query(lowerFloor);
   }
 }

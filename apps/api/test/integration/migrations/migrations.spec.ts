@@ -14,6 +14,7 @@ import { connectDataSource } from '../../../src/database/data-source.js';
 import { migrations } from '../../../src/database/migrations/index.js';
 import { migrateDown, migrateUp } from '../../../src/database/run-migrations.js';
 import { leaseKeyOf } from '../../../src/store/leases/leases.js';
+import { floors } from '../../../src/store/schema-floor.js';
 import { threadKeyOf } from '../../../src/store/threads/threads.js';
 import { SteadyLoad } from '../../support/traffic.js';
 
@@ -309,6 +310,19 @@ describe('The migrations', () => {
     for (const migration of inOrder) await migration.up(runner);
     expect(await readSchemaText()).toEqual(whole);
     await runner.release();
+  });
+
+  it('lower the floor of each feature when they are reverted, so that the older release starts again', async () => {
+    await migrateUp(dataSource);
+    const ofFeatures = Object.values(floors);
+    await dataSource.query('UPDATE schema_floor SET floor = ?', [Math.max(...ofFeatures)]);
+    const timestamps = migrations.map(({ name }) => Number(name.slice(-13)));
+    for (const reverted of timestamps.filter((one) => one >= Math.min(...ofFeatures)).toReversed()) {
+      await migrateDown(dataSource);
+      const [{ floor }] = await dataSource.query('SELECT floor FROM schema_floor');
+      const needed = Math.max(1_764_630_000_000, ...ofFeatures.filter((one) => one < reverted));
+      expect({ reverted, floor: Number(floor) }).toEqual({ reverted, floor: needed });
+    }
   });
 
   it('keep what the previous version needs, unless they raise the floor first', async () => {
