@@ -34,8 +34,8 @@ import path from 'node:path';
 import { runVisibly } from '../system/processes.mjs';
 import { readTestSeed } from './seed.mjs';
 
-/** Much longer than a part takes; ends a part that hangs. */
-const partTimeoutMs = 4_500_000;
+/** Ends a part that hangs. The longest part, on OceanBase, can take two hours on two slow cores. */
+const partTimeoutMs = 10_800_000;
 const proverMinutes = 1.25;
 /** Each file has its replicas, its database or its browser beside it. Three on two cores miss the deadlines that they test. */
 const workers = availableParallelism() > 2 ? 3 : 2;

@@ -33,3 +33,10 @@ it.each([
 ])('leaves %j as it is', (statement) => {
   expect(toOceanBase(statement)).toBe(statement);
 });
+
+it('turns off cost-based rewrites in a union of five branches, but not of four', () => {
+  const union = (branches, hint = '') =>
+    Array(branches).fill(`(SELECT ${hint}id FROM tasks LIMIT 1)`).join(' UNION ALL ');
+  expect(toOceanBase(union(4))).toBe(union(4));
+  expect(toOceanBase(union(5))).toBe(union(5, '/*+ NO_COST_BASED_QUERY_TRANSFORMATION */ '));
+});

@@ -9,13 +9,19 @@ const blockStarts = /\bSELECT\b|^\s*(?:UPDATE|DELETE)\b/g;
  */
 const anyOrder = '/* any order */';
 
+/** A statement with at least this many branches of UNION ALL is a long union. */
+const longUnionBranches = 5;
+
 /**
- * Adds two optimizer hints. `USE_NL` makes a join look up each row. Without it, OceanBase may hash a whole table, and
+ * Adds optimizer hints. `USE_NL` makes a join look up each row. Without it, OceanBase may hash a whole table, and
  * keep that plan while the table grows.
  *
  * `USE_DAS` stops OceanBase from starting parallel workers to read a few keys from several partitions, which costs five
  * times as much. It is added only to statements marked with `anyOrder`, because it can return rows out of order. That
  * happens when OceanBase reuses a single-partition plan for several partitions.
+ *
+ * `NO_COST_BASED_QUERY_TRANSFORMATION` is added to long unions, such as those with a branch for each queue or limit key.
+ * The time to weigh rewrites grows with the square of the number of branches, and reaches seconds at a few dozen.
  */
 const withHints = (statement: string): string => {
   const isOrderless = statement.includes(anyOrder);
@@ -23,6 +29,8 @@ const withHints = (statement: string): string => {
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
   ]);
+  if (statement.split('UNION ALL').length >= longUnionBranches)
+    hints.push('NO_COST_BASED_QUERY_TRANSFORMATION');
   // Add all hints to every query block (each SELECT, UPDATE or DELETE). That is harmless, because a block ignores hints
   // for tables that it does not use.
   return hints.length === 0

@@ -25,12 +25,12 @@ export const firstTokenOf = (task: string): string => `COALESCE(
  * takes the smallest token among the later dead tasks (by id) of its thread, and so sorts before those tasks.
  *
  * The subquery starts from `failed_attempts`, to avoid scanning what may be thousands of tasks that expired without
- * running.
+ * running. Adding 0 to the id keeps OceanBase from deriving a range of `dead_tasks`, and reading it for every task.
  */
 const firstTokenOfDead = `COALESCE(${firstTokenOf('t')}, (
   SELECT MIN(${firstTokenOf('fo')}) FROM failed_attempts fx FORCE INDEX (failed_attempts_by_thread)
   STRAIGHT_JOIN dead_tasks fo FORCE INDEX (PRIMARY) ON fo.id = fx.task_id
-  WHERE fx.thread_key = t.thread_key AND fx.attempt = 1 AND fx.task_id > t.id))`;
+  WHERE fx.thread_key = t.thread_key AND fx.attempt = 1 AND fx.task_id + 0 > t.id))`;
 
 /** Sorts the rows of this alias by their `first_token`, as the engine's `compareFirstRuns` does. */
 export const byFirstRun = (rows: string): string =>
