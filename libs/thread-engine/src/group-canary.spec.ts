@@ -174,3 +174,27 @@ describe('a group whose dead canary tasks are restarted', () => {
       expect(retryGroup(one, size)).toBe(one);
   });
 });
+
+describe('The next trial of a group', () => {
+  const dead = tried('failed_again', 'x', true);
+
+  it('is not held up by a task of an earlier trial that somebody has restarted by hand', () => {
+    const byHand = { ...tried('failed_again', 'x'), restart: 'running' };
+    expect(pick(['a y'], [group('a', [byHand], { superseded: 1 })])).toBe('0?');
+  });
+
+  it('begins with a retry even if the task that stopped the group has left the DLQ', () => {
+    const retried = retryGroup(group('a', [tried('failed_again')]), size);
+    expect(groupStateOf(retried, size, true)).toBe('waiting');
+  });
+
+  it('includes the dead task of an earlier trial while too few tasks have passed', () => {
+    const retried = retryGroup(group('a', [dead, tried('passed')], { superseded: 1 }), size);
+    expect(retried).toMatchObject({ superseded: 2, canaries: [{ isRetried: true }, { isRetried: false }] });
+  });
+
+  it('may be requested again while too few tasks have passed', () => {
+    const waiting = group('a', [tried('passed')]);
+    expect(resumeGroup(waiting, size, 'canary')).toBe(waiting);
+  });
+});

@@ -95,3 +95,9 @@ it.each([
     expected,
   );
 });
+
+it('The original ids order two tasks with the same first token', () => {
+  const dead = { id: '5', scheduledAtMs: 10, firstToken: '7' };
+  const isLater = (restartedFrom) => isLaterTask(dead, { ...dead, id: '9', restartedFrom });
+  expect(['4', '5', '6'].map(isLater)).toEqual([false, false, true]);
+});

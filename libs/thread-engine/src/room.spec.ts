@@ -102,3 +102,36 @@ describe('The room of a queue', () => {
     expect(roomOf({ maxInProgress: 2 }, { breaker }).ofQueue).toBe(2);
   });
 });
+
+it.each([
+  [1, 1_000, 0, 1_000],
+  [5, 100, 0.07, 20],
+  [11, 1_000, 0.385, 91],
+  [11, 10_000, 0.0385, 910],
+])(
+  'L2: a rate of %i in %i ms keeps a credit of %f tokens, and is full %i ms after a task',
+  (tasks, perMs, credit, fullInMs) => {
+    const room = roomOf({ rate: { tasks, perMs, burst: 1 } });
+    room.take(tasksOf(null), nowMs);
+    // The empty key is stored in the database, and replicas of all releases share its bucket.
+    expect(room.changedBuckets.get('')).toEqual({
+      missingTokens: expect.closeTo(1 - credit),
+      atMs: nowMs,
+      fullAtMs: nowMs + fullInMs,
+    });
+  },
+);
+
+it('L9: no task fills no limit, and a probe fills its queue', () => {
+  const room = roomOf({}, { breaker: openSince(0) });
+  const [probe] = tasksOf(null);
+  expect([...room.lastAllowed([])]).toEqual([]);
+  expect([...room.lastAllowed([probe])]).toEqual([[wholeQueue, probe]]);
+});
+
+it('A key without an override has a long wait if its next token is at least two seconds away', () => {
+  const buckets = { a: { missingTokens: 1, atMs: nowMs } };
+  const waitOf = (perMs) =>
+    roomOf({ perKey: { rate: { tasks: 1, perMs, burst: 1 } } }, { buckets }).longWaitUntilMsOf('a');
+  expect([1_999, 2_000].map(waitOf)).toEqual([null, nowMs + 2_000]);
+});

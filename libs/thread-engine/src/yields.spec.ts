@@ -78,3 +78,11 @@ describe('L9: a yield', () => {
     expect([room.ofQueue, room.ofKey('a'), room.ofKey('b'), room.retryInMs]).toEqual([2, 0, 1, 50]);
   });
 });
+
+it('L9: a new yield must be stored, and goes on when the yield of another key is used', () => {
+  const yields = new Yields([], 60_000);
+  for (const limitKey of ['a', 'b']) yields.start({ ...yielding, limitKey });
+  expect(yields.hasChanged).toBe(true);
+  yields.noteTaken(2, [{ rank: 50, id: '4', limitKey: 'a' }]);
+  expect(yields.current).toMatchObject([{ limitKey: 'b' }]);
+});
