@@ -68,8 +68,8 @@ const partsOnServers = ['integration', 'size', ...partsOnOneServer];
 const integrationServer = process.env['SPOOL_TEST_INTEGRATION_SERVER'];
 /** Each thread of the linter resolves the same types again, and the type checker needs the other cores. */
 const lintThreads = Math.ceil(availableParallelism() / 2);
-/** The type checker and the linter are Go programs, which save a fifth of their time by collecting garbage less often. */
-const goVariables = { GOGC: '400' };
+/** The type checker is a Go program, which takes less time if it collects garbage less often. */
+const checkerVariables = { GOGC: '400' };
 
 /** @param {string} message */
 const report = (message) => console.log(message);
@@ -113,12 +113,9 @@ async function runChecks(context) {
   // The linter follows imports of other projects into their `dist` folders, so it waits until the build has written them.
   const build = await runCheck('build', ['nx', 'run-many', '-t', 'build'], context);
   const others = await Promise.all([
-    runCheck('types', ['nx', 'run-many', '-t', 'typecheck'], { ...context, variables: goVariables }),
+    runCheck('types', ['nx', 'run-many', '-t', 'typecheck'], { ...context, variables: checkerVariables }),
     // One run for all projects reads the types of shared packages once.
-    runCheck('lint', ['oxlint'], {
-      ...context,
-      variables: { GOMAXPROCS: String(lintThreads), ...goVariables },
-    }),
+    runCheck('lint', ['oxlint'], { ...context, variables: { GOMAXPROCS: String(lintThreads) } }),
     format,
   ]);
   return [build, ...others];
