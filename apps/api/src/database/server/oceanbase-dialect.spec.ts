@@ -12,11 +12,11 @@ it.each([
   ],
   [
     'DELETE /* any order */ t FROM (SELECT * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
-    'DELETE /*+ USE_DAS(t) USE_NL(t) */ /* any order */ t FROM (SELECT /*+ USE_DAS(t) USE_NL(t) */ * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
+    'DELETE /*+ USE_DAS(t) USE_NL(t) ORDERED */ /* any order */ t FROM (SELECT /*+ USE_DAS(t) USE_NL(t) ORDERED */ * FROM JSON_TABLE(?)) j STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON TRUE',
   ],
   [
     'SELECT t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
-    'SELECT /*+ USE_NL(t) */ t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
+    'SELECT /*+ USE_NL(t) ORDERED */ t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
   ],
   ['SELECT NOW(3) + INTERVAL ? MICROSECOND', 'SELECT NOW(3) + INTERVAL ? * 0.000001 SECOND'],
   ['a TEXT CHARACTER SET ascii COLLATE ascii_bin', 'a TEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'],

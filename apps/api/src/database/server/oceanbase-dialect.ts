@@ -14,7 +14,8 @@ const longUnionBranches = 5;
 
 /**
  * Adds optimizer hints. `USE_NL` makes a join look up each row. Without it, OceanBase may hash a whole table, and
- * keep that plan while the table grows.
+ * keep that plan while the table grows. `ORDERED` keeps the order of a STRAIGHT_JOIN. Without it, OceanBase may swap
+ * the two tables, and then ignores `USE_NL`.
  *
  * `USE_DAS` stops OceanBase from starting parallel workers to read a few keys from several partitions, which costs five
  * times as much. It is added only to statements marked with `anyOrder`, because it can return rows out of order. That
@@ -29,6 +30,7 @@ const withHints = (statement: string): string => {
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
   ]);
+  if (statement.includes('STRAIGHT_JOIN')) hints.push('ORDERED');
   if (statement.split('UNION ALL').length >= longUnionBranches)
     hints.push('NO_COST_BASED_QUERY_TRANSFORMATION');
   // Add all hints to every query block (each SELECT, UPDATE or DELETE). That is harmless, because a block ignores hints
