@@ -213,11 +213,12 @@ const memberChecks: readonly string[] = [
   // R10: a thread with live tasks has a row in `threads`.
   `SELECT CONCAT('Without a row, but with members: ', ${thread('s.thread_key')}, '.') AS sentence
    FROM ${sizes} s WHERE NOT EXISTS (SELECT 1 FROM threads h WHERE h.thread_key = s.thread_key)`,
+  // The next two joins have a fixed order, because OceanBase may otherwise compute the derived table once per thread.
   `SELECT CONCAT('The front of ', ${thread('h.thread_key')}, ' is ', ${task('f.id')}, ', but its row names ', h.front_task_id, '.')
      AS sentence
-   FROM ${currentMembers} f JOIN threads h ON h.thread_key = f.thread_key WHERE f.id <> h.front_task_id`,
+   FROM ${currentMembers} f STRAIGHT_JOIN threads h ON h.thread_key = f.thread_key WHERE f.id <> h.front_task_id`,
   `SELECT CONCAT('There are ', s.count, ' members of ', ${thread('h.thread_key')}, ', but its row says ', h.size, '.') AS sentence
-   FROM ${sizes} s JOIN threads h ON h.thread_key = s.thread_key WHERE s.count <> h.size`,
+   FROM ${sizes} s STRAIGHT_JOIN threads h ON h.thread_key = s.thread_key WHERE s.count <> h.size`,
 ];
 
 /** Checks for each row of `threads`, paged by thread key. */
