@@ -135,6 +135,8 @@ export const transientErrorsOfOceanBase: readonly (readonly [number, DatabaseErr
     [4121, 4122, 4138, 4139, 4242, 4346, 4383, 4390, 4400, 4550, 4664, 5296, 5627, 6001, 6232, 6235, 6288],
   ),
   ...all('lock-timeout', [6005]),
+  // Somebody has killed the session, directly or through the proxy.
+  ...all('connection-lost', [4064, 4401, 5066]),
   // The tenant has no memory left or is not on this node, or the node starts or stops.
   ...all('unreachable', [4013, 4030, 5150, 8001, 8002]),
   // A standby tenant.
