@@ -18,6 +18,10 @@ it.each([
     'SELECT t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
     'SELECT /*+ USE_NL(t) ORDERED */ t.id FROM leases l STRAIGHT_JOIN tasks t FORCE INDEX (PRIMARY) ON t.id = l.task_id',
   ],
+  [
+    'SELECT 1 FROM tasks t LEFT JOIN (\nSELECT id FROM (SELECT 1 AS id) l) h\n ON h.id = t.id',
+    'SELECT /*+ USE_HASH(h) */ 1 FROM tasks t LEFT JOIN (\nSELECT /*+ USE_HASH(h) */ id FROM (SELECT /*+ USE_HASH(h) */ 1 AS id) l) h\n ON h.id = t.id',
+  ],
   ['SELECT NOW(3) + INTERVAL ? MICROSECOND', 'SELECT NOW(3) + INTERVAL ? * 0.000001 SECOND'],
   ['a TEXT CHARACTER SET ascii COLLATE ascii_bin', 'a TEXT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin'],
 ])('translates %j for OceanBase', (statement, translated) => {

@@ -1,5 +1,6 @@
 const forcedTables =
   /\b(FROM|JOIN|STRAIGHT_JOIN|UPDATE(?: \/\*[^*]*\*\/)?)\s+([a-z_]+)(?:\s+([a-z]\w*))?\s+FORCE INDEX/g;
+const outerJoinedSubqueries = /\bLEFT JOIN \(.*?\) (\w+)\s+ON\b/gs;
 const blockStarts = /\bSELECT\b|^\s*(?:UPDATE|DELETE)\b/g;
 
 /**
@@ -17,6 +18,9 @@ const longUnionBranches = 5;
  * keep that plan while the table grows. `ORDERED` keeps the order of a STRAIGHT_JOIN. Without it, OceanBase may swap
  * the two tables, and then ignores `USE_NL`.
  *
+ * `USE_HASH` makes a LEFT JOIN run its subquery once. Under a LIMIT, OceanBase expects to stop early, and would run the
+ * subquery again for each row.
+ *
  * `USE_DAS` stops OceanBase from starting parallel workers to read a few keys from several partitions, which costs five
  * times as much. It is added only to statements marked with `anyOrder`, because it can return rows out of order. That
  * happens when OceanBase reuses a single-partition plan for several partitions.
@@ -30,6 +34,7 @@ const withHints = (statement: string): string => {
     ...(isOrderless ? [`USE_DAS(${alias})`] : []),
     ...(keyword.endsWith('JOIN') ? [`USE_NL(${alias})`] : []),
   ]);
+  for (const [, alias] of statement.matchAll(outerJoinedSubqueries)) hints.push(`USE_HASH(${alias})`);
   if (statement.includes('STRAIGHT_JOIN')) hints.push('ORDERED');
   if (statement.split('UNION ALL').length >= longUnionBranches)
     hints.push('NO_COST_BASED_QUERY_TRANSFORMATION');
