@@ -13,10 +13,8 @@ describe('Calls that arrive together are answered as in some serial order:', () 
 
   it.each([
     ['every pair of enqueues', pairsOf(enqueues)],
-    ...[0, 1, 2, 3].map((quarter) => [
-      `the pairs of calls of workers, part ${quarter + 1} of 4`,
-      workerPairs.filter((_, place) => place % 4 === quarter),
-    ]),
+    ['half of the pairs of calls of workers', workerPairs.filter((_, place) => place % 2 === 0)],
+    ['the other half of those pairs', workerPairs.filter((_, place) => place % 2 === 1)],
   ])('%s', async (_, pairs) => {
     const choices = choicesOf();
     const groups = pairs.map((pair) => groupOfPair(pair, choices, choices.below(4) > 0));
