@@ -101,6 +101,18 @@ describe('A Spool in memory', () => {
     expect(await tasks.enqueue('orders', { payload: 1, dedupKey: 'a' })).not.toHaveProperty('deduplicated');
   });
 
+  it('gives a new hold a later time than the hold that it replaces', async () => {
+    const heldAtMs = async () => {
+      const { hold } = await spool.client.threads.hold('ann', { reason: 'audit' });
+      return Date.parse(hold?.heldAt ?? '');
+    };
+
+    expect(await heldAtMs()).toBe(0);
+    expect(await heldAtMs()).toBe(1);
+    spool.advance(5_000);
+    expect(await heldAtMs()).toBe(5_000);
+  });
+
   it('keeps a rate, and gives awaited results in a queue that retains nothing', async () => {
     const { tasks, queues } = spool.client;
     await queues.put('orders', {

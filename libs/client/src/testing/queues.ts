@@ -152,7 +152,9 @@ const holdThread = (
 ): HoldResult => {
   if (until !== null && until <= store.nowMs)
     throw new Refusal('validation_failed', '"until" is in the past: send a later time, or leave it out.');
-  const heldAt = thread.hold?.heldAt ?? isoTime(store.nowMs);
+  // As in the service, a new hold has a later time than the hold that it replaces.
+  const earliestMs = thread.hold === null ? store.nowMs : Date.parse(thread.hold.heldAt) + 1;
+  const heldAt = isoTime(Math.max(store.nowMs, earliestMs));
   if (thread.hold?.deadTaskId === undefined)
     store.setHold(thread, {
       reason,
