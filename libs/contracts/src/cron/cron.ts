@@ -72,10 +72,11 @@ const firstInZone = (expression: Expression, clock: ZoneClock, earliestMs: numbe
     if (localMs === null) return null;
     // A time that the clock has skipped comes at the end of the gap.
     const timeMs = Math.max(fromMs, localMs - offsetMs);
-    const sameOffsetUntilMs = findClockChange(clock, fromMs, fromMs + dayMs) ?? fromMs + dayMs;
-    if (timeMs < sameOffsetUntilMs) return timeMs;
-    // No change of a clock moves a time by two days.
-    fromMs = Math.max(sameOffsetUntilMs, timeMs - 2 * dayMs);
+    const changeMs = findClockChange(clock, fromMs, fromMs + dayMs);
+    if (timeMs < (changeMs ?? fromMs + dayMs)) return timeMs;
+    // Search again from the change, because a clock that goes back repeats local times that have just passed. Without
+    // a change, skip ahead to two days before the time that was found. No change of a clock moves a time that far.
+    fromMs = changeMs ?? Math.max(fromMs + dayMs, timeMs - 2 * dayMs);
   }
 };
 

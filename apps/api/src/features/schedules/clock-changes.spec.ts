@@ -109,12 +109,20 @@ const expectModel = (timeZone: string, change: Change, fields: Fields): void => 
   }
 };
 
-/** A daily time in the middle of the hours that the change skips or repeats. */
-const dailyWithin = ({ atMs, beforeMs, afterMs }: Change): Fields => {
+/** Expressions within the hours that the change skips or repeats: a daily time, a weekly time and a weekly hour. */
+const expressionsWithin = ({ atMs, beforeMs, afterMs }: Change): Fields[] => {
   const local = new Date(atMs + (beforeMs + afterMs) / 2);
   const only = (value: number) => ({ text: String(value), values: [value] });
-  const weekday = { text: '*', values: range(0, 6) };
-  return { minute: only(local.getUTCMinutes()), hour: only(local.getUTCHours()), weekday };
+  const weekly = {
+    minute: only(local.getUTCMinutes()),
+    hour: only(local.getUTCHours()),
+    weekday: only(local.getUTCDay()),
+  };
+  return [
+    { ...weekly, weekday: { text: '*', values: range(0, 6) } },
+    weekly,
+    { ...weekly, minute: { text: '*/20', values: range(0, 59, 20) } },
+  ];
 };
 
 it('has the times of a model that walks the minutes, in every zone and at every change of its clock (R16)', () => {
@@ -127,7 +135,7 @@ it('has the times of a model that walks the minutes, in every zone and at every 
     const cases = ofZone.length > 0 ? ofZone : [{ atMs, beforeMs: steadyMs, afterMs: steadyMs }];
     const samples = fc.sample(expression, { seed: seed + index, numRuns: 2 * cases.length });
     for (const [number, change] of cases.entries())
-      for (const fields of [dailyWithin(change), ...samples.slice(2 * number, 2 * number + 2)])
+      for (const fields of [...expressionsWithin(change), ...samples.slice(2 * number, 2 * number + 2)])
         expectModel(timeZone, change, fields);
   }
   expect(changes).toBeGreaterThan(200 * years.length);

@@ -65,6 +65,18 @@ describe('The hour that comes twice (R16)', () => {
   });
 
   it.each([
+    ['*/20 2 * * SUN', 'Europe/Berlin', '2026-10-25', ['00', '01']],
+    ['*/20 2 25 10 *', 'Europe/Berlin', '2026-10-25', ['00', '01']],
+    ['*/20 1 1 * *', 'America/New_York', '2026-11-01', ['05', '06']],
+    // Santiago repeats the last hour of Saturday, 4 April.
+    ['*/20 * * * SAT', 'America/Santiago', '2026-04-05', ['00', '01', '02', '03']],
+  ])('repeats the times of %s in %s, although its next day is far away', (cron, timeZone, day, hours) => {
+    expect(between(cron, timeZone, `${day}T00:00:00Z`, `${day}T12:00:00Z`)).toEqual(
+      hours.flatMap((hour) => ['00', '20', '40'].map((minute) => `${day}T${hour}:${minute}Z`)),
+    );
+  });
+
+  it.each([
     ['Europe/Berlin', '2026-10-24T22:00:00Z', 8],
     ['Australia/Lord_Howe', '2026-04-04T13:00:00Z', 8],
   ])('in %s has the times of an interval twice, at an even pace', (timeZone, from, hours) => {
