@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { limits } from '@spool/contracts';
 import { expectConsistent } from '@spool/test-bed/support/consistency.js';
 import { readRows } from '@spool/test-bed/support/database-faults.js';
@@ -11,6 +11,11 @@ import { PipelinedSession } from '../../../src/database/pipelined-session.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
 
+let callers: AbortController;
+
+beforeEach(() => void (callers = new AbortController()));
+// The endless reads of a failed test would otherwise fail the next tests too.
+afterEach(() => callers.abort());
 afterEach(() => void jest.restoreAllMocks());
 afterEach(() => expectConsistent(spool));
 
@@ -63,12 +68,13 @@ const longReads = {
   searches: (queue) => [`search?q=queue:${queue}+type:${type}`],
 };
 
-const useOtherQueue = async () => {
+const useOtherQueue = async ({ alwaysNamesQueue = false } = {}) => {
   const queue = await here.makeQueue();
   const ids = await makeDead(here, queue, repeat(2));
   expect(await here.deadTasks({ queue })).toHaveLength(2);
   expect(await operations.preview({ action: 'restart', filter: { queue } })).toMatchObject({ eligible: 2 });
-  expect(await operations.run({ action: 'delete', filter: { ids } })).toMatchObject({ done: 2 });
+  const filter = alwaysNamesQueue ? { queue, ids } : { ids };
+  expect(await operations.run({ action: 'delete', filter })).toMatchObject({ done: 2 });
 };
 
 describe('Long reads', () => {
@@ -78,12 +84,12 @@ describe('Long reads', () => {
       const queue = await here.makeQueue();
       await makeDead(here, queue, [{ type }]);
       const begun = makeReadsEndless();
-      const callers = new AbortController();
       const [path, body] = longReads[kind](queue);
       const reads = Array.from({ length: 10 }, () => send(path, callers.signal, body));
       await until('half of the reads', async () => begun.size >= 5);
 
-      await useOtherQueue();
+      // Calls without a queue share one long read. A slow deletion by ids alone would rightly wait for these previews.
+      await useOtherQueue({ alwaysNamesQueue: kind === 'previews without a queue' });
 
       await until('one long read', async () => begun.size >= 10 && (await countSleeping()) === 1);
       callers.abort();
