@@ -8,8 +8,8 @@
  * The round counts as wrong if one of the requests fails, or if `spool check` finds an inconsistency. If the
  * transaction stays open for the full minute, the round also counts as wrong when a call takes over 3 s.
  *
- * Without `--against`, all replicas run this checkout, and the workload drops the two indexes so that the
- * migration builds them again.
+ * If the starting schema already has the indexes of finished tasks by thread and by queue, the workload drops both
+ * so that the migration builds them again. Without `--against`, all replicas run this checkout.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { askQuestions, defaultPatienceMs } from '../day/ask.js';
@@ -33,7 +33,7 @@ const slowestAllowedMsOf = (openMs: number): number => (openMs < fullOpenMs ? In
 const calmMs = 2_000;
 const withBinaryLog = ['--log-bin=binlog', '--sync-binlog=1'];
 
-/** Without an older checkout, the migration gets its indexes to build again. */
+/** Makes the migration that indexes finished tasks pending again. A schema from before that migration stays as it is. */
 const forgetIndexes = (url: string): Promise<void> =>
   withConnection(url, async (connection) => {
     await dropHistoryIndexes(connection);
@@ -48,7 +48,7 @@ const upgrade = async (
 ): Promise<Findings[]> => {
   const own = { ...older.endpoint, checkout: undefined };
   await older.prepare(loadedQueues, replicas);
-  if (older.endpoint.checkout === undefined) await forgetIndexes(own.url);
+  await forgetIndexes(own.url);
   const load = new TimedLoad();
   await load.during('before the migration', [older], () => pause(calmMs));
   const migration = await load.during('during the migration', [older], () =>
