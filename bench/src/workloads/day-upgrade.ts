@@ -33,7 +33,7 @@ const slowestAllowedMsOf = (openMs: number): number => (openMs < fullOpenMs ? In
 const calmMs = 2_000;
 const withBinaryLog = ['--log-bin=binlog', '--sync-binlog=1'];
 
-/** Makes the migration that indexes finished tasks pending again. A schema from before that migration stays as it is. */
+/** Undoes the migration `IndexFinishedTasks` if it has run, so that the upgrade has indexes to build. */
 const forgetIndexes = (url: string): Promise<void> =>
   withConnection(url, async (connection) => {
     await dropHistoryIndexes(connection);
