@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
@@ -8,6 +9,7 @@ import { until } from '@spool/test-bed/support/eventually.js';
 import { makeDead, setUpOperations } from '@spool/test-bed/support/operation-calls.js';
 import { repeat } from '@spool/test-bed/support/task-calls.js';
 import { PipelinedSession } from '../../../src/database/pipelined-session.js';
+import { ReadWatch } from '../../../src/database/read-watch.js';
 
 const { spool, here, operations, elsewhere } = setUpOperations();
 
@@ -22,13 +24,39 @@ afterEach(() => expectConsistent(spool));
 const type = 'separated';
 const sleep = 'SELECT SLEEP(60)';
 
+const currentWatch = new AsyncLocalStorage<ReadWatch>();
+afterEach(() => currentWatch.disable());
+
+/**
+ * Keeps Spool from timing a read until that read calls the returned function. On a busy machine, a read could otherwise
+ * count as long, and be interrupted, before it reaches the statement that the test delays.
+ */
+const holdClocks = () => {
+  const timed = new Set();
+  const during = Reflect.get(ReadWatch.prototype, 'during');
+  jest.spyOn(ReadWatch.prototype, 'during').mockImplementation(function (work) {
+    return during.call(this, () => currentWatch.run(this, work));
+  });
+  const waitFor = Reflect.get(ReadWatch.prototype, 'waitFor');
+  jest.spyOn(ReadWatch.prototype, 'waitFor').mockImplementation(function (session, response) {
+    return timed.has(this) ? waitFor.call(this, session, response) : response;
+  });
+  return () => timed.add(currentWatch.getStore());
+};
+
 /** Runs `delay` before each statement that filters by the type. */
 const delayReads = (
   delay: (session: PipelinedSession, statement: string) => Promise<unknown> | undefined,
 ) => {
+  const startClock = holdClocks();
   const send = Reflect.get(PipelinedSession.prototype, 'send');
   jest.spyOn(PipelinedSession.prototype, 'send').mockImplementation(async function (statement, parameters) {
-    if (parameters.some((one) => Buffer.isBuffer(one) && String(one) === type)) await delay(this, statement);
+    const hasType = parameters.some((one) => Buffer.isBuffer(one) && String(one) === type);
+    const delaying = hasType ? delay(this, statement) : undefined;
+    if (delaying !== undefined) {
+      startClock();
+      await delaying;
+    }
     return await send.call(this, statement, parameters);
   });
 };
@@ -68,13 +96,12 @@ const longReads = {
   searches: (queue) => [`search?q=queue:${queue}+type:${type}`],
 };
 
-const useOtherQueue = async ({ alwaysNamesQueue = false } = {}) => {
+const useOtherQueue = async () => {
   const queue = await here.makeQueue();
   const ids = await makeDead(here, queue, repeat(2));
   expect(await here.deadTasks({ queue })).toHaveLength(2);
   expect(await operations.preview({ action: 'restart', filter: { queue } })).toMatchObject({ eligible: 2 });
-  const filter = alwaysNamesQueue ? { queue, ids } : { ids };
-  expect(await operations.run({ action: 'delete', filter })).toMatchObject({ done: 2 });
+  expect(await operations.run({ action: 'delete', filter: { ids } })).toMatchObject({ done: 2 });
 };
 
 describe('Long reads', () => {
@@ -88,8 +115,7 @@ describe('Long reads', () => {
       const reads = Array.from({ length: 10 }, () => send(path, callers.signal, body));
       await until('half of the reads', async () => begun.size >= 5);
 
-      // Calls without a queue share one long read. A slow deletion by ids alone would rightly wait for these previews.
-      await useOtherQueue({ alwaysNamesQueue: kind === 'previews without a queue' });
+      await useOtherQueue();
 
       await until('one long read', async () => begun.size >= 10 && (await countSleeping()) === 1);
       callers.abort();
@@ -131,7 +157,9 @@ describe('Long reads', () => {
     delayReads((session, statement) => {
       if (!statement.includes('INSERT INTO operation_tasks')) return undefined;
       inserts += 1;
-      return session.rows('SELECT SLEEP(1) /* scan: no table */');
+      return until('both creations', () => inserts >= 2).then(() =>
+        session.rows('SELECT SLEEP(1) /* scan: no table */'),
+      );
     });
     const request = { action: 'delete', filter: { queue, type }, ratePerSecond: 1 } as const;
 
