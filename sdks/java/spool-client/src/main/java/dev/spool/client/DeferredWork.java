@@ -123,9 +123,9 @@ final class DeferredWork {
     if (value instanceof Object[] items) {
       return Arrays.asList(items);
     }
-    List<?> listed = ListedSequence.itemsOf(value);
+    BufferedItems listed = ListedSequence.itemsOf(value);
     if (listed != null) {
-      return listed;
+      return listed.hasEnded() ? listed.toList() : null;
     }
     // Reading another collection, such as a lazy one of JPA, can run a query.
     if (!value.getClass().getName().startsWith("java.util.")) {

@@ -9,9 +9,6 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
 import java.util.stream.BaseStream;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -21,52 +18,32 @@ final class Sequences {
   /** A limit, because middleware may want only the first items of an endless stream. */
   private static final int MAX_READ_AHEAD = 100_000;
 
-  /** The items that were read ahead. The rest is null if the sequence has ended with them. */
-  private record Buffered(List<@Nullable Object> head, @Nullable Stream<?> rest) {
-    Stream<?> stream() {
-      return rest == null ? head.stream() : Stream.concat(head.stream(), rest);
-    }
-
-    <S> Object as(Class<S> kind, Function<Stream<?>, S> convert) {
-      S sequence = convert.apply(stream());
-      return rest == null ? ListedSequence.of(head, kind, sequence) : sequence;
-    }
-  }
-
   private Sequences() {}
 
   /**
    * Computes the items now, while the tenant or the transaction of the middleware is in place, and
-   * throws if that work fails. The middleware gets a sequence of the same kind with the same items.
+   * throws if that work fails. The middleware gets a stream or an iterator of the same items.
    */
   static @Nullable Object readAhead(@Nullable Object result) throws Exception {
-    if (result instanceof Stream<?> stream) {
-      return buffered(stream).as(Stream.class, items -> items);
-    }
-    if (result instanceof IntStream stream) {
-      return buffered(stream).stream().mapToInt(Integer.class::cast);
-    }
-    if (result instanceof LongStream stream) {
-      return buffered(stream).stream().mapToLong(Long.class::cast);
-    }
-    if (result instanceof DoubleStream stream) {
-      return buffered(stream).stream().mapToDouble(Double.class::cast);
+    // A primitive stream is boxed. It could not also be a list, because their toArray() conflict.
+    if (result instanceof BaseStream<?, ?> stream) {
+      return buffered(stream, Stream.class, items -> items);
     }
     if (result instanceof Iterator<?> items && isPlain(items)) {
-      return buffered(streamOf(items)).as(Iterator.class, Stream::iterator);
+      return buffered(streamOf(items), Iterator.class, Stream::iterator);
     }
     if (result instanceof Iterable<?> items && result.getClass().isSynthetic()) {
       var source = StreamSupport.stream(items::spliterator, 0, false);
-      return buffered(source).as(Iterator.class, Stream::iterator);
+      return buffered(source, Iterator.class, Stream::iterator);
     }
     return result;
   }
 
   /** Returns a list in the place of a sequence, and any other result as it is. */
   static @Nullable Object read(@Nullable Object result) {
-    List<?> listed = ListedSequence.itemsOf(result);
+    BufferedItems listed = ListedSequence.itemsOf(result);
     if (listed != null) {
-      return listed;
+      return listed.toList();
     }
     if (result instanceof BaseStream<?, ?> stream) {
       try (stream) {
@@ -110,14 +87,15 @@ final class Sequences {
     return items.getClass().isAnonymousClass() || items.getClass().getName().startsWith("java.");
   }
 
-  private static Buffered buffered(BaseStream<?, ?> source) throws Exception {
+  private static <S> Object buffered(
+      BaseStream<?, ?> source, Class<S> kind, Function<Stream<?>, S> convert) throws Exception {
     var head = new ArrayList<@Nullable Object>();
     Exception failure = null;
     try {
       Iterator<?> items = source.iterator();
       while (items.hasNext()) {
         if (head.size() == MAX_READ_AHEAD) {
-          return new Buffered(head, streamOf(items).onClose(source::close));
+          return ListedSequence.of(new BufferedItems(head, items, source::close), kind, convert);
         }
         head.add(items.next());
       }
@@ -132,20 +110,26 @@ final class Sequences {
     if (failure != null && !hasClosedSource(failure)) {
       throw failure;
     }
-    return new Buffered(head, failure == null ? null : failing(failure));
+    return failure == null
+        ? ListedSequence.of(new BufferedItems(head), kind, convert)
+        : convert.apply(Stream.concat(head.stream(), failing(failure)));
   }
 
-  /** Kotlin and Lombok let a checked exception out of a stream. */
   private static Stream<?> failing(Exception failure) {
     return Stream.generate(
         () -> {
-          throw failure instanceof RuntimeException unchecked
-              ? unchecked
-              : new UndeclaredThrowableException(failure);
+          throw unchecked(failure);
         });
   }
 
-  private static Stream<?> streamOf(Iterator<?> items) {
+  /** Kotlin and Lombok let a checked exception out of a stream. */
+  static RuntimeException unchecked(Exception failure) {
+    return failure instanceof RuntimeException unchecked
+        ? unchecked
+        : new UndeclaredThrowableException(failure);
+  }
+
+  static Stream<?> streamOf(Iterator<?> items) {
     return StreamSupport.stream(
         Spliterators.spliteratorUnknownSize(items, Spliterator.ORDERED), false);
   }

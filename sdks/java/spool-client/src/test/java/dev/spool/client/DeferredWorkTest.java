@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Flow;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,6 +229,62 @@ class DeferredWorkTest {
       assertThat(run(task -> result, audit).result(int[].class)).containsExactly(1, 2);
     }
     assertThat(calls).containsExactly("2 [1,2]", "2 [1,2]", "2 [1,2]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 100_000, 100_001, 150_000})
+  void letsMiddlewareReadEveryKindOfStreamAsAList(int size) {
+    Middleware counting =
+        (task, next) -> {
+          var items = (List<?>) next.call();
+          int inOrder = 0;
+          for (Object item : items) {
+            inOrder += ((Number) item).intValue() == inOrder ? 1 : 0;
+          }
+          return List.of(inOrder, items.size());
+        };
+    for (Object result :
+        List.of(
+            IntStream.range(0, size).boxed().onClose(() -> calls.add("close")),
+            IntStream.range(0, size),
+            LongStream.range(0, size),
+            DoubleStream.iterate(0, n -> n + 1).limit(size),
+            IntStream.range(0, size).iterator())) {
+      assertThat(run(task -> result, counting).result(int[].class)).containsExactly(size, size);
+    }
+    assertThat(calls).containsExactly("close");
+  }
+
+  @Test
+  void letsMiddlewareLogAndCutAnEndlessStream() {
+    Middleware cutting =
+        (task, next) -> {
+          Object result = next.call();
+          calls.add("Got " + result);
+          try (var items = (Stream<?>) result) {
+            return Stream.concat(Stream.of(0), items).skip(100_000).limit(2).toList();
+          }
+        };
+    var endless = Stream.iterate(1, n -> n + 1).onClose(() -> calls.add("close"));
+    assertThat(run(task -> endless, cutting).result(int[].class)).containsExactly(100_000, 100_001);
+    assertThat(calls).hasSize(2).endsWith("close");
+  }
+
+  @Test
+  void failsALongStreamWhoseErrorMiddlewareHasCaught() {
+    Middleware audit =
+        (task, next) -> {
+          var items = (List<?>) next.call();
+          try {
+            calls.add("size " + items.size());
+          } catch (ArithmeticException e) {
+            calls.add("no size");
+          }
+          return items;
+        };
+    var failing = IntStream.range(-120_000, 9).map(n -> 1 / n).onClose(() -> calls.add("close"));
+    assertThat(run(task -> failing, audit).error()).containsInstanceOf(ArithmeticException.class);
+    assertThat(calls).containsExactly("close", "no size");
   }
 
   @Test
