@@ -155,3 +155,19 @@ describe('The next time', () => {
     ]);
   });
 });
+
+describe('The next time around a change of the clocks (R16)', () => {
+  it.each([
+    ['0 0 * * *', 'America/Santiago', '2025-09-06T04:00Z', '2025-09-07T04:00Z'],
+    ['15 * * * * *', 'Europe/London', '2025-10-26T00:59:15Z', '2025-10-26T01:00:15Z'],
+    ['15 2 * * 0', 'America/Winnipeg', '2021-03-08T14:00Z', '2021-03-14T08:00Z'],
+    ['0 0 * * * *', 'UTC', '2025-10-05T02:00Z', '2025-10-05T03:00Z'],
+    ['0 2 25 10 *', 'Europe/Rome', '2020-10-25T00:00Z', '2021-10-25T00:00Z'],
+    ['0 12 * * 0', 'Europe/Berlin', '2022-03-24T11:00Z', '2022-03-27T10:00Z'],
+    ['0 0 1 4 11 *', 'America/Sao_Paulo', '2018-11-04T02:00Z', '2018-11-04T03:00Z'],
+    ['0 0 * * *', 'America/Sao_Paulo', '2018-02-17T02:05Z', '2018-02-18T03:00Z'],
+    ['*/5 * * * *', 'America/New_York', '2026-03-08T06:59Z', '2026-03-08T07:00Z'],
+  ])('of %s in %s after %s is %s', (cron, timeZone, after, expected) => {
+    expect(timesOf([{ cron, timeZone }])(Date.parse(after))).toBe(Date.parse(expected));
+  });
+});
