@@ -270,6 +270,19 @@ class DeferredWorkTest {
     assertThat(calls).hasSize(2).endsWith("close");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 120_000})
+  void streamsEveryItemAfterSomeWereReadFromTheList(int readFirst) {
+    Middleware comparing =
+        (task, next) -> {
+          Object result = next.call();
+          Iterator<?> items = ((List<?>) result).iterator();
+          IntStream.range(0, readFirst).forEach(n -> items.next());
+          return ((Stream<?>) result).toList().equals(IntStream.range(0, 150_000).boxed().toList());
+        };
+    assertThat(run(task -> IntStream.range(0, 150_000), comparing).result(Boolean.class)).isTrue();
+  }
+
   @Test
   void failsALongStreamWhoseErrorMiddlewareHasCaught() {
     Middleware audit =
