@@ -70,6 +70,9 @@ const hasIdOf = (item: unknown, result: unknown): boolean => item === memberOf(r
 
 const isTask = (result: unknown): boolean => /^\d+$/.test(String(memberOf(result, 'id')));
 
+/** The lists of an exchange. The response has a result for each of their items, in a list with the same name. */
+const exchangeLists = ['complete', 'fail', 'running'];
+
 /** The parts of a call that its response is checked against. `body` is undefined if the caller passed JSON text. */
 export interface Asked {
   readonly route: Route;
@@ -84,7 +87,7 @@ export interface Asked {
 export const identitiesIn = (body: unknown): unknown => {
   const identityOf = (item: unknown) => (isRecord(item) ? item['id'] : item);
   if (!isRecord(body)) return body;
-  const lists = ['tasks', 'items', 'ids', 'complete', 'fail'].map(
+  const lists = ['tasks', 'items', 'ids', ...exchangeLists].map(
     (name) => [name, listOf(body, name).map(identityOf)] as const,
   );
   return Object.fromEntries(lists);
@@ -96,7 +99,7 @@ const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
   if (route === routes.enqueueBatch)
     return pairsUp(listOf(body, 'tasks'), listOf(value, 'tasks'), (_sent, result) => isTask(result));
   if (route === routes.exchange)
-    return ['complete', 'fail'].every((name) => pairsUp(listOf(body, name), listOf(value, name), hasIdOf));
+    return exchangeLists.every((name) => pairsUp(listOf(body, name), listOf(value, name), hasIdOf));
   if (route.path.startsWith('/v1/tasks/:id')) return (memberOf(value, 'id') ?? id) === id;
   if (body === undefined || memberOf(value, 'results') === undefined) return true;
   return pairsUp([...listOf(body, 'items'), ...listOf(body, 'ids')], listOf(value, 'results'), hasIdOf);

@@ -12,6 +12,8 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 const lease = { id: '1', leaseToken: '7' };
+const emptyExchange = { complete: [], fail: [], tasks: [] };
+const reportRunning = () => client.tasks.exchange('q', { running: [lease] });
 const enqueueTwo = () => client.tasks.enqueueBatch('orders', [{ payload: 1 }, { payload: 2 }]);
 
 describe('A response', () => {
@@ -22,11 +24,12 @@ describe('A response', () => {
     ['a bare id', { id: '1' }, () => client.tasks.enqueue('orders', { payload: 1 })],
     ['another task', { id: '2', status: 'ok' }, () => client.tasks.complete('1', { leaseToken: '7' })],
     ['another item', { results: [{ id: '2', status: 'ok' }] }, () => client.tasks.completeBatch([lease])],
-    [
-      'no results',
-      { complete: [], fail: [], tasks: [] },
-      () => client.tasks.exchange('q', { complete: [lease] }),
-    ],
+    ['no results', emptyExchange, () => client.tasks.exchange('q', { complete: [lease] })],
+    ['no result for a running task', emptyExchange, reportRunning],
+    ['an empty list of running tasks', { ...emptyExchange, running: [] }, reportRunning],
+    ['another running task', { ...emptyExchange, running: [{ id: '2', status: 'ok' }] }, reportRunning],
+    ['no released ids', { status: 'ok' }, () => client.tasks.cancelDequeues('q', ['0123456789abcdef'])],
+    ['no result for a release', { results: [] }, () => client.tasks.releaseBatch([lease])],
     ['a task without a lease', { tasks: [{ id: '1' }] }, () => client.tasks.dequeue('q', { workerId: 'w' })],
   ])('with %s is unexpected', async (_, body, call) => {
     server.respondWith(json(200, body));

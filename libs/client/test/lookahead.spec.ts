@@ -193,6 +193,24 @@ describe('A worker on a queue with lookahead', () => {
     expect([ran, trouble.length, states()]).toEqual([numbers(6), 1, repeated(6, 'COMPLETED 1')]);
   });
 
+  it('keeps a running member if a gateway answers its report, and repeats the report', async () => {
+    await enqueue(4);
+    let reports = 0;
+    const slow: Handler = () => {
+      nowMs += 100;
+      return until(() => reports > 1 || trouble.includes(1));
+    };
+    startWorker(recording({ 1: slow }), {}, async ({ running }, send) => {
+      if (running === undefined) return await send();
+      reports += 1;
+      return reports === 1 ? Response.json({ complete: [], fail: [], tasks: [] }) : await send();
+    });
+    await until(() => trouble.length > 0);
+    expect(trouble).toMatchObject([{ code: 'unexpected_answer' }]);
+    await memory.drain();
+    expect([ran, trouble.length, states()]).toEqual([numbers(4), 1, repeated(4, 'COMPLETED 1')]);
+  });
+
   it('keeps the lease through results that are too large for one request', async () => {
     await enqueue(102);
     startWorker(() => 'x'.repeat(60_000));
