@@ -10,7 +10,7 @@ from spool import Client, SpoolError, Worker
 from spool._runtime import outage_log
 
 AWAY = SpoolError("unreachable", "Cannot reach\nSpool.")
-NO_TASKS = (200, {}, b'{"tasks":[]}')
+NO_TASKS = (200, {}, b'{"tasks":[],"releasedIds":[]}')
 UNAVAILABLE = (503, {}, b"")
 
 

@@ -3,6 +3,7 @@
 import asyncio
 import itertools
 from collections.abc import Callable, Mapping
+from functools import partial
 from time import monotonic
 from uuid import uuid4
 
@@ -128,7 +129,14 @@ class Claims:
     def _release_unwanted(self) -> None:
         while batch := self._unwanted[:BATCH_ITEMS]:
             del self._unwanted[:BATCH_ITEMS]
-            self._give_back("tasks/release", {"items": [lease.item() for lease in batch]})
+            body = {"items": [lease.item() for lease in batch]}
+            read = partial(Fields.children, name="results", count=len(batch))
+            self._give_back(Call("tasks/release", body, read))
+
+    def _cancel(self, dequeue_id: str) -> None:
+        path = f"queues/{self._settings.queue}/cancel-dequeues"
+        body = {"dequeueIds": [dequeue_id]}
+        self._give_back(Call(path, body, lambda r: r.get("releasedIds", list)))
 
     def _wanted(self) -> int:
         free = self._settings.concurrency - len(self._occupied) - self._asked
@@ -155,7 +163,7 @@ class Claims:
             )
         except (SpoolError, asyncio.CancelledError) as failure:
             if count and (not isinstance(failure, SpoolError) or may_have_taken_effect(failure)):
-                self._give_back(f"queues/{queue}/cancel-dequeues", {"dequeueIds": [dequeue_id]})
+                self._cancel(dequeue_id)
             raise
         finally:
             self._asked -= count
@@ -169,20 +177,22 @@ class Claims:
             self._on_lease(lease)
         return value
 
-    def _give_back(self, path: str, body: object) -> None:
+    def _give_back(self, call: Call[T]) -> None:
+        """Repeats a release or a cancel until the response is Spool's, and not a gateway's."""
         lease_seconds = max(self._fallback_timeout, self._latest_timeout)
         # Only the first calls of an outage can have leased tasks, and the others must not pile up.
         is_patient = len(self._giving_back) < _MAX_PATIENT_CALLS
         seconds = lease_seconds + MAX_OUTAGE_SECONDS if is_patient else min(lease_seconds, 120)
-        job = self._jobs.spawn(self._repeat(Call(path, body, lambda _: None), seconds))
+        job = self._jobs.spawn(self._repeat(call, seconds))
         self._giving_back.add(job)
         job.add_done_callback(self._giving_back.remove)
 
-    async def _repeat(self, call: Call[None], seconds: float) -> None:
+    async def _repeat(self, call: Call[T], seconds: float) -> None:
         deadline = monotonic() + seconds
         for tries in itertools.count(1):
             try:
-                return await self._transport.send(call, CALL_SECONDS)
+                await self._transport.send(call, CALL_SECONDS)
+                return
             except SpoolError as failure:
                 if not failure.transient or monotonic() >= deadline:
                     return

@@ -119,6 +119,7 @@ final class Claims {
     giveBack(
         "tasks/release",
         new Json().put("items", List.of(lease.identify(new Json()))),
+        response -> response.results("results", 1),
         lease.timeoutMs + Reports.MAX_OUTAGE_MS);
   }
 
@@ -226,26 +227,29 @@ final class Claims {
     giveBack(
         "queues/" + settings.queue() + "/cancel-dequeues",
         new Json().put("dequeueIds", List.of(id)),
+        response -> response.list("releasedIds", String.class),
         isPatient ? leaseMs + Reports.MAX_OUTAGE_MS : Math.min(leaseMs, 120_000));
   }
 
-  private void giveBack(String path, Json body, long withinMs) {
+  /** Repeats a release or a cancel until the response is Spool's, and not a gateway's. */
+  private void giveBack(String path, Json body, Function<Json, ?> reader, long withinMs) {
     givingBack++;
-    repeat(path, body, Time.now() + withinMs, 1);
+    repeat(path, body, reader, Time.now() + withinMs, 1);
   }
 
-  private void repeat(String path, Json body, long deadline, int tries) {
+  private void repeat(String path, Json body, Function<Json, ?> reader, long deadline, int tries) {
     Runnable done =
         () -> {
           givingBack--;
           onChange.run();
         };
     Loop.call(
-        () -> transport.send(transport.post(path, body), CALL_MS, Function.identity()),
+        () -> transport.send(transport.post(path, body), CALL_MS, reader),
         response -> done.run(),
         failure -> {
           if (failure.isTransient() && Time.now() < deadline) {
-            Loop.after(Time.pause(tries, failure), () -> repeat(path, body, deadline, tries + 1));
+            Loop.after(
+                Time.pause(tries, failure), () -> repeat(path, body, reader, deadline, tries + 1));
           } else {
             done.run();
           }

@@ -62,7 +62,7 @@ class OutageLogTest {
       refused.add(action);
       respond(call, 503, "{'code':'unavailable','detail':'Down.'}");
     } else {
-      respond(call, 200, "{'tasks':[],'complete':[{'status':'ok'}],'fail':[]}");
+      respond(call, 200, "{'tasks':[],'complete':[{'status':'ok'}],'fail':[],'releasedIds':[]}");
     }
   }
 
