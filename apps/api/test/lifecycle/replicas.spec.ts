@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { callerOf } from '@spool/test-bed/caller.js';
 import { expectConsistent, watchSingleFlight } from '@spool/test-bed/support/consistency.js';
-import { eventually, until } from '@spool/test-bed/support/eventually.js';
+import { until } from '@spool/test-bed/support/eventually.js';
 import { ReplicaGroup, type ReplicaProxy, startHaproxyBefore } from '@spool/test-bed/support/replicas.js';
 import { createTestDatabase, freshName, type TestDatabase } from '@spool/test-bed/support/spool.js';
 import { TaskCalls, withConflictRetries } from '@spool/test-bed/support/task-calls.js';
@@ -236,12 +236,16 @@ describe('Three replicas behind docker/haproxy.cfg', () => {
       queue,
       callers.map(() => ({})),
     );
-    const taken = await eventually('every task', async () => {
+    // A replica can claim a task just before it notices the disconnect. The replica then hands the task back (R11), so
+    // one dequeue may not get all tasks.
+    const attempts: number[] = [];
+    await until('every task', async () => {
       const tasks = await calls.dequeue(queue, { max: callers.length, waitMs: 1_000 });
-      await calls.complete(tasks);
-      return tasks.length === 0 ? null : tasks;
+      if (tasks.length > 0) await calls.complete(tasks);
+      attempts.push(...tasks.map(({ attempt }) => attempt));
+      return attempts.length >= callers.length;
     });
-    expect(taken.map(({ attempt }) => attempt)).toEqual(callers.map(() => 1));
+    expect(attempts).toEqual(callers.map(() => 1));
   });
 
   it('stream events without delay', async () => {
