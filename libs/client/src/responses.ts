@@ -70,9 +70,6 @@ const hasIdOf = (item: unknown, result: unknown): boolean => item === memberOf(r
 
 const isTask = (result: unknown): boolean => /^\d+$/.test(String(memberOf(result, 'id')));
 
-/** The lists of an exchange. The response has a result for each of their items, in a list with the same name. */
-const exchangeLists = ['complete', 'fail', 'running'];
-
 /** The parts of a call that its response is checked against. `body` is undefined if the caller passed JSON text. */
 export interface Asked {
   readonly route: Route;
@@ -87,7 +84,7 @@ export interface Asked {
 export const identitiesIn = (body: unknown): unknown => {
   const identityOf = (item: unknown) => (isRecord(item) ? item['id'] : item);
   if (!isRecord(body)) return body;
-  const lists = ['tasks', 'items', 'ids', ...exchangeLists].map(
+  const lists = ['tasks', 'items', 'ids', 'complete', 'fail', 'running'].map(
     (name) => [name, listOf(body, name).map(identityOf)] as const,
   );
   return Object.fromEntries(lists);
@@ -98,8 +95,11 @@ const isAbout = ({ route, id, body }: Asked, value: unknown): boolean => {
   if (route === routes.enqueueTask) return isTask(value);
   if (route === routes.enqueueBatch)
     return pairsUp(listOf(body, 'tasks'), listOf(value, 'tasks'), (_sent, result) => isTask(result));
-  if (route === routes.exchange)
-    return exchangeLists.every((name) => pairsUp(listOf(body, name), listOf(value, name), hasIdOf));
+  if (route === routes.exchange) {
+    const isPaired = (name: string): boolean => pairsUp(listOf(body, name), listOf(value, name), hasIdOf);
+    const namesRunning = listOf(body, 'running').length > 0;
+    return isPaired('complete') && isPaired('fail') && (!namesRunning || isPaired('running'));
+  }
   if (route.path.startsWith('/v1/tasks/:id')) return (memberOf(value, 'id') ?? id) === id;
   if (body === undefined || memberOf(value, 'results') === undefined) return true;
   return pairsUp([...listOf(body, 'items'), ...listOf(body, 'ids')], listOf(value, 'results'), hasIdOf);
