@@ -71,6 +71,7 @@ export {
   HandlerTimeoutError,
   LeaseLostError,
   NonRetryableError,
+  PauseLimitKeyError,
   RetryAfterError,
   WorkerStoppedError,
   type LeaseLoss,

@@ -88,6 +88,7 @@ const idempotentRoutes = new Set<Route>([
   routes.failTasks,
   routes.releaseTask,
   routes.releaseTasks,
+  routes.pauseLimitKeyOfTask,
   routes.restartDeadTasks,
   routes.backfillSchedule,
   routes.previewSchedule,

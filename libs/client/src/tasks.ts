@@ -339,6 +339,16 @@ export class Tasks {
   }
 
   /**
+   * Pauses the `limitKey` of a leased task for `forMs`, and needs only the scope `work`. You keep the lease, so
+   * {@link release} the task afterwards. A handler throws a `PauseLimitKeyError` instead, and its worker does both.
+   *
+   * @see `docs/reference/worker-protocol.md#pausing-a-limit-key`
+   */
+  pauseLimitKey(id: string, request: BodyOf<typeof routes.pauseLimitKeyOfTask>, options?: CallOptions) {
+    return this.transport.call(routes.pauseLimitKeyOfTask, { params: { id }, body: request }, options);
+  }
+
+  /**
    * Ends the lease of a running task without its token, for example because the worker hangs. With `dryRun`, the
    * call only reports what would happen.
    *

@@ -69,6 +69,7 @@ const everyCall: Record<string, () => Promise<unknown>> = {
   getTaskLog: () => client.tasks.logs('12'),
   completeTask: () => client.tasks.complete('12', lease),
   failTask: () => client.tasks.fail('12', { ...lease, error: { message: 'no route' } }),
+  pauseLimitKeyOfTask: () => client.tasks.pauseLimitKey('12', { ...lease, forMs: 1_000 }),
   releaseTask: () => client.tasks.release('12', lease),
   takeBackTasks: () => client.tasks.takeBackBatch({ items: [{ id: '12' }], dryRun: true }),
   takeBackTask: () => client.tasks.takeBack('12', { countsAttempt: false }),

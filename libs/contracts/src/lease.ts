@@ -288,6 +288,28 @@ export type FailResult = z.infer<typeof failResult>;
 export const releaseResult = z.object({ ...ok, scheduledAt: timestampOut, ...promoted });
 export type ReleaseResult = z.infer<typeof releaseResult>;
 
+/** A worker's request to pause the key of a task that it holds (L12). */
+export const workerPauseRequest = z.strictObject({
+  leaseToken,
+  forMs: wholeNumber(limits.shortestWorkerPauseMs, limits.longestWorkerPauseMs).describe(
+    'How long the pause lasts, by the clock of the database.',
+  ),
+  reason: orUnset(z.string().max(limits.reasonCharacters)).describe('Why the key must wait.'),
+});
+export type WorkerPauseRequest = z.output<typeof workerPauseRequest>;
+
+/** The pause of a key after a worker's request. */
+export const workerPauseResult = z.object({
+  id: taskId,
+  status: z.literal('ok'),
+  limitKey: z.string(),
+  until: timestampOut
+    .nullable()
+    .describe('When the pause ends. Null if it lasts until somebody resumes the key.'),
+  changed: z.boolean().describe('False if the key was already paused for about that long, or longer.'),
+});
+export type WorkerPauseResult = z.infer<typeof workerPauseResult>;
+
 const takeBackOptions = {
   countsAttempt: z
     .boolean()
@@ -510,5 +532,19 @@ export const leaseRoutes = {
     query: noMembers,
     body: releaseOne,
     responses: { 200: releaseResult },
+  }),
+  pauseLimitKeyOfTask: route('POST', '/v1/tasks/:id/pause-limit-key', {
+    permission: ['work'],
+    action: 'limit-key.pause',
+    summary: 'Pause the limit key of a task that you are working on',
+    description: paragraphs(
+      'From the response on, workers get no task of that queue with the `limitKey` of this task. You keep the lease, so release the task afterwards.',
+      'The call never shortens a pause. A pause that it extends keeps its author and its reason.',
+      `Spool responds with \`conflict\` if the task has no \`limitKey\`, or if the queue already has ${limits.overridesOfWorkers} overrides for other keys.`,
+    ),
+    params: taskParams,
+    query: noMembers,
+    body: workerPauseRequest,
+    responses: { 200: workerPauseResult },
   }),
 };

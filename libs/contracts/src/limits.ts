@@ -63,6 +63,11 @@ export const limits = {
   ratePerMs: 86_400_000,
   /** The limit keys of a queue that are paused or have their own limits. */
   overrides: 10_000,
+  /** With this many overrides, a worker can pause no further key. The rest is left for operators. */
+  overridesOfWorkers: 9_000,
+  /** Of a pause that a worker asks for. */
+  shortestWorkerPauseMs: 1_000,
+  longestWorkerPauseMs: 3_600_000,
   breakerAttempts: 1_000_000,
   /** Of the window, the time between probes, and the ramp. */
   breakerMs: 86_400_000,

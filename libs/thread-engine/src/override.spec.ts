@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { exceedsPerKey, longerPause, overrideAt } from './override.js';
+import { exceedsPerKey, longerPause, overrideAt, pauseAfterWorker } from './override.js';
 import { Room } from './room.js';
 
 const nowMs = 100_000;
@@ -107,5 +107,27 @@ describe('The room of a queue with overrides', () => {
     const room = roomWith(override);
     room.addBucket('a', { missingTokens: 1, atMs: nowMs });
     expect(room.longWaitUntilMsOf('a')).toBe(untilMs);
+  });
+});
+
+describe('L12: the pause after a worker has asked for one', () => {
+  const asked = (forMs) => ({ untilMs: nowMs + forMs, setBy: 'worker' });
+
+  it('is the requested pause if the key has none', () => {
+    expect(pauseAfterWorker(null, asked(1_000), nowMs)).toEqual(asked(1_000));
+  });
+
+  it.each([
+    [4_000, 3_000, true],
+    [4_000, 3_001, false],
+    [60_000, 54_000, true],
+    [60_000, 54_001, false],
+    [4_000, 60_000, false],
+    [4_000, Infinity, false],
+  ])('changes only the end, if at all: %i ms asked for, %d ms left', (forMs, leftMs, isExtended) => {
+    const present = { untilMs: nowMs + leftMs, setBy: 'operator' };
+    const pause = pauseAfterWorker(present, asked(forMs), nowMs);
+    expect(pause).toEqual({ untilMs: nowMs + (isExtended ? forMs : leftMs), setBy: 'operator' });
+    expect(pause !== present).toBe(isExtended);
   });
 });

@@ -37,12 +37,27 @@ export const limitOfKey = (perKey: Limit, own: Limit | null): Limit =>
     ? perKey
     : { maxInProgress: own.maxInProgress ?? perKey.maxInProgress, rate: own.rate ?? perKey.rate };
 
-/**
- * The pause that applies after a new one is requested. The one that ends later wins, so that a handler that pauses a
- * limit key for a few seconds does not cut short an operator's pause.
- */
+/** The pause that applies after a new one is requested. The one that ends later wins. */
 export const longerPause = <Pause extends OverridePart>(present: Pause | null, requested: Pause): Pause =>
   present !== null && present.untilMs > requested.untilMs ? present : requested;
+
+const shortestExtensionMs = 1_000;
+
+/**
+ * The pause that applies after a worker has asked for a pause at `nowMs` (L12). A present pause changes only its end.
+ * Many tasks meet the same refusal of a partner, and each asks for a slightly later end. An extension of less than a
+ * second, or a tenth of the duration, therefore returns `present` itself, and nothing needs to be stored.
+ */
+export const pauseAfterWorker = <Pause extends OverridePart>(
+  present: Pause | null,
+  requested: Pause,
+  nowMs: number,
+): Pause => {
+  if (present === null) return requested;
+  const { untilMs } = requested;
+  const isWorthStoring = untilMs - present.untilMs >= Math.max(shortestExtensionMs, (untilMs - nowMs) / 10);
+  return isWorthStoring ? { ...present, untilMs } : present;
+};
 
 /** Whether the first rate allows more tasks than the second, either on average or within the second rate's window. */
 const isFaster = (rate: Rate, { tasks, perMs, burst }: Rate): boolean => {

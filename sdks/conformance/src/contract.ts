@@ -10,6 +10,8 @@ export interface Order {
   readonly crash?: boolean;
   readonly followUpQueue?: string;
   readonly fail?: string;
+  readonly failUntil?: string;
+  readonly pauseMs?: number;
   readonly retryable?: boolean;
   readonly retryAfterMs?: number;
   readonly returnFunction?: boolean;

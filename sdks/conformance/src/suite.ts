@@ -6,6 +6,7 @@ import { leaseCases } from './cases/leases.js';
 import { lostResponseCases } from './cases/lost-responses.js';
 import { outageCases } from './cases/outages.js';
 import { outcomeCases } from './cases/outcomes.js';
+import { pauseCases } from './cases/pauses.js';
 import { producerCases } from './cases/producers.js';
 import { shutdownCases } from './cases/shutdown.js';
 import { stopCases } from './cases/stops.js';
@@ -24,6 +25,7 @@ export const cases: readonly Case[] = [
   ...lostResponseCases,
   ...gatewayCases,
   ...outcomeCases,
+  ...pauseCases,
   ...producerCases,
 ];
 

@@ -91,7 +91,7 @@ describe('The guides on queues', () => {
           for (const path of ['/first', '/second'])
             ids.push((await spool.tasks.enqueue('hooks', { threadId: 'hooks', limitKey: 'acme', payload: { url: origin + path } })).id);
           const worker = new Worker({ client: spool, queue: 'hooks', handlers: deliver });
-          await new Promise((resolve) => { worker.on('leaseLost', resolve); void worker.start(); });
+          await new Promise((resolve) => { worker.on('settled', resolve); void worker.start(); });
           const { pause } = (await spool.overrides.list({ queue: 'hooks' })).items[0];
           await spool.overrides.resume('hooks', 'acme');
           const ended = await Promise.all(ids.map((id) => spool.tasks.waitFor(id)));

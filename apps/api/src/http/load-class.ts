@@ -16,6 +16,7 @@ const settlingRoutes = new Set<Route>([
   routes.failTask,
   routes.failTasks,
   routes.releaseTask,
+  routes.pauseLimitKeyOfTask,
   routes.releaseTasks,
   routes.cancelDequeues,
 ]);

@@ -190,6 +190,7 @@ export const sampleRequests: Readonly<Record<keyof typeof routes, SampleRequest>
   getTaskLog: { params: byTask },
   completeTask: { params: byTask, body: { leaseToken: '1', result: { ok: true } } },
   failTask: { params: byTask, body: { leaseToken: '1', error, retryAfterMs: 0, retryable: true } },
+  pauseLimitKeyOfTask: { params: byTask, body: { leaseToken: '1', forMs: 1_000, reason: 'HTTP 429' } },
   releaseTask: { params: byTask, body: { leaseToken: '1', delayMs: 0 } },
   takeBackTasks: { body: { items: [{ id: '1' }], countsAttempt: false, reason: 'it hangs', dryRun: true } },
   takeBackTask: { params: byTask, body: { countsAttempt: false, reason: 'it hangs', dryRun: true } },
@@ -565,6 +566,11 @@ export const preparations: Readonly<Record<string, (given: Preparation) => Promi
     body: { items: [{ id: (await given.held()).id }], reason: 'it hangs' },
   }),
   takeBackTask: async (given) => ({ params: { id: (await given.held()).id }, body: {} }),
+  pauseLimitKeyOfTask: async (given) => {
+    const queue = await given.queue();
+    await given.tasks.enqueue(queue, { limitKey: 'acme' });
+    return ofOne(await given.tasks.takeOne(queue), { forMs: 1_000 });
+  },
   releaseTask: async (given) => ofOne(await given.held()),
   updateDeadTaskGroup: async (given) => ({
     params: { group: await given.group() },

@@ -409,6 +409,10 @@ const appendLog = (store: Store, id: string, { leaseToken, lines }: NewLogLines)
   log.dropped += log.lines.splice(0, log.lines.length - limits.logLines).length;
 };
 
+/** Returns a task that is leased or reserved with this token. Otherwise throws as {@link heldBy} does. */
+export const heldOrReserved = (store: Store, id: string, leaseToken: string): TaskRecord =>
+  tokenOf(store, id) === leaseToken ? store.task(id) : heldBy(store, { id, leaseToken }).task;
+
 const tokenOf = (store: Store, id: string): string | undefined => {
   const task = store.find(id);
   return task && (task.lease ?? store.reserverOf(task)?.lease)?.token;

@@ -5,7 +5,8 @@ import {
   type LimitKeyRequest,
   type OverrideTerms,
 } from '@spool/contracts';
-import { longerPause, overrideAt } from '@spool/thread-engine';
+import { longerPause, overrideAt, pauseAfterWorker } from '@spool/thread-engine';
+import { heldOrReserved } from './leases.js';
 import { pageOf, Refusal, type RouteHandlers } from './router.js';
 import { isoTime, type OverrideRecord, type QueueRecord, type Store, type TermsRecord } from './store.js';
 
@@ -39,20 +40,21 @@ const toOverride = (store: Store, queue: QueueRecord, limitKey: string): KeyOver
   };
 };
 
-/** The routes that pause and limit single keys (L10, L11). */
+/** The routes that pause and limit single keys (L10 to L12). */
 export const overrideHandlers = (store: Store): RouteHandlers => {
   const change = (
     name: string,
     { limitKey }: LimitKeyRequest,
     decide: (present: OverrideRecord) => Partial<OverrideRecord>,
+    maxOverrides: number = limits.overrides,
   ): KeyOverride => {
     const queue = store.queue(name);
     const before = store.overrideOf(queue, limitKey);
     const after = overrideAt({ ...before, ...decide(before) }, store.nowMs);
-    if (isEmpty(before) && !isEmpty(after) && keysWithOverride(store, queue).length >= limits.overrides)
+    if (isEmpty(before) && !isEmpty(after) && keysWithOverride(store, queue).length >= maxOverrides)
       throw new Refusal(
         'conflict',
-        `A queue can have ${limits.overrides} keys that are paused or have their own limits.`,
+        `A queue can have ${limits.overrides} keys that are paused or have their own limits, and workers can add keys only up to ${limits.overridesOfWorkers}.`,
       );
     queue.overrides.set(limitKey, after);
     return toOverride(store, queue, limitKey);
@@ -63,6 +65,16 @@ export const overrideHandlers = (store: Store): RouteHandlers => {
         const pause = { ...termsOf(store, body), sinceMs: present.pause?.sinceMs ?? store.nowMs };
         return { pause: body.shorten === true ? pause : longerPause(present.pause, pause) };
       }),
+    pauseLimitKeyOfTask: ({ params: { id }, body }) => {
+      const { queue, fields } = heldOrReserved(store, id, body.leaseToken);
+      const { limitKey = null } = fields;
+      if (limitKey === null)
+        throw new Refusal('conflict', `Task ${id} has no "limitKey", so there is nothing to pause.`);
+      const present = store.overrideOf(queue, limitKey).pause;
+      const pause = pauseAfterWorker(present, termsOf(store, { limitKey, ...body }), store.nowMs);
+      change(queue.name, { limitKey }, () => ({ pause }), limits.overridesOfWorkers);
+      return { id, status: 'ok', limitKey, until: toTerms(pause).until, changed: pause !== present };
+    },
     resumeLimitKey: ({ params, body }) => change(params.queue, body, () => ({ pause: null })),
     setKeyLimits: ({ params, body }) =>
       change(params.queue, body, () => ({

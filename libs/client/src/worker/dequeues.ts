@@ -102,6 +102,7 @@ export class Dequeues {
     const isStale = isLate || unreadMs > timeoutMs / 2;
     const grant = {
       endsAtMs: isStale ? now.monotonicMs + timeoutMs : (promisedMs ?? leaseEndAfterWaitMs(times, timeoutMs)),
+      askedAtMs: read.sentAtMs,
       unreadMs,
       timeoutMs,
       isTakenAtStop: isStopping(),

@@ -1,5 +1,6 @@
 import type { BlockedTasks } from './blocked-tasks.js';
 import { Dequeues, type DequeueParts } from './dequeues.js';
+import type { KeyPauses } from './key-pauses.js';
 import { LimitedTypes } from './limited-types.js';
 import { namesRunning, Reporter } from './lookahead/reporting.js';
 import type { Report } from './lookahead/reservation.js';
@@ -13,6 +14,7 @@ import { Settler } from './settling.js';
 export interface DispatcherParts extends DequeueParts, PollerParts {
   readonly runs: Runs;
   readonly blocked: BlockedTasks;
+  readonly keyPauses: KeyPauses;
 }
 
 /**

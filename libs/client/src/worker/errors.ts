@@ -40,6 +40,38 @@ export class RetryAfterError extends Error {
   }
 }
 
+const pauseMsOf = (forMs: number): number => {
+  const clampedMs = Math.min(Math.max(forMs, limits.shortestWorkerPauseMs), limits.longestWorkerPauseMs);
+  if (Number.isNaN(clampedMs)) throw new RangeError(`A pause needs a number of milliseconds, not ${forMs}.`);
+  return Math.round(clampedMs);
+};
+
+/**
+ * Throw this in a handler when all tasks with its `limitKey` must wait, for example because a partner has responded
+ * with 429 for that customer. The worker pauses the key in the task's queue, and releases the task. No attempt is used,
+ * and the task keeps its place in its thread.
+ *
+ * If the task has no `limitKey`, or Spool refuses the pause, the attempt fails as with a {@link RetryAfterError}.
+ *
+ * @see `docs/guides/priorities-and-limits.md#pause-a-customer-from-a-handler`
+ */
+export class PauseLimitKeyError extends RetryAfterError {
+  static {
+    brand(this, 'PauseLimitKeyError');
+  }
+
+  override readonly name: string = 'PauseLimitKeyError';
+
+  /**
+   * `forMs` is clamped to between a second and an hour. Operators see the `reason`.
+   *
+   * @throws {RangeError} If `forMs` is not a number.
+   */
+  constructor(forMs: number, reason?: string, options?: ErrorOptions) {
+    super(pauseMsOf(forMs), reason ?? 'A handler has asked for a pause.', options);
+  }
+}
+
 /** The abort reason of `task.signal` when the handler has exceeded its `timeoutMs`. */
 export class HandlerTimeoutError extends Error {
   static {

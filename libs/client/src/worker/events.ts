@@ -159,6 +159,15 @@ export class WorkerEmitter {
     this.#guarded(() => this.#log.noteIgnoredObservable(task));
   }
 
+  reportPause(task: LeasedTask, forMs: number, reason: string): void {
+    this.#guarded(() => this.#log.notePause(task, forMs, reason));
+  }
+
+  /** Warns that a handler's pause has become a failed attempt. There is one warning for each `cause`. */
+  reportRefusedPause(task: LeasedTask, cause: string, detail: string): void {
+    this.#guarded(() => this.#log.noteRefusedPause(task, cause, detail));
+  }
+
   /**
    * Passes a metric to `onMetric`. Only successful requests are measured, so this is also the place to log that the
    * worker has recovered from failing requests.

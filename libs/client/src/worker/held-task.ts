@@ -33,6 +33,8 @@ export interface Grant {
    * have released the task.
    */
   readonly isTakenAtStop?: boolean;
+  /** When the worker sent the request that brought the task. */
+  readonly askedAtMs?: number;
   /** How long the response may have waited unread, because the event loop was blocked. */
   readonly unreadMs?: number;
   /** Spool's clock minus the worker's monotonic clock. */
@@ -82,6 +84,7 @@ export class HeldTask {
   /** The async context in which the handler threw. Only a failed run has this property. */
   declare inFailureContext?: InContext;
   readonly takenAtMs = performance.now();
+  readonly askedAtMs: number;
   readonly timeoutMs: number;
   readonly isTakenAtStop: boolean;
   readonly unreadMs: number;
@@ -111,6 +114,7 @@ export class HeldTask {
     grant: Grant,
     byStage: TasksByStage,
   ) {
+    this.askedAtMs = grant.askedAtMs ?? this.takenAtMs;
     this.timeoutMs = grant.timeoutMs;
     this.isTakenAtStop = grant.isTakenAtStop ?? false;
     this.unreadMs = grant.unreadMs ?? 0;

@@ -23,6 +23,7 @@ export class WorkerLog {
   readonly #problems: ProblemLog;
   readonly #failing = new Set<string>();
   readonly #warnedTypes = new Set<string | null>();
+  readonly #pauseRefusals = new Set<string>();
 
   constructor(queue: string, logger: Logger | null) {
     this.#logger = logger;
@@ -64,12 +65,32 @@ export class WorkerLog {
     );
   }
 
+  notePause(task: LeasedTask, forMs: number, reason: string): void {
+    if (this.#logger === null) return;
+    taskLogger(this.#logger, task).info(
+      { limitKey: task.limitKey, forMs, reason },
+      'The limit key is paused.',
+    );
+  }
+
+  noteRefusedPause(task: LeasedTask, cause: string, detail: string): void {
+    if (this.#pauseRefusals.has(cause)) return;
+    this.#pauseRefusals.add(cause);
+    this.#warn(
+      task,
+      `Task ${task.id} cannot pause its limit key, so its attempt fails. ${detail} This warning is not repeated.`,
+    );
+  }
+
   /** Warns once per task type, because a correct handler can cause these warnings with every task. */
   #warnOnce(task: LeasedTask, what: string): void {
     if (this.#warnedTypes.has(task.type) || this.#warnedTypes.size >= maxWarnedTypes) return;
     this.#warnedTypes.add(task.type);
     const type = task.type === null ? 'without a type' : `of the type ${task.type}`;
-    const message = `Task ${task.id} ${what} This warning is not repeated for tasks ${type}.`;
+    this.#warn(task, `Task ${task.id} ${what} This warning is not repeated for tasks ${type}.`);
+  }
+
+  #warn(task: LeasedTask, message: string): void {
     if (this.#logger === null) warnProcess({}, message);
     else taskLogger(this.#logger, task).warn({}, message);
   }

@@ -8,6 +8,7 @@ import { hasExpiredWaiting } from './expiry.js';
 import { FollowUps } from './follow-ups.js';
 import { assertHandlerStarted } from './generator-handlers.js';
 import type { HeldTask, HeldTasks, SharedLease } from './held-task.js';
+import type { KeyPauses } from './key-pauses.js';
 import type { Leases } from './leases.js';
 import type { Reservations } from './lookahead/reservations.js';
 import { isObservable, lastValueOf } from './observables.js';
@@ -57,6 +58,7 @@ interface RunParts {
   readonly leases: Leases;
   readonly exclusion: Exclusion;
   readonly reservations: Reservations;
+  readonly keyPauses: KeyPauses;
   readonly events: WorkerEmitter;
   readonly inContext: InContext;
   readonly onProgress: () => void;
@@ -114,16 +116,19 @@ export class Runs {
   }
 
   /**
-   * Starts waiting tasks while there are free slots, but skips a task whose thread already has a running handler. A
-   * task that has expired while it waited is released, so that Spool expires it (E1).
+   * Starts waiting tasks while there are free slots, but skips a task whose thread already has a running handler or
+   * whose limit key is being paused. A task that has expired while it waited is released, so that Spool expires it (E1).
    */
   start(): void {
-    const { held, reservations, settings } = this.parts;
+    const { held, reservations, keyPauses, settings } = this.parts;
+    keyPauses.releaseWaiting();
+    const pausingKeys = keyPauses.unansweredKeys();
     this.#sliceEndsAtMs = performance.now() + sliceMs;
     for (const reservation of reservations.paused) this.#startMember(reservation);
     let free = settings.concurrency - this.busySlots;
     for (const next of held.in('waiting')) {
       if (free <= 0) return;
+      if (pausingKeys?.has(next.task.limitKey) === true) continue;
       if (!this.parts.exclusion.admits(next) || this.#isTypeFull(next.task)) continue;
       const nowMs = performance.now();
       // Check here that the lease has time left. An earlier handler may have blocked the event loop, so the timer for
@@ -260,9 +265,9 @@ export class Runs {
   }
 
   #endRun(held: HeldTask, ending: RunEnding, cancelReason: Error | null, durationMs: number): void {
-    const { events } = this.parts;
+    const { events, keyPauses } = this.parts;
     const { task } = held;
-    const settlement = settlementOf(ending, cancelReason);
+    const settlement = keyPauses.ask(held, settlementOf(ending, cancelReason));
     held.runMs = durationMs;
     held.endRun(settlement);
     const name = settlement === null ? 'lost' : endingNames[settlement.kind];

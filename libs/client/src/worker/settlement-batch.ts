@@ -3,8 +3,9 @@ import { SpoolProblem } from '../errors.js';
 import type { AnswerOf, BodyOf, CallOptions } from '../transport.js';
 import { errorOf, FollowUpRefusedError } from './errors.js';
 import type { HeldTask } from './held-task.js';
+import type { AskedPause } from './pausing.js';
 import { failedForBody, failInstead, isInvalidRequest, keep, resend, type BatchParts } from './resending.js';
-import { fail, followUpCountOf } from './settlement.js';
+import { fail, followUpCountOf, pauseOf } from './settlement.js';
 
 type ExchangeBody = BodyOf<typeof routes.exchange>;
 
@@ -46,10 +47,12 @@ export const settlingOptions = (ended: AbortSignal, keepaliveTimeoutMs: number):
 
 /**
  * A batch of settlements that are being sent. Depending on the response, each task is confirmed, marked as lost, or
- * kept for a retry. Completions and failures are sent in an exchange, and releases in a separate call.
+ * kept for a retry. Completions and failures are sent in an exchange, and releases in a separate call. A task
+ * whose key must be paused first is left to `pausing.ts`.
  */
 export class SettlementBatch {
   readonly items: ExchangeItems = { complete: [], fail: [] };
+  readonly pauses: AskedPause[] = [];
   readonly #completed: HeldTask[] = [];
   readonly #failed: HeldTask[] = [];
   readonly #released: HeldTask[] = [];
@@ -62,7 +65,10 @@ export class SettlementBatch {
       held.send();
       const { id, leaseToken } = held.task;
       const { settlement } = held;
-      if (settlement === null || settlement.kind === 'release') {
+      const pause = pauseOf(settlement);
+      if (pause !== undefined) {
+        this.pauses.push({ held, pause });
+      } else if (settlement === null || settlement.kind === 'release') {
         this.#released.push(held);
       } else if (settlement.kind === 'complete') {
         const { result, followUps } = settlement;

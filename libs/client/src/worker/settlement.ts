@@ -3,6 +3,7 @@ import {
   HandlerTimeoutError,
   LeaseLostError,
   NonRetryableError,
+  PauseLimitKeyError,
   RetryAfterError,
   WorkerStoppedError,
   type Failure,
@@ -22,7 +23,12 @@ export type Settlement =
       readonly bytes: number;
     }
   | { readonly kind: 'fail'; readonly failure: Failure; readonly thrown: unknown; readonly bytes: number }
-  | { readonly kind: 'release'; readonly bytes: number };
+  | {
+      readonly kind: 'release';
+      /** Set while the task's limit key must be paused before the release (`key-pauses.ts`). */
+      readonly pause?: PauseLimitKeyError;
+      readonly bytes: number;
+    };
 
 /** The end of a handler's run; `abandoned` if its signal fired and it did not return in time. */
 export type RunEnding =
@@ -63,6 +69,9 @@ const complete = (returned: unknown, followUps: readonly StoredFollowUp[] | unde
 export const followUpCountOf = (settlement: Settlement | null): number =>
   settlement?.kind === 'complete' ? (settlement.followUps?.length ?? 0) : 0;
 
+export const pauseOf = (settlement: Settlement | null): PauseLimitKeyError | undefined =>
+  settlement?.kind === 'release' ? settlement.pause : undefined;
+
 const decidesRetry = (ending: RunEnding): boolean =>
   ending.kind === 'threw' &&
   (ending.thrown instanceof NonRetryableError || ending.thrown instanceof RetryAfterError);
@@ -85,6 +94,8 @@ export const settlementOf = (ending: RunEnding, reason: Error | null): Settlemen
       ? fail(reason)
       : complete(value, followUps);
   }
+  if (ending.kind === 'threw' && ending.thrown instanceof PauseLimitKeyError)
+    return { kind: 'release', pause: ending.thrown, bytes: itemBytes };
   if (!decidesRetry(ending)) {
     if (reason instanceof WorkerStoppedError) return release;
     if (reason instanceof HandlerTimeoutError) return fail(reason);

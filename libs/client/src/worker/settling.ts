@@ -4,10 +4,10 @@ import type { HeldTask } from './held-task.js';
 import type { DequeueSize, DequeueSizer } from './lookahead/dequeue-sizer.js';
 import type { Report } from './lookahead/reservation.js';
 import type { Reservations } from './lookahead/reservations.js';
-import type { BatchParts } from './resending.js';
+import { pauseKeys, type PausingParts } from './pausing.js';
 import { SettlementBatch, settlingOptions, type ExchangeItems } from './settlement-batch.js';
 
-export interface SettlerParts extends BatchParts {
+export interface SettlerParts extends PausingParts {
   readonly cancels: Cancels;
   readonly sizer: DequeueSizer;
   readonly reservations: Reservations;
@@ -41,6 +41,8 @@ export class Settler {
       await Promise.all([
         this.#exchange(batch, reports, size, keepaliveTimeoutMs),
         this.#release(batch, keepaliveTimeoutMs),
+        batch.pauses.length > 0 &&
+          pauseKeys(batch.pauses, settlingOptions(this.parts.ended, keepaliveTimeoutMs), this.parts),
       ]);
     } finally {
       this.#inFlight -= 1;

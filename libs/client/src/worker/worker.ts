@@ -9,6 +9,7 @@ import { errorOf } from './errors.js';
 import { WorkerEmitter, type Listener, type AllWorkerEvents } from './events.js';
 import { Exclusion } from './exclusion.js';
 import { HeldTasks, type HeldStage, type HeldTask } from './held-task.js';
+import { KeyPauses } from './key-pauses.js';
 import { Leases } from './leases.js';
 import { logEvents } from './log-events.js';
 import { DequeueSizer } from './lookahead/dequeue-sizer.js';
@@ -109,6 +110,7 @@ export class Worker {
     const schedule = (): void => this.#schedule();
     const leases = new Leases(settings, held, events, schedule);
     const reservations = new Reservations(held, leases, schedule);
+    const keyPauses = new KeyPauses(held, reservations, events);
     const exclusion = new Exclusion(leases, schedule);
     const blocked = new BlockedTasks(held, exclusion, schedule);
     const cancels = new Cancels(settings);
@@ -127,6 +129,7 @@ export class Worker {
     this.#runs = new Runs({
       ...shared,
       exclusion,
+      keyPauses,
       inContext,
       onProgress: () => this.#inLoopContext(() => leases.progress.send()),
       onReturn: ({ settlement }) => {
@@ -138,6 +141,7 @@ export class Worker {
       ...shared,
       runs: this.#runs,
       blocked,
+      keyPauses,
       sizer: this.#sizer,
       startup: this.#startup,
       expectedRunMs: () => (waitLimit.isStalled ? null : this.#runs.averageMs),

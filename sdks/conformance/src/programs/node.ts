@@ -1,8 +1,10 @@
 /** The program of the Node client. */
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import {
   JsonText,
   NonRetryableError,
+  PauseLimitKeyError,
   RetryAfterError,
   SpoolClient,
   SpoolProblem,
@@ -16,7 +18,8 @@ const { SPOOL_URL: url = '', SPOOL_API_KEY: apiKey = '', SPOOL_QUEUE: queue = ''
 const { CONFORMANCE_MODE, CONFORMANCE_SLOTS, CONFORMANCE_GRACE_MS } = process.env;
 const client = new SpoolClient({ url, apiKey, json: 'text', retry: { idempotencyKeys: true } });
 
-const errorOf = (message: string, { retryable, retryAfterMs }: Order): Error => {
+const errorOf = (message: string, { retryable, retryAfterMs, pauseMs }: Order): Error => {
+  if (pauseMs !== undefined) return new PauseLimitKeyError(pauseMs, message);
   if (retryable === false) return new NonRetryableError(message);
   return retryAfterMs === undefined ? new Error(message) : new RetryAfterError(retryAfterMs, message);
 };
@@ -33,7 +36,7 @@ const handle = async (task: WorkerTask) => {
     if (signal.aborted && order.onStop === 'return') return undefined;
     if (order.followUpQueue !== undefined)
       task.followUp({ queue: order.followUpQueue, type: 'next', payload });
-    if (order.fail !== undefined) throw errorOf(order.fail, order);
+    if (order.fail !== undefined && !existsSync(order.failUntil ?? '')) throw errorOf(order.fail, order);
     if (order.returnFunction === true) return () => print('called', id, leaseToken);
     return { text: order.text, serial: order.serial, amount: order.amount };
   } finally {

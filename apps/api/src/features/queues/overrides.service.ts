@@ -36,6 +36,11 @@ import { readClock } from '../../store/sql/clock.js';
 
 type Decide = (present: StoredOverride, nowMs: number, queue: QueueRecord) => StoredOverride;
 
+interface ChangeRequest extends LimitKeyRequest {
+  /** The change is refused if it adds an override, and the queue then has more overrides than this. */
+  readonly maxOverrides?: number;
+}
+
 /**
  * Pauses individual limit keys, or gives them their own limits (L10, L11). Every method throws `queue_not_found` for an
  * unknown queue.
@@ -53,7 +58,7 @@ export class OverridesService {
    * overrides.
    */
   pause(queueName: string, request: KeyPauseRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.change(queueName, request, audit, (present, nowMs) => {
+    return this.respond(queueName, request, audit, (present, nowMs) => {
       const terms = termsOf(request, audit.caller, nowMs);
       // Extending a pause keeps its start time. The reason is kept too, unless the request gives a new one.
       const pause = {
@@ -66,7 +71,7 @@ export class OverridesService {
   }
 
   resume(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.change(queueName, request, audit, (present) => ({ ...present, pause: null }));
+    return this.respond(queueName, request, audit, (present) => ({ ...present, pause: null }));
   }
 
   /**
@@ -75,7 +80,7 @@ export class OverridesService {
    */
   setLimits(queueName: string, request: KeyLimitsRequest, audit: AuditContext): Promise<KeyOverride> {
     const own = { maxInProgress: request.maxInProgress, rate: request.rate };
-    return this.change(queueName, request, audit, (present, nowMs, { configuration }) => {
+    return this.respond(queueName, request, audit, (present, nowMs, { configuration }) => {
       if (exceedsPerKey(own, configuration.limits.perKey ?? {}) && !audit.caller.permissions.has('admin'))
         throw new SpoolError(
           'forbidden',
@@ -86,7 +91,7 @@ export class OverridesService {
   }
 
   removeLimits(queueName: string, request: LimitKeyRequest, audit: AuditContext): Promise<KeyOverride> {
-    return this.change(queueName, request, audit, (present) => ({ ...present, limits: null }));
+    return this.respond(queueName, request, audit, (present) => ({ ...present, limits: null }));
   }
 
   /** Returns a page of the overrides in the queues that the caller may access. Throws `queue_not_found`. */
@@ -115,12 +120,13 @@ export class OverridesService {
     });
   }
 
-  private async change(
+  /** Stores and audits what `decide` makes of a key's override. Returns the override before and after the change. */
+  async change(
     queueName: string,
-    { limitKey, reason }: LimitKeyRequest,
+    { limitKey, reason, maxOverrides = limits.overrides }: ChangeRequest,
     audit: AuditContext,
     decide: Decide,
-  ): Promise<KeyOverride> {
+  ): Promise<{ readonly before: StoredOverride; readonly after: StoredOverride }> {
     const changed = await this.database.write(async (sql) => {
       const queue = await lockQueue(sql, queueName);
       if (queue === null) throw queueNotFound(queueName);
@@ -130,8 +136,8 @@ export class OverridesService {
       ]);
       const before = overrideAt(stored ?? noOverride, nowMs);
       const after = { queueId: queue.id, limitKey, ...overrideAt(decide(before, nowMs, queue), nowMs) };
-      if (after.pause === before.pause && after.limits === before.limits) return after;
-      await store(sql, before, after);
+      if (after.pause === before.pause && after.limits === before.limits) return { before, after };
+      await store(sql, before, after, maxOverrides);
       recordAudit(sql, audit, {
         target: { type: 'queue', id: queueName },
         queue: queueName,
@@ -139,21 +145,37 @@ export class OverridesService {
         before: toResponse(queueName, limitKey, before),
         after: toResponse(queueName, limitKey, after),
       });
-      return after;
+      return { before, after };
     });
-    this.notifier.notifyReady(changed.queueId, everyType);
-    return toResponse(queueName, limitKey, changed);
+    this.notifier.notifyReady(changed.after.queueId, everyType);
+    return changed;
+  }
+
+  private async respond(
+    queueName: string,
+    request: LimitKeyRequest,
+    audit: AuditContext,
+    decide: Decide,
+  ): Promise<KeyOverride> {
+    const { after } = await this.change(queueName, request, audit, decide);
+    return toResponse(queueName, request.limitKey, after);
   }
 }
 
-const store = async (sql: Sql, before: StoredOverride, after: KeyOverrideRecord): Promise<void> => {
+const store = async (
+  sql: Sql,
+  before: StoredOverride,
+  after: KeyOverrideRecord,
+  maxOverrides: number,
+): Promise<void> => {
   const { queueId, limitKey } = after;
   requireReplicasWith(sql, 'overrides');
   storeOverride(sql, after);
-  if ((await summarizeOverrides(sql, queueId)) > limits.overrides)
+  const count = await summarizeOverrides(sql, queueId);
+  if (before.pause === null && before.limits === null && count > maxOverrides)
     throw new SpoolError(
       'conflict',
-      `A queue can have ${limits.overrides} keys that are paused or have their own limits. Resume a key, or remove its limits.`,
+      `A queue can have ${limits.overrides} keys that are paused or have their own limits, and workers can add keys only up to ${limits.overridesOfWorkers}. Resume a key, or remove its limits.`,
     );
   await markChanged(sql, 'queues', [queueId]);
   const mayStartEarlier =

@@ -9,6 +9,7 @@ import { QueueCountsService } from './queue-counts.service.js';
 import { QueuesController } from './queues.controller.js';
 import { QueuesService } from './queues.service.js';
 import { ReserveShards } from './reserve-shards.job.js';
+import { WorkerPausesService } from './worker-pauses.service.js';
 
 export const queuesJobs = [ReserveShards];
 
@@ -27,6 +28,7 @@ export const queuesJobs = [ReserveShards];
     QueueCheckService,
     QueueCountsService,
     QueuesService,
+    WorkerPausesService,
     ...queuesJobs,
   ],
   exports: queuesJobs,

@@ -191,6 +191,17 @@ export const readLeasedTasks = async (
   );
 };
 
+const selectLimitKey = 'SELECT limit_key FROM leases FORCE INDEX (PRIMARY) WHERE slot = ? AND token IN (?)';
+
+/** Reads the limit key that all tasks of a lease share (A2). Null if they have none, or if the lease has ended. */
+export const readLimitKeyOfLease = async (sql: Sql, key: string, token: string): Promise<string | null> => {
+  const [row] = await sql.rows<{ limit_key: Buffer | null }>(selectLimitKey, [
+    new HexBytes(key),
+    idValues([token]),
+  ]);
+  return row?.limit_key?.toString('utf8') ?? null;
+};
+
 const selectByDequeue = `
   SELECT /* scan: the leases of one queue: cancels are rare, and every claim would pay for an index by dequeue */
     l.task_id, l.token, l.dequeue_digest FROM leases l FORCE INDEX (leases_by_queue)

@@ -53,9 +53,10 @@ export class Reservations {
     member.leaveReservation();
   }
 
-  /** Keeps all reservations from starting further members. */
-  close(): void {
-    for (const reservation of this.#all) reservation.close();
+  /** Keeps all reservations, or those of one limit key, from starting further members. */
+  close(limitKey?: string): void {
+    for (const reservation of this.#all)
+      if (limitKey === undefined || reservation.next?.limitKey === limitKey) reservation.close();
   }
 
   stop(): void {
