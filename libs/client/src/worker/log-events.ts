@@ -1,10 +1,12 @@
+import { guardedLogger } from '../logged-errors.js';
 import type { Logger } from '../logger.js';
 import { typeOf } from './error-text.js';
 import type { WorkerEmitter } from './events.js';
 import { taskLogger } from './logging.js';
 
 /** Logs every task event that needs attention. Messages that must be throttled are in `logging.ts`. */
-export const logEvents = (events: WorkerEmitter, logger: Logger): void => {
+export const logEvents = (events: WorkerEmitter, output: Logger): void => {
+  const logger = guardedLogger(output);
   events.on('failed', ({ task, error }) =>
     taskLogger(logger, task).warn({ err: error }, 'The attempt failed.'),
   );

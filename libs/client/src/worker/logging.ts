@@ -1,12 +1,16 @@
 import type { LeasedTask } from '@spool/contracts';
+import { guardedLogger } from '../logged-errors.js';
 import { childLogger, type LogFields, type Logger } from '../logger.js';
 import { ProblemLog } from '../problem-log.js';
 import { isError, stackOf } from './error-text.js';
 import { LazyResultError } from './lazy-results.js';
 
-/** Returns a child logger that adds the task's details to each line. */
+/**
+ * Returns a child logger that adds the task's details to each line. A logger's own child stays unguarded, because
+ * handlers use its other methods.
+ */
 export const taskLogger = (logger: Logger, { id, queue, type, threadId, attempt }: LeasedTask): Logger =>
-  childLogger(logger, { taskId: id, queue, type, threadId, attempt });
+  childLogger(logger.child ? logger : guardedLogger(logger), { taskId: id, queue, type, threadId, attempt });
 
 const warnProcess = ({ err }: LogFields, message: string): void =>
   process.emitWarning(message, { type: 'SpoolWorker', ...(isError(err) && { detail: stackOf(err) }) });
@@ -26,8 +30,8 @@ export class WorkerLog {
   readonly #pauseRefusals = new Set<string>();
 
   constructor(queue: string, logger: Logger | null) {
-    this.#logger = logger;
-    const output = logger ?? { warn: warnProcess, error: warnProcess };
+    this.#logger = logger && guardedLogger(logger);
+    const output = this.#logger ?? { warn: warnProcess, error: warnProcess };
     this.#problems = new ProblemLog(output, `The worker of queue ${queue}`, { queue });
   }
 

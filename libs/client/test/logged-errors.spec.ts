@@ -1,0 +1,223 @@
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { inspect, types } from 'node:util';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { pino } from 'pino';
+import type { Handler, LogFields, Logger } from '../src/index.js';
+import { pass } from './fake-clock.js';
+import { setUpGateways } from './gateway.js';
+
+const token = 'Bearer secret-of-the-partner';
+const headers = { authorization: token };
+const call = { request: {}, response: {} };
+
+beforeAll(async () => {
+  const server = createServer((_, response) => response.writeHead(500, { 'set-cookie': token }).end());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const request = get({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, headers });
+  const [response] = await once(request, 'response');
+  Object.assign(call, { request, response });
+  server.closeAllConnections();
+  await server[Symbol.asyncDispose]();
+});
+
+const behind = setUpGateways();
+
+/** Has the fields and the `toJSON` of an error of axios. */
+class CallError extends Error {
+  readonly code = 'ERR_BAD_RESPONSE';
+  readonly config = { headers, auth: { password: token } };
+  readonly request = call.request;
+  readonly response = call.response;
+
+  toJSON() {
+    return { message: this.message, code: this.code, config: this.config, cause: this.cause };
+  }
+}
+
+class PrivateError extends Error {
+  readonly #response = { headers };
+  readonly #status = 503;
+
+  get status() {
+    return this.#status;
+  }
+
+  override toString() {
+    return `Status ${this.#status}`;
+  }
+
+  toJSON() {
+    return { status: this.#status, response: this.#response };
+  }
+
+  [inspect.custom]() {
+    return inspect(this.#response);
+  }
+}
+
+class Options {
+  readonly #headers = headers;
+
+  get headers() {
+    return this.#headers;
+  }
+
+  toJSON() {
+    return { headers: this.#headers };
+  }
+}
+
+class Outcome {
+  constructor(readonly failure: Error) {}
+}
+
+const failed = (fields: object = {}) => Object.assign(new Error('Failed.'), fields);
+const refuse = (): never => {
+  throw new Error('This getter throws.');
+};
+
+const allOf = (value: unknown) => inspect(value, { depth: 12, showHidden: true, getters: true });
+
+/** Runs a handler that fails, with a logger that has no `child` or with the given one. */
+const run = async (handle: Handler, given?: Logger) => {
+  const { work, enqueue } = behind(undefined, { maxAttempts: 1 });
+  const logged: LogFields[] = [];
+  const heard: unknown[] = [];
+  const record = (fields: LogFields) => void logged.push(fields);
+  await enqueue(1);
+  const worker = work(handle, {
+    logger: given ?? { debug: record, info: record, warn: record, error: record },
+  });
+  for (const name of ['failed', 'died'] as const) worker.on(name, ({ error }) => heard.push(error));
+  await pass(100);
+  return { errors: logged.map(({ err }) => err), heard };
+};
+
+const pinoWithLines = () => {
+  const lines: string[] = [];
+  return { lines, logger: pino({}, { write: (line) => void lines.push(line) }) };
+};
+
+describe('The log of a failed attempt', () => {
+  const errors: Record<string, () => Error> = {
+    'the error of a call': () => new CallError('Failed.'),
+    'a cause': () => new Error('Outer.', { cause: new Error('Inner.', { cause: new CallError() }) }),
+    'a cause that is no error': () => new Error('Failed.', { cause: { status: 500, config: { headers } } }),
+    'a Response as the cause': () => new Error('Failed.', { cause: new Response('', { headers }) }),
+    'an AggregateError': () => new AggregateError([failed(), new CallError()], 'All failed.'),
+    'an error in another field': () => failed({ original: new CallError() }),
+    'errors in data': () => failed({ results: [{ reason: new CallError() }] }),
+    'errors in a map and a set': () =>
+      failed({ byId: new Map([[1, new CallError()]]), all: new Set([new CallError()]) }),
+    'an error in an object of a class': () => failed({ outcome: new Outcome(new CallError()) }),
+    'an error behind much data': () =>
+      failed({ rows: Array.from({ length: 20_000 }, () => ({})), cause: failed({ cause: new CallError() }) }),
+    'a request under another name': () => failed({ req: call.request, res: call.response }),
+    'options of a class, as in got': () => failed({ options: new Options() }),
+    'plain options, as in ky': () => failed({ options: { method: 'GET', headers } }),
+    'a frozen error': () => Object.freeze(new CallError()),
+    'a field that is not enumerable': () =>
+      Object.defineProperty(failed(), 'response', { value: { headers } }),
+    'a getter': () => Object.defineProperty(failed(), 'headers', { get: () => headers, enumerable: true }),
+    'a getter that throws': () =>
+      Object.defineProperty(new CallError(), 'body', { get: refuse, enumerable: true }),
+    'private fields': () => new PrivateError('Failed.'),
+    'a toJSON that keeps the original': () => failed({ headers, toJSON: () => ({ headers }) }),
+  };
+
+  it.each(Object.entries(errors))('has no token, and listeners get the original: %s', async (_, make) => {
+    const error = make();
+    const before = Object.getOwnPropertyDescriptors(error);
+    const { errors: logged, heard } = await run(() => Promise.reject(error));
+    const { lines, logger } = pinoWithLines();
+    await run(() => Promise.reject(error), logger);
+
+    expect([logged.length, lines.length, heard.length]).toEqual([2, 2, 2]);
+    for (const err of logged) {
+      expect([types.isNativeError(err), Object.getPrototypeOf(err)]).toEqual([
+        true,
+        Object.getPrototypeOf(error),
+      ]);
+      expect(err).toMatchObject({ message: error.message, stack: error.stack });
+      expect([allOf(err), JSON.stringify(err), String(err), ...lines].join()).not.toContain(token);
+    }
+    for (const event of heard) expect(event).toBe(error);
+    for (const [name, descriptor] of Object.entries(before))
+      expect(Object.getOwnPropertyDescriptor(error, name)?.value).toBe(descriptor.value);
+  });
+
+  it('keeps the other fields, and the causes that need no change', async () => {
+    const cause = new RangeError('Too far.');
+    const error = Object.assign(new CallError('Failed.', { cause }), {
+      details: { request: 'r-7', headers },
+    });
+    const [err] = (await run(() => Promise.reject(error))).errors as CallError[];
+    expect(Object.entries(err)).toEqual([
+      ['code', 'ERR_BAD_RESPONSE'],
+      ['details', { request: 'r-7' }],
+    ]);
+    expect(err.cause).toBe(cause);
+  });
+
+  it('keeps what a class shows of its private fields', async () => {
+    const [err] = (await run(() => Promise.reject(new PrivateError()))).errors as PrivateError[];
+    expect([err.status, String(err), JSON.stringify(err)]).toEqual([503, 'Status 503', '{"status":503}']);
+  });
+
+  it('keeps a cycle of causes', async () => {
+    const error = new CallError('Outer.');
+    error.cause = new CallError('Inner.', { cause: error });
+    const [err] = (await run(() => Promise.reject(error))).errors as CallError[];
+    expect((err.cause as Error).cause).toBe(err);
+    expect(allOf([err, err.toJSON()])).not.toContain(token);
+  });
+
+  it('has the original if that holds nothing of a call', async () => {
+    const error = failed({
+      response: undefined,
+      cause: failed(),
+      at: new Date(),
+      details: { config: 'a.yaml' },
+    });
+    const { errors: logged } = await run(() => Promise.reject(error));
+    expect(logged.map((err) => err === error)).toEqual([true, true]);
+  });
+
+  it('reaches pino for a frozen error', async () => {
+    const { lines, logger } = pinoWithLines();
+    await run(() => Promise.reject(Object.freeze(failed())), logger);
+    expect(lines.map((line) => JSON.parse(line).err.message)).toEqual(['Failed.', 'Failed.']);
+  });
+});
+
+describe('The other lines of a worker', () => {
+  it("have no token from a handler's own line", async () => {
+    const { errors } = await run(({ logger }) => logger.warn({ err: new CallError() }, 'The call failed.'));
+    expect(errors).toEqual([expect.any(CallError)]);
+    expect(allOf(errors)).not.toContain(token);
+  });
+
+  it('have no token from a result that cannot be read', async () => {
+    const { lines, logger } = pinoWithLines();
+    const toJSON = () => {
+      throw failed({ headers });
+    };
+    await run(() => ({ toJSON }), logger);
+    expect(lines).toEqual([expect.stringContaining('without its result')]);
+    expect(lines.join()).not.toContain(token);
+  });
+
+  it("have no token from the client's middleware", async () => {
+    const { lines, logger } = pinoWithLines();
+    const { work, client } = behind();
+    work(() => undefined, {
+      logger,
+      client: client.child({ middleware: [() => Promise.reject(failed({ headers }))] }),
+    });
+    await pass(100);
+    expect(lines.join()).toContain('Failed.');
+    expect(lines.join()).not.toContain(token);
+  });
+});
