@@ -1,7 +1,19 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { PassThrough, Readable, Writable } from 'node:stream';
 import { describe, expect, it, jest } from '@jest/globals';
-import { connectable, defer, delay, lastValueFrom, Observable, of, Subject, throwError } from 'rxjs';
+import {
+  BehaviorSubject,
+  connectable,
+  defer,
+  delay,
+  lastValueFrom,
+  Observable,
+  of,
+  Subject,
+  switchMap,
+  take,
+  throwError,
+} from 'rxjs';
 import { z } from 'zod';
 import { defineJobs, NonRetryableError, type Handler, type WorkerBehaviour } from '../src/index.js';
 import { silentLogger } from '../src/logger.js';
@@ -99,6 +111,19 @@ describe('An Observable that a handler returns', () => {
     const onRun = async (_task, next) => lastValueFrom(await next());
     expect(await run({ handlers: () => defer(() => of(++runs)), onRun })).toMatchObject({ result: 1 });
     expect(runs).toBe(1);
+  });
+
+  it('does not run if it is piped from a Subject, and the warning says what does', async () => {
+    const { lines, logger } = recordingLogger();
+    let calls = 0;
+    const piped = () =>
+      new BehaviorSubject('token').pipe(
+        take(1),
+        switchMap(() => of(++calls)),
+      );
+    expect([(await run({ handlers: piped, logger }))?.state, calls]).toEqual(['COMPLETED', 0]);
+    expect(lines).toEqual([expect.stringMatching(/piped from a Subject.*return lastValueFrom\(…\)/)]);
+    expect(await run({ handlers: () => lastValueFrom(piped()) })).toMatchObject({ result: 1 });
   });
 
   it('causes a warning if middleware returns nothing in its place', async () => {

@@ -23,7 +23,8 @@ export const Processor = (queue: string, { scope, ...options }: ProcessorOptions
  * `concurrency`.
  *
  * Other decorators can stand above or below this one. If the handler returns an Observable, the worker subscribes to
- * it and waits for its end.
+ * it and waits for its end. The worker does not subscribe to one that is piped from a Subject, so return
+ * `lastValueFrom(…)` of such an Observable.
  */
 export const OnTask = (type = '*', limits: HandlerLimits = {}): MethodDecorator =>
   mark('spool:task', { ...limits, type });

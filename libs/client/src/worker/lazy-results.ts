@@ -12,11 +12,15 @@ type Members = Readonly<Record<PropertyKey, unknown>>;
 /** The reason for dropping a lazy result, such as a function or a stream, whose work may not have run. */
 export class LazyResultError extends NotSerializableError {
   constructor(what: string) {
-    super('/result', `is ${what}. If that is unfinished work, finish it before the handler returns`);
+    const remedy = what.endsWith(observable)
+      ? 'return lastValueFrom(…) of the Observable'
+      : 'finish it before the handler returns';
+    super('/result', `is ${what}. If that is unfinished work, ${remedy}`);
   }
 }
 
-const observable = 'an Observable or a Subject, to which the worker does not subscribe';
+const observable =
+  'a Subject, an Observable that is piped from a Subject, or another Observable to which the worker does not subscribe';
 const generator = 'a generator, which the worker does not iterate';
 const stream = 'a stream that has not ended';
 const byBuiltInClass: ReadonlyMap<string, string> = new Map([

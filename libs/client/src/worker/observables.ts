@@ -23,8 +23,8 @@ export const interopOf = (value: Readonly<Record<PropertyKey, unknown>>): Functi
 
 /**
  * Whether a value is an Observable that the worker should subscribe to. Subjects (which have `next`) and stores (whose
- * interop method returns another object) are excluded: they report work that runs elsewhere, and may never end. An
- * object with `toJSON` is data.
+ * interop method returns another object) are excluded: they report work that runs elsewhere, and may never end. RxJS
+ * makes a Subject of every pipe from a Subject, so those are excluded too. An object with `toJSON` is data.
  */
 export const isObservable = (value: unknown): value is Observable => {
   try {
