@@ -132,7 +132,7 @@ describe('A handler that throws a PauseLimitKeyError', () => {
     const scheduledAt = new Date(memory.now.getTime() + hourMs).toISOString();
     const error = { type: 'PauseLimitKeyError', message: 'HTTP 429' };
     expect(memory.tasks()).toMatchObject(
-      Array(4).fill({ state: 'ENQUEUED', attempt: 1, scheduledAt, error }),
+      Array.from({ length: 4 }, () => ({ state: 'ENQUEUED', attempt: 1, scheduledAt, error })),
     );
     expect(lines.filter((line) => line !== 'warn: The attempt failed.')).toEqual([
       expect.stringMatching(/^warn: Task \d+ cannot pause its limit key.*has no limitKey/),

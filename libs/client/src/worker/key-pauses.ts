@@ -1,7 +1,6 @@
 import { fail, pauseOf, type Settlement } from './settlement.js';
 import type { WorkerEmitter } from './events.js';
 import type { HeldTask, HeldTasks } from './held-task.js';
-import type { Reservations } from './lookahead/reservations.js';
 
 /** A pause that Spool has confirmed, by the worker's monotonic clock. */
 interface ConfirmedPause {
@@ -20,7 +19,7 @@ export class KeyPauses {
 
   constructor(
     private readonly held: HeldTasks,
-    private readonly reservations: Reservations,
+    private readonly reservations: { close(limitKey: string): void },
     private readonly events: WorkerEmitter,
   ) {}
 
